@@ -92,20 +92,22 @@ public record StageSnapshot(
   }
 
   /** The workers that answered in this poll themselves, not through a proxy. */
-  public Map<Incarnation, InetSocketAddress> directlyReachable() {
+  public Map<ReachableWorker, InetSocketAddress> directlyReachable() {
     var pipeline = stage.key().pipeline();
-    var workers = new HashMap<Incarnation, InetSocketAddress>();
+    var workers = new HashMap<ReachableWorker, InetSocketAddress>();
     for (var worker : observation.workers()) {
       var pod = pods.get(worker.pod());
       if (worker.hasNewReport() && pod != null && pod.reportUri() != null && !pod.hasProxy()) {
         var uri = URI.create(pod.reportUri());
-        workers.put(
+        var incarnation =
             new Incarnation(
                 pipeline.namespace(),
                 pipeline.name(),
                 stage.key().stage(),
                 pod.name(),
-                worker.report().restart()),
+                worker.report().restart());
+        workers.put(
+            new ReachableWorker(pod.uid(), incarnation),
             new InetSocketAddress(uri.getHost(), uri.getPort()));
       }
     }

@@ -60,6 +60,7 @@ final class WorkerPodReader {
     return new WorkerPod(
         labelsOf(pod),
         metadata.getName(),
+        metadata.getUid(),
         Objects.requireNonNullElse(status.getPhase(), "Pending"),
         isRunning
             ? ContainerPhase.RUNNING

@@ -12,6 +12,7 @@ package io.hamstring.operator.telemetry;
 public record WorkerPod(
     StagePodLabels labels,
     String name,
+    String uid,
     String phase,
     ContainerPhase containerPhase,
     int restarts,

@@ -29,9 +29,11 @@ class StageSnapshotTest {
     assertThat(snapshot.directlyReachable())
         .isEqualTo(
             Map.of(
-                new Incarnation("security", "dns", "detector", pod(0), 3),
+                new ReachableWorker(
+                    "uid-" + pod(0), new Incarnation("security", "dns", "detector", pod(0), 3)),
                 new InetSocketAddress("10.0.0.1", 8080),
-                new Incarnation("security", "dns", "detector", pod(2), 1),
+                new ReachableWorker(
+                    "uid-" + pod(2), new Incarnation("security", "dns", "detector", pod(2), 1)),
                 new InetSocketAddress("fd00::3", 8080)));
   }
 }

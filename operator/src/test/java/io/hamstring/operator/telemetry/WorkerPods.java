@@ -17,7 +17,14 @@ public final class WorkerPods {
 
   /** A running pod with the sidecar of a service mesh. */
   public static WorkerPod withProxy(String name, URI reportUri) {
-    return of(STAGE, name, ContainerPhase.RUNNING, 0, true, true, false, true, reportUri);
+    return of(
+        STAGE, name, "uid-" + name, ContainerPhase.RUNNING, 0, true, true, false, true, reportUri);
+  }
+
+  /** A running pod that has the name of a deleted one. */
+  public static WorkerPod recreated(StageKey stage, String name) {
+    return of(
+        stage, name, "new-uid-" + name, ContainerPhase.RUNNING, 0, true, true, false, false, null);
   }
 
   public static WorkerPod of(
@@ -32,6 +39,7 @@ public final class WorkerPods {
     return of(
         stage,
         name,
+        "uid-" + name,
         containerPhase,
         lastDeadRestart,
         containerReady,
@@ -44,6 +52,7 @@ public final class WorkerPods {
   private static WorkerPod of(
       StageKey stage,
       String name,
+      String uid,
       ContainerPhase containerPhase,
       long lastDeadRestart,
       boolean containerReady,
@@ -54,6 +63,7 @@ public final class WorkerPods {
     return new WorkerPod(
         StagePodLabels.of(stage),
         name,
+        uid,
         "Running",
         containerPhase,
         0,

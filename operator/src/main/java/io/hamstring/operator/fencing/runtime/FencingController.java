@@ -1,13 +1,13 @@
 package io.hamstring.operator.fencing.runtime;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.hamstring.contract.names.Incarnation;
 import io.hamstring.operator.fencing.AdminCallResult.Kind;
 import io.hamstring.operator.fencing.DeadWorker;
 import io.hamstring.operator.fencing.FencingCause;
 import io.hamstring.operator.fencing.FencingTask;
 import io.hamstring.operator.fencing.FrozenWorkerDetector;
 import io.hamstring.operator.fencing.GhostMemberDetector;
+import io.hamstring.operator.fencing.ReachableWorker;
 import io.hamstring.operator.fencing.StageFencingConfig;
 import io.hamstring.operator.fencing.StageSnapshot;
 import io.hamstring.operator.fencing.WorkerPodListener;
@@ -177,12 +177,13 @@ public final class FencingController implements WorkerPodListener, AutoCloseable
    * left its group itself; if it could not, the kubelet's report or the deletion of the pod says
    * so.
    */
-  private void onProcessEnded(Incarnation worker) {
+  private void onProcessEnded(ReachableWorker ended) {
+    var worker = ended.incarnation();
     var stage = new PipelineKey(worker.namespace(), worker.pipeline()).stage(worker.stage());
     thread.execute(
         () ->
             pods.podsOf(stage).stream()
-                .filter(pod -> pod.name().equals(worker.pod()))
+                .filter(pod -> pod.uid().equals(ended.podUid()))
                 .forEach(
                     pod -> {
                       if (pod.terminating()) {
@@ -210,7 +211,7 @@ public final class FencingController implements WorkerPodListener, AutoCloseable
   public void onPolled(Set<PipelineKey> polled) {
     thread.execute(
         () -> {
-          var reachable = new HashMap<Incarnation, InetSocketAddress>();
+          var reachable = new HashMap<ReachableWorker, InetSocketAddress>();
           polled.stream()
               .filter(pipelines::containsKey)
               .flatMap(key -> pipelines.get(key).stages().stream())

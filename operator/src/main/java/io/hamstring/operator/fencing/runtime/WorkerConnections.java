@@ -3,6 +3,7 @@ package io.hamstring.operator.fencing.runtime;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.hamstring.contract.names.Incarnation;
+import io.hamstring.operator.fencing.ReachableWorker;
 import io.hamstring.operator.runtime.TaskThread;
 import io.hamstring.operator.runtime.WorkQueue;
 import io.hamstring.operator.telemetry.PipelineKey;
@@ -54,18 +55,18 @@ final class WorkerConnections implements AutoCloseable {
   private static final byte[] REQUEST =
       "GET /report HTTP/1.1\r\nHost: worker\r\n\r\n".getBytes(US_ASCII);
 
-  private final Consumer<Incarnation> onDeath;
+  private final Consumer<ReachableWorker> onDeath;
   private final Selector selector;
   private final TaskThread thread = new TaskThread("worker-connections");
   private final WorkQueue<Runnable> attempts =
       new WorkQueue<>("worker-connection-attempts", Runnable::run);
   // The workers with a connection, or for which one is being opened.
-  private final Map<Incarnation, InetSocketAddress> workers = new ConcurrentHashMap<>();
+  private final Map<ReachableWorker, InetSocketAddress> workers = new ConcurrentHashMap<>();
   private volatile boolean mustCloseConnections;
   // Used by the thread only.
   private final ByteBuffer ignored = ByteBuffer.allocate(4096);
 
-  WorkerConnections(Consumer<Incarnation> onDeath) {
+  WorkerConnections(Consumer<ReachableWorker> onDeath) {
     this.onDeath = onDeath;
     try {
       this.selector = Selector.open();
@@ -82,10 +83,10 @@ final class WorkerConnections implements AutoCloseable {
    * @param reachable the container starts that answered at these addresses. So if a pod refuses
    *     connections later, this start is dead.
    */
-  void keepOnly(Set<PipelineKey> pipelines, Map<Incarnation, InetSocketAddress> reachable) {
+  void keepOnly(Set<PipelineKey> pipelines, Map<ReachableWorker, InetSocketAddress> reachable) {
     if (workers
         .keySet()
-        .removeIf(known -> !reachable.containsKey(known) && isOf(pipelines, known))) {
+        .removeIf(known -> !reachable.containsKey(known) && isOf(pipelines, known.incarnation()))) {
       mustCloseConnections = true;
       selector.wakeup();
     }
@@ -96,13 +97,13 @@ final class WorkerConnections implements AutoCloseable {
     return pipelines.contains(new PipelineKey(worker.namespace(), worker.pipeline()));
   }
 
-  void keep(Incarnation worker, InetSocketAddress address) {
+  void keep(ReachableWorker worker, InetSocketAddress address) {
     if (workers.putIfAbsent(worker, address) == null) {
       attempts.add(() -> open(worker, address));
     }
   }
 
-  private void open(Incarnation worker, InetSocketAddress address) {
+  private void open(ReachableWorker worker, InetSocketAddress address) {
     try {
       var channel = connect(address);
       channel.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
@@ -125,7 +126,7 @@ final class WorkerConnections implements AutoCloseable {
       if (mustCloseConnections) {
         mustCloseConnections = false;
         selector.keys().stream()
-            .filter(key -> !workers.containsKey((Incarnation) key.attachment()))
+            .filter(key -> !workers.containsKey((ReachableWorker) key.attachment()))
             .forEach(key -> close(key.channel()));
       }
     } catch (IOException failed) {
@@ -144,7 +145,7 @@ final class WorkerConnections implements AutoCloseable {
       LOG.debug("a worker's process ended before it read all data", reset);
     }
     close(channel);
-    var worker = (Incarnation) key.attachment();
+    var worker = (ReachableWorker) key.attachment();
     var address = workers.remove(worker);
     if (address != null) {
       attempts.add(() -> check(worker, address, 1, 0));
@@ -156,7 +157,7 @@ final class WorkerConnections implements AutoCloseable {
    * kernel closes its sockets one after another. If the worker is alive, the next poll leads to a
    * new connection.
    */
-  private void check(Incarnation worker, InetSocketAddress address, int attempt, int refusals) {
+  private void check(ReachableWorker worker, InetSocketAddress address, int attempt, int refusals) {
     int refused = 0;
     int cost = 1;
     try {
@@ -178,7 +179,7 @@ final class WorkerConnections implements AutoCloseable {
   }
 
   private void checkLater(
-      Incarnation worker, InetSocketAddress address, int attempt, int refusals) {
+      ReachableWorker worker, InetSocketAddress address, int attempt, int refusals) {
     if (attempt <= MAX_ATTEMPTS) {
       attempts.addAfter(() -> check(worker, address, attempt, refusals), RETRY_DELAY);
     }

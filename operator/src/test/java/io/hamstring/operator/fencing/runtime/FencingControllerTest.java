@@ -11,6 +11,7 @@ import io.hamstring.broker.BrokerOptions;
 import io.hamstring.broker.BrokerProcess;
 import io.hamstring.operator.fencing.FencingCause;
 import io.hamstring.operator.telemetry.WorkerPod.ContainerPhase;
+import io.hamstring.operator.telemetry.WorkerPods;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -136,6 +137,26 @@ class FencingControllerTest {
       assertThat(group.ended.get(0).hasRemovedMember()).isTrue();
       assertThat(group.ended.get(0).deadWorker().restart()).isEqualTo(1);
       assertThat(group.ended.get(0).deadWorker().cause()).isEqualTo(FencingCause.TERMINATED);
+    }
+  }
+
+  @Test
+  void refusedConnectionDoesNotFenceANewPodWithTheSameName() throws Exception {
+    try (var other = group.join("classic", "a", 1);
+        var successor = group.join("classic", "b", 1);
+        var serverOfOther = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+      var serverOfDeleted = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+      awaitAssignment(other, successor);
+      group.pods.add(group.running("a", serverOfOther));
+      group.pods.add(group.running("b", serverOfDeleted));
+      group.observe(Instant.now());
+      var connection = serverOfDeleted.accept();
+      group.pods.set(1, WorkerPods.recreated(group.key(), group.pod("b")));
+
+      serverOfDeleted.close();
+      connection.close();
+
+      await().during(Duration.ofSeconds(2)).atMost(PATIENCE).until(group.ended::isEmpty);
     }
   }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.hamstring.contract.names.Incarnation;
+import io.hamstring.operator.fencing.ReachableWorker;
 import io.hamstring.operator.telemetry.PipelineKey;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -30,7 +31,7 @@ class WorkerConnectionsTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-  private final List<Incarnation> dead = new CopyOnWriteArrayList<>();
+  private final List<ReachableWorker> dead = new CopyOnWriteArrayList<>();
   private final WorkerConnections connections = new WorkerConnections(dead::add);
   private ServerSocket other;
 
@@ -56,12 +57,13 @@ class WorkerConnectionsTest {
     return (InetSocketAddress) server.getLocalSocketAddress();
   }
 
-  private static Incarnation worker(String pod, long restart) {
-    return new Incarnation("security", "dns", "detector", pod, restart);
+  private static ReachableWorker worker(String pod, long restart) {
+    return new ReachableWorker(
+        "uid-" + pod, new Incarnation("security", "dns", "detector", pod, restart));
   }
 
   /** A death can be reported twice, if the connection was cut shortly before. */
-  private void awaitDead(Incarnation worker) {
+  private void awaitDead(ReachableWorker worker) {
     await().atMost(PATIENCE).untilAsserted(() -> assertThat(dead).containsOnly(worker));
   }
 
