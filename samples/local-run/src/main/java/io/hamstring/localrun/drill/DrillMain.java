@@ -13,6 +13,7 @@ import io.hamstring.localrun.runtime.RunFolder;
 import io.hamstring.localrun.view.RunPage;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,8 @@ import picocli.CommandLine.Mixin;
  */
 @Command(name = "drill.sh")
 public final class DrillMain implements Callable<Integer> {
+
+  private static final String PAGE = "report.html";
 
   private final Map<String, DrillRun.Result> results = new LinkedHashMap<>();
   private final RunPage page = new RunPage();
@@ -48,6 +51,7 @@ public final class DrillMain implements Callable<Integer> {
     options.validate();
     try (var folder = RunFolder.create("drill-runs")) {
       System.out.println("logs: " + folder.path());
+      System.out.println("report: " + options.report.resolve(PAGE));
       var worker =
           LocalCluster.workerCommand(List.of(RunFolder.module().resolve("target/classes")));
       // A worker that returns at once would hide how the others take over its partitions.
@@ -69,6 +73,7 @@ public final class DrillMain implements Callable<Integer> {
     } catch (IOException e) {
       throw new RunFailedException(e.getMessage());
     }
+    DrillSummary.of(results.values()).lines().forEach(System.out::println);
     boolean passed = results.values().stream().allMatch(result -> result.isPassed(options));
     return (passed ? ExitStatus.OK : ExitStatus.FAILED).code();
   }
@@ -81,13 +86,19 @@ public final class DrillMain implements Callable<Integer> {
     report.put("fencing", options.fencing == Fencing.ON);
     report.put("standby", options.standby);
     report.put("kubeletDelayMillis", options.kubeletDelay.toMillis());
+    report.put(
+        "returnAfterMillis", options.returnAfter == null ? null : options.returnAfter.toMillis());
+    report.put("rate", options.rate);
+    var summary = DrillSummary.of(results.values());
+    report.put("summary", summary);
     report.put("runs", results);
     new ObjectMapper()
         .enable(SerializationFeature.INDENT_OUTPUT)
         .writeValue(options.report.resolve("report.json").toFile(), report);
-    var path = options.report.resolve("report.html");
+    var lines = new ArrayList<>(summary.lines());
+    results.forEach((name, result) -> lines.add(name + ": " + result));
     page.write(
-        path,
+        options.report.resolve(PAGE),
         "Drill: %s, %s, fencing %s, %d standby workers"
             .formatted(
                 options.fault,
@@ -95,7 +106,6 @@ public final class DrillMain implements Callable<Integer> {
                 options.fencing == Fencing.ON ? "on" : "off",
                 options.standby),
         List.copyOf(results.keySet()),
-        results.entrySet().stream().map(run -> run.getKey() + ": " + run.getValue()).toList());
-    System.out.println("report: " + path);
+        lines);
   }
 }
