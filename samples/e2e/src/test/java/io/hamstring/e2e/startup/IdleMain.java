@@ -7,19 +7,11 @@ import io.hamstring.broker.BrokerProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.ThreadLocalRandom;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
  * Measures the CPU time of an idle worker and of its broker, compared with a JVM that only runs a
@@ -30,12 +22,12 @@ public final class IdleMain {
   private static final String IN = "in";
   private static final String OUT = "out";
   private static final int ROUNDS = 3;
-  private static final int RECORDS = 40;
 
   /** In this time after its start, a JVM loads its last classes and compiles much. */
   private static final Duration SETTLING_TIME = Duration.ofSeconds(20);
 
   private static final Duration MEASURED_TIME = Duration.ofSeconds(30);
+  private static final Duration WARM_UP_TIME = Duration.ofMinutes(1);
 
   private final BrokerProcess broker;
   private final ImageProcesses processes;
@@ -54,19 +46,19 @@ public final class IdleMain {
     try (var broker = BrokerProcess.start(BrokerOptions.withDefaults(folder.resolve("broker")));
         var admin =
             Admin.create(Map.<String, Object>of("bootstrap.servers", broker.bootstrapServers()))) {
-      admin
-          .createTopics(List.of(new NewTopic(IN, 6, (short) 1), new NewTopic(OUT, 6, (short) 1)))
-          .all()
-          .get();
+      var output =
+          new NewTopic(OUT, 6, (short) 1)
+              .configs(Map.of("message.timestamp.type", "LogAppendTime"));
+      admin.createTopics(List.of(new NewTopic(IN, 6, (short) 1), output)).all().get();
       var root = Path.of(System.getProperty("hamstring.root"));
-      new IdleMain(broker, new ImageProcesses(root, folder, broker.bootstrapServers()))
-          .measure(rounds);
+      var idle = new IdleMain(broker, new ImageProcesses(root, folder, broker.bootstrapServers()));
+      idle.measureCpu(rounds);
+      idle.measureLatency();
     }
   }
 
-  private void measure(int rounds) throws Exception {
+  private void measureCpu(int rounds) throws Exception {
     System.out.println("percent of a core     consumer  its broker   worker  its broker  ratio");
-    var delays = new ArrayList<Double>();
     for (var round = 1; round <= rounds; round++) {
       // Without clients, the broker needs some CPU time, too.
       pause(SETTLING_TIME);
@@ -78,7 +70,6 @@ public final class IdleMain {
       Load worker;
       try (var process = processes.worker("round-" + round, "logserver", "collector", IN)) {
         worker = loadOf(process);
-        delays.addAll(delays());
       }
       System.out.printf(
           Locale.ROOT,
@@ -90,12 +81,18 @@ public final class IdleMain {
           worker.broker() - alone,
           worker.process() / consumer.process());
     }
-    delays.sort(null);
-    System.out.printf(
-        Locale.ROOT,
-        "the next record is in the output after %.1f ms (p50), %.1f ms (p90)%n",
-        delays.get(delays.size() / 2),
-        delays.get(delays.size() * 9 / 10));
+  }
+
+  private void measureLatency() throws Exception {
+    try (var worker = processes.worker("latency", "logserver", "collector", IN);
+        var latency = new NextRecordLatency(broker.bootstrapServers(), IN, OUT)) {
+      worker.timeUntilReady();
+      pause(SETTLING_TIME);
+      System.out.println("the output of the next record");
+      System.out.println("  new worker:  " + latency.measure());
+      latency.warmUp(WARM_UP_TIME);
+      System.out.println("  warm worker: " + latency.measure());
+    }
   }
 
   private Load loadOf(PinnedProcess process) throws InterruptedException {
@@ -119,46 +116,6 @@ public final class IdleMain {
     return ProcessHandle.of(pid)
         .flatMap(process -> process.info().totalCpuDuration())
         .orElseThrow();
-  }
-
-  /** The milliseconds from sending a record until its output is committed, one after the other. */
-  private List<Double> delays() {
-    var delays = new ArrayList<Double>();
-    try (var producer =
-            new KafkaProducer<>(
-                Map.<String, Object>of(
-                    "bootstrap.servers", broker.bootstrapServers(), "linger.ms", 0),
-                new StringSerializer(),
-                new StringSerializer());
-        var consumer =
-            new KafkaConsumer<>(
-                Map.<String, Object>of(
-                    "bootstrap.servers",
-                    broker.bootstrapServers(),
-                    "isolation.level",
-                    "read_committed"),
-                new StringDeserializer(),
-                new StringDeserializer())) {
-      consumer.assign(
-          consumer.partitionsFor(OUT).stream()
-              .map(info -> new TopicPartition(OUT, info.partition()))
-              .toList());
-      consumer.seekToEnd(consumer.assignment());
-      consumer.assignment().forEach(consumer::position);
-      // The first record loads classes.
-      for (var record = 0; record <= RECORDS; record++) {
-        consumer.poll(Duration.ofMillis(ThreadLocalRandom.current().nextInt(300, 800)));
-        var began = System.nanoTime();
-        producer.send(new ProducerRecord<>(IN, "a line"));
-        while (consumer.poll(Duration.ofSeconds(1)).isEmpty()) {
-          continue;
-        }
-        if (record > 0) {
-          delays.add((System.nanoTime() - began) / 1e6);
-        }
-      }
-    }
-    return delays;
   }
 
   private static void pause(Duration duration) {
