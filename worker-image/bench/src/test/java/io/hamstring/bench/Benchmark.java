@@ -84,7 +84,7 @@ final class Benchmark implements AutoCloseable {
   /** Writes the input for {@link #throughput}, distributed evenly to all partitions. */
   void writeInput(long records) {
     inputRecords = records;
-    await(admin.createTopics(List.of(topic(INPUT))).all());
+    createTopic(INPUT);
     try (var producer = producer(20)) {
       for (long i = 0; i < records; i++) {
         int partition = (int) (i % PARTITIONS);
@@ -191,7 +191,7 @@ final class Benchmark implements AutoCloseable {
    */
   Latency latency(Candidate candidate, double rate, Duration window) {
     var input = "latency-input-" + runs;
-    await(admin.createTopics(List.of(topic(input))).all());
+    createTopic(input);
     var task = newTask(candidate, input);
     var stopped = new AtomicBoolean();
     double[] millis;
@@ -283,7 +283,7 @@ final class Benchmark implements AutoCloseable {
 
   private CopyTask newTask(Candidate candidate, String input) {
     var name = candidate.name() + "-" + ++runs;
-    await(admin.createTopics(List.of(topic(name))).all());
+    createTopic(name);
     try {
       return new CopyTask(
           bootstrapServers,
@@ -296,8 +296,15 @@ final class Benchmark implements AutoCloseable {
     }
   }
 
-  private static NewTopic topic(String name) {
-    return new NewTopic(name, PARTITIONS, (short) 1);
+  /**
+   * Also waits until the broker leads all partitions. If it rejects the first batch of a producer
+   * but accepts the second, the producer repeats the first one until its delivery times out.
+   */
+  private void createTopic(String name) {
+    await(admin.createTopics(List.of(new NewTopic(name, PARTITIONS, (short) 1))).all());
+    try (var reader = reader(name)) {
+      reader.endOffsets(reader.assignment());
+    }
   }
 
   private static void await(KafkaFuture<Void> answer) {
