@@ -13,7 +13,6 @@ import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
-import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
@@ -55,19 +54,33 @@ final class WorkerConnections implements AutoCloseable {
   private static final byte[] REQUEST =
       "GET /report HTTP/1.1\r\nHost: worker\r\n\r\n".getBytes(US_ASCII);
 
+  /**
+   * Older connections are replaced. Some firewalls drop an idle connection after four minutes
+   * without closing it, and workers close it after an hour.
+   */
+  private static final Duration MAX_AGE = Duration.ofMinutes(3);
+
+  private record Connection(ReachableWorker worker, InetSocketAddress address, long openedAt) {}
+
   private final Consumer<ReachableWorker> onDeath;
+  private final Duration maxAge;
   private final Selector selector;
   private final TaskThread thread = new TaskThread("worker-connections");
   private final WorkQueue<Runnable> attempts =
       new WorkQueue<>("worker-connection-attempts", Runnable::run);
   // The workers with a connection, or for which one is being opened.
-  private final Map<ReachableWorker, InetSocketAddress> workers = new ConcurrentHashMap<>();
+  private final Map<ReachableWorker, Connection> workers = new ConcurrentHashMap<>();
   private volatile boolean mustCloseConnections;
   // Used by the thread only.
   private final ByteBuffer ignored = ByteBuffer.allocate(4096);
 
   WorkerConnections(Consumer<ReachableWorker> onDeath) {
+    this(onDeath, MAX_AGE);
+  }
+
+  WorkerConnections(Consumer<ReachableWorker> onDeath, Duration maxAge) {
     this.onDeath = onDeath;
+    this.maxAge = maxAge;
     try {
       this.selector = Selector.open();
     } catch (IOException noDescriptor) {
@@ -84,13 +97,12 @@ final class WorkerConnections implements AutoCloseable {
    *     connections later, this start is dead.
    */
   void keepOnly(Set<PipelineKey> pipelines, Map<ReachableWorker, InetSocketAddress> reachable) {
-    if (workers
+    workers
         .keySet()
-        .removeIf(known -> !reachable.containsKey(known) && isOf(pipelines, known.incarnation()))) {
-      mustCloseConnections = true;
-      selector.wakeup();
-    }
+        .removeIf(known -> !reachable.containsKey(known) && isOf(pipelines, known.incarnation()));
     reachable.forEach(this::keep);
+    mustCloseConnections = true;
+    selector.wakeup();
   }
 
   private static boolean isOf(Set<PipelineKey> pipelines, Incarnation worker) {
@@ -98,26 +110,30 @@ final class WorkerConnections implements AutoCloseable {
   }
 
   void keep(ReachableWorker worker, InetSocketAddress address) {
-    if (workers.putIfAbsent(worker, address) == null) {
-      attempts.add(() -> open(worker, address));
+    var known = workers.get(worker);
+    long now = System.nanoTime();
+    if (known == null || now - known.openedAt() >= maxAge.toNanos()) {
+      var connection = new Connection(worker, address, now);
+      workers.put(worker, connection);
+      attempts.add(() -> open(connection));
     }
   }
 
-  private void open(ReachableWorker worker, InetSocketAddress address) {
+  private void open(Connection connection) {
     try {
-      var channel = connect(address);
-      channel.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
+      var channel = connect(connection.address());
       channel.configureBlocking(false);
-      channel.register(selector, SelectionKey.OP_READ, worker);
-      if (!workers.containsKey(worker)) {
-        mustCloseConnections = true;
-      }
+      channel.register(selector, SelectionKey.OP_READ, connection);
       selector.wakeup();
       channel.write(ByteBuffer.wrap(REQUEST));
     } catch (IOException failed) {
       // The operator tries again after the next poll.
-      workers.remove(worker);
+      workers.remove(connection.worker(), connection);
     }
+  }
+
+  private boolean isCurrent(Connection connection) {
+    return connection.equals(workers.get(connection.worker()));
   }
 
   private void awaitClosedConnections() {
@@ -126,7 +142,7 @@ final class WorkerConnections implements AutoCloseable {
       if (mustCloseConnections) {
         mustCloseConnections = false;
         selector.keys().stream()
-            .filter(key -> !workers.containsKey((ReachableWorker) key.attachment()))
+            .filter(key -> !isCurrent((Connection) key.attachment()))
             .forEach(key -> close(key.channel()));
       }
     } catch (IOException failed) {
@@ -145,10 +161,9 @@ final class WorkerConnections implements AutoCloseable {
       LOG.debug("a worker's process ended before it read all data", reset);
     }
     close(channel);
-    var worker = (ReachableWorker) key.attachment();
-    var address = workers.remove(worker);
-    if (address != null) {
-      attempts.add(() -> check(worker, address, 1, 0));
+    var closed = (Connection) key.attachment();
+    if (workers.remove(closed.worker(), closed)) {
+      attempts.add(() -> check(closed.worker(), closed.address(), 1, 0));
     }
   }
 
@@ -200,7 +215,10 @@ final class WorkerConnections implements AutoCloseable {
   }
 
   boolean isAnotherReachable() {
-    return workers.values().stream().limit(MAX_OTHERS).anyMatch(WorkerConnections::isAccepted);
+    return workers.values().stream()
+        .limit(MAX_OTHERS)
+        .map(Connection::address)
+        .anyMatch(WorkerConnections::isAccepted);
   }
 
   private static boolean isAccepted(InetSocketAddress address) {

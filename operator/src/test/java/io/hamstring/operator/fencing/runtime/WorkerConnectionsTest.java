@@ -121,6 +121,29 @@ class WorkerConnectionsTest {
   }
 
   @Test
+  void oldConnectionIsReplacedAndTheNewOneShowsADeath() throws IOException {
+    var server = listen(0);
+    var reachable = Map.of(worker("a", 1), address(server), worker("other", 1), address(other));
+    try (var shortLived = new WorkerConnections(dead::add, Duration.ZERO)) {
+      shortLived.keepOnly(Set.of(), reachable);
+      var old = server.accept();
+      old.setSoTimeout((int) PATIENCE.toMillis());
+      assertThat(old.getInputStream().read()).isPositive();
+
+      shortLived.keepOnly(Set.of(), reachable);
+
+      var replacement = server.accept();
+      assertThat(replacement.getInputStream().read()).isPositive();
+      // Returns when the operator has closed the old connection.
+      old.getInputStream().readAllBytes();
+      assertThat(dead).isEmpty();
+      server.close();
+      replacement.close();
+      awaitDead(worker("a", 1));
+    }
+  }
+
+  @Test
   void noAnswerIsNoRefusal() throws IOException {
     var clients = new ArrayList<Socket>();
     var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
