@@ -91,13 +91,17 @@ public record StageSnapshot(
         .findFirst();
   }
 
-  /** The workers that answered in this poll themselves, not through a proxy. */
+  /**
+   * The workers that answer themselves, not through a proxy. If this poll had no time to ask a
+   * worker, its earlier answer counts.
+   */
   public Map<ReachableWorker, InetSocketAddress> directlyReachable() {
     var pipeline = stage.key().pipeline();
     var workers = new HashMap<ReachableWorker, InetSocketAddress>();
     for (var worker : observation.workers()) {
       var pod = pods.get(worker.pod());
-      if (worker.hasNewReport() && pod != null && pod.reportUri() != null && !pod.hasProxy()) {
+      boolean answers = worker.wasPolled() ? worker.hasNewReport() : worker.report() != null;
+      if (answers && pod != null && pod.reportUri() != null && !pod.hasProxy()) {
         var uri = URI.create(pod.reportUri());
         var incarnation =
             new Incarnation(

@@ -36,4 +36,15 @@ class StageSnapshotTest {
                     "uid-" + pod(2), new Incarnation("security", "dns", "detector", pod(2), 1)),
                 new InetSocketAddress("fd00::3", 8080)));
   }
+
+  @Test
+  void workerThatWasNotPolledKeepsItsConnection() {
+    var snapshot =
+        StageSnapshots.at(0)
+            .pod(WorkerPods.running(pod(0), URI.create("http://10.0.0.1:8080/report")))
+            .notPolled(0)
+            .build();
+
+    assertThat(snapshot.directlyReachable()).containsValue(new InetSocketAddress("10.0.0.1", 8080));
+  }
 }

@@ -145,10 +145,18 @@ final class StageSnapshots {
     return this;
   }
 
+  /** The worker answered an earlier poll, but this one had no time to ask it. */
   StageSnapshots notPolled(int number) {
+    var report = StageObservations.Report.of(pod(number), 1).report();
     workers.add(
         new WorkerObservation(
-            pod(number), "Running", false, 0, null, null, WorkerObservation.NOT_POLLED_IN_TIME));
+            pod(number),
+            "Running",
+            false,
+            0,
+            report,
+            T0.minusSeconds(1),
+            WorkerObservation.NOT_POLLED_IN_TIME));
     return this;
   }
 
