@@ -46,7 +46,7 @@ final class ReleasedPartitions {
 
   private static final Duration MAX_POLL_TIMEOUT = Duration.ofMillis(10);
 
-  /** Limits interruptions if partitions are not as free as they seem. */
+  /** For each start or removal. Limits interruptions if partitions are not as free as they seem. */
   private static final int MAX_JOINS = 4;
 
   private final Supplier<Future<ConsumerGroupDescription>> requests;
@@ -88,9 +88,9 @@ final class ReleasedPartitions {
   void memberRemoved() {
     if (!isSearching()) {
       owners.clear();
-      joins = 0;
       freeSince = null;
     }
+    joins = 0;
     endsAt = System.nanoTime() + SEARCH_TIME.toNanos();
     mustAskAgain = request != null;
   }
@@ -111,7 +111,7 @@ final class ReleasedPartitions {
    */
   boolean mustJoinAgain(Consumer<?, ?> consumer) {
     var memberId = consumer.groupMetadata().memberId();
-    if (!isSearching() || memberId.isEmpty() || joins >= MAX_JOINS) {
+    if (!isSearching() || memberId.isEmpty()) {
       return false;
     }
     long now = System.nanoTime();
@@ -129,12 +129,7 @@ final class ReleasedPartitions {
         return false;
       }
       nextRequestAt = now + INTERVAL_PER_MEMBER.multipliedBy(group.members().size()).toNanos();
-      boolean mustJoin = mustJoinAgain(group, memberId, consumer.assignment(), now);
-      joins += mustJoin ? 1 : 0;
-      if (joins == MAX_JOINS) {
-        endsAt = now + JOIN_TIME.toNanos();
-      }
-      return mustJoin;
+      return mustJoinAgain(group, memberId, consumer.assignment(), now);
     } catch (ExecutionException failed) {
       // The member waits for its next heartbeat.
       endsAt = now;
@@ -151,6 +146,17 @@ final class ReleasedPartitions {
    * @param assigned the partitions that the member has now
    */
   boolean mustJoinAgain(
+      ConsumerGroupDescription group, String memberId, Set<TopicPartition> assigned, long now) {
+    if (joins >= MAX_JOINS || !gainsByJoining(group, memberId, assigned, now)) {
+      return false;
+    }
+    if (++joins == MAX_JOINS) {
+      endsAt = now + JOIN_TIME.toNanos();
+    }
+    return true;
+  }
+
+  private boolean gainsByJoining(
       ConsumerGroupDescription group, String memberId, Set<TopicPartition> assigned, long now) {
     isClassic = group.type() == GroupType.CLASSIC;
     var self =

@@ -48,6 +48,21 @@ class ReleasedPartitionsTest {
   }
 
   @Test
+  void aMemberJoinsAtMostFourTimesForEachRemoval() {
+    var joining = member(JOINING, 2, Set.of(), Set.of(0));
+    // The search is still going on at the second removal.
+    millis = Duration.ofNanos(System.nanoTime()).plusMinutes(1).toMillis();
+
+    for (int removal = 0; removal < 2; removal++) {
+      releasedPartitions.memberRemoved();
+      for (int join = 0; join < 4; join++) {
+        assertThat(mustJoin(Set.of(), joining)).isTrue();
+      }
+      assertThat(mustJoin(Set.of(), joining)).isFalse();
+    }
+  }
+
+  @Test
   void aPartOfTheShareWaitsForTheRest() {
     var joining = member(JOINING, 2, Set.of(), Set.of(0, 1));
     assertThat(mustJoin(Set.of(), joining, owner("old", 1, 0), owner("slow", 1, 1))).isFalse();
