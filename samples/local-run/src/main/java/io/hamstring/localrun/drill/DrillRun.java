@@ -250,7 +250,7 @@ final class DrillRun {
 
   /** Reads outputs until some seconds after the takeover, or after a frozen worker was resumed. */
   private void observe(String victim, double fault, List<String> workers)
-      throws InterruptedException {
+      throws RunFailedException, InterruptedException {
     if (options.fault == Fault.SIGSTOP) {
       pollUntil(fault + FREEZE_SECONDS);
       page.addEvent(name, now(), "SIGCONT");
@@ -261,8 +261,14 @@ final class DrillRun {
       meter.markReturn(now());
       page.addEvent(name, now(), "restart " + victim);
     }
-    while (now() < fault + MAX_TAKEOVER && !isOver(workers)) {
+    double deadline = (options.returnAfter == null ? fault : now()) + MAX_TAKEOVER;
+    while (now() < deadline && !isOver(workers)) {
       poll();
+    }
+    if (options.returnAfter != null && now() >= deadline) {
+      throw new RunFailedException(
+          "%s did not get its share of the partitions after its restart; see %s"
+              .formatted(victim, cluster.folder()));
     }
     pollUntil(now() + SECONDS_AFTER_TAKEOVER);
   }
