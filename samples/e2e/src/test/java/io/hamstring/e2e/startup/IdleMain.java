@@ -27,7 +27,11 @@ public final class IdleMain {
   private static final Duration SETTLING_TIME = Duration.ofSeconds(20);
 
   private static final Duration MEASURED_TIME = Duration.ofSeconds(30);
-  private static final Duration WARM_UP_TIME = Duration.ofMinutes(1);
+  private static final Duration WARM_UP_TIME = Duration.ofMinutes(3);
+
+  /** With the optimizing compiler, as in the benchmark. */
+  private static final List<String> FAST_BROKER =
+      List.of("-Xms384m", "-Xmx384m", "-XX:+UseSerialGC", "-XX:-UsePerfData");
 
   private final BrokerProcess broker;
   private final ImageProcesses processes;
@@ -43,18 +47,25 @@ public final class IdleMain {
   public static void main(String[] arguments) throws Exception {
     int rounds = arguments.length > 0 ? Integer.parseInt(arguments[0]) : ROUNDS;
     var folder = Files.createTempDirectory("idle");
-    try (var broker = BrokerProcess.start(BrokerOptions.withDefaults(folder.resolve("broker")));
-        var admin =
-            Admin.create(Map.<String, Object>of("bootstrap.servers", broker.bootstrapServers()))) {
+    // This broker has no optimizing compiler, whose work would disturb the measurement.
+    try (var broker = BrokerProcess.start(BrokerOptions.withDefaults(folder.resolve("cpu")))) {
+      withTopics(broker, folder).measureCpu(rounds);
+    }
+    var options = BrokerOptions.withDefaults(folder.resolve("fast")).withJvmOptions(FAST_BROKER);
+    try (var broker = BrokerProcess.start(options)) {
+      withTopics(broker, folder).measureLatency();
+    }
+  }
+
+  private static IdleMain withTopics(BrokerProcess broker, Path folder) throws Exception {
+    try (var admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()))) {
       var output =
           new NewTopic(OUT, 6, (short) 1)
               .configs(Map.of("message.timestamp.type", "LogAppendTime"));
       admin.createTopics(List.of(new NewTopic(IN, 6, (short) 1), output)).all().get();
-      var root = Path.of(System.getProperty("hamstring.root"));
-      var idle = new IdleMain(broker, new ImageProcesses(root, folder, broker.bootstrapServers()));
-      idle.measureCpu(rounds);
-      idle.measureLatency();
     }
+    var root = Path.of(System.getProperty("hamstring.root"));
+    return new IdleMain(broker, new ImageProcesses(root, folder, broker.bootstrapServers()));
   }
 
   private void measureCpu(int rounds) throws Exception {

@@ -48,6 +48,8 @@ final class ImageProcesses {
     var command =
         List.of(
             java,
+            // As in the image. These counters cost CPU time in an idle JVM.
+            "-XX:-UsePerfData",
             "-cp",
             String.join(":", path),
             MinimalConsumer.class.getName(),

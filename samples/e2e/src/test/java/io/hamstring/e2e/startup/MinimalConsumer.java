@@ -30,7 +30,12 @@ public final class MinimalConsumer implements ConsumerRebalanceListener {
             "enable.auto.commit",
             false,
             "auto.offset.reset",
-            "earliest");
+            "earliest",
+            // As in the worker.
+            "metric.reporters",
+            "",
+            "enable.metrics.push",
+            false);
     try (var consumer = new KafkaConsumer<>(settings, deserializer, deserializer)) {
       consumer.subscribe(List.of(arguments[2]), new MinimalConsumer());
       while (true) {
