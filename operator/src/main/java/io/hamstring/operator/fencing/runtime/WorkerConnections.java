@@ -110,19 +110,19 @@ final class WorkerConnections implements AutoCloseable {
   }
 
   void keep(ReachableWorker worker, InetSocketAddress address) {
-    var known = workers.get(worker);
-    long now = System.nanoTime();
-    if (known == null || now - known.openedAt() >= maxAge.toNanos()) {
-      var connection = new Connection(worker, address, now);
-      workers.put(worker, connection);
+    var connection = new Connection(worker, address, System.nanoTime());
+    var known = workers.putIfAbsent(worker, connection);
+    if (known == null || connection.openedAt() - known.openedAt() >= maxAge.toNanos()) {
       attempts.add(() -> open(connection));
     }
   }
 
+  /** An older connection counts until the new one is open. The next poll closes it. */
   private void open(Connection connection) {
     try {
       var channel = connect(connection.address());
       channel.configureBlocking(false);
+      workers.replace(connection.worker(), connection);
       channel.register(selector, SelectionKey.OP_READ, connection);
       selector.wakeup();
       channel.write(ByteBuffer.wrap(REQUEST));

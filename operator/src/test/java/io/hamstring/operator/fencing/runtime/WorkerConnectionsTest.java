@@ -134,11 +134,30 @@ class WorkerConnectionsTest {
 
       var replacement = server.accept();
       assertThat(replacement.getInputStream().read()).isPositive();
+      shortLived.keepOnly(Set.of(), Map.of());
       // Returns when the operator has closed the old connection.
       old.getInputStream().readAllBytes();
       assertThat(dead).isEmpty();
       server.close();
       replacement.close();
+      awaitDead(worker("a", 1));
+    }
+  }
+
+  @Test
+  void deathIsNoticedWhileTheConnectionIsBeingReplaced() throws IOException {
+    var server = listen(0);
+    var address = address(server);
+    try (var shortLived = new WorkerConnections(dead::add, Duration.ZERO)) {
+      shortLived.keep(worker("other", 1), address(other));
+      shortLived.keep(worker("a", 1), address);
+      var old = server.accept();
+      assertThat(old.getInputStream().read()).isPositive();
+      server.close();
+
+      shortLived.keep(worker("a", 1), address);
+      old.close();
+
       awaitDead(worker("a", 1));
     }
   }
