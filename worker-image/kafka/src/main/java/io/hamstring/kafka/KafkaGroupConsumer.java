@@ -165,7 +165,8 @@ final class KafkaGroupConsumer implements ConsumerClient {
 
   @Override
   public boolean mustJoinAgain() {
-    return releasedPartitions.mustJoinAgain(consumer);
+    return releasedPartitions.mustJoinAgain(
+        consumer.groupMetadata().memberId(), consumer::assignment);
   }
 
   /**

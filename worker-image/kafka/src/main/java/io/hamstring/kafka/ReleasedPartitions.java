@@ -14,7 +14,6 @@ import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.MemberDescription;
-import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
@@ -109,8 +108,7 @@ final class ReleasedPartitions {
    * Whether the member has to join again to get partitions. It never waits for the brokers: it
    * sends a request, and a later call evaluates the answer.
    */
-  boolean mustJoinAgain(Consumer<?, ?> consumer) {
-    var memberId = consumer.groupMetadata().memberId();
+  boolean mustJoinAgain(String memberId, Supplier<Set<TopicPartition>> assigned) {
     if (!isSearching() || memberId.isEmpty()) {
       return false;
     }
@@ -121,15 +119,16 @@ final class ReleasedPartitions {
     if (request == null || !request.isDone()) {
       return false;
     }
+    var answer = request;
+    request = null;
+    if (mustAskAgain) {
+      mustAskAgain = false;
+      return false;
+    }
     try {
-      var group = request.get();
-      request = null;
-      if (mustAskAgain) {
-        mustAskAgain = false;
-        return false;
-      }
+      var group = answer.get();
       nextRequestAt = now + INTERVAL_PER_MEMBER.multipliedBy(group.members().size()).toNanos();
-      return mustJoinAgain(group, memberId, consumer.assignment(), now);
+      return mustJoinAgain(group, memberId, assigned.get(), now);
     } catch (ExecutionException failed) {
       // The member waits for its next heartbeat.
       endsAt = now;

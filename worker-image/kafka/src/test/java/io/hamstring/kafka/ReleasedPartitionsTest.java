@@ -10,12 +10,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.MemberAssignment;
 import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
@@ -60,6 +63,25 @@ class ReleasedPartitionsTest {
       }
       assertThat(mustJoin(Set.of(), joining)).isFalse();
     }
+  }
+
+  @Test
+  void aFailedRequestEndsOnlyTheCurrentSearch() {
+    var requests = new AtomicInteger();
+    var search =
+        new ReleasedPartitions(
+            () -> {
+              requests.incrementAndGet();
+              return CompletableFuture.failedFuture(new KafkaException("no coordinator"));
+            });
+    search.mustJoinAgain(JOINING, Set::of);
+    search.mustJoinAgain(JOINING, Set::of);
+    assertThat(requests).hasValue(1);
+
+    search.memberRemoved();
+    search.mustJoinAgain(JOINING, Set::of);
+
+    assertThat(requests).hasValue(2);
   }
 
   @Test
