@@ -267,7 +267,7 @@ final class DrillRun {
     }
     if (options.returnAfter != null && now() >= deadline) {
       throw new RunFailedException(
-          "%s did not get its share of the partitions after its restart; see %s"
+          "the workers did not share the partitions evenly after %s restarted; see %s"
               .formatted(victim, cluster.folder()));
     }
     pollUntil(now() + SECONDS_AFTER_TAKEOVER);
