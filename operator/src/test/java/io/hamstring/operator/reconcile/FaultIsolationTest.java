@@ -13,9 +13,11 @@ import java.util.List;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Pipelines with unreachable clusters or invalid specs do not affect others. */
+@Tag("slow")
 class FaultIsolationTest {
 
   private static final int GOOD = 50;

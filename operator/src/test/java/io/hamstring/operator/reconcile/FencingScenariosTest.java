@@ -17,10 +17,12 @@ import org.apache.kafka.clients.admin.Admin;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The operator fences a dead worker, with a mock Kubernetes API and a real broker. */
+@Tag("slow")
 class FencingScenariosTest {
 
   private static final String NAME = "fenced";

@@ -10,9 +10,11 @@ import java.util.Set;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The operator has no permissions in one of several watched namespaces. */
+@Tag("slow")
 class ForbiddenNamespaceTest {
 
   private static final String CLOSED = "closed";

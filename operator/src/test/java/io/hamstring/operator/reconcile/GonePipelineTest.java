@@ -13,12 +13,14 @@ import java.util.function.UnaryOperator;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A pipeline that is gone, or going, while the operator still has it in its cache: its objects
  * disappear one by one, and none may be created again.
  */
+@Tag("slow")
 class GonePipelineTest {
 
   private static final String PATH =

@@ -15,9 +15,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Secrets are created, changed and deleted in a mock Kubernetes API. */
+@Tag("slow")
 class SecretWatcherTest {
 
   private static final String HASH = "hamstring.io/secrets-hash";

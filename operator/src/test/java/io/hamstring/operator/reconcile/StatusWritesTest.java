@@ -9,9 +9,11 @@ import java.util.List;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What becomes of a status that the API server does not store as it is. */
+@Tag("slow")
 class StatusWritesTest {
 
   private static final String SPEC =

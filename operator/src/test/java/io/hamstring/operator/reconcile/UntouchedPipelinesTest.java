@@ -18,12 +18,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Resources and fields that the operator must not change: those of other owners, of paused
  * pipelines, and of external autoscalers.
  */
+@Tag("slow")
 class UntouchedPipelinesTest {
 
   private static MockApiServer api;

@@ -13,11 +13,13 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests a batch that was damaged on its way from the broker, not on the disk. */
 @ExtendWith(SharedKafkaExtension.class)
+@Tag("slow")
 class CorruptBatchesTest {
 
   private final TestKafka kafka;

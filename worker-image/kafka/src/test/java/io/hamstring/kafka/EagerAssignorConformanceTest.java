@@ -4,6 +4,7 @@ import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
 import io.hamstring.recovery.conformance.MembershipConformance;
 import io.hamstring.recovery.conformance.TestCluster;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
  * rebalance. Users may configure one.
  */
 @ExtendWith(SharedKafkaExtension.class)
+@Tag("slow")
 class EagerAssignorConformanceTest extends MembershipConformance {
 
   @TempDir Path folder;

@@ -18,12 +18,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests behavior of transactions that only real clients show. */
 @ExtendWith(SharedKafkaExtension.class)
+@Tag("slow")
 class KafkaTransactionTest {
 
   @TempDir Path state;

@@ -1,5 +1,6 @@
 package io.hamstring.kafka;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.EnumSource.Mode;
@@ -7,4 +8,5 @@ import org.junit.jupiter.params.provider.EnumSource.Mode;
 /** The oldest supported Kafka, which only knows the classic group protocol. */
 @ParameterizedClass
 @EnumSource(names = "KAFKA_3_9_.*", mode = Mode.MATCH_ANY)
+@Tag("slow")
 class OldestKafkaConformanceTest extends KafkaConformance {}

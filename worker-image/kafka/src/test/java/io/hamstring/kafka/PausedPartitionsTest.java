@@ -18,12 +18,14 @@ import java.util.stream.LongStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Pauses and resumes partitions at random while the client may keep only one response for them. */
 @ExtendWith(SharedKafkaExtension.class)
+@Tag("slow")
 class PausedPartitionsTest {
 
   private static final int PARTITIONS = 5;

@@ -29,10 +29,12 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Conditions about ghost members, blocked partitions and stalled partitions with a real broker. */
+@Tag("slow")
 class FencingConditionsTest {
 
   private static final Duration BOUND = Duration.ofSeconds(6);

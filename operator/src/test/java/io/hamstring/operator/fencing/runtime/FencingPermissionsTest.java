@@ -28,10 +28,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Fencing with missing permissions does as much as possible and reports the missing ones. */
+@Tag("slow")
 class FencingPermissionsTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(30);

@@ -13,10 +13,12 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The status page in a real browser, with the screenshots of the documentation. */
+@Tag("slow")
 class StatusPageTest {
 
   private static final Path SCREENSHOTS =

@@ -22,11 +22,13 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.DefaultHostResolver;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("slow")
 class NamespaceHostResolverTest {
 
   private static final Map<String, String> DNS =

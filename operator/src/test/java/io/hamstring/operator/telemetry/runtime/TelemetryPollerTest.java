@@ -45,10 +45,12 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Polling of a real broker. */
+@Tag("slow")
 class TelemetryPollerTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);

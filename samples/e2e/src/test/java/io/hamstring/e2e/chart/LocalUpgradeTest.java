@@ -8,11 +8,13 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 
 /**
  * Runs the upgrade tests with the API server of the local run. Helm's own records of releases are
  * not used: the rendered objects are applied as Helm 4 applies them.
  */
+@Tag("slow")
 class LocalUpgradeTest extends UpgradeContract {
 
   private static LocalApiServer server;

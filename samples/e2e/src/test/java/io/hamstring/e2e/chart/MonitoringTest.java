@@ -22,10 +22,12 @@ import java.util.stream.StreamSupport;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the chart's alerts and dashboards against the metrics that operator and worker export. */
+@Tag("slow")
 class MonitoringTest {
 
   private static final Pattern METRIC =

@@ -4,8 +4,10 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 
 /** Runs the tests with a kube-apiserver. Skipped if none is installed. */
+@Tag("slow")
 class RealApiServerContractTest extends ApiServerContract {
 
   private RealApiServer server;

@@ -9,9 +9,11 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the upgrade tests with Helm and a kube-apiserver. Skipped if none is installed. */
+@Tag("slow")
 class RealUpgradeTest extends UpgradeContract {
 
   @TempDir private static Path folder;

@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
  * a third of it for new objects. {@code .ci/nightly} runs it with 1,000 pipelines;
  * operator/docs/maintenance.md has the figures.
  */
+@Tag("slow")
 class ScaleTest {
 
   private static final int PIPELINES = Integer.getInteger("hamstring.scale.pipelines", 50);

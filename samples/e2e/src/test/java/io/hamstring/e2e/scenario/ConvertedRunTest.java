@@ -11,10 +11,12 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a pipeline that was converted from the configuration that HAMSTRING ships. */
+@Tag("slow")
 class ConvertedRunTest {
 
   private static final Path SHIPPED =

@@ -26,9 +26,11 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the operator when its connections to the API server are closed or become unresponsive. */
+@Tag("slow")
 class DeadConnectionsTest {
 
   private static final String CRD_RESOURCE =

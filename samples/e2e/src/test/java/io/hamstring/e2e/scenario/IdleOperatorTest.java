@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * watch for a minute, then a bookmark. The client renews each watch after 5 to 10 minutes; {@code
  * -Dhamstring.idle.seconds=900} covers that too.
  */
+@Tag("slow")
 class IdleOperatorTest {
 
   private static final String CRD_RESOURCE =

@@ -21,10 +21,12 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests leader election between operators in separate processes. */
+@Tag("slow")
 class LeaderChangeTest {
 
   private static final String CRD_RESOURCE =

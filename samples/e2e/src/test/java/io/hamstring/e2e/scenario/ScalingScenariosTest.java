@@ -11,6 +11,7 @@ import java.util.Collections;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests the number of workers of a stage, with real workers and a real broker. Waiting times are a
  * sixth of those in a cluster.
  */
+@Tag("slow")
 class ScalingScenariosTest {
 
   private static final String AUTOSCALED =

@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * each fault the stage must return to the desired roles, and every record must be processed exactly
  * once.
  */
+@Tag("slow")
 class StandbyScenariosTest {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(5);

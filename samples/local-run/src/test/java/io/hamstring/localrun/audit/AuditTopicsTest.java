@@ -35,10 +35,12 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Audits topics on a real broker, with transactions that the tests write. */
+@Tag("slow")
 class AuditTopicsTest {
 
   private static BrokerProcess broker;

@@ -11,9 +11,11 @@ import io.hamstring.localrun.apiserver.LocalApiServer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class ExitDelayTest {
 
   private static final Duration DELAY = Duration.ofSeconds(2);

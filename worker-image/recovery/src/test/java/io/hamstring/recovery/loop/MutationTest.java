@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Checks that {@link StageSimulation} or another test detects each defect of {@link Mutant}. The
  * defect is compiled and loaded instead of the original class.
  */
+@Tag("slow")
 class MutationTest {
 
   /** Seeds to try for each protocol; most defects are detected by the first one. */

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * a single broker (4.4.0) shuts down normally, it may mark a transaction as complete without
  * writing its markers, which blocks readers forever.
  */
+@Tag("slow")
 class BrokerOutageTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(90);

@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * batch.
  */
 @ExtendWith(SharedKafkaExtension.class)
+@Tag("slow")
 class BusyWaitingTest {
 
   /** More records than the worker accepts from its consumer, so that the consumer keeps some. */

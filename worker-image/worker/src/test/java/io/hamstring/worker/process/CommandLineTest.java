@@ -10,10 +10,12 @@ import io.hamstring.worker.runtime.WorkerProcess.ExitCode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the worker's process without a broker. */
+@Tag("slow")
 class CommandLineTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -43,12 +43,14 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs real workers with a failing sidecar or webhook. */
 @ExtendWith(SharedKafkaExtension.class)
+@Tag("slow")
 class ExternalServiceFailureTest {
 
   private static final ObjectMapper JSON = new ObjectMapper();

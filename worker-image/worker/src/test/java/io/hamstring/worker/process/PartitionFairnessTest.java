@@ -31,12 +31,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that a partition with a long backlog does not delay the records of other partitions. */
 @ExtendWith(SharedKafkaExtension.class)
+@Tag("slow")
 class PartitionFairnessTest {
 
   private static final int BACKLOG = 2_400;

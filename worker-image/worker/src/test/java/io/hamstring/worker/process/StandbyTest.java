@@ -21,12 +21,14 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Switches real workers between standby and active. */
 @ExtendWith(SharedKafkaExtension.class)
+@Tag("slow")
 class StandbyTest {
 
   private static final String TOKEN = "correct-horse";

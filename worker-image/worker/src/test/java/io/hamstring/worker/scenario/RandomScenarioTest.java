@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Runs one random scenario with one broker; {@code scenarios.sh --all} runs all of them. To repeat
  * a failure, use the seed in the test's name: {@code -Dhamstring.scenarios.seed=}.
  */
+@Tag("slow")
 class RandomScenarioTest {
 
   @TempDir static Path folder;

@@ -15,11 +15,13 @@ import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Measures how soon a killed worker commits again after a restart in the same pod. */
+@Tag("slow")
 class RestartTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(90);

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * -Dhamstring.sink.kills=100} kills more often, and {@code -Dhamstring.sink.seed=7} uses another
  * order.
  */
+@Tag("slow")
 class SinkCrashTest {
 
   private static final int PARTITIONS = 3;
