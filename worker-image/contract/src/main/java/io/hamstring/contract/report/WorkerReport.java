@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
  * @param lastPoisonRecord the last record that was written to the dead-letter topic or skipped, or
  *     null
  * @param lastBrokenRule the validation rule that the last invalid record broke, or null
+ * @param diagnostics {@link Diagnostics#NONE} if the report contains none
  */
 public record WorkerReport(
     int version,
@@ -53,7 +54,8 @@ public record WorkerReport(
     WorkerRole role,
     Memory memory,
     PoisonRecord lastPoisonRecord,
-    String lastBrokenRule) {
+    String lastBrokenRule,
+    Diagnostics diagnostics) {
 
   public static final int VERSION = 1;
 
@@ -62,6 +64,75 @@ public record WorkerReport(
     recovery = recovery == null || recovery.cause() == null ? null : recovery;
     recoveries = recoveries.stream().filter(ended -> ended.cause() != null).toList();
     role = role == null ? WorkerRole.ACTIVE : role;
+    diagnostics = diagnostics == null ? Diagnostics.NONE : diagnostics;
+  }
+
+  /** Creates a report without diagnostics. */
+  public WorkerReport(
+      int version,
+      String namespace,
+      String pipeline,
+      String stage,
+      String pod,
+      long restart,
+      String instanceId,
+      String transactionalId,
+      Instant at,
+      Instant startedAt,
+      WorkerState state,
+      boolean live,
+      boolean ready,
+      RecoveryInProgress recovery,
+      long assignmentEpoch,
+      String memberId,
+      int generation,
+      List<PartitionReport> partitions,
+      Rebalances rebalances,
+      Latencies latencies,
+      Counters counters,
+      Instant lastCommitAt,
+      List<RecoveryReport> recoveries,
+      WorkerRole role,
+      Memory memory,
+      PoisonRecord lastPoisonRecord,
+      String lastBrokenRule) {
+    this(
+        version,
+        namespace,
+        pipeline,
+        stage,
+        pod,
+        restart,
+        instanceId,
+        transactionalId,
+        at,
+        startedAt,
+        state,
+        live,
+        ready,
+        recovery,
+        assignmentEpoch,
+        memberId,
+        generation,
+        partitions,
+        rebalances,
+        latencies,
+        counters,
+        lastCommitAt,
+        recoveries,
+        role,
+        memory,
+        lastPoisonRecord,
+        lastBrokenRule,
+        Diagnostics.NONE);
+  }
+
+  /**
+   * Identifies the process, and so the counters. Unlike {@link #instanceId} and {@link #restart},
+   * it does not change when the worker is fenced.
+   */
+  public String processId() {
+    return pod + "/" + startedAt;
   }
 
   /** The memory for records that are not committed, and for their results, in bytes. */
@@ -126,9 +197,23 @@ public record WorkerReport(
    *
    * @param offset offset of the record at which the worker waits, or -1
    * @param detail what happened, or null
+   * @param cause if it is not null, it replaces {@code reason}
    */
-  public record PartitionWait(WaitReason reason, long offset, String detail, Instant since) {}
+  public record PartitionWait(
+      WaitReason reason, long offset, String detail, Instant since, WaitCause cause) {
 
+    /** Creates a wait that its reason describes fully. */
+    public PartitionWait(WaitReason reason, long offset, String detail, Instant since) {
+      this(reason, offset, detail, since, null);
+    }
+
+    /** Creates a wait with the reason that is nearest to its cause. */
+    public static PartitionWait of(WaitCause cause, long offset, String detail, Instant since) {
+      return new PartitionWait(cause.nearestReason(), offset, detail, since, cause);
+    }
+  }
+
+  /** Released operators fail on a reason that they do not know, so add to {@link WaitCause}. */
   public enum WaitReason {
     /** A person has to decide about a poison record, because there is no dead-letter topic. */
     POISON_RECORD,

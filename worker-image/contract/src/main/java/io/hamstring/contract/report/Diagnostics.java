@@ -1,0 +1,36 @@
+package io.hamstring.contract.report;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a worker has noticed besides its recoveries. Kinds that this version does not know are left
+ * out.
+ *
+ * @param problems what slows or stops the worker now; at most one of each kind
+ * @param offsetJumps the latest jump of each kind and partition, oldest first; at most 128
+ * @param recordAgeMax the highest age, by its timestamp, that an input record had at its commit in
+ *     the last minute; zero if there was none
+ */
+public record Diagnostics(
+    List<WorkerProblem> problems, List<OffsetJump> offsetJumps, Duration recordAgeMax) {
+
+  public static final Diagnostics NONE = new Diagnostics(List.of(), List.of(), Duration.ZERO);
+
+  /** Replaces missing values with empty ones. */
+  public Diagnostics {
+    problems =
+        problems == null ? List.of() : problems.stream().filter(one -> one.kind() != null).toList();
+    offsetJumps =
+        offsetJumps == null
+            ? List.of()
+            : offsetJumps.stream().filter(one -> one.kind() != null).toList();
+    recordAgeMax = recordAgeMax == null ? Duration.ZERO : recordAgeMax;
+  }
+
+  /** The current problem of this kind, if there is one. */
+  public Optional<WorkerProblem> problem(WorkerProblem.Kind kind) {
+    return problems.stream().filter(one -> one.kind() == kind).findFirst();
+  }
+}

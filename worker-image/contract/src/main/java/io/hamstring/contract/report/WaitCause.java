@@ -1,0 +1,22 @@
+package io.hamstring.contract.report;
+
+import io.hamstring.contract.report.WorkerReport.WaitReason;
+
+/** Why a partition waits, where {@link WaitReason} is not exact. The worker keeps trying. */
+public enum WaitCause {
+  /** The client cannot read the next records, but nothing proves that they are corrupt. */
+  UNREADABLE_RECORDS(WaitReason.POISON_RECORD),
+  /** The stage cannot run, for example because a class is missing. The record is not at fault. */
+  STAGE_FAULT(WaitReason.POISON_RECORD);
+
+  private final WaitReason nearestReason;
+
+  WaitCause(WaitReason nearestReason) {
+    this.nearestReason = nearestReason;
+  }
+
+  /** The reason for readers that do not know this cause. */
+  public WaitReason nearestReason() {
+    return nearestReason;
+  }
+}

@@ -1,0 +1,27 @@
+package io.hamstring.contract.report;
+
+import java.time.Instant;
+
+/**
+ * Something that slows or stops a whole worker, and that can last through several recoveries.
+ *
+ * @param detail what the worker has observed
+ */
+public record WorkerProblem(Kind kind, String detail, Instant since) {
+
+  /** The kinds of problems. */
+  public enum Kind {
+    /** The brokers have delayed the worker's writes in the last minute, because of a quota. */
+    THROTTLED,
+    /**
+     * A write failed while an output partition was below {@code min.insync.replicas}. It ends with
+     * the next committed output.
+     */
+    TOO_FEW_IN_SYNC_REPLICAS,
+    /**
+     * A record has used up its attempts while no other record succeeded, which looks like an
+     * outage.
+     */
+    NO_RECORD_SUCCEEDS
+  }
+}
