@@ -628,16 +628,19 @@ spec:
                     description: How the operator creates the topics of the pipeline.
                     properties:
                       config:
-                        description: "Kafka's topic settings, such as retention.ms, for topics that the operator creates."
+                        description: "Kafka's topic settings, such as retention.ms, for topics that the operator creates. Without retention.ms, a new topic between stages keeps records at least as long as the topics that they come from."
                         x-kubernetes-preserve-unknown-fields: true
                         type: object
                       create:
                         default: true
                         description: Whether the operator creates missing topics and adds missing partitions. It never deletes topics or partitions.
                         type: boolean
+                      growExisting:
+                        description: "Whether the operator adds missing partitions to existing topics that others may use: inputs, outputs, dead-letter topics and the audit topic. Kafka cannot undo this, and keys move to other partitions for all users of the topic. By default, these topics stay as they are."
+                        type: boolean
                       partitions:
                         default: 6
-                        description: "Partitions of each topic. If a topic has fewer, the operator adds some, and records with the same key can then be in different partitions."
+                        description: "Partitions of each new topic. The operator also adds missing partitions to the topics between stages, and to other existing topics only with growExisting. Records with the same key can then be in different partitions."
                         maximum: 10000
                         minimum: 1
                         type: integer
@@ -649,7 +652,7 @@ spec:
                         type: string
                       replicationFactor:
                         default: 3
-                        description: Replicas of each partition. The cluster needs at least as many brokers.
+                        description: "Replicas of each partition of a new topic. If Kafka refuses this number because it has too few brokers, the topic gets as many replicas as Kafka accepts, and an Event says so."
                         maximum: 15
                         minimum: 1
                         type: integer

@@ -139,22 +139,33 @@ public class KafkaSpec extends ApiObject {
     public String prefix;
 
     @JsonPropertyDescription(
-        "Partitions of each topic. If a topic has fewer, the operator adds some, and records "
-            + "with the same key can then be in different partitions.")
+        "Partitions of each new topic. The operator also adds missing partitions to the topics "
+            + "between stages, and to other existing topics only with growExisting. Records with "
+            + "the same key can then be in different partitions.")
     @Default("6")
     @Min(1)
     @Max(10000)
     public Integer partitions;
 
     @JsonPropertyDescription(
-        "Replicas of each partition. The cluster needs at least as many brokers.")
+        "Whether the operator adds missing partitions to existing topics that others may use: "
+            + "inputs, outputs, dead-letter topics and the audit topic. Kafka cannot undo this, "
+            + "and keys move to other partitions for all users of the topic. By default, these "
+            + "topics stay as they are.")
+    public Boolean growExisting;
+
+    @JsonPropertyDescription(
+        "Replicas of each partition of a new topic. If Kafka refuses this number because it has "
+            + "too few brokers, the topic gets as many replicas as Kafka accepts, and an Event says so.")
     @Default("3")
     @Min(1)
     @Max(15)
     public Integer replicationFactor;
 
     @JsonPropertyDescription(
-        "Kafka's topic settings, such as retention.ms, for topics that the operator creates.")
+        "Kafka's topic settings, such as retention.ms, for topics that the operator creates. "
+            + "Without retention.ms, a new topic between stages keeps records at least as long as "
+            + "the topics that they come from.")
     public JsonNode config;
   }
 }

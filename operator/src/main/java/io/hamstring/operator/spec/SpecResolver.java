@@ -16,7 +16,6 @@ import io.hamstring.api.v1alpha1.StageSpec;
 import io.hamstring.contract.ByteSizeFormat;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.names.Incarnation;
-import io.hamstring.contract.names.MonitoringTopics;
 import io.hamstring.contract.settings.BatchSettings;
 import io.hamstring.contract.settings.BatchSettings.BatchLimits;
 import io.hamstring.contract.settings.BatchSettings.GroupCommit;
@@ -32,7 +31,6 @@ import io.hamstring.operator.spec.Pipeline.FencingSettings;
 import io.hamstring.operator.spec.StageGraph.Node;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeSet;
@@ -173,7 +171,7 @@ public final class SpecResolver {
         access,
         timeouts,
         spec.kafka.topics.create,
-        topics(topicConfig),
+        new TopicResolver(graph, spec.kafka.topics, topicConfig).resolve(spec.audit.topic),
         graph.nodes().stream()
             .map(
                 node ->
@@ -185,27 +183,6 @@ public final class SpecResolver {
         spec.serviceAccount == null || spec.serviceAccount.annotations == null
             ? Map.of()
             : spec.serviceAccount.annotations);
-  }
-
-  private List<RequiredTopic> topics(Map<String, String> config) {
-    var names = new TreeSet<String>();
-    for (var node : graph.nodes()) {
-      names.addAll(graph.inputsOf(node));
-      graph.outputsOf(node).forEach(output -> names.add(output.topic()));
-      node.deadLetterTopic().ifPresent(names::add);
-    }
-    if (spec.audit.topic != null) {
-      names.add(spec.audit.topic);
-    }
-    var replicas = spec.kafka.topics.replicationFactor.shortValue();
-    return names.stream()
-        .map(name -> new RequiredTopic(name, partitions(name), replicas, config))
-        .toList();
-  }
-
-  /** Monitoring topics have one partition, as in HAMSTRING, because there are many of them. */
-  private int partitions(String topic) {
-    return MonitoringTopics.tableOf(topic).isPresent() ? 1 : spec.kafka.topics.partitions;
   }
 
   private PipelineStage stage(

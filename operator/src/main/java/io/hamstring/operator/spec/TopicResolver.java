@@ -1,0 +1,68 @@
+package io.hamstring.operator.spec;
+
+import io.hamstring.api.v1alpha1.KafkaSpec.TopicsSpec;
+import io.hamstring.contract.names.MonitoringTopics;
+import io.hamstring.contract.settings.WorkerSettings.Output;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Lists the topics of a valid spec, and decides what the operator may do with each. */
+record TopicResolver(StageGraph graph, TopicsSpec spec, Map<String, String> config) {
+
+  /** All topics, sorted by name. The audit topic may be null. */
+  List<RequiredTopic> resolve(String auditTopic) {
+    var own = new HashSet<String>();
+    var read = new HashSet<String>();
+    var inputsByOutput = new HashMap<String, Set<String>>();
+    for (var node : graph.nodes()) {
+      var inputs = graph.inputsOf(node);
+      own.addAll(graph.topicsBetweenStages(node));
+      read.addAll(inputs);
+      Stream.concat(
+              graph.outputsOf(node).stream().map(Output::topic), node.deadLetterTopic().stream())
+          .forEach(
+              topic ->
+                  inputsByOutput.computeIfAbsent(topic, first -> new HashSet<>()).addAll(inputs));
+    }
+    var names = new TreeSet<>(read);
+    names.addAll(inputsByOutput.keySet());
+    if (auditTopic != null) {
+      names.add(auditTopic);
+    }
+    return names.stream()
+        .map(
+            name ->
+                new RequiredTopic(
+                    name,
+                    partitions(name),
+                    spec.replicationFactor.shortValue(),
+                    config,
+                    own.contains(name) || Boolean.TRUE.equals(spec.growExisting),
+                    read.contains(name) ? upstreamOf(name, inputsByOutput) : List.of()))
+        .toList();
+  }
+
+  /** Monitoring topics have one partition, as in HAMSTRING, because there are many of them. */
+  private int partitions(String topic) {
+    return MonitoringTopics.tableOf(topic).isPresent() ? 1 : spec.partitions;
+  }
+
+  private static List<String> upstreamOf(String topic, Map<String, Set<String>> inputsByOutput) {
+    var upstream = new TreeSet<String>();
+    var unvisited = new ArrayDeque<>(List.of(topic));
+    while (!unvisited.isEmpty()) {
+      for (var input : inputsByOutput.getOrDefault(unvisited.remove(), Set.of())) {
+        if (upstream.add(input)) {
+          unvisited.add(input);
+        }
+      }
+    }
+    return List.copyOf(upstream);
+  }
+}
