@@ -30,6 +30,10 @@ public final class CommonRules {
       Set.of(
           // A program that uses the recovery core as a library has no thread for it.
           "io.hamstring.kafka.ExactlyOnceProcessor",
+          // Reconciliations, polls and the deletion change one pipeline from different threads.
+          "io.hamstring.operator.controller.PipelineSupervisor",
+          // Two pipelines that are reconciled at the same time must not both get a name.
+          "io.hamstring.operator.validation.ConflictDetector",
           // A server needs its own threads.
           "io.hamstring.localrun.apiserver.LocalApiServer",
           // A kubelet watches each pod on its own threads.
