@@ -38,6 +38,8 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <!-- More than the machine's CPU cores in modules whose tests mostly wait for brokers. -->
     <test.processes>2</test.processes>
+    <!-- Tests with these JUnit tags run in the profile of the same name. -->
+    <excludedGroups>slow,nightly</excludedGroups>
 
     <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -333,6 +335,34 @@
   </build>
 
   <profiles>
+    <!-- Runs the tests that start brokers or processes, instead of the quick tests. -->
+    <profile>
+      <id>slow</id>
+      <properties>
+        <groups>slow</groups>
+        <excludedGroups>nightly</excludedGroups>
+      </properties>
+    </profile>
+    <!-- Runs the tests that take too long for every change, instead of the quick tests. -->
+    <profile>
+      <id>nightly</id>
+      <properties>
+        <groups>nightly</groups>
+        <excludedGroups />
+      </properties>
+    </profile>
+    <!-- -Dtest=NAME runs that test, whichever tag it has. -->
+    <profile>
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups />
+      </properties>
+    </profile>
     <!-- Makes the images of worker, operator, broker and local run, as tarballs: hamstring-*-image.tar in target. -->
     <profile>
       <id>image</id>
