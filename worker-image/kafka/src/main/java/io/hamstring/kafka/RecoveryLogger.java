@@ -1,6 +1,6 @@
 package io.hamstring.kafka;
 
-import io.hamstring.recovery.loop.WorkerEvent;
+import io.hamstring.recovery.context.WorkerEvent;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

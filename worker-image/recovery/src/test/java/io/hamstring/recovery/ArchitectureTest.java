@@ -25,7 +25,14 @@ class ArchitectureTest {
 
   private static final String RECOVERY = "io.hamstring.recovery";
   private static final String[] ALL_BUT_RUNTIME = {
-    RECOVERY + ".client..", RECOVERY + ".loop..", RECOVERY + ".plan.."
+    RECOVERY + ".client..",
+    RECOVERY + ".commit..",
+    RECOVERY + ".context..",
+    RECOVERY + ".loop..",
+    RECOVERY + ".membership..",
+    RECOVERY + ".partition..",
+    RECOVERY + ".plan..",
+    RECOVERY + ".poison.."
   };
 
   @ArchTest static final ArchTests commonRules = ArchTests.in(CommonRules.class);
@@ -56,8 +63,13 @@ class ArchitectureTest {
       PackageDependencies.in(RECOVERY)
           .allow("client")
           .allow("plan")
-          .allow("loop", "client", "plan")
-          .allow("runtime", "client", "loop", "plan")
+          .allow("context", "client", "plan")
+          .allow("partition", "client", "context")
+          .allow("commit", "client", "context", "partition", "plan")
+          .allow("poison", "client", "commit", "context", "partition")
+          .allow("membership", "client", "commit", "context", "partition", "plan")
+          .allow("loop", "client", "commit", "context", "membership", "partition", "plan", "poison")
+          .allow("runtime", "client", "context", "plan")
           .rule();
 
   @ArchTest

@@ -1,6 +1,9 @@
 package io.hamstring.recovery.loop;
 
 import io.hamstring.recovery.client.ConsumerClient;
+import io.hamstring.recovery.commit.TransactionBuilder;
+import io.hamstring.recovery.partition.AssignedPartitions;
+import io.hamstring.recovery.partition.PartitionState;
 import io.hamstring.stage.Partition;
 import java.util.TreeSet;
 
@@ -53,8 +56,8 @@ final class Backpressure {
     for (var partitionState : assignedPartitions.all()) {
       boolean pause =
           exhausted || partitionState.isWaiting() || isFull(partitionState, maxQueueBytes);
-      if (pause != partitionState.paused) {
-        partitionState.paused = pause;
+      if (pause != partitionState.isPaused()) {
+        partitionState.setPaused(pause);
         (pause ? toPause : toResume).add(partitionState.partition);
       }
     }
@@ -71,7 +74,7 @@ final class Backpressure {
 
   /** A paused partition stays full until half of its queue is free. */
   private boolean isFull(PartitionState partitionState, long maxQueueBytes) {
-    int divisor = partitionState.paused ? 2 : 1;
+    int divisor = partitionState.isPaused() ? 2 : 1;
     return partitionState.queued() >= maxQueueRecords / divisor
         || partitionState.queuedBytes() >= maxQueueBytes / divisor;
   }

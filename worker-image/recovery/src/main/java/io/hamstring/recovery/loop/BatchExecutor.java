@@ -1,8 +1,20 @@
 package io.hamstring.recovery.loop;
 
 import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.recovery.client.UnreadableRecords;
+import io.hamstring.recovery.commit.AuditTrail;
+import io.hamstring.recovery.commit.ProcessedBatch;
+import io.hamstring.recovery.commit.TransactionBuilder;
+import io.hamstring.recovery.context.LoopContext;
+import io.hamstring.recovery.context.LoopMetrics;
+import io.hamstring.recovery.context.RecoveryTracker;
+import io.hamstring.recovery.membership.RunningBatches;
+import io.hamstring.recovery.partition.AssignedPartitions;
+import io.hamstring.recovery.partition.InFlightBatch;
+import io.hamstring.recovery.partition.PartitionState;
 import io.hamstring.recovery.plan.OngoingRecovery;
+import io.hamstring.recovery.poison.PoisonRecordHandler;
 import io.hamstring.stage.ProcessorUnavailableException;
 import io.hamstring.stage.Result;
 import io.hamstring.stage.StageProcessor;
@@ -15,16 +27,19 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Runs the stage's processor on batches and handles the results. Used by the loop thread only. */
-final class BatchExecutor {
+final class BatchExecutor implements RunningBatches {
 
   /** How long batches may run on the loop thread between two polls. */
   private static final long MAX_TURN_NANOS = 10_000_000;
 
   private final StageProcessor<Object> processor;
-  private final LoopParts loop;
   private final LoopContext context;
+  private final AssignedPartitions partitions;
+  private final TransactionBuilder transactions;
+  private final AuditTrail auditTrail;
+  private final LoopMetrics metrics;
+  private final RecoveryTracker recoveryTracker;
   private final PoisonRecordHandler poisonRecordHandler;
-  private final RecoveryRunner recoveryRunner;
   private final int concurrency;
 
   /** A batch that takes longer is interrupted. */
@@ -42,23 +57,32 @@ final class BatchExecutor {
 
   BatchExecutor(
       StageProcessor<Object> processor,
-      LoopParts loop,
-      PoisonRecordHandler poisonRecordHandler,
-      RecoveryRunner recoveryRunner) {
+      WorkerSettings settings,
+      LoopContext context,
+      AssignedPartitions partitions,
+      TransactionBuilder transactions,
+      AuditTrail auditTrail,
+      LoopMetrics metrics,
+      RecoveryTracker recoveryTracker,
+      PoisonRecordHandler poisonRecordHandler) {
     this.processor = processor;
-    this.loop = loop;
-    this.context = loop.context();
+    this.context = context;
+    this.partitions = partitions;
+    this.transactions = transactions;
+    this.auditTrail = auditTrail;
+    this.metrics = metrics;
+    this.recoveryTracker = recoveryTracker;
     this.poisonRecordHandler = poisonRecordHandler;
-    this.recoveryRunner = recoveryRunner;
-    this.concurrency = loop.settings().stage().concurrency();
-    this.deadline = loop.settings().timeouts().maxPollInterval();
+    this.concurrency = settings.stage().concurrency();
+    this.deadline = settings.timeouts().maxPollInterval();
   }
 
   Optional<OngoingRecovery> processorOutage() {
     return Optional.ofNullable(processorOutage);
   }
 
-  boolean isIdle() {
+  @Override
+  public boolean isIdle() {
     return runningBatches.isEmpty();
   }
 
@@ -70,11 +94,11 @@ final class BatchExecutor {
     long now = startedAt;
     stoppedEarly = false;
     while (runningBatches.size() < concurrency) {
-      if (loop.transactions().isFull()) {
+      if (transactions.isFull()) {
         stoppedEarly = true;
         return;
       }
-      var ready = loop.partitions().takeNextBatch(now);
+      var ready = partitions.takeNextBatch(now);
       if (ready.isEmpty()) {
         return;
       }
@@ -91,7 +115,7 @@ final class BatchExecutor {
 
   /** Whether more batches can start at once. */
   boolean hasMoreWork() {
-    return stoppedEarly && !loop.transactions().isFull();
+    return stoppedEarly && !transactions.isFull();
   }
 
   private void startBatch(PartitionState partitionState) {
@@ -153,12 +177,12 @@ final class BatchExecutor {
   /** Interrupts batches that are over the deadline or whose partition was taken away. */
   void interruptOverdue(long now) {
     postponed.removeIf(
-        partition -> loop.partitions().find(partition.partition, partition.epoch).isEmpty());
+        partition -> partitions.find(partition.partition, partition.epoch).isEmpty());
     endOutageIfNothingWaits();
     runningBatches.forEach(
         (inFlightBatch, runningBatch) -> {
           boolean isOverdue = now - inFlightBatch.createdAt() >= deadline.toNanos();
-          boolean isStale = loop.partitions().find(inFlightBatch).isEmpty();
+          boolean isStale = partitions.find(inFlightBatch).isEmpty();
           if ((isOverdue || isStale)
               && !runningBatch.interrupted
               && runningBatch.interrupt != null) {
@@ -169,7 +193,8 @@ final class BatchExecutor {
   }
 
   /** How far the longest running batch is over the deadline; negative if none is. */
-  long nanosOverdue(long now) {
+  @Override
+  public long nanosOverdue(long now) {
     return runningBatches.keySet().stream()
         .mapToLong(inFlightBatch -> now - inFlightBatch.createdAt() - deadline.toNanos())
         .max()
@@ -179,7 +204,7 @@ final class BatchExecutor {
   private void handle(InFlightBatch inFlightBatch, Outcome outcome) {
     if (batchEnded(inFlightBatch, outcome)) {
       // Another worker may have what this one lacks, such as a working sidecar.
-      recoveryRunner.fail(FailureKind.PROCESSOR_UNAVAILABLE, outcome.failure.getMessage());
+      recoveryTracker.fail(FailureKind.PROCESSOR_UNAVAILABLE, outcome.failure.getMessage());
     }
   }
 
@@ -187,13 +212,13 @@ final class BatchExecutor {
   private boolean batchEnded(InFlightBatch inFlightBatch, Outcome outcome) {
     var now = context.nanos();
     var runningBatch = runningBatches.remove(inFlightBatch);
-    var found = loop.partitions().findRunning(inFlightBatch);
+    var found = partitions.findRunning(inFlightBatch);
     if (found.isEmpty()) {
-      loop.metrics().recordStaleBatches(1);
+      metrics.recordStaleBatches(1);
       return false;
     }
     var partitionState = found.get();
-    loop.metrics().recordBatch(now - inFlightBatch.createdAt(), now);
+    metrics.recordBatch(now - inFlightBatch.createdAt(), now);
     if (outcome.failure instanceof ProcessorUnavailableException unavailable) {
       partitionState.requeueRunningBatch();
       partitionState.batchBisection.postponed(now);
@@ -230,7 +255,7 @@ final class BatchExecutor {
             Duration.ZERO,
             List.of());
     if (begins) {
-      loop.recoveryStarted(processorOutage);
+      recoveryTracker.recoveryStarted(processorOutage);
     }
   }
 
@@ -238,7 +263,7 @@ final class BatchExecutor {
     if (processorOutage != null && postponed.isEmpty()) {
       var report = processorOutage.report(context.moment());
       processorOutage = null;
-      loop.recoveryEnded(report);
+      recoveryTracker.recoveryEnded(report);
     }
   }
 
@@ -257,9 +282,9 @@ final class BatchExecutor {
   private void commit(PartitionState partitionState, Result<?> result) {
     var inFlightBatch = partitionState.runningBatch();
     partitionState.batchBisection.succeeded(inFlightBatch.batch().size());
-    var auditRecords = loop.auditTrail().auditRecords(result.recordsWithoutOutput());
+    var auditRecords = auditTrail.auditRecords(result.recordsWithoutOutput());
     var processedBatch = new ProcessedBatch(inFlightBatch, result, auditRecords, false);
-    loop.transactions().add(partitionState, processedBatch);
+    transactions.add(partitionState, processedBatch);
   }
 
   private void failed(PartitionState partitionState, String reason, long now) {

@@ -6,8 +6,18 @@ import io.hamstring.contract.report.WorkerReport.PartitionReport;
 import io.hamstring.contract.report.WorkerReport.RecoveryInProgress;
 import io.hamstring.contract.report.WorkerReport.WorkerState;
 import io.hamstring.contract.report.WorkerRole;
+import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.recovery.client.ConsumerClient;
 import io.hamstring.recovery.client.Position;
+import io.hamstring.recovery.context.ConsumerHolder;
+import io.hamstring.recovery.context.LoopContext;
+import io.hamstring.recovery.context.LoopMetrics;
+import io.hamstring.recovery.context.RecoveryTracker;
+import io.hamstring.recovery.membership.RebalanceHandler;
+import io.hamstring.recovery.membership.RoleController;
+import io.hamstring.recovery.membership.ShutdownController;
+import io.hamstring.recovery.partition.AssignedPartitions;
+import io.hamstring.recovery.partition.PartitionState;
 import io.hamstring.recovery.plan.OngoingRecovery;
 import io.hamstring.recovery.plan.RecoveryState;
 import io.hamstring.recovery.plan.RecoveryStep;
@@ -23,9 +33,13 @@ final class LatestWorkerReport {
 
   private static final Duration INTERVAL = Duration.ofMillis(200);
 
-  private final LoopParts loop;
+  private final WorkerSettings settings;
   private final LoopContext context;
-  private final RecoveryRunner recoveryRunner;
+  private final AssignedPartitions partitions;
+  private final LoopMetrics metrics;
+  private final RecoveryTracker recoveryTracker;
+  private final ConsumerHolder consumerHolder;
+  private final ShutdownController shutdownController;
   private final RebalanceHandler rebalanceHandler;
   private final BatchExecutor batchExecutor;
   private final RoleController roleController;
@@ -38,15 +52,24 @@ final class LatestWorkerReport {
   private volatile WorkerReport latestIfNotLive;
 
   LatestWorkerReport(
-      LoopParts loop,
-      RecoveryRunner recoveryRunner,
+      WorkerSettings settings,
+      LoopContext context,
+      AssignedPartitions partitions,
+      LoopMetrics metrics,
+      RecoveryTracker recoveryTracker,
+      ConsumerHolder consumerHolder,
+      ShutdownController shutdownController,
       RebalanceHandler rebalanceHandler,
       BatchExecutor batchExecutor,
       RoleController roleController,
       Backpressure backpressure) {
-    this.loop = loop;
-    this.context = loop.context();
-    this.recoveryRunner = recoveryRunner;
+    this.settings = settings;
+    this.context = context;
+    this.partitions = partitions;
+    this.metrics = metrics;
+    this.recoveryTracker = recoveryTracker;
+    this.consumerHolder = consumerHolder;
+    this.shutdownController = shutdownController;
     this.rebalanceHandler = rebalanceHandler;
     this.batchExecutor = batchExecutor;
     this.roleController = roleController;
@@ -67,12 +90,12 @@ final class LatestWorkerReport {
   }
 
   private WorkerReport report(boolean live) {
-    var settings = loop.settings();
-    var incarnation = recoveryRunner.incarnation();
-    var recovery = recoveryRunner.state();
+
+    var incarnation = consumerHolder.incarnation();
+    var recovery = recoveryTracker.state();
     var role = roleController.role();
-    boolean stopping = roleController.isStopping();
-    var membership = recoveryRunner.consumer().map(ConsumerClient::membership);
+    boolean stopping = shutdownController.isStopping();
+    var membership = consumerHolder.consumer().map(ConsumerClient::membership);
     boolean hasItsRole =
         role == WorkerRole.ACTIVE
             ? recovery.openClients().consumer() && rebalanceHandler.hasAssignment()
@@ -100,19 +123,19 @@ final class LatestWorkerReport {
         recovering(recovery)
             .or(() -> batchExecutor.processorOutage().map(LatestWorkerReport::inProgress))
             .orElse(null),
-        loop.partitions().latestEpoch(),
+        partitions.latestEpoch(),
         membership.map(m -> m.memberId()).orElse(null),
         membership.map(m -> m.generation()).orElse(-1),
-        loop.partitions().all().stream().map(LatestWorkerReport::partitionReport).toList(),
-        loop.metrics().rebalances,
-        loop.metrics().latencies(publishedAt),
-        loop.metrics().counters(),
-        loop.metrics().lastCommitAt,
-        loop.metrics().recoveries(),
+        partitions.all().stream().map(LatestWorkerReport::partitionReport).toList(),
+        metrics.rebalances(),
+        metrics.latencies(publishedAt),
+        metrics.counters(),
+        metrics.lastCommitAt(),
+        metrics.recoveries(),
         role,
         new Memory(backpressure.used(), backpressure.limit),
-        loop.metrics().lastPoisonRecord,
-        loop.metrics().lastBrokenRule);
+        metrics.lastPoisonRecord(),
+        metrics.lastBrokenRule());
   }
 
   WorkerReport latest(boolean live) {
@@ -169,7 +192,7 @@ final class LatestWorkerReport {
         offset(partitionState.committed()),
         partitionState.queued(),
         partitionState.runningBatch() == null ? 0 : partitionState.runningBatch().batch().size(),
-        partitionState.paused,
+        partitionState.isPaused(),
         partitionState
             .oldestUncommitted()
             .map(record -> Instant.ofEpochMilli(record.timestamp()))

@@ -10,9 +10,28 @@ import io.hamstring.recovery.client.ClientFactory;
 import io.hamstring.recovery.client.ConsumerClient;
 import io.hamstring.recovery.client.KafkaCallException;
 import io.hamstring.recovery.client.PollResult;
+import io.hamstring.recovery.commit.AuditTrail;
+import io.hamstring.recovery.commit.Committer;
+import io.hamstring.recovery.commit.TransactionBuilder;
+import io.hamstring.recovery.commit.TransactionalWriter;
+import io.hamstring.recovery.context.ConsumerHolder;
+import io.hamstring.recovery.context.LoopContext;
+import io.hamstring.recovery.context.LoopMetrics;
+import io.hamstring.recovery.context.RecoveryTracker;
+import io.hamstring.recovery.context.WorkerEvent;
+import io.hamstring.recovery.membership.RebalanceHandler;
+import io.hamstring.recovery.membership.RecoveryRunner;
+import io.hamstring.recovery.membership.RejoinController;
+import io.hamstring.recovery.membership.RoleController;
+import io.hamstring.recovery.membership.ShutdownController;
+import io.hamstring.recovery.membership.UncommittedWork;
+import io.hamstring.recovery.partition.AssignedPartitions;
+import io.hamstring.recovery.partition.PartitionState;
+import io.hamstring.recovery.partition.StartOffsetResolver;
 import io.hamstring.recovery.plan.OpenClients;
 import io.hamstring.recovery.plan.RecoveryEvent;
 import io.hamstring.recovery.plan.RecoveryState;
+import io.hamstring.recovery.poison.PoisonRecordHandler;
 import io.hamstring.stage.StageProcessor;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -51,9 +70,14 @@ public final class ProcessingLoop implements Runnable {
   private final PoisonRecordHandler poisonRecordHandler;
   private final StartOffsetResolver startOffsetResolver;
   private final LoopMetrics loopMetrics;
+  private final RecoveryTracker recoveryTracker;
+  private final ConsumerHolder consumerHolder;
+  private final Committer committer;
   private final RecoveryRunner recoveryRunner;
   private final RebalanceHandler rebalanceHandler;
   private final RoleController roleController;
+  private final ShutdownController shutdownController;
+  private final RejoinController rejoinController;
   private final LatestWorkerReport latestWorkerReport;
   private final Consumer<WorkerEvent> events;
   private WorkerRole reportedRole;
@@ -93,26 +117,82 @@ public final class ProcessingLoop implements Runnable {
         new TransactionBuilder(groupCommit, !processor.isNonBlocking(), assignedPartitions);
     this.backpressure =
         new Backpressure(assignedPartitions, transactionBuilder, context.memoryBudget().records());
-    var parts =
-        new LoopParts(
+    var auditTrail = new AuditTrail(settings.stage().name(), settings.audit());
+    var timeouts = settings.timeouts();
+    this.recoveryTracker =
+        new RecoveryTracker(!settings.stage().startsAsStandby(), context, loopMetrics, this.events);
+    this.consumerHolder = new ConsumerHolder(clientFactory, incarnation, context, recoveryTracker);
+    this.poisonRecordHandler =
+        new PoisonRecordHandler(
             settings,
             context,
             clientFactory,
             assignedPartitions,
             transactionBuilder,
-            new AuditTrail(settings.stage().name(), settings.audit()),
+            auditTrail,
+            loopMetrics);
+    this.committer =
+        new Committer(
+            timeouts,
+            context,
+            transactionBuilder,
+            new TransactionalWriter(auditTrail),
+            poisonRecordHandler,
+            recoveryTracker,
+            loopMetrics);
+    this.recoveryRunner =
+        new RecoveryRunner(
+            timeouts, context, clientFactory, recoveryTracker, consumerHolder, committer);
+    this.startOffsetResolver =
+        new StartOffsetResolver(
+            settings,
+            context,
+            assignedPartitions,
+            recoveryTracker,
+            consumerHolder,
+            processor.lookBack());
+    this.rebalanceHandler =
+        new RebalanceHandler(
+            settings,
+            context,
+            assignedPartitions,
+            transactionBuilder,
             loopMetrics,
-            this.events);
-    this.poisonRecordHandler = new PoisonRecordHandler(parts);
-    this.recoveryRunner = new RecoveryRunner(parts, incarnation, poisonRecordHandler);
-    this.startOffsetResolver = new StartOffsetResolver(parts, processor.lookBack(), recoveryRunner);
-    this.rebalanceHandler = new RebalanceHandler(parts, startOffsetResolver, recoveryRunner);
+            recoveryTracker,
+            consumerHolder,
+            committer,
+            recoveryRunner,
+            startOffsetResolver);
     this.batchExecutor =
-        new BatchExecutor(stageProcessor, parts, poisonRecordHandler, recoveryRunner);
-    this.roleController = new RoleController(parts, batchExecutor, recoveryRunner);
+        new BatchExecutor(
+            stageProcessor,
+            settings,
+            context,
+            assignedPartitions,
+            transactionBuilder,
+            auditTrail,
+            loopMetrics,
+            recoveryTracker,
+            poisonRecordHandler);
+    var work = new UncommittedWork(batchExecutor, transactionBuilder, assignedPartitions);
+    this.roleController =
+        new RoleController(settings, context, recoveryTracker, recoveryRunner, work);
+    this.shutdownController =
+        new ShutdownController(timeouts.shutdown(), work, recoveryTracker, recoveryRunner);
+    this.rejoinController = new RejoinController(work, context.nanos());
     this.latestWorkerReport =
         new LatestWorkerReport(
-            parts, recoveryRunner, rebalanceHandler, batchExecutor, roleController, backpressure);
+            settings,
+            context,
+            assignedPartitions,
+            loopMetrics,
+            recoveryTracker,
+            consumerHolder,
+            shutdownController,
+            rebalanceHandler,
+            batchExecutor,
+            roleController,
+            backpressure);
     this.reportedRole = roleController.role();
     this.nextConnectionCheckAt = context.nanos();
     this.lastIterationAt = context.nanos();
@@ -126,7 +206,7 @@ public final class ProcessingLoop implements Runnable {
 
   /** Whether the worker left its group for good because a batch did not end. */
   public boolean hasAbandonedBatch() {
-    return roleController.hasAbandonedBatch();
+    return shutdownController.hasAbandonedBatch();
   }
 
   public WorkerReport report() {
@@ -135,7 +215,7 @@ public final class ProcessingLoop implements Runnable {
 
   /** Asks the worker to finish its batches, leave its group and stop. Returns at once. */
   public void stop() {
-    roleController.requestStop();
+    shutdownController.requestStop();
     // Starts the next iteration at once.
     context.post(() -> {});
   }
@@ -150,7 +230,7 @@ public final class ProcessingLoop implements Runnable {
    * Returns at once.
    */
   public void searchReleasedPartitions() {
-    context.post(() -> recoveryRunner.useConsumer(ConsumerClient::searchReleasedPartitions));
+    context.post(() -> consumerHolder.useConsumer(ConsumerClient::searchReleasedPartitions));
   }
 
   @Override
@@ -163,12 +243,12 @@ public final class ProcessingLoop implements Runnable {
   }
 
   void start() {
-    recoveryRunner.handle(new RecoveryEvent.Started(context.moment()));
+    recoveryTracker.handle(new RecoveryEvent.Started(context.moment()));
   }
 
   /** For the loop thread only. */
   RecoveryState recoveryState() {
-    return recoveryRunner.state();
+    return recoveryTracker.state();
   }
 
   /** For the loop thread only. */
@@ -177,9 +257,9 @@ public final class ProcessingLoop implements Runnable {
   }
 
   boolean isStopped() {
-    return roleController.isStopping()
-        && recoveryRunner.isStable()
-        && recoveryRunner.openClients().equals(OpenClients.NONE);
+    return shutdownController.isStopping()
+        && recoveryTracker.isStable()
+        && recoveryTracker.openClients().equals(OpenClients.NONE);
   }
 
   /** One iteration: handle events, continue recoveries, poll, start batches and commit. */
@@ -189,7 +269,7 @@ public final class ProcessingLoop implements Runnable {
     for (var event = context.nextEvent(); event.isPresent(); event = context.nextEvent()) {
       event.get().run();
     }
-    roleController.update();
+    updateMembership();
     if (roleController.role() != reportedRole) {
       reportedRole = roleController.role();
       events.accept(new WorkerEvent.RoleChanged(reportedRole));
@@ -198,14 +278,37 @@ public final class ProcessingLoop implements Runnable {
     // What events have finished must not wait for new records.
     pollOrWait(handledEvents ? Duration.ZERO : pollTimeout());
     batchExecutor.interruptOverdue(context.nanos());
-    if (recoveryRunner.isStable()) {
-      recoveryRunner.consumer().ifPresent(this::processAndCommit);
+    if (recoveryTracker.isStable()) {
+      consumerHolder.consumer().ifPresent(this::processAndCommit);
     }
     // Only at the end: pausing costs a request to the client thread, and batches that were
     // processed at once free the queues.
-    recoveryRunner.useConsumer(backpressure::update);
-    recoveryRunner.keepConnectionsOpen();
+    consumerHolder.useConsumer(backpressure::update);
+    consumerHolder.keepConnectionsOpen();
     latestWorkerReport.publishIfDue();
+  }
+
+  /** Starts joining, leaving or stopping when it is time. */
+  private void updateMembership() {
+    var now = context.moment();
+    shutdownController.update(now);
+    if (shutdownController.isStopping() || !recoveryTracker.isStable()) {
+      rejoinController.cancel();
+    }
+    if (shutdownController.isStopping()) {
+      return;
+    }
+    roleController.followRole(now.nanos());
+    if (recoveryTracker.isStable() && !roleController.isLeavingToStandBy()) {
+      consumerHolder.useConsumer(
+          consumer -> rejoinController.takeReleasedPartitions(consumer, now.nanos()));
+    }
+  }
+
+  private boolean acceptsWork() {
+    return !shutdownController.isStopping()
+        && !roleController.isLeavingToStandBy()
+        && !rejoinController.isJoiningAgain();
   }
 
   private void processAndCommit(ConsumerClient consumerClient) {
@@ -216,35 +319,28 @@ public final class ProcessingLoop implements Runnable {
     }
     assignedPartitions.all().forEach(PartitionState::endReplayIfDone);
     poisonRecordHandler.checkDeadLetterTopic(now);
-    if (roleController.acceptsWork()) {
+    if (acceptsWork()) {
       assignedPartitions.chooseSuspect();
       // Hand over what is ready first; the producer thread can write it while new batches are
       // processed here.
       if (transactionBuilder.hasWaitingBatches()) {
-        commit(consumerClient, now);
+        committer.commitIfDue(consumerClient.membership(), now);
       }
       batchExecutor.startBatches(now);
     }
-    commit(consumerClient, now);
-  }
-
-  private void commit(ConsumerClient consumerClient, long now) {
-    loopMetrics.recordStaleBatches(transactionBuilder.dropStaleBatches());
-    transactionBuilder
-        .nextTransaction(consumerClient.membership(), now)
-        .ifPresent(recoveryRunner::writeTransaction);
+    committer.commitIfDue(consumerClient.membership(), now);
   }
 
   private void pollOrWait(Duration timeout) {
-    var consumer = recoveryRunner.consumer();
-    if (consumer.isEmpty() || recoveryRunner.isFenced()) {
+    var consumer = consumerHolder.consumer();
+    if (consumer.isEmpty() || recoveryTracker.isFenced()) {
       loopMetrics.pollingStopped();
       context.awaitEvent(WAIT_WITHOUT_CONSUMER).ifPresent(Runnable::run);
       return;
     }
     loopMetrics.recordPoll(context.nanos());
     try {
-      if (recoveryRunner.isStable()) {
+      if (recoveryTracker.isStable()) {
         checkConnectionIfSilent(consumer.get());
       }
       var pollResult = poll(consumer.get(), timeout);
@@ -254,7 +350,7 @@ public final class ProcessingLoop implements Runnable {
       // After a long pause of the process, the consumer reports here that it is no longer a group
       // member.
       loopMetrics.recordPoll(context.nanos());
-      recoveryRunner.fail(failed);
+      recoveryTracker.fail(failed);
     }
   }
 
@@ -278,15 +374,15 @@ public final class ProcessingLoop implements Runnable {
     nextConnectionCheckAt = context.nanos() + MAX_SILENCE.toNanos();
     if (failure != null
         && failure.kind() == FailureKind.TRANSPORT_LOST
-        && recoveryRunner.isStable()) {
-      recoveryRunner.fail(failure.kind(), "no broker answers: " + failure.getMessage());
+        && recoveryTracker.isStable()) {
+      recoveryTracker.fail(failure.kind(), "no broker answers: " + failure.getMessage());
     }
   }
 
   // An event ends the wait. Events that arrived before {@code onPost} was set are found by {@code
   // hasEvents}.
   private PollResult poll(ConsumerClient consumerClient, Duration timeout) {
-    if (assignedPartitions.all().stream().anyMatch(partitionState -> partitionState.paused)) {
+    if (assignedPartitions.all().stream().anyMatch(partitionState -> partitionState.isPaused())) {
       return pollWithoutWaiting(consumerClient, timeout);
     }
     context.onPost(consumerClient::wakeUp);
@@ -309,13 +405,13 @@ public final class ProcessingLoop implements Runnable {
   }
 
   private Duration pollTimeout() {
-    if (recoveryRunner.isStable() && roleController.acceptsWork() && batchExecutor.hasMoreWork()) {
+    if (recoveryTracker.isStable() && acceptsWork() && batchExecutor.hasMoreWork()) {
       return Duration.ZERO;
     }
     boolean busy =
         !batchExecutor.isIdle()
             || !transactionBuilder.isEmpty()
-            || !recoveryRunner.isStable()
+            || !recoveryTracker.isStable()
             || startOffsetResolver.isPending()
             || rebalanceHandler.isInProgress();
     if (busy) {

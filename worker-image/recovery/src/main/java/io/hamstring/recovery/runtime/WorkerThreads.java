@@ -1,7 +1,7 @@
 package io.hamstring.recovery.runtime;
 
 import io.hamstring.recovery.client.MemoryBudget;
-import io.hamstring.recovery.loop.LoopContext;
+import io.hamstring.recovery.context.LoopContext;
 import io.hamstring.recovery.plan.BackOffPolicy;
 import java.time.Duration;
 import java.time.Instant;

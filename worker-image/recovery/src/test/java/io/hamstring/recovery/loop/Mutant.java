@@ -9,21 +9,21 @@ import java.util.List;
 enum Mutant {
   RESULTS_OF_AN_OLD_EPOCH_ARE_COMMITTED(
       new Edit(
-          "loop/TransactionBuilder",
+          "commit/TransactionBuilder",
           "return assignedPartitions.find(processedBatch.inFlight()).isPresent();",
           "return true;")),
   THE_LAST_OFFSET_IS_COMMITTED_INSTEAD_OF_THE_NEXT(
       new Edit(
-          "loop/TransactionBuilder",
+          "commit/TransactionBuilder",
           "new CommittedOffset(inFlightBatch.nextPosition(), offsetMetadata(processedBatch))",
           "new CommittedOffset(new io.hamstring.recovery.client.Position("
               + "inFlightBatch.lastOffset(), -1), offsetMetadata(processedBatch))")),
   A_GROWN_TRANSACTION_COMMITS_ONLY_ITS_FIRST_OFFSETS(
       new Edit(
-          "loop/TransactionalWriter", "if (hasGrown) {", "if (hasGrown && producer == null) {")),
+          "commit/TransactionalWriter", "if (hasGrown) {", "if (hasGrown && producer == null) {")),
   A_TRANSACTION_GROWS_AFTER_ITS_LAST_RECORD_IS_SENT(
       new Edit(
-          "loop/Transaction",
+          "commit/Transaction",
           "if (latestAddition.compareAndSet(null, CLOSED)) {",
           "if (latestAddition.get() == null) {")),
   A_COMMIT_IN_DOUBT_IS_ABORTED(
@@ -32,7 +32,7 @@ enum Mutant {
           "case COMMIT_IN_DOUBT ->\n          List.of(CLOSE_CONSUMER",
           "case COMMIT_IN_DOUBT ->\n          List.of(ABORT_TRANSACTION, CLOSE_CONSUMER"),
       new Edit(
-          "loop/TransactionalWriter",
+          "commit/TransactionalWriter",
           "transactionOpen = failed.kind() != FailureKind.COMMIT_IN_DOUBT;",
           "transactionOpen = true;")),
   A_COMMIT_IN_DOUBT_IS_RETRIED(
@@ -49,31 +49,33 @@ enum Mutant {
               + "              BACK_OFF,\n",
           "ABORT_TRANSACTION, BACK_OFF, CLOSE_CONSUMER, CLOSE_PRODUCER,\n")),
   RESULTS_OF_A_REFUSED_COMMIT_ARE_LOST(
-      new Edit("loop/TransactionBuilder", "if (!isCurrent(processedBatch)) {", "if (i >= 0) {")),
+      new Edit("commit/TransactionBuilder", "if (!isCurrent(processedBatch)) {", "if (i >= 0) {")),
   A_BATCH_WITHOUT_OUTPUTS_IS_COMMITTED(
-      new Edit("loop/TransactionBuilder", "if (!processedBatch.hasOutputs()) {", "if (i < 0) {")),
+      new Edit("commit/TransactionBuilder", "if (!processedBatch.hasOutputs()) {", "if (i < 0) {")),
   TWO_BATCHES_OF_A_PARTITION_RUN_AT_ONCE(
       new Edit(
-          "loop/PartitionState", "return runningBatch == null && isActive()", "return isActive()")),
+          "partition/PartitionState",
+          "return runningBatch == null && isActive()",
+          "return isActive()")),
   A_REPLAYED_BATCH_IS_WRITTEN_AGAIN(
       new Edit(
-          "loop/TransactionBuilder",
+          "commit/TransactionBuilder",
           "if (!processedBatch.inFlight().isReplay()) {",
           "if (processedBatch != null) {")),
   THE_STATE_IS_NOT_RESET(
       new Edit(
-          "loop/PartitionState",
+          "partition/PartitionState",
           "    uncommittedFirstRecords.clear();\n    stageState = committedStageState;\n",
           "    uncommittedFirstRecords.clear();\n")),
   A_SUSPECTED_RECORD_IS_PROCESSED_LIKE_ANY_OTHER(
       new Edit(
-          "loop/CrashTracker",
+          "partition/CrashTracker",
           "return startCommitted && (!suspect || (chosen && (attemptCommitted ||"
               + " hasNoAttemptsLeft())));",
           "return startCommitted;")),
   THE_CURRENT_POSITION_IS_COMMITTED_AS_START(
       new Edit(
-          "loop/PartitionState",
+          "partition/PartitionState",
           "new CommittedOffset(startPosition, crashTracker.startMetadata().encoded())",
           "new CommittedOffset(position, crashTracker.startMetadata().encoded())")),
   MEMORY_IS_NOT_LIMITED(
@@ -91,44 +93,41 @@ enum Mutant {
   WORK_IS_ACCEPTED_WHILE_STOPPING(
       SlowBatchesTest.class,
       "noBatchStartsAfterAStop",
-      new Edit(
-          "loop/RoleController",
-          "return !stopping && !leavingToStandBy && !joiningAgain;",
-          "return true;")),
+      new Edit("loop/ProcessingLoop", "return !shutdownController.isStopping()", "return true")),
   JOINING_AGAIN_DOES_NOT_WAIT_FOR_THE_COMMIT(
       new Edit(
-          "loop/RoleController",
-          "} else if (batchExecutor.isIdle() && hasCommittedEverything()) {",
+          "membership/RejoinController",
+          "} else if (work.hasCommittedEverything()) {",
           "} else if (joiningAgain) {")),
   A_REVOCATION_DOES_NOT_WAIT_FOR_THE_COMMIT(
       OutagesTest.class,
       "revokedPartitionsAreCommittedFirst",
       new Edit(
-          "loop/RebalanceHandler",
+          "membership/RebalanceHandler",
           "    awaitTransaction();\n    commitBeforeRevocation(revoked);",
           "    commitBeforeRevocation(revoked);")),
   LOST_PARTITIONS_ARE_NO_FAILURE(
       OutagesTest.class,
       "aWorkerThatWasFrozenReportsItsLostPartitions",
       new Edit(
-          "loop/RebalanceHandler",
-          "if (!lost.isEmpty() && !recoveryRunner.isClosingConsumer()) {",
+          "membership/RebalanceHandler",
+          "if (!lost.isEmpty() && !consumerHolder.isClosingConsumer()) {",
           "if (lost == null) {")),
   NEIGHBOURS_OF_A_POISON_RECORD_LOSE_THEIR_OUTCOME(
       PoisonRecordTest.class,
       "theNeighboursOfARejectedRecordKeepTheirOutcome",
       new Edit(
-          "loop/PoisonRecordHandler",
+          "poison/PoisonRecordHandler",
           "new ArrayList<>(result.recordsWithoutOutput());",
           "new ArrayList<RecordWithoutOutput>();")),
   RECORDS_FETCHED_BEFORE_THE_START_IS_KNOWN_ARE_KEPT(
       LostOffsetsTest.class,
       "recordsFetchedBeforeAnOffsetBecameUnstableAreProcessedOnce",
-      new Edit("loop/StartOffsetResolver", "partitionState.dropFetched();", "")),
+      new Edit("partition/StartOffsetResolver", "partitionState.dropFetched();", "")),
   A_RETRYING_PARTITION_KEEPS_THE_MEMORY(
       BackpressureTest.class,
       "partitionsThatRetryLeaveMemoryToTheOthers",
-      new Edit("loop/PartitionState", " && !batchBisection.isRetrying();", ";"));
+      new Edit("partition/PartitionState", " && !batchBisection.isRetrying();", ";"));
 
   final List<Edit> edits;
 

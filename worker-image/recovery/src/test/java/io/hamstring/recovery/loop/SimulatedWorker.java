@@ -5,6 +5,8 @@ import io.hamstring.contract.report.WorkerReport.RecoveryReport;
 import io.hamstring.contract.report.WorkerRole;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.recovery.client.MemoryBudget;
+import io.hamstring.recovery.context.LoopContext;
+import io.hamstring.recovery.context.WorkerEvent;
 import io.hamstring.recovery.plan.BackOffPolicy;
 import io.hamstring.recovery.plan.RecoveryStep;
 import io.hamstring.recovery.simulation.SimulatedClientFactory;

@@ -1,0 +1,155 @@
+package io.hamstring.recovery.commit;
+
+import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.settings.WorkerSettings.Timeouts;
+import io.hamstring.recovery.client.ClientFactory;
+import io.hamstring.recovery.client.GroupMembership;
+import io.hamstring.recovery.client.KafkaCallException;
+import io.hamstring.recovery.context.LoopContext;
+import io.hamstring.recovery.context.LoopMetrics;
+import io.hamstring.recovery.context.RecoveryTracker;
+import io.hamstring.recovery.plan.OngoingRecovery;
+import io.hamstring.recovery.plan.RecoveryEvent;
+import java.time.Duration;
+import java.util.function.Consumer;
+
+/**
+ * Has the producer thread write transactions, and handles their outcome. Used by the loop thread
+ * only.
+ */
+public final class Committer {
+
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
+
+  private final Timeouts timeouts;
+  private final LoopContext context;
+  private final TransactionBuilder transactions;
+  private final TransactionalWriter transactionalWriter;
+  private final AbortHandler abortHandler;
+  private final RecoveryTracker recoveryTracker;
+  private final LoopMetrics metrics;
+
+  /** Whether the producer can be used again after an abort. */
+  private boolean producerUsable;
+
+  /** Runs right after the results of an aborted transaction were queued again. */
+  private Runnable afterCommitRetry = () -> {};
+
+  public Committer(
+      Timeouts timeouts,
+      LoopContext context,
+      TransactionBuilder transactions,
+      TransactionalWriter transactionalWriter,
+      AbortHandler abortHandler,
+      RecoveryTracker recoveryTracker,
+      LoopMetrics metrics) {
+    this.timeouts = timeouts;
+    this.context = context;
+    this.transactions = transactions;
+    this.transactionalWriter = transactionalWriter;
+    this.abortHandler = abortHandler;
+    this.recoveryTracker = recoveryTracker;
+    this.metrics = metrics;
+  }
+
+  /** Starts the next transaction, if there is something to commit and none is open. */
+  public void commitIfDue(GroupMembership membership, long now) {
+    metrics.recordStaleBatches(transactions.dropStaleBatches());
+    transactions.nextTransaction(membership, now).ifPresent(this::writeTransaction);
+  }
+
+  /** Whether the batches of a refused commit may be committed with this membership. */
+  public boolean mayRetryCommit(GroupMembership membership) {
+    return transactions.mayRetryCommit(membership);
+  }
+
+  /**
+   * Whether offsets can be committed before partitions are revoked: in normal operation, or when
+   * the worker leaves.
+   */
+  public boolean canCommitBeforeRevocation() {
+    var state = recoveryTracker.state();
+    boolean isLeaving =
+        state.isStopping()
+            || (!state.joinsGroup()
+                && state
+                    .ongoing()
+                    .filter(plan -> plan.purpose() == OngoingRecovery.Purpose.CHANGE_ROLE)
+                    .isPresent());
+    return (recoveryTracker.isStable() || (isLeaving && producerUsable))
+        && recoveryTracker.openClients().producer()
+        && !recoveryTracker.openClients().transaction();
+  }
+
+  public void writeTransaction(Transaction transaction) {
+    recoveryTracker.handle(new RecoveryEvent.TransactionStarted());
+    context.runOnProducerThread(
+        () -> transactionalWriter.write(transaction),
+        failure -> transactionEnded(transaction, failure));
+  }
+
+  private void transactionEnded(Transaction transaction, KafkaCallException failure) {
+    var now = context.nanos();
+    if (failure != null) {
+      transactionFailed(transaction, failure, now);
+      return;
+    }
+    metrics.recordCommit(transaction.startedAt(), context.now(), now);
+    for (var batch : transaction.batches()) {
+      metrics.recordCommittedBatch(
+          batch.inFlight().batch().size(),
+          batch.outputCount(),
+          batch.result().recordsWithoutOutput());
+    }
+    transactions.transactionCommitted(now);
+    recoveryTracker.handle(
+        new RecoveryEvent.TransactionCommitted(!transaction.batches().isEmpty()));
+  }
+
+  private void transactionFailed(Transaction aborted, KafkaCallException failure, long now) {
+    var kind = failure.kind();
+    transactions.transactionFailed(now);
+    metrics.recordAbort(kind);
+    producerUsable &= kind == FailureKind.COMMIT_REFUSED || kind == FailureKind.RECORD_REJECTED;
+    boolean isTimedOut = now - aborted.startedAt() >= timeouts.transaction().toNanos();
+    if (kind == FailureKind.PRODUCER_LOST && isTimedOut) {
+      recoveryTracker.handle(
+          new RecoveryEvent.TransactionTimedOut(
+              recoveryTracker.failed(kind, failure.getMessage())));
+    } else if (abortHandler.isPartitionFailure(aborted, failure)) {
+      recoveryTracker.fail(FailureKind.RECORD_REJECTED, failure.getMessage());
+    } else {
+      recoveryTracker.fail(failure);
+    }
+    afterCommitRetry = () -> abortHandler.transactionAborted(aborted, failure);
+  }
+
+  public void retryCommit() {
+    metrics.recordStaleBatches(transactions.requeueAbortedBatches());
+    afterCommitRetry.run();
+    afterCommitRetry = () -> {};
+  }
+
+  /** Opens the producer. {@code ended} receives the failure, or null, as in the next methods. */
+  public void openProducer(ClientFactory clients, Consumer<KafkaCallException> ended) {
+    producerUsable = true;
+    runOnProducerThread(() -> transactionalWriter.openProducer(clients), ended);
+  }
+
+  public void abortTransaction(Consumer<KafkaCallException> ended) {
+    runOnProducerThread(transactionalWriter::abortOpenTransaction, ended);
+  }
+
+  public void closeProducer(Consumer<KafkaCallException> ended) {
+    runOnProducerThread(() -> transactionalWriter.closeProducer(CLOSE_TIMEOUT), ended);
+  }
+
+  private void runOnProducerThread(Runnable task, Consumer<KafkaCallException> ended) {
+    context.runOnProducerThread(
+        task,
+        failure -> {
+          producerUsable &= failure == null;
+          ended.accept(failure);
+        });
+  }
+}

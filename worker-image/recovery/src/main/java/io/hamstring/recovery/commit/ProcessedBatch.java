@@ -1,0 +1,60 @@
+package io.hamstring.recovery.commit;
+
+import io.hamstring.recovery.partition.InFlightBatch;
+import io.hamstring.stage.OutputRecord;
+import io.hamstring.stage.Result;
+import java.util.List;
+
+/**
+ * A processed batch that waits for its commit.
+ *
+ * @param additionalRecords dead letters and audit records, which are written with its outputs
+ * @param hasPoisonRecord whether it contains a poison record; then its transaction contains no
+ *     other partitions
+ * @param hasOutputs whether its output records are still in memory
+ * @param outputBytes size of all output records
+ */
+public record ProcessedBatch(
+    InFlightBatch inFlight,
+    Result<?> result,
+    List<OutputRecord> additionalRecords,
+    boolean hasPoisonRecord,
+    boolean hasOutputs,
+    int outputCount,
+    long outputBytes) {
+
+  public ProcessedBatch(
+      InFlightBatch inFlightBatch,
+      Result<?> result,
+      List<OutputRecord> additionalRecords,
+      boolean hasPoisonRecord) {
+    this(
+        inFlightBatch,
+        result,
+        additionalRecords,
+        hasPoisonRecord,
+        true,
+        result.outputs().size(),
+        bytes(result));
+  }
+
+  /** A copy without output records, to save memory. */
+  ProcessedBatch withoutOutputs() {
+    var remaining =
+        new Result<>(
+            List.of(),
+            result.recordsWithoutOutput(),
+            result.rejectedRecords(),
+            (Object) result.state());
+    return new ProcessedBatch(
+        inFlight, remaining, List.of(), hasPoisonRecord, false, outputCount, outputBytes);
+  }
+
+  private static long bytes(Result<?> result) {
+    long bytes = 0;
+    for (var output : result.outputs()) {
+      bytes += output.size();
+    }
+    return bytes;
+  }
+}

@@ -1,0 +1,215 @@
+package io.hamstring.recovery.commit;
+
+import io.hamstring.contract.settings.BatchSettings.GroupCommit;
+import io.hamstring.recovery.client.CommittedOffset;
+import io.hamstring.recovery.client.GroupMembership;
+import io.hamstring.recovery.partition.PartitionState;
+import io.hamstring.stage.Partition;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * A transaction with its batches and offsets. The loop thread adds batches while the producer
+ * thread writes earlier ones, until there is nothing more to write or a limit is reached. {@link
+ * #takeAddedBatches}, {@link #takenOffsets} and {@link #membership} are for the producer thread,
+ * all other methods for the loop thread.
+ */
+public final class Transaction {
+
+  /** Marks a transaction to which nothing can be added. */
+  private static final Addition CLOSED = new Addition(null, null, null, null);
+
+  private final GroupCommit groupCommit;
+  private final boolean keepsOutputs;
+  private final long startedAt;
+  private final List<ProcessedBatch> batches = new ArrayList<>();
+  private final Map<Partition, Long> epochs = new LinkedHashMap<>();
+  private final Map<Partition, CommittedOffset> offsets = new TreeMap<>();
+  private long records;
+  private long bytes;
+  private boolean full;
+
+  /** The latest addition that was not taken yet. Only this field is changed by both threads. */
+  private final AtomicReference<Addition> latestAddition = new AtomicReference<>();
+
+  private volatile GroupMembership groupMembership;
+
+  private final Map<Partition, CommittedOffset> takenOffsets = new TreeMap<>();
+  private GroupMembership lastUsedMembership;
+
+  /**
+   * @param keepsOutputs whether batches keep their outputs, so that they can be written again
+   * @param groupMembership the membership after the latest poll
+   * @param startedAt monotonic time
+   */
+  Transaction(
+      GroupCommit groupCommit,
+      boolean keepsOutputs,
+      GroupMembership groupMembership,
+      long startedAt) {
+    this.groupCommit = groupCommit;
+    this.keepsOutputs = keepsOutputs;
+    this.groupMembership = groupMembership;
+    this.lastUsedMembership = groupMembership;
+    this.startedAt = startedAt;
+  }
+
+  /**
+   * The next position of a partition, and the batch that led there.
+   *
+   * @param processedBatch null if the position advanced without a batch
+   * @param previous the previous addition, or null
+   */
+  private record Addition(
+      Partition partition,
+      CommittedOffset offset,
+      ProcessedBatch processedBatch,
+      Addition previous) {}
+
+  boolean isOpen() {
+    return !full && latestAddition.get() != CLOSED;
+  }
+
+  public void close() {
+    full = true;
+  }
+
+  /**
+   * Adds a batch. Returns false if the transaction is closed or the batch does not fit, which
+   * closes it.
+   */
+  public boolean add(ProcessedBatch processedBatch, CommittedOffset offset) {
+    var inFlightBatch = processedBatch.inFlight();
+    full |= !fits(processedBatch);
+    if (full || !add(inFlightBatch.partition(), offset, inFlightBatch.epoch(), processedBatch)) {
+      return false;
+    }
+    batches.add(
+        keepsOutputs || processedBatch.hasPoisonRecord()
+            ? processedBatch
+            : processedBatch.withoutOutputs());
+    records += inFlightBatch.batch().size();
+    bytes += processedBatch.outputBytes();
+    full = needsOwnTransaction(processedBatch);
+    return true;
+  }
+
+  /**
+   * Adds a position without a batch. Only allowed before the producer thread gets the transaction.
+   */
+  public void add(PartitionState partitionState, CommittedOffset offset) {
+    add(partitionState.partition, offset, partitionState.epoch, null);
+  }
+
+  private boolean add(
+      Partition partition, CommittedOffset offset, long epoch, ProcessedBatch processedBatch) {
+    Addition before;
+    do {
+      before = latestAddition.get();
+      if (before == CLOSED) {
+        return false;
+      }
+    } while (!latestAddition.compareAndSet(
+        before, new Addition(partition, offset, processedBatch, before)));
+    offsets.put(partition, offset);
+    epochs.put(partition, epoch);
+    return true;
+  }
+
+  private boolean fits(ProcessedBatch processedBatch) {
+    if (offsets.isEmpty()) {
+      return true;
+    }
+    var inFlightBatch = processedBatch.inFlight();
+    return !needsOwnTransaction(processedBatch)
+        && records + inFlightBatch.batch().size() <= groupCommit.maxRecords()
+        && bytes + processedBatch.outputBytes() <= groupCommit.maxBytes()
+        && epochs.getOrDefault(inFlightBatch.partition(), inFlightBatch.epoch())
+            == inFlightBatch.epoch();
+  }
+
+  private boolean needsOwnTransaction(ProcessedBatch processedBatch) {
+    return processedBatch.hasPoisonRecord() || !groupCommit.enabled();
+  }
+
+  void updateMembership(GroupMembership renewed) {
+    groupMembership = renewed;
+  }
+
+  /** The current membership, for sending offsets. */
+  public GroupMembership membership() {
+    lastUsedMembership = groupMembership;
+    return lastUsedMembership;
+  }
+
+  /**
+   * The membership that was last used for sending offsets. Only valid after the transaction has
+   * ended.
+   */
+  GroupMembership lastUsedMembership() {
+    return lastUsedMembership;
+  }
+
+  /**
+   * Returns the batches that were added since the last call, in order. If there are none, the
+   * transaction is closed and the result is empty.
+   */
+  Optional<Queue<ProcessedBatch>> takeAddedBatches() {
+    if (latestAddition.compareAndSet(null, CLOSED)) {
+      return Optional.empty();
+    }
+    var additions = new ArrayList<Addition>();
+    for (var next = latestAddition.getAndSet(null); next != null; next = next.previous()) {
+      additions.add(next);
+    }
+    Collections.reverse(additions);
+    var added = new ArrayDeque<ProcessedBatch>(additions.size());
+    for (var addition : additions) {
+      takenOffsets.put(addition.partition(), addition.offset());
+      if (addition.processedBatch() != null) {
+        added.add(addition.processedBatch());
+      }
+    }
+    return Optional.of(added);
+  }
+
+  /** The next positions of all partitions whose batches were taken. */
+  Map<Partition, CommittedOffset> takenOffsets() {
+    return takenOffsets;
+  }
+
+  boolean hasBatchOf(Partition partition) {
+    return batches.stream()
+        .anyMatch(processedBatch -> processedBatch.inFlight().partition().equals(partition));
+  }
+
+  /** All batches in order. */
+  public List<ProcessedBatch> batches() {
+    return Collections.unmodifiableList(batches);
+  }
+
+  Map<Partition, CommittedOffset> offsets() {
+    return Collections.unmodifiableMap(offsets);
+  }
+
+  Map<Partition, Long> epochs() {
+    return Collections.unmodifiableMap(epochs);
+  }
+
+  public long outputBytes() {
+    return bytes;
+  }
+
+  /** Monotonic time. */
+  public long startedAt() {
+    return startedAt;
+  }
+}

@@ -1,0 +1,106 @@
+package io.hamstring.recovery.commit;
+
+import io.hamstring.contract.FailureKind;
+import io.hamstring.recovery.client.ClientFactory;
+import io.hamstring.recovery.client.KafkaCallException;
+import io.hamstring.recovery.client.ProducerClient;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Queue;
+
+/** Owns the producer and writes transactions. Used by the producer thread only. */
+public final class TransactionalWriter {
+
+  private final AuditTrail auditTrail;
+  private ProducerClient producer;
+  private boolean transactionOpen;
+
+  /**
+   * Whether the outcome of the last transaction is unknown, so that only a new producer can
+   * continue.
+   */
+  private boolean unusable;
+
+  public TransactionalWriter(AuditTrail auditTrail) {
+    this.auditTrail = auditTrail;
+  }
+
+  public void openProducer(ClientFactory clientFactory) {
+    producer = clientFactory.openProducer();
+    transactionOpen = false;
+    unusable = false;
+  }
+
+  /**
+   * Writes and commits a transaction: first the offsets, then the records, including those that are
+   * added meanwhile, and then the offsets of those. Sending the offsets first finds out fastest
+   * whether the previous transaction has completed: brokers from 4.0 hold early records for 20 ms
+   * ({@code add.partitions.to.txn.retry.backoff.ms}), but reject early offsets at once, and the
+   * client retries after its own back-off.
+   */
+  public void write(Transaction transaction) {
+    if (unusable) {
+      throw new KafkaCallException(
+          FailureKind.PRODUCER_LOST,
+          "the outcome of this producer's last transaction is unknown",
+          null);
+    }
+    producer.beginTransaction();
+    transactionOpen = true;
+    var batches = transaction.takeAddedBatches().orElseThrow();
+    producer.sendOffsets(transaction.takenOffsets(), transaction.membership());
+    send(batches);
+    boolean hasGrown = false;
+    for (var added = transaction.takeAddedBatches();
+        added.isPresent();
+        added = transaction.takeAddedBatches()) {
+      send(added.get());
+      hasGrown = true;
+    }
+    if (hasGrown) {
+      producer.sendOffsets(transaction.takenOffsets(), transaction.membership());
+    }
+    commit();
+  }
+
+  /** Removes each batch after sending it, because only the client still needs the data. */
+  private void send(Queue<ProcessedBatch> batches) {
+    for (var processedBatch = batches.poll();
+        processedBatch != null;
+        processedBatch = batches.poll()) {
+      processedBatch
+          .result()
+          .outputs()
+          .forEach(record -> producer.send(auditTrail.withAuditHeaders(record)));
+      processedBatch.additionalRecords().forEach(producer::send);
+    }
+  }
+
+  private void commit() {
+    try {
+      producer.commitTransaction();
+      transactionOpen = false;
+    } catch (KafkaCallException failed) {
+      // Never abort a transaction whose commit was not answered.
+      transactionOpen = failed.kind() != FailureKind.COMMIT_IN_DOUBT;
+      unusable = !transactionOpen;
+      throw failed;
+    }
+  }
+
+  /** Aborts the open transaction. If this fails, the producer cannot be used again. */
+  void abortOpenTransaction() {
+    if (transactionOpen) {
+      transactionOpen = false;
+      unusable = true;
+      producer.abortTransaction();
+      unusable = false;
+    }
+  }
+
+  public void closeProducer(Duration timeout) {
+    Optional.ofNullable(producer).ifPresent(open -> open.close(timeout));
+    producer = null;
+    transactionOpen = false;
+  }
+}

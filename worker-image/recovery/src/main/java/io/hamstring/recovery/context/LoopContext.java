@@ -1,0 +1,94 @@
+package io.hamstring.recovery.context;
+
+import io.hamstring.recovery.client.KafkaCallException;
+import io.hamstring.recovery.client.MemoryBudget;
+import io.hamstring.recovery.plan.BackOffPolicy;
+import io.hamstring.recovery.plan.Moment;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * The clocks, threads, random numbers and memory that the loop uses. Tests replace them. A task on
+ * another thread ends by posting an event, which is an action that the loop thread runs.
+ */
+public interface LoopContext {
+
+  /** Wall clock, only for what people read. */
+  Instant now();
+
+  /** Monotonic clock in nanoseconds, for durations. */
+  long nanos();
+
+  default Moment moment() {
+    return new Moment(now(), nanos());
+  }
+
+  /** A random number from 0 (inclusive) to 1. */
+  double random();
+
+  BackOffPolicy backOff();
+
+  MemoryBudget memoryBudget();
+
+  /** Processes a batch on a pool thread. Returns an action that interrupts it. */
+  Runnable submitBatch(Runnable batch);
+
+  /** Sends a request to the brokers, on a thread that only waits for such answers. */
+  void submitRequest(Runnable request);
+
+  /** Runs a task on the thread that owns the producer, in the order of the calls. */
+  void submitToProducerThread(Runnable task);
+
+  /** Adds an event. Safe to call from any thread. */
+  void post(Runnable event);
+
+  /**
+   * Sets an action that runs whenever an event is added.
+   *
+   * @param action runs on the thread that adds the event; null for none
+   */
+  void onPost(Runnable action);
+
+  boolean hasEvents();
+
+  Optional<Runnable> nextEvent();
+
+  /** The next event; waits for it up to {@code timeout}. */
+  Optional<Runnable> awaitEvent(Duration timeout);
+
+  /**
+   * Sends a request to the brokers on another thread.
+   *
+   * @param handler receives the answer or the failure, on the loop thread
+   */
+  default <T> void request(Supplier<T> request, BiConsumer<T, KafkaCallException> handler) {
+    submitRequest(() -> post(ending(request, handler)));
+  }
+
+  /**
+   * Runs a task on the thread that owns the producer.
+   *
+   * @param handler receives the failure, or null, on the loop thread
+   */
+  default void runOnProducerThread(Runnable task, Consumer<KafkaCallException> handler) {
+    Supplier<Void> call =
+        () -> {
+          task.run();
+          return null;
+        };
+    submitToProducerThread(() -> post(ending(call, (nothing, failure) -> handler.accept(failure))));
+  }
+
+  private static <T> Runnable ending(Supplier<T> call, BiConsumer<T, KafkaCallException> handler) {
+    try {
+      var answer = call.get();
+      return () -> handler.accept(answer, null);
+    } catch (KafkaCallException failure) {
+      return () -> handler.accept(null, failure);
+    }
+  }
+}

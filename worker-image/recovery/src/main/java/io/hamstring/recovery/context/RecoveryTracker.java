@@ -1,0 +1,109 @@
+package io.hamstring.recovery.context;
+
+import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.report.WorkerReport.RecoveryReport;
+import io.hamstring.recovery.client.KafkaCallException;
+import io.hamstring.recovery.plan.OngoingRecovery;
+import io.hamstring.recovery.plan.OpenClients;
+import io.hamstring.recovery.plan.RecoveryCore;
+import io.hamstring.recovery.plan.RecoveryEvent;
+import io.hamstring.recovery.plan.RecoveryState;
+import java.util.function.Consumer;
+
+/**
+ * Holds the worker's recovery state, changes it as {@link RecoveryCore} decides, and reports the
+ * start and the end of recoveries. Used by the loop thread only.
+ */
+public final class RecoveryTracker {
+
+  private final LoopContext context;
+  private final LoopMetrics metrics;
+  private final Consumer<WorkerEvent> events;
+  private final RecoveryCore core;
+  private RecoveryState state;
+  private boolean stepPending;
+
+  public RecoveryTracker(
+      boolean joinsGroup, LoopContext context, LoopMetrics metrics, Consumer<WorkerEvent> events) {
+    this.context = context;
+    this.metrics = metrics;
+    this.events = events;
+    this.core = new RecoveryCore(context.backOff());
+    this.state = RecoveryState.initial(joinsGroup);
+  }
+
+  /** Whether the first step of the plan has not started. */
+  public boolean isStepPending() {
+    return stepPending;
+  }
+
+  public void stepStarted() {
+    stepPending = false;
+  }
+
+  public RecoveryState state() {
+    return state;
+  }
+
+  public OpenClients openClients() {
+    return state.openClients();
+  }
+
+  public boolean isStable() {
+    return state.isStable();
+  }
+
+  // If another worker uses the same ID, each poll would fence the other one, again and again.
+  public boolean isFenced() {
+    return state.ongoing().filter(plan -> plan.cause() == FailureKind.INSTANCE_FENCED).isPresent();
+  }
+
+  public void fail(KafkaCallException failure) {
+    fail(failure.kind(), failure.getMessage());
+  }
+
+  public void fail(FailureKind kind, String detail) {
+    handle(failed(kind, detail));
+  }
+
+  public RecoveryEvent.Failed failed(FailureKind kind, String detail) {
+    return new RecoveryEvent.Failed(kind, detail, context.moment(), context.random());
+  }
+
+  public void partitionsAssigned() {
+    handle(new RecoveryEvent.PartitionsAssigned(context.moment()));
+  }
+
+  /** Changes the state, and reports the start and the end of recoveries. */
+  public void handle(RecoveryEvent event) {
+    var previousCause = state.unfinished().map(OngoingRecovery::cause).orElse(null);
+    var decision = core.next(state, event);
+    state = decision.state();
+    if (decision.startsStep()) {
+      stepPending = true;
+      var recovery = state.recovery();
+      if (recovery.cause() != null && recovery.cause() != previousCause) {
+        recoveryStarted(recovery);
+      }
+    }
+    decision
+        .endedRecovery()
+        .ifPresent(
+            report -> {
+              if (previousCause != report.cause()) {
+                metrics.recordRecoveryStart(report.cause());
+              }
+              recoveryEnded(report);
+            });
+  }
+
+  public void recoveryStarted(OngoingRecovery recovery) {
+    metrics.recordRecoveryStart(recovery.cause());
+    events.accept(new WorkerEvent.RecoveryStarted(recovery));
+  }
+
+  public void recoveryEnded(RecoveryReport report) {
+    metrics.recordRecoveryEnd(report);
+    events.accept(new WorkerEvent.RecoveryEnded(report));
+  }
+}

@@ -1,0 +1,15 @@
+package io.hamstring.recovery.context;
+
+import io.hamstring.contract.report.WorkerReport.RecoveryReport;
+import io.hamstring.contract.report.WorkerRole;
+import io.hamstring.recovery.plan.OngoingRecovery;
+
+/** An event that the worker logs. */
+public sealed interface WorkerEvent {
+
+  record RecoveryStarted(OngoingRecovery recovery) implements WorkerEvent {}
+
+  record RoleChanged(WorkerRole role) implements WorkerEvent {}
+
+  record RecoveryEnded(RecoveryReport report) implements WorkerEvent {}
+}

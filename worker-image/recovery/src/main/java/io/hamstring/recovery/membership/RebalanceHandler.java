@@ -1,0 +1,145 @@
+package io.hamstring.recovery.membership;
+
+import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.settings.WorkerSettings;
+import io.hamstring.recovery.client.RebalanceListener;
+import io.hamstring.recovery.commit.Committer;
+import io.hamstring.recovery.commit.TransactionBuilder;
+import io.hamstring.recovery.context.ConsumerHolder;
+import io.hamstring.recovery.context.LoopContext;
+import io.hamstring.recovery.context.LoopMetrics;
+import io.hamstring.recovery.context.RecoveryTracker;
+import io.hamstring.recovery.partition.AssignedPartitions;
+import io.hamstring.recovery.partition.StartOffsetResolver;
+import io.hamstring.stage.Partition;
+import java.time.Duration;
+import java.util.Set;
+
+/**
+ * Handles changes of the assignment while the consumer polls, joins again or closes. Revoked
+ * partitions can still be committed until {@link #onPartitionsRevoked} returns, so it waits for an
+ * open transaction; lost partitions cannot. Used by the loop thread only.
+ */
+public final class RebalanceHandler implements RebalanceListener {
+
+  private static final Duration FIRST_FETCH_TIME = Duration.ofSeconds(1);
+
+  private final WorkerSettings settings;
+  private final LoopContext context;
+  private final AssignedPartitions partitions;
+  private final TransactionBuilder transactions;
+  private final LoopMetrics metrics;
+  private final RecoveryTracker recoveryTracker;
+  private final ConsumerHolder consumerHolder;
+  private final Committer committer;
+  private final RecoveryRunner recoveryRunner;
+  private final StartOffsetResolver startOffsetResolver;
+  private boolean hasAssignment;
+  private long assignedAt;
+
+  public RebalanceHandler(
+      WorkerSettings settings,
+      LoopContext context,
+      AssignedPartitions partitions,
+      TransactionBuilder transactions,
+      LoopMetrics metrics,
+      RecoveryTracker recoveryTracker,
+      ConsumerHolder consumerHolder,
+      Committer committer,
+      RecoveryRunner recoveryRunner,
+      StartOffsetResolver startOffsetResolver) {
+    this.settings = settings;
+    this.context = context;
+    this.partitions = partitions;
+    this.transactions = transactions;
+    this.metrics = metrics;
+    this.recoveryTracker = recoveryTracker;
+    this.consumerHolder = consumerHolder;
+    this.committer = committer;
+    this.recoveryRunner = recoveryRunner;
+    this.startOffsetResolver = startOffsetResolver;
+  }
+
+  /** Whether the group has assigned partitions, possibly none. */
+  public boolean hasAssignment() {
+    return hasAssignment;
+  }
+
+  /**
+   * Whether the worker waits for its assignment or the first records of new partitions. Each of
+   * these steps needs a poll, so polls must be short.
+   */
+  public boolean isInProgress() {
+    return !hasAssignment || context.nanos() - assignedAt < FIRST_FETCH_TIME.toNanos();
+  }
+
+  /** Drops everything that belongs to the old group membership. */
+  void clearAssignment() {
+    partitions.clear();
+    startOffsetResolver.clear();
+    metrics.recordStaleBatches(transactions.clear());
+    hasAssignment = false;
+  }
+
+  @Override
+  public void onPartitionsAssigned(Set<Partition> added) {
+    partitions.add(added, context.now());
+    startOffsetResolver.partitionsAssigned();
+    // The poll that assigned them may go on for some time.
+    consumerHolder.useConsumer(
+        consumer -> startOffsetResolver.requestIfNeeded(consumer, context.nanos()));
+    hasAssignment = true;
+    assignedAt = context.nanos();
+    metrics.recordRebalance("assigned", false, false, context.now());
+    recoveryTracker.partitionsAssigned();
+  }
+
+  @Override
+  public void onPartitionsRevoked(Set<Partition> revoked) {
+    awaitTransaction();
+    commitBeforeRevocation(revoked);
+    remove(revoked);
+    metrics.recordRebalance("revoked", !revoked.isEmpty(), false, context.now());
+  }
+
+  @Override
+  public void onPartitionsLost(Set<Partition> lost) {
+    remove(lost);
+    metrics.recordRebalance("lost", false, true, context.now());
+    if (!lost.isEmpty() && !consumerHolder.isClosingConsumer()) {
+      recoveryTracker.fail(FailureKind.MEMBERSHIP_LOST, "the worker lost its partitions: " + lost);
+    }
+  }
+
+  private void remove(Set<Partition> removed) {
+    partitions.remove(removed);
+    metrics.recordStaleBatches(transactions.dropStaleBatches());
+  }
+
+  private void commitBeforeRevocation(Set<Partition> revoked) {
+    if (committer.canCommitBeforeRevocation()) {
+      consumerHolder
+          .consumer()
+          .flatMap(
+              consumerClient ->
+                  transactions.revocationTransaction(
+                      revoked, consumerClient.membership(), context.nanos()))
+          .ifPresent(
+              transaction -> {
+                committer.writeTransaction(transaction);
+                awaitTransaction();
+              });
+    }
+  }
+
+  // The commit may still succeed. If it fails, it must be aborted before the next owner reads on.
+  private void awaitTransaction() {
+    var timeout = settings.timeouts().transactionApi();
+    long deadline = context.nanos() + timeout.toNanos();
+    while ((transactions.hasOpenTransaction() || recoveryRunner.isAborting())
+        && context.nanos() - deadline < 0) {
+      recoveryRunner.startPendingAbort(this);
+      context.awaitEvent(Duration.ofNanos(deadline - context.nanos())).ifPresent(Runnable::run);
+    }
+  }
+}

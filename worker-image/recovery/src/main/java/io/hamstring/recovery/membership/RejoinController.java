@@ -1,0 +1,59 @@
+package io.hamstring.recovery.membership;
+
+import io.hamstring.recovery.client.ConsumerClient;
+import java.time.Duration;
+
+/**
+ * Lets the worker join its group again when that brings it free partitions sooner than its next
+ * heartbeat. Used by the loop thread only.
+ */
+public final class RejoinController {
+
+  /** How long running batches may take before the worker joins again to get more partitions. */
+  private static final Duration MAX_JOIN_AGAIN_DELAY = Duration.ofMillis(500);
+
+  /** Within this time, a heartbeat brings the partitions. */
+  private static final Duration HEARTBEAT_WAIT = Duration.ofSeconds(10);
+
+  private final UncommittedWork work;
+  private boolean joiningAgain;
+  private long joinAgainDeadline;
+  private long joinAgainEpoch;
+  private long nextJoinAgainAt;
+
+  public RejoinController(UncommittedWork work, long now) {
+    this.work = work;
+    this.nextJoinAgainAt = now;
+  }
+
+  public boolean isJoiningAgain() {
+    return joiningAgain;
+  }
+
+  public void cancel() {
+    joiningAgain = false;
+  }
+
+  /** Joining again drops what is not committed, so the running batches are finished first. */
+  public void takeReleasedPartitions(ConsumerClient consumer, long now) {
+    if (!joiningAgain && now - nextJoinAgainAt >= 0 && consumer.mustJoinAgain()) {
+      joiningAgain = true;
+      joinAgainDeadline = now + MAX_JOIN_AGAIN_DELAY.toNanos();
+      joinAgainEpoch = work.partitions().latestEpoch();
+    }
+    if (!joiningAgain) {
+      return;
+    }
+    if (joinAgainEpoch != work.partitions().latestEpoch()) {
+      // A heartbeat has brought partitions.
+      joiningAgain = false;
+    } else if (work.hasCommittedEverything()) {
+      joiningAgain = false;
+      consumer.joinAgain();
+    } else if (now - joinAgainDeadline >= 0) {
+      // The batches take too long, so the worker waits for its heartbeat.
+      joiningAgain = false;
+      nextJoinAgainAt = now + HEARTBEAT_WAIT.toNanos();
+    }
+  }
+}

@@ -1,0 +1,72 @@
+package io.hamstring.recovery.membership;
+
+import io.hamstring.recovery.context.RecoveryTracker;
+import io.hamstring.recovery.plan.Moment;
+import io.hamstring.recovery.plan.RecoveryEvent;
+import java.time.Duration;
+
+/**
+ * Stops the worker on request, or because a batch does not end. The worker leaves its group after
+ * its batches are committed, or after a timeout. {@link #requestStop} is safe to call from any
+ * thread, everything else is for the loop thread.
+ */
+public final class ShutdownController {
+
+  private final Duration leaveTimeout;
+  private final UncommittedWork work;
+  private final RecoveryTracker recoveryTracker;
+  private final RecoveryRunner recoveryRunner;
+  private volatile boolean stopRequested;
+  private boolean stopping;
+  private boolean batchAbandoned;
+  private long leaveDeadline;
+
+  public ShutdownController(
+      Duration leaveTimeout,
+      UncommittedWork work,
+      RecoveryTracker recoveryTracker,
+      RecoveryRunner recoveryRunner) {
+    this.leaveTimeout = leaveTimeout;
+    this.work = work;
+    this.recoveryTracker = recoveryTracker;
+    this.recoveryRunner = recoveryRunner;
+  }
+
+  public void requestStop() {
+    stopRequested = true;
+  }
+
+  /** Whether the worker is stopping, so that no new batches start. */
+  public boolean isStopping() {
+    return stopping;
+  }
+
+  /** Whether the worker stops because a batch did not end. */
+  public boolean hasAbandonedBatch() {
+    return batchAbandoned;
+  }
+
+  /** Starts the plan for stopping when it is time. */
+  public void update(Moment moment) {
+    long now = moment.nanos();
+    if (work.batches().nanosOverdue(now) > leaveTimeout.toNanos() && !batchAbandoned) {
+      batchAbandoned = true;
+      stopping = true;
+      leaveDeadline = now;
+      work.partitions().clear();
+    }
+    if (stopRequested && !stopping) {
+      stopping = true;
+      leaveDeadline = now + leaveTimeout.toNanos();
+    }
+    if (stopping && !recoveryTracker.state().isStopping() && mayLeave(now)) {
+      recoveryTracker.handle(new RecoveryEvent.Stopping(moment));
+    }
+  }
+
+  private boolean mayLeave(long now) {
+    boolean isReady = recoveryTracker.isStable() || !recoveryTracker.openClients().consumer();
+    return ((isReady && work.isFinished()) || now - leaveDeadline >= 0)
+        && !recoveryRunner.isStepRunning();
+  }
+}

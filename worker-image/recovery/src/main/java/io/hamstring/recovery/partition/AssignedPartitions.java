@@ -1,0 +1,189 @@
+package io.hamstring.recovery.partition;
+
+import io.hamstring.contract.names.Incarnation;
+import io.hamstring.contract.settings.BatchSettings.BatchLimits;
+import io.hamstring.contract.settings.BatchSettings.GroupCommit;
+import io.hamstring.contract.settings.WorkerSettings;
+import io.hamstring.recovery.client.PollResult;
+import io.hamstring.stage.Partition;
+import io.hamstring.stage.StageProcessor;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+
+/**
+ * The assigned partitions with their queues. It takes batches from the partitions in turn, so that
+ * a partition with a long backlog does not delay the others. Used by the loop thread only.
+ */
+public final class AssignedPartitions {
+
+  public final int batchSize;
+  private final Duration batchTimeout;
+  private final boolean allowsPartialBatches;
+  private final Supplier<Object> initialState;
+  private final Supplier<BatchBisection> newBatchBisection;
+  private final Supplier<CrashTracker> newCrashTracker;
+  private final TreeMap<Partition, PartitionState> partitions = new TreeMap<>();
+  private final ArrayDeque<Partition> rotation = new ArrayDeque<>();
+
+  /** A local counter that increases with every change of the assignment. */
+  private long latestEpoch;
+
+  /**
+   * @param allowsPartialBatches whether a batch can start before it is full or its timeout is over
+   */
+  public AssignedPartitions(
+      int size,
+      Duration timeout,
+      boolean allowsPartialBatches,
+      Supplier<Object> initialState,
+      Supplier<BatchBisection> newBatchBisection,
+      Supplier<CrashTracker> newCrashTracker) {
+    this.batchSize = size;
+    this.batchTimeout = timeout;
+    this.allowsPartialBatches = allowsPartialBatches;
+    this.initialState = initialState;
+    this.newBatchBisection = newBatchBisection;
+    this.newCrashTracker = newCrashTracker;
+  }
+
+  /** Chooses the batch sizes from the settings and what the stage requires. */
+  public static AssignedPartitions of(
+      WorkerSettings settings,
+      Incarnation incarnation,
+      StageProcessor<Object> processor,
+      GroupCommit groupCommit) {
+    var stageLimits =
+        new BatchLimits(processor.batchSize().orElse(null), processor.batchTimeout().orElse(null));
+    var batch = settings.effectiveBatchLimits(stageLimits);
+    boolean hasStageLimits = stageLimits.size() != null || stageLimits.timeout() != null;
+    boolean allowsPartialBatches = groupCommit.enabled() && !hasStageLimits;
+    int firstBatchSize = allowsPartialBatches ? BatchBisection.FIRST_BATCH_SIZE : batch.size();
+    int maxAttempts = settings.stage().onPoison().maxAttempts();
+    return new AssignedPartitions(
+        batch.size(),
+        batch.timeout(),
+        allowsPartialBatches,
+        processor::initialState,
+        () -> new BatchBisection(maxAttempts, firstBatchSize),
+        () -> new CrashTracker(incarnation.instanceId(), maxAttempts));
+  }
+
+  public long latestEpoch() {
+    return latestEpoch;
+  }
+
+  public Set<Partition> partitions() {
+    return new TreeSet<>(partitions.keySet());
+  }
+
+  public Collection<PartitionState> all() {
+    return partitions.values();
+  }
+
+  public Optional<PartitionState> find(Partition partition) {
+    return Optional.ofNullable(partitions.get(partition));
+  }
+
+  /** The partition, if it still has this assignment epoch. */
+  public Optional<PartitionState> find(Partition partition, long epoch) {
+    return find(partition).filter(partitionState -> partitionState.epoch == epoch);
+  }
+
+  /** The partition of a batch, if it has stayed assigned since the batch was created. */
+  public Optional<PartitionState> find(InFlightBatch inFlightBatch) {
+    return find(inFlightBatch.partition(), inFlightBatch.epoch());
+  }
+
+  /** The partition of a batch, if it still waits for the result of this batch. */
+  public Optional<PartitionState> findRunning(InFlightBatch inFlightBatch) {
+    return find(inFlightBatch).filter(state -> state.runningBatch() == inFlightBatch);
+  }
+
+  /** Adds partitions. One that was assigned before gets a new epoch. */
+  public void add(Set<Partition> added, Instant now) {
+    latestEpoch++;
+    // New partitions go first: their records have waited since the last owner stopped.
+    for (var partition : new TreeSet<>(added).descendingSet()) {
+      partitions.put(
+          partition,
+          new PartitionState(
+              partition,
+              latestEpoch,
+              now,
+              initialState.get(),
+              newBatchBisection.get(),
+              newCrashTracker.get()));
+      rotation.remove(partition);
+      rotation.addFirst(partition);
+    }
+  }
+
+  /** Removes partitions and drops their queued records. */
+  public void remove(Set<Partition> removed) {
+    latestEpoch++;
+    partitions.keySet().removeAll(removed);
+    rotation.removeAll(removed);
+  }
+
+  public void clear() {
+    remove(partitions());
+  }
+
+  public void addRecords(PollResult pollResult, long now) {
+    pollResult
+        .records()
+        .forEach(
+            (partition, records) ->
+                find(partition).ifPresent(partitionState -> partitionState.enqueue(records, now)));
+    pollResult
+        .positions()
+        .forEach(
+            (partition, next) ->
+                find(partition).ifPresent(partitionState -> partitionState.moveTo(next)));
+  }
+
+  /**
+   * Chooses the next partition whose first record may have crashed a worker, unless one is being
+   * tried. Only one is tried at a time, so that a crash has a single possible cause.
+   */
+  public void chooseSuspect() {
+    boolean oneIsChosen =
+        partitions.values().stream()
+            .filter(partitionState -> !partitionState.isWaiting())
+            .anyMatch(partitionState -> partitionState.crashTracker.isChosen());
+    if (!oneIsChosen) {
+      partitions.values().stream()
+          .filter(PartitionState::hasSuspect)
+          .findFirst()
+          .ifPresent(partitionState -> partitionState.crashTracker.choose());
+    }
+  }
+
+  public Optional<PartitionState> takeNextBatch(long now) {
+    for (int i = rotation.size(); i > 0; i--) {
+      var partition = rotation.pollFirst();
+      rotation.addLast(partition);
+      var partitionState = partitions.get(partition);
+      if (partitionState.isBatchDue(batchSize, batchTimeout, allowsPartialBatches, now)) {
+        partitionState.takeBatch(batchSize, now);
+        return Optional.of(partitionState);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** How long until the next incomplete batch has to start. */
+  public long nanosUntilDue(long now) {
+    return partitions.values().stream()
+        .mapToLong(partitionState -> partitionState.nanosUntilDue(batchTimeout, now))
+        .min()
+        .orElse(Long.MAX_VALUE);
+  }
+}

@@ -1,0 +1,138 @@
+package io.hamstring.recovery.partition;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * The text that Kafka stores with a committed offset, for the next owner of the partition. It has
+ * the form {@code key=value}, separated by spaces. Text of other programs is ignored.
+ *
+ * @param clusterId ID of the Kafka cluster, or empty; tools such as MirrorMaker copy offsets with
+ *     this text to other clusters
+ * @param topicId ID of the topic, or empty; a recreated topic has another one
+ * @param initialPartitionCount number of partitions when the group started, or 0; higher partitions
+ *     were added later
+ * @param starts how often a worker started processing at this offset without committing
+ * @param attempts how often the record at this offset was tried on its own
+ * @param startedBy instance ID of the worker that wrote {@code starts}
+ * @param lookBackFrom records before this offset are not replayed, because one of them is a poison
+ *     record
+ */
+public record OffsetMetadata(
+    String clusterId,
+    String topicId,
+    int initialPartitionCount,
+    int starts,
+    int attempts,
+    String startedBy,
+    long lookBackFrom) {
+
+  public static final OffsetMetadata NONE = new OffsetMetadata("", "", 0, 0, 0, "", 0);
+
+  static OffsetMetadata parse(String metadata) {
+    Map<String, String> values = new HashMap<>();
+    for (var pair : metadata.split(" ")) {
+      int equals = pair.indexOf('=');
+      if (equals > 0) {
+        values.put(pair.substring(0, equals), pair.substring(equals + 1));
+      }
+    }
+    return new OffsetMetadata(
+        values.getOrDefault("cluster", ""),
+        values.getOrDefault("topic", ""),
+        (int) number(values.get("of"), 9),
+        (int) number(values.get("starts"), 9),
+        (int) number(values.get("attempt"), 9),
+        values.getOrDefault("by", ""),
+        number(values.get("from"), 18));
+  }
+
+  private static long number(String text, int digits) {
+    return text != null && text.matches("\\d{1," + digits + "}") ? Long.parseLong(text) : 0;
+  }
+
+  public String encoded() {
+    var text = new StringBuilder();
+    append(text, "cluster", clusterId);
+    append(text, "topic", topicId);
+    append(text, "of", initialPartitionCount == 0 ? "" : Integer.toString(initialPartitionCount));
+    append(text, "from", lookBackFrom == 0 ? "" : Long.toString(lookBackFrom));
+    if (starts > 0) {
+      append(text, "starts", Integer.toString(starts));
+      append(text, "attempt", attempts == 0 ? "" : Integer.toString(attempts));
+      append(text, "by", startedBy);
+    }
+    return text.toString();
+  }
+
+  private static void append(StringBuilder text, String key, String value) {
+    if (!value.isEmpty()) {
+      text.append(text.length() == 0 ? "" : " ").append(key).append('=').append(value);
+    }
+  }
+
+  /**
+   * Whether the offset belongs to an older topic with the same name, as far as the IDs are known.
+   * An offset from another cluster was translated for this one.
+   */
+  boolean isOfAnotherTopic(String cluster, String topic) {
+    return !isOfAnotherCluster(cluster)
+        && !topic.isEmpty()
+        && !topicId.isEmpty()
+        && !topic.equals(topicId);
+  }
+
+  private boolean isOfAnotherCluster(String cluster) {
+    return !clusterId.isEmpty() && !clusterId.equals(cluster);
+  }
+
+  /** Whether another worker started here and probably crashed. */
+  boolean isSuspect(String reader) {
+    return starts > 0 && !startedBy.equals(reader);
+  }
+
+  /** A worker starts processing. Further starts of the same worker do not count. */
+  OffsetMetadata started(String incarnation) {
+    return startedBy.equals(incarnation) && starts > 0
+        ? this
+        : new OffsetMetadata(
+            clusterId,
+            topicId,
+            initialPartitionCount,
+            starts + 1,
+            attempts,
+            incarnation,
+            lookBackFrom);
+  }
+
+  /** The record will be tried on its own. */
+  OffsetMetadata attempted(String incarnation) {
+    return new OffsetMetadata(
+        clusterId, topicId, initialPartitionCount, starts, attempts + 1, incarnation, lookBackFrom);
+  }
+
+  /** The offset was passed, or the worker left the partition normally. */
+  OffsetMetadata cleared() {
+    return new OffsetMetadata(clusterId, topicId, initialPartitionCount, 0, 0, "", lookBackFrom);
+  }
+
+  /** The record at {@code offset} is a poison record. */
+  OffsetMetadata afterPoison(long offset) {
+    return new OffsetMetadata(clusterId, topicId, initialPartitionCount, 0, 0, "", offset + 1);
+  }
+
+  OffsetMetadata withTopic(String cluster, String topic, int partitionCount) {
+    return new OffsetMetadata(
+        cluster, topic, partitionCount, starts, attempts, startedBy, lookBackFrom);
+  }
+
+  /**
+   * The metadata to continue with in this topic. What was stored in another cluster says nothing
+   * about the records of this one.
+   */
+  OffsetMetadata inTopic(String cluster, String topic, int partitionCount) {
+    int count = initialPartitionCount > 0 ? initialPartitionCount : partitionCount;
+    return (isOfAnotherCluster(cluster) ? NONE : this)
+        .withTopic(cluster, topic.isEmpty() ? topicId : topic, count);
+  }
+}

@@ -1,0 +1,409 @@
+package io.hamstring.recovery.partition;
+
+import io.hamstring.contract.report.WorkerReport.PartitionWait;
+import io.hamstring.contract.report.WorkerReport.WaitReason;
+import io.hamstring.recovery.client.CommittedOffset;
+import io.hamstring.recovery.client.Position;
+import io.hamstring.recovery.client.UnreadableRecords;
+import io.hamstring.stage.Batch;
+import io.hamstring.stage.InputRecord;
+import io.hamstring.stage.Partition;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One assigned partition: its queue, its running batch, its committed offset and the state that the
+ * stage keeps for it. It exists as long as the partition is assigned. Used by the loop thread only.
+ */
+public final class PartitionState {
+
+  private enum Phase {
+    /** The worker is looking up its committed offset. */
+    ASSIGNED,
+    /** It had no usable offset, and its start position is being committed. */
+    STARTING,
+    /** Records before the committed offset are replayed to rebuild the state. */
+    REPLAYING,
+    /** Its records are processed. */
+    READY
+  }
+
+  private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
+
+  public final Partition partition;
+  public final long epoch;
+  public final Instant assignedAt;
+  public final BatchBisection batchBisection;
+  public final CrashTracker crashTracker;
+  private final RecordQueue queue = new RecordQueue();
+  private Phase phase = Phase.ASSIGNED;
+  private Position startPosition;
+  private Position position;
+  private Position committed;
+  private Object committedStageState;
+  private Object stageState;
+  private InFlightBatch runningBatch;
+
+  /** The first record of each batch that is processed but not committed. */
+  private final ArrayDeque<InputRecord> uncommittedFirstRecords = new ArrayDeque<>();
+
+  /** Size of the records of these batches. */
+  private long processedBytes;
+
+  /** Whether there are records to fetch, and the start has not been committed. */
+  private boolean startNotCommitted;
+
+  /** Whether there are records to fetch, and none has arrived. */
+  private boolean awaitsFirstRecords;
+
+  private boolean hasCommittedBatch;
+  private boolean paused;
+
+  /** Why this partition cannot continue, or null. */
+  private PartitionWait wait;
+
+  PartitionState(
+      Partition partition,
+      long epoch,
+      Instant assignedAt,
+      Object initialState,
+      BatchBisection batchBisection,
+      CrashTracker crashTracker) {
+    this.partition = partition;
+    this.epoch = epoch;
+    this.assignedAt = assignedAt;
+    this.crashTracker = crashTracker;
+    this.committedStageState = initialState;
+    this.stageState = initialState;
+    this.batchBisection = batchBisection;
+  }
+
+  public boolean isPaused() {
+    return paused;
+  }
+
+  public void setPaused(boolean paused) {
+    this.paused = paused;
+  }
+
+  boolean isNew() {
+    return phase == Phase.ASSIGNED;
+  }
+
+  /** Whether its first record may have crashed a worker, and can be tried. */
+  boolean hasSuspect() {
+    return phase == Phase.READY && crashTracker.isSuspect() && !queue.isEmpty();
+  }
+
+  public Position position() {
+    return position;
+  }
+
+  public Position committed() {
+    return committed;
+  }
+
+  public Object stageState() {
+    return stageState;
+  }
+
+  public int queued() {
+    return queue.size();
+  }
+
+  public long queuedBytes() {
+    return queue.bytes();
+  }
+
+  /** The memory that the fetched records use until they are committed. */
+  public long uncommittedBytes() {
+    return queue.bytes() + processedBytes + (runningBatch == null ? 0 : runningBatch.bytes());
+  }
+
+  /** Whether nothing prevents the partition from processing its records. */
+  public boolean canProcess() {
+    return isActive() && !batchBisection.isRetrying();
+  }
+
+  /** Drops all queued records. The consumer must be moved before it fetches again. */
+  void dropFetched() {
+    queue.clear();
+    position = null;
+  }
+
+  /** Drops the queued records but the first. Returns the position from which to read on. */
+  public Position dropAllButFirst() {
+    position = Position.at(queue.dropAllButFirst());
+    return position;
+  }
+
+  public InFlightBatch runningBatch() {
+    return runningBatch;
+  }
+
+  public PartitionWait waiting() {
+    return wait;
+  }
+
+  public boolean isWaiting() {
+    return wait != null;
+  }
+
+  /** Stops this partition. The time of an earlier wait for the same reason is kept. */
+  public void waitFor(WaitReason reason, long offset, String detail, Instant now) {
+    if (wait == null || wait.reason() != reason || wait.offset() != offset) {
+      wait = new PartitionWait(reason, offset, detail, now);
+    }
+  }
+
+  public void stopWaiting() {
+    wait = null;
+  }
+
+  /** The oldest record in memory that is not committed. */
+  public Optional<InputRecord> oldestUncommitted() {
+    if (!uncommittedFirstRecords.isEmpty()) {
+      return Optional.of(uncommittedFirstRecords.peekFirst());
+    }
+    return runningBatch != null
+        ? Optional.of(runningBatch.batch().records().get(0))
+        : Optional.ofNullable(queue.peek());
+  }
+
+  /**
+   * Continues from the committed offset and keeps records that were already fetched.
+   *
+   * @param hasMoreRecords whether the log has more records; the start is committed while they are
+   *     fetched
+   */
+  public void continueFrom(
+      Position committedAt, OffsetMetadata offsetMetadata, boolean hasMoreRecords) {
+    committed = committedAt;
+    startNotCommitted = hasMoreRecords;
+    awaitsFirstRecords = hasMoreRecords && queue.isEmpty();
+    position = position == null ? committedAt : position;
+    crashTracker.continueFrom(offsetMetadata);
+    phase = Phase.READY;
+  }
+
+  /** Replays the records from {@code from} to the committed offset, then continues there. */
+  void replayFrom(Position committedAt, Position from, OffsetMetadata offsetMetadata) {
+    queue.clear();
+    committed = committedAt;
+    position = from;
+    crashTracker.continueFrom(offsetMetadata);
+    phase = Phase.REPLAYING;
+  }
+
+  /** Starts from {@code chosen} after this position has been committed. */
+  void startAt(Position chosen, OffsetMetadata offsetMetadata) {
+    queue.clear();
+    crashTracker.continueFrom(offsetMetadata);
+    startPosition = chosen;
+    position = chosen;
+    phase = Phase.STARTING;
+  }
+
+  public void enqueue(List<InputRecord> records, long now) {
+    queue.add(records, now);
+    awaitsFirstRecords = false;
+  }
+
+  public void moveTo(Position next) {
+    position = next;
+  }
+
+  /**
+   * Whether a batch can start now.
+   *
+   * @param allowsPartialBatches whether a batch can start before it is full or its timeout is over
+   */
+  boolean isBatchDue(int size, Duration timeout, boolean allowsPartialBatches, long now) {
+    if (queue.isEmpty() || !mayStartBatch(now)) {
+      return false;
+    }
+    boolean awaitsCommit = isRecordByRecord() && !uncommittedFirstRecords.isEmpty();
+    if (phase == Phase.READY && (awaitsCommit || !crashTracker.mayProcess())) {
+      return false;
+    }
+    // A paused partition gets no more records, so its batch does not wait for them.
+    return allowsPartialBatches
+        || paused
+        || crashTracker.isSuspect()
+        || phase == Phase.REPLAYING
+        || queue.size() >= batchBisection.limit(size)
+        || queue.nanosToWait(timeout, now) == 0;
+  }
+
+  private boolean mayStartBatch(long now) {
+    return runningBatch == null && isActive() && !batchBisection.isBackingOff(now);
+  }
+
+  private boolean isActive() {
+    return wait == null && (phase == Phase.READY || phase == Phase.REPLAYING);
+  }
+
+  /** Whether the next record is processed only after the previous one was committed. */
+  public boolean isRecordByRecord() {
+    return crashTracker.isSuspect() || batchBisection.awaitsEachCommit();
+  }
+
+  /**
+   * How long until an incomplete batch has to start, or until a partition that cannot continue now
+   * has to be checked again; forever if there is nothing to process.
+   */
+  public long nanosUntilDue(Duration timeout, long now) {
+    if (queue.isEmpty() && runningBatch == null) {
+      return Long.MAX_VALUE;
+    }
+    return mayStartBatch(now) ? queue.nanosToWait(timeout, now) : CHECK_INTERVAL.toNanos();
+  }
+
+  /** Takes the next batch from the queue. {@link #isBatchDue} must be true. */
+  public InFlightBatch takeBatch(int size, long now) {
+    boolean replay = phase == Phase.REPLAYING;
+    long before = queue.bytes();
+    var records =
+        queue.take(
+            crashTracker.isSuspect() ? 1 : batchBisection.limit(size),
+            replay ? committed.offset() : Long.MAX_VALUE);
+    long bytes = before - queue.bytes();
+    var last = records.get(records.size() - 1);
+    long end = last instanceof UnreadableRecords none ? none.endOffset() : last.offset() + 1;
+    var nextPosition = queue.isEmpty() ? position : new Position(end, last.leaderEpoch());
+    var batch = new Batch(partition, records, crashTracker.topicId());
+    runningBatch = new InFlightBatch(batch, epoch, nextPosition, replay, bytes, now);
+    return runningBatch;
+  }
+
+  public void batchFinished(Object nextState) {
+    var finished = runningBatch;
+    runningBatch = null;
+    stageState = nextState;
+    if (finished.isReplay()) {
+      committedStageState = nextState;
+      endReplayIfDone();
+    } else {
+      uncommittedFirstRecords.addLast(finished.batch().records().get(0));
+      processedBytes += finished.bytes();
+    }
+  }
+
+  /** Ends the replay when all records before the committed offset were processed. */
+  public void endReplayIfDone() {
+    if (phase != Phase.REPLAYING || runningBatch != null) {
+      return;
+    }
+    long next = queue.isEmpty() ? position.offset() : queue.peek().offset();
+    if (next >= committed.offset()) {
+      phase = Phase.READY;
+    }
+  }
+
+  public void requeueRunningBatch() {
+    queue.putBack(runningBatch.batch().records());
+    runningBatch = null;
+    wait = null;
+  }
+
+  /**
+   * Puts the records of uncommitted batches, given in order, and of the running batch back into the
+   * queue, and resets the state to the last committed one. A blocked partition continues up to its
+   * poison record, because the records before it are good.
+   */
+  public void requeue(List<InFlightBatch> batches) {
+    if (runningBatch != null) {
+      requeueRunningBatch();
+    }
+    for (int i = batches.size() - 1; i >= 0; i--) {
+      queue.putBack(batches.get(i).batch().records());
+    }
+    processedBytes = 0;
+    uncommittedFirstRecords.clear();
+    stageState = committedStageState;
+    if (!batches.isEmpty()) {
+      wait = null;
+    }
+  }
+
+  public boolean hasCommittedBatch() {
+    return hasCommittedBatch;
+  }
+
+  /** Whether the first batch after the assignment is running or about to start. */
+  public boolean isProcessingFirstBatch() {
+    return phase == Phase.READY
+        && wait == null
+        && !hasCommittedBatch
+        && uncommittedFirstRecords.isEmpty()
+        && (runningBatch != null || !queue.isEmpty() || awaitsFirstRecords);
+  }
+
+  public void batchCommitted(InFlightBatch inFlightBatch, Object newStageState) {
+    hasCommittedBatch = true;
+    committed = inFlightBatch.nextPosition();
+    processedBytes -= inFlightBatch.bytes();
+    committedStageState = newStageState;
+    uncommittedFirstRecords.pollFirst();
+  }
+
+  public void offsetCommitted(CommittedOffset to) {
+    committed = to.position();
+    startNotCommitted = false;
+    crashTracker.committed(OffsetMetadata.parse(to.metadata()));
+    if (phase == Phase.STARTING) {
+      phase = Phase.READY;
+    }
+  }
+
+  /**
+   * The offset to commit without a batch: a start position, metadata that must be stored before
+   * processing starts, or a position that advanced without records.
+   */
+  public Optional<CommittedOffset> offsetToCommit() {
+    if (phase == Phase.STARTING) {
+      return Optional.of(
+          new CommittedOffset(startPosition, crashTracker.startMetadata().encoded()));
+    }
+    if (phase != Phase.READY
+        || wait != null
+        || runningBatch != null
+        || !uncommittedFirstRecords.isEmpty()) {
+      return Optional.empty();
+    }
+    if (hasRecords()) {
+      return crashTracker
+          .metadataToCommit()
+          .map(offsetMetadata -> new CommittedOffset(committed, offsetMetadata.encoded()));
+    }
+    return position.offset() > committed.offset()
+        ? Optional.of(new CommittedOffset(position, crashTracker.clearedMetadata()))
+        : Optional.empty();
+  }
+
+  /** Whether the partition cannot continue before an offset is committed. */
+  public boolean awaitsOwnCommit() {
+    return phase == Phase.STARTING
+        || (phase == Phase.READY
+            && wait == null
+            && hasRecords()
+            && crashTracker.metadataToCommit().isPresent());
+  }
+
+  private boolean hasRecords() {
+    return !queue.isEmpty() || startNotCommitted;
+  }
+
+  /**
+   * The offset to commit before the partition is revoked, so that the next owner does not assume a
+   * crash.
+   */
+  public Optional<CommittedOffset> offsetToCommitOnRevocation() {
+    return committed != null && crashTracker.hasCommittedStart()
+        ? Optional.of(new CommittedOffset(committed, crashTracker.metadataOnRevocation().encoded()))
+        : Optional.empty();
+  }
+}

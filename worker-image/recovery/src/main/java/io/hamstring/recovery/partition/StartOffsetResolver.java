@@ -1,0 +1,370 @@
+package io.hamstring.recovery.partition;
+
+import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.report.WorkerReport.WaitReason;
+import io.hamstring.contract.settings.WorkerSettings;
+import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
+import io.hamstring.recovery.client.CommittedOffset;
+import io.hamstring.recovery.client.ConsumerClient;
+import io.hamstring.recovery.client.KafkaCallException;
+import io.hamstring.recovery.client.OffsetSnapshot;
+import io.hamstring.recovery.client.Position;
+import io.hamstring.recovery.context.ConsumerHolder;
+import io.hamstring.recovery.context.LoopContext;
+import io.hamstring.recovery.context.RecoveryTracker;
+import io.hamstring.stage.Partition;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Finds the position from which each partition is read: the committed offset, the start that the
+ * reset policy says, or the nearest offset that still exists. The brokers are asked on another
+ * thread, so that the other partitions continue. Used by the loop thread only.
+ */
+public final class StartOffsetResolver {
+
+  private static final Duration FIRST_TIMEOUT = Duration.ofSeconds(1);
+  private static final Duration MAX_TIMEOUT = Duration.ofSeconds(10);
+
+  /** Short at first, because the open transaction of a dead worker usually ends at once. */
+  private static final Duration FIRST_RETRY_DELAY = Duration.ofMillis(50);
+
+  private static final Duration MAX_RETRY_DELAY = Duration.ofMillis(500);
+
+  /** How often the topic IDs are compared, because a topic can be recreated at any time. */
+  private static final Duration TOPIC_CHECK_INTERVAL = Duration.ofMinutes(1);
+
+  /** After a pause of this length, nothing is processed before the topic IDs were compared. */
+  private static final Duration LONG_PAUSE = Duration.ofSeconds(2);
+
+  private final LoopContext context;
+  private final AssignedPartitions partitions;
+  private final RecoveryTracker recoveryTracker;
+  private final ConsumerHolder consumerHolder;
+  private final OffsetReset reset;
+  private final int lookBack;
+  private final Map<Partition, Long> outOfRange = new TreeMap<>();
+
+  /** The first known ID of each topic. */
+  private final Map<String, String> firstTopicIds = new HashMap<>();
+
+  private final Map<String, String> latestTopicIds = new HashMap<>();
+
+  /** Number of the latest request. Answers to earlier ones are ignored. */
+  private long requestNumber;
+
+  private boolean isWaitingForAnswer;
+  private boolean mustCheckTopics;
+  private long nextRequestAt;
+  private long nextTopicCheckAt;
+  private long lastUsedAt;
+  private Duration timeout = FIRST_TIMEOUT;
+  private Duration retryDelay = FIRST_RETRY_DELAY;
+
+  public StartOffsetResolver(
+      WorkerSettings settings,
+      LoopContext context,
+      AssignedPartitions partitions,
+      RecoveryTracker recoveryTracker,
+      ConsumerHolder consumerHolder,
+      int lookBack) {
+    this.context = context;
+    this.partitions = partitions;
+    this.recoveryTracker = recoveryTracker;
+    this.consumerHolder = consumerHolder;
+    this.reset = settings.kafka().offsetReset();
+    this.lookBack = lookBack;
+    this.nextRequestAt = context.nanos();
+    this.lastUsedAt = context.nanos();
+  }
+
+  public void partitionsAssigned() {
+    cancelRequest();
+    nextTopicCheckAt = context.nanos() + TOPIC_CHECK_INTERVAL.toNanos();
+  }
+
+  /** Whether partitions wait for their position. */
+  public boolean isPending() {
+    return !outOfRange.isEmpty() || partitions.all().stream().anyMatch(PartitionState::isNew);
+  }
+
+  /** Whether nothing may be processed before the topic IDs were compared. */
+  public boolean mustCheckTopics() {
+    return mustCheckTopics;
+  }
+
+  public void clear() {
+    cancelRequest();
+    mustCheckTopics = false;
+    outOfRange.clear();
+  }
+
+  private void cancelRequest() {
+    requestNumber++;
+    isWaitingForAnswer = false;
+    nextRequestAt = context.nanos();
+    retryDelay = FIRST_RETRY_DELAY;
+  }
+
+  /** Adds partitions whose position no longer exists. */
+  public void addOutOfRange(Map<Partition, Long> positions) {
+    outOfRange.putAll(positions);
+  }
+
+  /** Asks the brokers if partitions wait for their position, or if a topic check is due. */
+  public void requestIfNeeded(ConsumerClient consumerClient, long now) {
+    boolean hasPartitions = !partitions.all().isEmpty();
+    if (now - lastUsedAt > LONG_PAUSE.toNanos() && hasPartitions) {
+      cancelRequest();
+      mustCheckTopics = true;
+    }
+    lastUsedAt = now;
+    boolean isNeeded = mustCheckTopics || isPending() || now - nextTopicCheckAt >= 0;
+    if (isWaitingForAnswer || !isNeeded || !hasPartitions || now - nextRequestAt < 0) {
+      return;
+    }
+    isWaitingForAnswer = true;
+    long number = ++requestNumber;
+    var requested = partitions.partitions();
+    var limit = timeout;
+    context.request(
+        () -> consumerClient.readOffsets(requested, limit),
+        (snapshot, failure) ->
+            consumerHolder.useConsumer(
+                consumer -> {
+                  if (number == requestNumber) {
+                    offsetsRead(consumer, snapshot, failure);
+                  }
+                }));
+  }
+
+  private void offsetsRead(
+      ConsumerClient consumer, OffsetSnapshot snapshot, KafkaCallException failure) {
+    isWaitingForAnswer = false;
+    nextRequestAt = context.nanos() + retryDelay.toNanos();
+    retryDelay = longer(retryDelay, MAX_RETRY_DELAY);
+    if (failure != null) {
+      if (failure.kind() != FailureKind.TRANSPORT_LOST) {
+        throw failure;
+      }
+      // The brokers may need longer than the timeout.
+      timeout = longer(timeout, MAX_TIMEOUT);
+      return;
+    }
+    timeout = FIRST_TIMEOUT;
+    mustCheckTopics = false;
+    nextTopicCheckAt = context.nanos() + TOPIC_CHECK_INTERVAL.toNanos();
+    checkTopicIds(snapshot);
+    var lostOffsets = new Answer(consumer, snapshot).apply();
+    if (lostOffsets.length() > 0) {
+      recoveryTracker.fail(FailureKind.OFFSETS_LOST, lostOffsets.toString());
+    }
+  }
+
+  private static Duration longer(Duration duration, Duration max) {
+    var twice = duration.multipliedBy(2);
+    return twice.compareTo(max) < 0 ? twice : max;
+  }
+
+  /** The clients cannot continue with a recreated topic, so they are replaced. */
+  private void checkTopicIds(OffsetSnapshot snapshot) {
+    var recreated = new TreeSet<String>();
+    snapshot
+        .topics()
+        .forEach(
+            (name, topic) -> {
+              firstTopicIds.putIfAbsent(name, topic.id());
+              var before = latestTopicIds.put(name, topic.id());
+              if (before != null && !before.equals(topic.id())) {
+                recreated.add(name);
+              }
+            });
+    if (!recreated.isEmpty()) {
+      throw new KafkaCallException(
+          FailureKind.TOPIC_RECREATED,
+          "somebody deleted and recreated the topic "
+              + String.join(", ", recreated)
+              + "; the worker reads it from its beginning",
+          null);
+    }
+  }
+
+  /** Moves the partitions to where the brokers' answer says. */
+  private final class Answer {
+
+    private final ConsumerClient consumer;
+    private final OffsetSnapshot snapshot;
+
+    /** Descriptions of lost records. */
+    private final StringJoiner lostOffsets = new StringJoiner("; ");
+
+    Answer(ConsumerClient consumer, OffsetSnapshot snapshot) {
+      this.consumer = consumer;
+      this.snapshot = snapshot;
+    }
+
+    StringJoiner apply() {
+      outOfRange.keySet().retainAll(partitions.partitions());
+      for (var partitionState : List.copyOf(partitions.all())) {
+        boolean isNew = partitionState.isNew();
+        if (snapshot.isComplete(partitionState.partition)) {
+          var lostPosition = outOfRange.remove(partitionState.partition);
+          if (isNew) {
+            start(partitionState);
+            partitionState.stopWaiting();
+          } else if (lostPosition != null) {
+            moveIntoRange(partitionState, lostPosition);
+          }
+        } else if (isNew) {
+          letWait(partitionState);
+        }
+      }
+      return lostOffsets;
+    }
+
+    /**
+     * Lets a partition wait for its offset. The client fetches nothing, from any partition, before
+     * each partition has a position. So this one is paused and gets a position that is not used.
+     */
+    private void letWait(PartitionState partitionState) {
+      var partition = partitionState.partition;
+      if (!partitionState.isWaiting()) {
+        consumer.pause(Set.of(partition));
+        partitionState.setPaused(true);
+        consumer.seek(partition, Position.at(0));
+        partitionState.dropFetched();
+      }
+      boolean isUnstable = snapshot.unstable().contains(partition);
+      partitionState.waitFor(
+          isUnstable ? WaitReason.UNSTABLE_OFFSET : WaitReason.LEADER, -1, null, context.now());
+    }
+
+    private void start(PartitionState partitionState) {
+      var partition = partitionState.partition;
+      var range = snapshot.ranges().get(partition);
+      var topic = snapshot.topic(partition.topic());
+      var committed = snapshot.committed().get(partition);
+      if (committed != null) {
+        continueFrom(partitionState, committed, range, topic);
+      } else if (!topic.id().isEmpty()
+          && !topic.id().equals(firstTopicIds.get(partition.topic()))) {
+        // Brokers delete the committed offsets with a topic.
+        startRecreated(partitionState, range, topic);
+      } else {
+        int count = topic.partitions();
+        boolean startsAtBeginning = false;
+        if (reset != OffsetReset.EARLIEST) {
+          count = initialPartitionCount(partition.topic()).orElse(count);
+          startsAtBeginning = count > 0 && partition.number() >= count;
+        }
+        long offset = startsAtBeginning ? range.start() : resetOffset(partition, range);
+        startAt(
+            partitionState,
+            offset,
+            OffsetMetadata.NONE.withTopic(snapshot.clusterId(), topic.id(), count));
+      }
+    }
+
+    private void startAt(PartitionState partitionState, long offset, OffsetMetadata metadata) {
+      consumer.seek(partitionState.partition, Position.at(offset));
+      partitionState.startAt(Position.at(offset), metadata);
+    }
+
+    private void startRecreated(
+        PartitionState partitionState, OffsetSnapshot.Range range, OffsetSnapshot.Topic topic) {
+      startAt(
+          partitionState,
+          range.start(),
+          OffsetMetadata.NONE.withTopic(snapshot.clusterId(), topic.id(), topic.partitions()));
+      lostOffsets.add(
+          partitionState.partition
+              + " belongs to a recreated topic and continues at offset "
+              + range.start());
+    }
+
+    /** How many partitions the topic had when the group first started, if it started before. */
+    private OptionalInt initialPartitionCount(String topic) {
+      var committed = new TreeMap<Partition, CommittedOffset>(snapshot.committed());
+      committed.keySet().removeIf(sibling -> !sibling.topic().equals(topic));
+      var stored =
+          committed.values().stream()
+              .mapToInt(offset -> OffsetMetadata.parse(offset.metadata()).initialPartitionCount())
+              .filter(count -> count > 0)
+              .min();
+      return stored.isPresent()
+          ? stored
+          : committed.keySet().stream().mapToInt(partition -> partition.number() + 1).max();
+    }
+
+    private long resetOffset(Partition partition, OffsetSnapshot.Range range) {
+      return switch (reset) {
+        case EARLIEST -> range.start();
+        case LATEST -> range.end();
+        case NONE ->
+            throw new KafkaCallException(
+                FailureKind.MISCONFIGURED,
+                partition
+                    + " has no committed offset and autoOffsetReset is none; set it to earliest or"
+                    + " latest, or commit an offset for the group",
+                null);
+      };
+    }
+
+    private void continueFrom(
+        PartitionState partitionState,
+        CommittedOffset committed,
+        OffsetSnapshot.Range range,
+        OffsetSnapshot.Topic topic) {
+      var position = committed.position();
+      var stored = OffsetMetadata.parse(committed.metadata());
+      if (stored.isOfAnotherTopic(snapshot.clusterId(), topic.id())) {
+        startRecreated(partitionState, range, topic);
+        return;
+      }
+      var metadata = stored.inTopic(snapshot.clusterId(), topic.id(), topic.partitions());
+      if (position.offset() > range.end()) {
+        startAt(partitionState, range.end(), metadata.cleared());
+        reportLoss(partitionState, position.offset(), range.end());
+        return;
+      }
+      long from =
+          Math.max(Math.max(range.start(), metadata.lookBackFrom()), position.offset() - lookBack);
+      if (lookBack > 0 && from < position.offset()) {
+        consumer.seek(partitionState.partition, Position.at(from));
+        partitionState.replayFrom(position, Position.at(from), metadata);
+        return;
+      }
+      if (partitionState.isWaiting()) {
+        consumer.seek(partitionState.partition, position);
+      }
+      partitionState.continueFrom(position, metadata, range.end() > position.offset());
+    }
+
+    private void moveIntoRange(PartitionState partitionState, long position) {
+      var range = snapshot.ranges().get(partitionState.partition);
+      long to = Math.max(range.start(), Math.min(position, range.end()));
+      consumer.seek(partitionState.partition, Position.at(to));
+      partitionState.moveTo(Position.at(to));
+      reportLoss(partitionState, position, to);
+    }
+
+    private void reportLoss(PartitionState partitionState, long position, long to) {
+      lostOffsets.add(
+          partitionState.partition
+              + " continues at offset "
+              + to
+              + " instead of "
+              + position
+              + (to > position
+                  ? ": " + (to - position) + " offsets no longer exist"
+                  : ": the log ends there"));
+    }
+  }
+}

@@ -1,0 +1,534 @@
+package io.hamstring.recovery.commit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hamstring.contract.settings.BatchSettings.GroupCommit;
+import io.hamstring.recovery.client.GroupMembership;
+import io.hamstring.recovery.client.Position;
+import io.hamstring.recovery.partition.AssignedPartitions;
+import io.hamstring.recovery.partition.BatchBisection;
+import io.hamstring.recovery.partition.CrashTracker;
+import io.hamstring.recovery.partition.InFlightBatch;
+import io.hamstring.recovery.partition.OffsetMetadata;
+import io.hamstring.recovery.simulation.SimulatedRecord;
+import io.hamstring.stage.InputRecord;
+import io.hamstring.stage.Partition;
+import io.hamstring.stage.Result;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Tests when processed batches are committed. */
+class TransactionBuilderTest {
+
+  private static final Partition FIRST = new Partition("in", 0);
+  private static final Partition SECOND = new Partition("in", 1);
+  private static final GroupMembership MEMBER = new GroupMembership("group", 1, "member", null);
+
+  private final AssignedPartitions assignedPartitions =
+      new AssignedPartitions(
+          100,
+          Duration.ZERO,
+          true,
+          () -> null,
+          () -> new BatchBisection(3, 100),
+          () -> new CrashTracker("pod_1", 3));
+  private TransactionBuilder transactionBuilder =
+      new TransactionBuilder(GroupCommit.DEFAULT, true, assignedPartitions);
+  private long nextOffset;
+
+  @Test
+  void onlyTheFirstSmallTransactionsFollowEachOtherWithoutDelay() {
+    assign(FIRST);
+
+    for (int i = 0; i < 5; i++) {
+      committed(FIRST, 1, 1_000);
+    }
+
+    addProcessedBatch(FIRST, 1);
+    assertThat(next(1_049)).isEmpty();
+    assertThat(next(1_050)).isPresent();
+  }
+
+  @Test
+  void twentyRecordsAreCommittedWithoutDelay() {
+    assign(FIRST);
+    committed(FIRST, 1, 0);
+
+    addProcessedBatch(FIRST, 19);
+    assertThat(next(0)).isEmpty();
+    addProcessedBatch(FIRST, 1);
+
+    assertThat(next(0).orElseThrow().batches()).hasSize(2);
+  }
+
+  @Test
+  void asManyRecordsAsATransactionMayHaveAreCommittedWithoutDelay() {
+    transactionBuilder =
+        new TransactionBuilder(
+            new GroupCommit(true, 10, 1 << 20, Duration.ofMillis(100)), true, assignedPartitions);
+    assign(FIRST);
+    committed(FIRST, 1, 0);
+
+    addProcessedBatch(FIRST, 10);
+
+    assertThat(next(0)).isPresent();
+  }
+
+  @Test
+  void largeTransactionsDelayNothing() {
+    assign(FIRST);
+    for (int i = 0; i < 100; i++) {
+      committed(FIRST, 20, 0);
+    }
+
+    addProcessedBatch(FIRST, 1);
+
+    assertThat(next(0)).isPresent();
+  }
+
+  @Test
+  void theFirstOutputOfANewPartitionIsNotDelayed() {
+    assign(FIRST);
+    committed(FIRST, 1, 0);
+    assign(SECOND);
+
+    addProcessedBatch(FIRST, 1);
+    assertThat(next(0)).isEmpty();
+    addProcessedBatch(SECOND, 1);
+
+    assertThat(next(0).orElseThrow().offsets()).containsKeys(FIRST, SECOND);
+  }
+
+  @Test
+  void newPartitionsShareTheirFirstTransaction() {
+    assign(FIRST);
+    assign(SECOND);
+    addProcessedBatch(FIRST, 1);
+    assertThat(next(49)).as("the second partition waits for records").isEmpty();
+    var second = cut(SECOND, 1);
+    assertThat(next(49)).as("the second partition is processing its first batch").isEmpty();
+
+    transactionBuilder.add(assignedPartitions.find(SECOND).orElseThrow(), processed(second));
+
+    assertThat(next(49).orElseThrow().offsets()).containsKeys(FIRST, SECOND);
+  }
+
+  @Test
+  void aSlowFirstBatchDelaysOthersForAtMostFiftyMilliseconds() {
+    assign(FIRST);
+    assign(SECOND);
+    addProcessedBatch(FIRST, 1);
+    cut(SECOND, 1);
+
+    assertThat(next(50).orElseThrow().offsets()).containsOnlyKeys(FIRST);
+  }
+
+  @Test
+  void withoutGroupCommitThereIsNoDelay() {
+    transactionBuilder = new TransactionBuilder(GroupCommit.OFF, true, assignedPartitions);
+    assign(FIRST);
+    committed(FIRST, 1, 0);
+
+    addProcessedBatch(FIRST, 1);
+
+    assertThat(next(0)).isPresent();
+  }
+
+  @Test
+  void theMaximumDelayIsRespected() {
+    transactionBuilder =
+        new TransactionBuilder(
+            new GroupCommit(true, 50_000, 1 << 20, Duration.ofMillis(5)), true, assignedPartitions);
+    assign(FIRST);
+    committed(FIRST, 1, 0);
+
+    addProcessedBatch(FIRST, 1);
+
+    assertThat(next(4)).isEmpty();
+    assertThat(next(5)).isPresent();
+  }
+
+  @Test
+  void theFirstOutputOfANewPartitionDoesNotWaitForTheSecond() {
+    var open = openTransaction(SECOND, 10);
+    assign(FIRST);
+
+    addProcessedBatch(FIRST, 1);
+    addProcessedBatch(FIRST, 1);
+    addProcessedBatch(SECOND, 1);
+
+    assertThat(open.batches()).hasSize(2);
+    assertThat(open.isOpen()).isFalse();
+  }
+
+  @Test
+  void batchesAreAddedWhileTheTransactionIsWritten() {
+    var open = openTransaction(FIRST, 10);
+    assertThat(open.takeAddedBatches()).isPresent();
+
+    addProcessedBatch(FIRST, 1);
+
+    assertThat(open.takeAddedBatches().orElseThrow()).hasSize(1);
+    assertThat(open.takenOffsets().get(FIRST).position()).isEqualTo(Position.at(31));
+    assertThat(open.batches()).hasSize(2);
+    transactionBuilder.transactionCommitted(0);
+    assertThat(transactionBuilder.isEmpty()).isTrue();
+    assertThat(assignedPartitions.find(FIRST).orElseThrow().committed()).isEqualTo(Position.at(31));
+  }
+
+  @Test
+  void laterBatchesGoIntoTheNextTransaction() {
+    var open = openTransaction(FIRST, 10);
+    open.takeAddedBatches();
+    assertThat(open.takeAddedBatches()).isEmpty();
+
+    addProcessedBatch(FIRST, 20);
+
+    assertThat(open.batches()).hasSize(1);
+    transactionBuilder.transactionCommitted(0);
+    assertThat(next(0).orElseThrow().batches()).hasSize(1);
+  }
+
+  @Test
+  void aFailedTransactionReturnsAllItsBatches() {
+    openTransaction(FIRST, 10);
+    addProcessedBatch(FIRST, 1);
+
+    transactionBuilder.transactionFailed(0);
+
+    assertThat(transactionBuilder.abortedBatches()).hasSize(2);
+    assertThat(transactionBuilder.requeueAbortedBatches()).isZero();
+    assertThat(next(1_000).orElseThrow().batches()).hasSize(2);
+  }
+
+  @Test
+  void batchesWithoutOutputsAndTheirSuccessorsAreProcessedAgain() {
+    transactionBuilder = new TransactionBuilder(GroupCommit.OFF, false, assignedPartitions);
+    var open = openTransaction(FIRST, 2);
+    addProcessedBatch(FIRST, 1);
+    assign(SECOND);
+    addProcessedBatch(SECOND, 1);
+
+    transactionBuilder.transactionFailed(0);
+
+    assertThat(open.batches()).noneMatch(ProcessedBatch::hasOutputs);
+    assertThat(transactionBuilder.requeueAbortedBatches()).isZero();
+    assertThat(next(0).orElseThrow().offsets()).containsOnlyKeys(SECOND);
+    assertThat(assignedPartitions.find(FIRST).orElseThrow().takeBatch(100, 0).batch().records())
+        .extracting(InputRecord::offset)
+        .containsExactly(20L, 21L, 22L);
+  }
+
+  /** Its audit records are not kept either. */
+  @Test
+  void aBatchWithoutOutputRecordsIsAlsoProcessedAgain() {
+    transactionBuilder = new TransactionBuilder(GroupCommit.DEFAULT, false, assignedPartitions);
+    openTransaction(FIRST, 2);
+
+    transactionBuilder.transactionFailed(0);
+
+    assertThat(transactionBuilder.abortedBatches())
+        .extracting(ProcessedBatch::outputCount)
+        .containsExactly(0);
+    assertThat(transactionBuilder.requeueAbortedBatches()).isZero();
+    assertThat(next(0)).isEmpty();
+    assertThat(assignedPartitions.find(FIRST).orElseThrow().queued()).isEqualTo(2);
+  }
+
+  @Test
+  void staleBatchesAreDropped() {
+    transactionBuilder = new TransactionBuilder(GroupCommit.DEFAULT, false, assignedPartitions);
+    openTransaction(FIRST, 2);
+    transactionBuilder.transactionFailed(0);
+    assign(FIRST);
+
+    assertThat(transactionBuilder.requeueAbortedBatches()).isEqualTo(1);
+    assertThat(assignedPartitions.find(FIRST).orElseThrow().queued()).isZero();
+  }
+
+  @Test
+  void batchesWithPoisonRecordsKeepTheirOutputs() {
+    transactionBuilder = new TransactionBuilder(GroupCommit.DEFAULT, false, assignedPartitions);
+    assign(FIRST);
+    var poison = cut(FIRST, 1);
+    transactionBuilder.add(
+        assignedPartitions.find(FIRST).orElseThrow(),
+        new ProcessedBatch(poison, new Result.Builder().build(), List.of(), true));
+    var alone = next(0).orElseThrow();
+
+    transactionBuilder.transactionFailed(0);
+    transactionBuilder.requeueAbortedBatches();
+
+    assertThat(next(0).orElseThrow().batches()).isEqualTo(alone.batches());
+    assertThat(assignedPartitions.find(FIRST).orElseThrow().queued()).isZero();
+  }
+
+  @Test
+  void aTransactionDropsOutputsThatCanBeRecomputed() {
+    transactionBuilder = new TransactionBuilder(GroupCommit.DEFAULT, false, assignedPartitions);
+    assign(FIRST);
+    transactionBuilder.add(
+        assignedPartitions.find(FIRST).orElseThrow(), processed(cut(FIRST, 1), new byte[1]));
+
+    var open = next(0).orElseThrow();
+
+    assertThat(open.batches()).singleElement().extracting(ProcessedBatch::outputCount).isEqualTo(1);
+    assertThat(open.batches().get(0).result().outputs()).isEmpty();
+    var handedOver = open.takeAddedBatches().orElseThrow();
+    assertThat(handedOver).singleElement().matches(ProcessedBatch::hasOutputs);
+  }
+
+  @Test
+  void aTransactionGrowsUpToItsMaximumNumberOfRecords() {
+    transactionBuilder =
+        new TransactionBuilder(
+            new GroupCommit(true, 12, 1 << 20, Duration.ofMillis(100)), true, assignedPartitions);
+    var open = openTransaction(FIRST, 10);
+
+    addProcessedBatch(FIRST, 3);
+    addProcessedBatch(FIRST, 1);
+
+    assertThat(open.isOpen()).isFalse();
+    assertThat(open.batches()).hasSize(1);
+    transactionBuilder.transactionCommitted(0);
+    assertThat(next(1_000).orElseThrow().batches()).hasSize(2);
+  }
+
+  @Test
+  void aTransactionGrowsUpToItsMaximumSize() {
+    transactionBuilder =
+        new TransactionBuilder(
+            new GroupCommit(true, 100, 3, Duration.ofMillis(100)), true, assignedPartitions);
+    var open = openTransaction(FIRST, 10);
+
+    transactionBuilder.add(
+        assignedPartitions.find(FIRST).orElseThrow(), processed(cut(FIRST, 1), new byte[4]));
+
+    assertThat(open.isOpen()).isFalse();
+    assertThat(open.batches()).hasSize(1);
+  }
+
+  @Test
+  void aTransactionGrowsUpToItsMaximumDelay() {
+    var open = openTransaction(FIRST, 10);
+    next(99);
+    assertThat(open.isOpen()).isTrue();
+    next(100);
+
+    addProcessedBatch(FIRST, 1);
+
+    assertThat(open.batches()).hasSize(1);
+  }
+
+  @Test
+  void aPartitionThatWaitsForACommitClosesTheTransaction() {
+    var open = openTransaction(FIRST, 10);
+    assignedPartitions.add(Set.of(SECOND), Instant.EPOCH);
+    assignedPartitions
+        .find(SECOND)
+        .orElseThrow()
+        .continueFrom(Position.at(0), OffsetMetadata.NONE, true);
+
+    next(1);
+
+    assertThat(open.isOpen()).isFalse();
+  }
+
+  @Test
+  void aPoisonRecordHasItsOwnTransaction() {
+    var open = openTransaction(FIRST, 10);
+    var poison = cut(FIRST, 1);
+
+    transactionBuilder.add(
+        assignedPartitions.find(FIRST).orElseThrow(),
+        new ProcessedBatch(poison, new Result.Builder().build(), List.of(), true));
+
+    assertThat(open.batches()).hasSize(1);
+    transactionBuilder.transactionCommitted(0);
+    var alone = next(1_000).orElseThrow();
+    assertThat(alone.batches()).hasSize(1);
+    addProcessedBatch(FIRST, 1);
+    assertThat(alone.batches()).hasSize(1);
+  }
+
+  @Test
+  void withoutGroupCommitATransactionDoesNotGrow() {
+    transactionBuilder = new TransactionBuilder(GroupCommit.OFF, true, assignedPartitions);
+    var open = openTransaction(FIRST, 1);
+
+    addProcessedBatch(FIRST, 1);
+
+    assertThat(open.batches()).hasSize(1);
+  }
+
+  @Test
+  void withoutGroupCommitATransactionWithOnlyPositionsDoesNotGrow() {
+    transactionBuilder = new TransactionBuilder(GroupCommit.OFF, true, assignedPartitions);
+    assign(FIRST);
+    assignedPartitions.find(FIRST).orElseThrow().moveTo(Position.at(5));
+    var open = next(10_000).orElseThrow();
+    assign(SECOND);
+
+    addProcessedBatch(SECOND, 1);
+
+    assertThat(open.offsets()).containsOnlyKeys(FIRST);
+    assertThat(open.batches()).isEmpty();
+  }
+
+  @Test
+  void aNewGenerationIsUsedForTheCommit() {
+    var open = openTransaction(FIRST, 10);
+    var later = new GroupMembership("group", 2, "member", null);
+
+    transactionBuilder.nextTransaction(later, 0);
+
+    assertThat(open.membership()).isEqualTo(later);
+  }
+
+  @Test
+  void aNewGenerationCanRetryARefusedCommit() {
+    var open = openTransaction(FIRST, 10);
+    open.membership();
+    var later = new GroupMembership("group", 2, "member", null);
+    transactionBuilder.nextTransaction(later, 0);
+
+    transactionBuilder.transactionFailed(0);
+
+    assertThat(transactionBuilder.mayRetryCommit(MEMBER)).isFalse();
+    assertThat(transactionBuilder.mayRetryCommit(later)).isTrue();
+  }
+
+  @Test
+  void aNewGenerationIsNotUsedIfAPartitionWasLost() {
+    var open = openTransaction(FIRST, 10);
+    assign(SECOND);
+    assignedPartitions.remove(Set.of(FIRST));
+    assign(FIRST);
+    transactionBuilder.dropStaleBatches();
+
+    transactionBuilder.nextTransaction(new GroupMembership("group", 2, "member", null), 0);
+    addProcessedBatch(SECOND, 1);
+
+    assertThat(open.membership()).isEqualTo(MEMBER);
+    assertThat(open.batches()).hasSize(1);
+  }
+
+  @Test
+  void batchesOfDifferentEpochsDoNotShareATransaction() {
+    var open = openTransaction(FIRST, 10);
+    assignedPartitions.remove(Set.of(FIRST));
+    assign(FIRST);
+
+    addProcessedBatch(FIRST, 1);
+
+    assertThat(open.batches()).hasSize(1);
+    assertThat(open.isOpen()).isFalse();
+  }
+
+  @Test
+  void aPartitionWithSingleRecordsClosesTheTransaction() {
+    assign(FIRST);
+    assignedPartitions.find(FIRST).orElseThrow().batchBisection.outputRefused();
+    addProcessedBatch(FIRST, 1);
+
+    assertThat(next(0).orElseThrow().isOpen()).isFalse();
+  }
+
+  @Test
+  void twentyThousandRecordsCanWait() {
+    assign(FIRST);
+    for (int batch = 1; batch < 200; batch++) {
+      addProcessedBatch(FIRST, 100);
+    }
+    assertThat(transactionBuilder.isFull()).isFalse();
+    addProcessedBatch(FIRST, 100);
+
+    assertThat(transactionBuilder.isFull()).isTrue();
+  }
+
+  @Test
+  void eightMebibytesCanWait() {
+    assign(FIRST);
+    for (int batch = 1; batch < 8; batch++) {
+      transactionBuilder.add(
+          assignedPartitions.find(FIRST).orElseThrow(),
+          processed(cut(FIRST, 1), new byte[1 << 20]));
+    }
+    assertThat(transactionBuilder.isFull()).isFalse();
+    transactionBuilder.add(
+        assignedPartitions.find(FIRST).orElseThrow(), processed(cut(FIRST, 1), new byte[1 << 20]));
+
+    assertThat(transactionBuilder.isFull()).isTrue();
+  }
+
+  @Test
+  void aTransactionBeforeARevocationDoesNotGrow() {
+    assign(FIRST);
+    assign(SECOND);
+
+    var transaction =
+        transactionBuilder.revocationTransaction(Set.of(FIRST), MEMBER, 0).orElseThrow();
+    addProcessedBatch(SECOND, 1);
+
+    assertThat(transaction.batches()).isEmpty();
+  }
+
+  private Transaction openTransaction(Partition partition, int records) {
+    assign(partition);
+    committed(partition, 20, 0);
+    addProcessedBatch(partition, records);
+    return next(0).orElseThrow();
+  }
+
+  private void assign(Partition partition) {
+    assignedPartitions.add(Set.of(partition), Instant.EPOCH);
+    var partitionState = assignedPartitions.find(partition).orElseThrow();
+    partitionState.continueFrom(Position.at(0), OffsetMetadata.NONE, true);
+    partitionState.offsetCommitted(partitionState.offsetToCommit().orElseThrow());
+  }
+
+  private void committed(Partition partition, int records, long atMillis) {
+    addProcessedBatch(partition, records);
+    assertThat(next(atMillis)).isPresent();
+    transactionBuilder.transactionCommitted(nanos(atMillis));
+  }
+
+  private void addProcessedBatch(Partition partition, int records) {
+    transactionBuilder.add(
+        assignedPartitions.find(partition).orElseThrow(), processed(cut(partition, records)));
+  }
+
+  private InFlightBatch cut(Partition partition, int records) {
+    var batch = new ArrayList<InputRecord>();
+    for (int i = 0; i < records; i++) {
+      batch.add(new SimulatedRecord(partition, nextOffset++, new byte[0]));
+    }
+    var partitionState = assignedPartitions.find(partition).orElseThrow();
+    partitionState.enqueue(batch, 0);
+    partitionState.moveTo(Position.at(nextOffset));
+    return partitionState.takeBatch(records, 0);
+  }
+
+  private static ProcessedBatch processed(InFlightBatch inFlightBatch) {
+    return new ProcessedBatch(inFlightBatch, new Result.Builder().build(), List.of(), false);
+  }
+
+  private static ProcessedBatch processed(InFlightBatch inFlightBatch, byte[] output) {
+    var result =
+        new Result.Builder().output("out", null, output, inFlightBatch.batch().records().get(0));
+    return new ProcessedBatch(inFlightBatch, result.build(), List.of(), false);
+  }
+
+  private Optional<Transaction> next(long atMillis) {
+    return transactionBuilder.nextTransaction(MEMBER, nanos(atMillis));
+  }
+
+  private static long nanos(long millis) {
+    return Duration.ofMillis(millis).toNanos();
+  }
+}

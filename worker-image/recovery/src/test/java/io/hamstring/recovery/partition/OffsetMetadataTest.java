@@ -1,0 +1,58 @@
+package io.hamstring.recovery.partition;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class OffsetMetadataTest {
+
+  @Test
+  void parsesWhatItEncodes() {
+    var offsetMetadata =
+        new OffsetMetadata("c-1", "id_-1", 6, 2, 1, "hamstring_ns_pod-0_3", 12_345_678_901L);
+
+    assertThat(offsetMetadata.encoded())
+        .isEqualTo(
+            "cluster=c-1 topic=id_-1 of=6 from=12345678901 starts=2 attempt=1 by=hamstring_ns_pod-0_3");
+    assertThat(OffsetMetadata.parse(offsetMetadata.encoded())).isEqualTo(offsetMetadata);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"", " ", "text of another program", "starts=x of=-1 from=99999999999999999999"})
+  void ignoresMetadataOfOtherPrograms(String metadata) {
+    assertThat(OffsetMetadata.parse(metadata)).isEqualTo(OffsetMetadata.NONE);
+  }
+
+  @Test
+  void aWorkerIgnoresItsOwnStart() {
+    var own = OffsetMetadata.NONE.started("me");
+
+    assertThat(own.isSuspect("me")).isFalse();
+    assertThat(own.isSuspect("another worker")).isTrue();
+    assertThat(own.started("me")).isEqualTo(own);
+    assertThat(own.started("another worker").starts()).isEqualTo(2);
+  }
+
+  @Test
+  void aTranslatedOffsetOfAnotherClusterIsTrusted() {
+    var stored = OffsetMetadata.NONE.withTopic("old", "a", 6).started("me").afterPoison(41);
+
+    assertThat(stored.isOfAnotherTopic("old", "b")).isTrue();
+    assertThat(stored.isOfAnotherTopic("new", "b")).isFalse();
+    assertThat(stored.inTopic("new", "b", 12))
+        .isEqualTo(OffsetMetadata.NONE.withTopic("new", "b", 6));
+  }
+
+  @Test
+  void poisonRecordsAreNeverReplayed() {
+    var offsetMetadata =
+        OffsetMetadata.NONE.withTopic("c", "id", 6).started("me").afterPoison(41).cleared();
+
+    assertThat(offsetMetadata.lookBackFrom()).isEqualTo(42);
+    assertThat(offsetMetadata.topicId()).isEqualTo("id");
+    assertThat(offsetMetadata.starts()).isZero();
+  }
+}
