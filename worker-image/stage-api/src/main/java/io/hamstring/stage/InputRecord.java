@@ -24,6 +24,11 @@ public interface InputRecord {
   /** The key, or null. */
   byte[] key();
 
+  /** The key as UTF-8 text, or null. */
+  default String keyText() {
+    return key() == null ? null : new String(key(), StandardCharsets.UTF_8);
+  }
+
   /** The value, or null for a tombstone. */
   byte[] value();
 

@@ -10,6 +10,7 @@ public final class RecordOutput {
   private final InputRecord source;
   private final Result.Builder result;
   private boolean used;
+  private boolean rejected;
 
   private RecordOutput(List<String> topics, InputRecord source, Result.Builder result) {
     this.topics = topics;
@@ -40,7 +41,25 @@ public final class RecordOutput {
   /** Sends the input record to the dead-letter topic, because it can never be processed. */
   public void reject(String reason) {
     used = true;
+    rejected = true;
     result.reject(source, reason);
+  }
+
+  boolean isRejected() {
+    return rejected;
+  }
+
+  static Result<Void> processEach(Batch batch, List<String> outputTopics, RecordProcessor processor)
+      throws Exception {
+    var result = new Result.Builder();
+    for (var record : batch.records()) {
+      var output = new RecordOutput(outputTopics, record, result);
+      processor.process(record, output);
+      if (!output.used) {
+        result.withoutOutput(record, RecordOutcome.FILTERED, "no output");
+      }
+    }
+    return result.build();
   }
 
   /** Processes a batch record by record. */
@@ -61,15 +80,7 @@ public final class RecordOutput {
 
     @Override
     public Result<Void> process(Batch batch, Void state) throws Exception {
-      var result = new Result.Builder();
-      for (var record : batch.records()) {
-        var output = new RecordOutput(outputTopics, record, result);
-        processor.process(record, output);
-        if (!output.used) {
-          result.withoutOutput(record, RecordOutcome.FILTERED, "no output");
-        }
-      }
-      return result.build();
+      return processEach(batch, outputTopics, processor);
     }
 
     @Override

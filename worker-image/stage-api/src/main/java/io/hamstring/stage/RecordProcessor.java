@@ -2,10 +2,11 @@ package io.hamstring.stage;
 
 /**
  * Processes one record at a time. This is the shortest way to write a stage. Implement {@link
- * StageProcessor} instead if the stage needs whole batches or keeps state.
+ * StageProcessor} instead if the stage needs whole batches, or {@link StatefulRecordProcessor} if
+ * it keeps state.
  *
  * <p>Records of different partitions may be processed in parallel on several threads. After a
- * failure the same record may be processed again, so the output must depend only on the record.
+ * failure the same record may be processed again, so calls to other systems can repeat.
  */
 @FunctionalInterface
 public interface RecordProcessor extends AutoCloseable {

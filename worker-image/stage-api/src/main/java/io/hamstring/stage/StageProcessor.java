@@ -6,8 +6,9 @@ import java.util.Optional;
 /**
  * Processes the records of a stage in batches; see {@link RecordProcessor} for a shorter way. The
  * worker passes one batch at a time per partition; batches of different partitions may be processed
- * in parallel on several threads. After a failure the same records may be processed again, so the
- * result must depend only on the batch and the state.
+ * in parallel on several threads. After a failure the same records may be processed again, so calls
+ * to other systems can repeat. For state that survives a crash, implement {@link
+ * StatefulStageProcessor}.
  *
  * @param <S> state that is kept per partition from batch to batch; must be immutable; {@code Void}
  *     if there is none

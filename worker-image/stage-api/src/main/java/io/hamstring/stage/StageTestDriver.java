@@ -1,6 +1,7 @@
 package io.hamstring.stage;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +49,17 @@ public final class StageTestDriver<S> {
     return ofBatches(StageProcessor.of(processor), config);
   }
 
+  /** Starts a stage with a state store. */
+  public static StageTestDriver<StateSnapshot> withState(StatefulRecordProcessor processor) {
+    return withState(processor, Map.of());
+  }
+
+  /** Starts a stage with a state store and its {@code config}. */
+  public static StageTestDriver<StateSnapshot> withState(
+      StatefulRecordProcessor processor, Map<String, Object> config) {
+    return ofBatches(StatefulStageProcessor.of(processor), config);
+  }
+
   /** Starts a stage that processes batches. */
   public static <S> StageTestDriver<S> ofBatches(StageProcessor<S> processor) {
     return ofBatches(processor, Map.of());
@@ -61,7 +73,20 @@ public final class StageTestDriver<S> {
 
   /** Creates the next record of the input partition. Key and value may be null. */
   public InputRecord record(String key, String value) {
-    return new Record(nextOffset++, bytes(key), bytes(value));
+    return record(key, value, Instant.ofEpochMilli(nextOffset));
+  }
+
+  /** Creates the next record with a timestamp, which decides about the expiry of state. */
+  public InputRecord record(String key, String value, Instant timestamp) {
+    return new Record(nextOffset++, timestamp.toEpochMilli(), bytes(key), bytes(value));
+  }
+
+  /** A copy of the stage's state store, to look at its content. */
+  public StateStore store() {
+    if (state instanceof StateSnapshot snapshot) {
+      return snapshot.open();
+    }
+    throw new IllegalStateException("the stage has no state store; start it with withState(...)");
   }
 
   /** Processes records without keys as one batch. */
@@ -84,10 +109,18 @@ public final class StageTestDriver<S> {
   }
 
   /**
-   * Moves the partition to another worker. The state is lost, and the new worker rebuilds it from
-   * the last {@link StageProcessor#lookBack()} records.
+   * Moves the partition to another worker. A state store is restored from its changelog. Any other
+   * state is lost, and the new worker rebuilds it from the last {@link StageProcessor#lookBack()}
+   * records.
    */
+  @SuppressWarnings("unchecked")
   public void restart() throws Exception {
+    if (state instanceof StateSnapshot snapshot) {
+      var changelog = new ArrayList<StateSnapshot.Change>();
+      snapshot.changesSince(StateSnapshot.EMPTY, changelog::add);
+      state = (S) StateSnapshot.fromChangelog(changelog);
+      return;
+    }
     state = processor.initialState();
     int size = Math.min(processor.lookBack(), processed.size());
     if (size > 0) {
@@ -163,6 +196,9 @@ public final class StageTestDriver<S> {
     }
     result.recordsWithoutOutput().forEach(dropped -> all.add(dropped.toString()));
     result.rejectedRecords().forEach(rejected -> all.add(rejected.toString()));
+    if (result.state() instanceof StateSnapshot snapshot) {
+      all.add("state with checksum " + snapshot.totals().checksum());
+    }
     return all;
   }
 
@@ -174,16 +210,12 @@ public final class StageTestDriver<S> {
     return bytes == null ? "null" : new String(bytes, StandardCharsets.UTF_8);
   }
 
-  private record Record(long offset, byte[] key, byte[] value) implements InputRecord {
+  private record Record(long offset, long timestamp, byte[] key, byte[] value)
+      implements InputRecord {
 
     @Override
     public Partition partition() {
       return INPUT;
-    }
-
-    @Override
-    public long timestamp() {
-      return offset;
     }
 
     @Override

@@ -12,9 +12,13 @@ import java.util.Optional;
  * @param offsetJumps the latest jump of each kind and partition, oldest first; at most 128
  * @param recordAgeMax the highest age, by its timestamp, that an input record had at its commit in
  *     the last minute; zero if there was none
+ * @param state null if the stage has no state store
  */
 public record Diagnostics(
-    List<WorkerProblem> problems, List<OffsetJump> offsetJumps, Duration recordAgeMax) {
+    List<WorkerProblem> problems,
+    List<OffsetJump> offsetJumps,
+    Duration recordAgeMax,
+    StateReport state) {
 
   public static final Diagnostics NONE = new Diagnostics(List.of(), List.of(), Duration.ZERO);
 
@@ -27,6 +31,12 @@ public record Diagnostics(
             ? List.of()
             : offsetJumps.stream().filter(one -> one.kind() != null).toList();
     recordAgeMax = recordAgeMax == null ? Duration.ZERO : recordAgeMax;
+  }
+
+  /** Creates the diagnostics of a stage without a state store. */
+  public Diagnostics(
+      List<WorkerProblem> problems, List<OffsetJump> offsetJumps, Duration recordAgeMax) {
+    this(problems, offsetJumps, recordAgeMax, null);
   }
 
   /** The current problem of this kind, if there is one. */

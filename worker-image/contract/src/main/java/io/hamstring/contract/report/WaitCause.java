@@ -7,7 +7,11 @@ public enum WaitCause {
   /** The client cannot read the next records, but nothing proves that they are corrupt. */
   UNREADABLE_RECORDS(WaitReason.POISON_RECORD),
   /** The stage cannot run, for example because a class is missing. The record is not at fault. */
-  STAGE_FAULT(WaitReason.POISON_RECORD);
+  STAGE_FAULT(WaitReason.POISON_RECORD),
+  /** The changelog of the partition's state cannot be read or written. */
+  STATE_CHANGELOG(WaitReason.LEADER),
+  /** The partition's state does not fit into the worker's memory. */
+  STATE_MEMORY(WaitReason.POISON_RECORD);
 
   private final WaitReason nearestReason;
 

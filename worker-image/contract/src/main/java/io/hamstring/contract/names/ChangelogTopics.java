@@ -1,0 +1,40 @@
+package io.hamstring.contract.names;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.UUID;
+
+/** The topics that hold the state of a stage: one per consumer group and input topic. */
+public final class ChangelogTopics {
+
+  /**
+   * The settings of a new changelog. Each takeover reads it in full and the newest segment is never
+   * compacted, so segments are small. Deleted keys stay for longer than a restore takes.
+   */
+  public static final Map<String, String> CONFIG =
+      Map.of(
+          "cleanup.policy", "compact",
+          "segment.bytes", "4194304",
+          "segment.ms", "600000",
+          "min.cleanable.dirty.ratio", "0.3",
+          "delete.retention.ms", "900000");
+
+  private static final String SEPARATOR = "-changelog-";
+  private static final int MAX_READABLE_LENGTH = 200;
+
+  private ChangelogTopics() {}
+
+  /**
+   * Returns {@code <group>-changelog-<input>}. If that is no valid topic name, or could also belong
+   * to another group, it is made valid and gets a hash at its end.
+   */
+  public static String name(String group, String input) {
+    var name = group + SEPARATOR + input;
+    if (TopicNames.isValid(name) && name.indexOf(SEPARATOR) == name.lastIndexOf(SEPARATOR)) {
+      return name;
+    }
+    var valid = name.replaceAll("[^A-Za-z0-9._-]", "-");
+    var hash = UUID.nameUUIDFromBytes((group + " " + input).getBytes(StandardCharsets.UTF_8));
+    return valid.substring(0, Math.min(valid.length(), MAX_READABLE_LENGTH)) + "-" + hash;
+  }
+}

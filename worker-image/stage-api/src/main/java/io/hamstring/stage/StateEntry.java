@@ -1,0 +1,92 @@
+package io.hamstring.stage;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Objects;
+import java.util.zip.CRC32;
+import java.util.zip.CRC32C;
+
+/**
+ * An entry of a state store, as it is written to the changelog.
+ *
+ * @param key a byte for the kind of entry, then the stage's key
+ * @param value the format version in one byte, the time of expiry in eight, then the stage's value
+ */
+record StateEntry(byte[] key, byte[] value) {
+
+  /** The first byte of the keys that the stage writes. */
+  static final byte OF_STAGE = 'k';
+
+  static final long NEVER = Long.MAX_VALUE;
+  static final Comparator<StateEntry> BY_KEY =
+      (one, other) -> Arrays.compareUnsigned(one.key, other.key);
+  static final Comparator<StateEntry> BY_EXPIRY =
+      Comparator.comparingLong(StateEntry::expiresAt).thenComparing(BY_KEY);
+
+  private static final byte VERSION = 1;
+  private static final int HEADER = 1 + Long.BYTES;
+
+  static StateEntry of(byte[] key, byte[] content, long expiresAt) {
+    var value = ByteBuffer.allocate(HEADER + content.length);
+    return new StateEntry(key, value.put(VERSION).putLong(expiresAt).put(content).array());
+  }
+
+  /** An entry that only serves to find a key. */
+  static StateEntry probe(byte[] key) {
+    return new StateEntry(key, null);
+  }
+
+  static byte[] keyOfStage(byte[] stageKey) {
+    Objects.requireNonNull(
+        stageKey, "the key of a state entry is null; does the record have a key?");
+    var key = new byte[1 + stageKey.length];
+    key[0] = OF_STAGE;
+    System.arraycopy(stageKey, 0, key, 1, stageKey.length);
+    return key;
+  }
+
+  boolean hasKnownFormat() {
+    return value.length >= HEADER && value[0] == VERSION;
+  }
+
+  boolean isOfStage() {
+    return key.length > 0 && key[0] == OF_STAGE;
+  }
+
+  boolean startsWith(byte[] prefix) {
+    return key.length >= prefix.length
+        && Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length);
+  }
+
+  byte[] stageKey() {
+    return Arrays.copyOfRange(key, 1, key.length);
+  }
+
+  byte[] content() {
+    return Arrays.copyOfRange(value, HEADER, value.length);
+  }
+
+  long expiresAt() {
+    return hasKnownFormat() ? ByteBuffer.wrap(value).getLong(1) : NEVER;
+  }
+
+  boolean expires() {
+    return expiresAt() != NEVER;
+  }
+
+  long bytes() {
+    return (long) key.length + value.length + StateSnapshot.ENTRY_OVERHEAD;
+  }
+
+  /** Part of the stored format: committed offsets contain the sum over all entries. */
+  long checksum() {
+    var ofKey = new CRC32();
+    ofKey.update(key);
+    var ofValue = new CRC32C();
+    ofValue.update(value);
+    // Without mixing, the sum would stay the same if two keys exchanged their values.
+    long mixed = (ofKey.getValue() << Integer.SIZE | ofValue.getValue()) * 0x9e3779b97f4a7c15L;
+    return (mixed ^ mixed >>> Integer.SIZE) * 0x9e3779b97f4a7c15L;
+  }
+}
