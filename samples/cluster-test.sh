@@ -245,7 +245,7 @@ apply_crd() {
     kubectl apply --server-side -f -
 }
 
-# Opens the status page of the operator as samples/docs/monitoring.md says, but on any free port.
+# Opens the status page of the operator as operator/docs/monitoring.md says, but on any free port.
 status_page_answers() {
   local forward port status=0
   kubectl port-forward --namespace "$operator_namespace" deployment/hamstring-operator :8090 >"$work/forward" 2>&1 &

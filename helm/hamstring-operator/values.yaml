@@ -38,7 +38,7 @@ imagePullSecrets: []
 watchNamespaces: []
 
 rbac:
-  # Whether the chart creates the roles. README.md in this folder lists the permissions.
+  # Whether the chart creates the roles. operator/docs/security.md lists the permissions.
   create: true
   # Secrets that the operator may read, by namespace: {security: [kafka-ca, dns-user]}. Pipelines use them for Kafka.
   secrets: {}

@@ -2,6 +2,8 @@ package io.hamstring.localrun;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.hamstring.localrun.drill.DrillMain;
 import io.hamstring.localrun.runtime.LocalRunMain;
 import java.io.IOException;
@@ -21,6 +23,11 @@ import picocli.CommandLine;
 class DocumentationTest {
 
   private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
+  private static final Path MANUAL = ROOT.resolve("operator/docs");
+  private static final Pattern PICTURE = Pattern.compile(" src(?:set)?=\"([^\"]+)\"");
+  private static final Pattern SET_OPTION = Pattern.compile("--set(?:-string)? (\\S+)");
+  private static final Pattern ASSIGNED_KEY = Pattern.compile("([\\w.-]+)=");
+  private static final Pattern TYPE_NAME = Pattern.compile("\\b[A-Z][a-z]\\w+");
   private static final Pattern BLOCK = Pattern.compile("(?ms)^( *)```(\\w*)\\R(.*?)^\\1```$");
   private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
@@ -106,10 +113,77 @@ class DocumentationTest {
     assertThat(problems).isEmpty();
   }
 
+  @Test
+  void readmeLinksToEveryPageOfTheManual() throws IOException {
+    var links =
+        pages().stream()
+            .filter(page -> page.startsWith(MANUAL))
+            .map(page -> "](" + ROOT.relativize(page) + ")")
+            .toList();
+
+    assertThat(Files.readString(ROOT.resolve("README.md"))).contains(links);
+  }
+
+  @Test
+  void picturesExist() throws IOException {
+    for (var page : pages()) {
+      findAll(PICTURE, withoutBlocks(page)).stream()
+          .map(picture -> picture.group(1))
+          .filter(picture -> !Files.exists(page.resolveSibling(picture)))
+          .forEach(picture -> problems.add(ROOT.relativize(page) + " shows " + picture));
+    }
+    assertThat(problems).isEmpty();
+  }
+
+  @Test
+  void helmCommandsSetValuesOfTheChart() throws IOException {
+    var values =
+        new YAMLMapper().readTree(ROOT.resolve("helm/hamstring-operator/values.yaml").toFile());
+    for (var page : pages()) {
+      findAll(SET_OPTION, Files.readString(page)).stream()
+          .flatMap(option -> findAll(ASSIGNED_KEY, option.group(1)).stream())
+          .map(key -> key.group(1))
+          .filter(key -> !hasValue(values, key))
+          .forEach(key -> problems.add(ROOT.relativize(page) + " sets " + key));
+    }
+    assertThat(problems).isEmpty();
+  }
+
+  @Test
+  void pagesAboutTheCodeUseItsNames() throws IOException {
+    var names = new TreeSet<String>();
+    for (var source : files(".java")) {
+      findAll(TYPE_NAME, Files.readString(source)).forEach(name -> names.add(name.group()));
+    }
+    for (var page : List.of(MANUAL.resolve("architecture.md"), ROOT.resolve("CONTRIBUTING.md"))) {
+      findAll(Pattern.compile("`(" + TYPE_NAME + ")"), withoutBlocks(page)).stream()
+          .map(name -> name.group(1))
+          .filter(name -> !names.contains(name))
+          .forEach(name -> problems.add(ROOT.relativize(page) + " names " + name));
+    }
+    assertThat(problems).isEmpty();
+  }
+
+  /** An empty map, such as {@code rbac.secrets}, takes any key. */
+  private static boolean hasValue(JsonNode values, String key) {
+    var node = values;
+    for (var part : key.split("\\.")) {
+      if (node.isObject() && node.isEmpty()) {
+        return true;
+      }
+      node = node.path(part);
+    }
+    return !node.isMissingNode();
+  }
+
   private static List<Path> pages() throws IOException {
+    return files(".md");
+  }
+
+  private static List<Path> files(String suffix) throws IOException {
     try (var files = Files.walk(ROOT)) {
       return files
-          .filter(file -> file.toString().endsWith(".md"))
+          .filter(file -> file.toString().endsWith(suffix))
           .filter(file -> !ROOT.relativize(file).toString().matches("(.*/)?(target|\\..*)/.*"))
           .toList();
     }

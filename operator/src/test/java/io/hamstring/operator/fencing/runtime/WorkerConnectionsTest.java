@@ -230,7 +230,7 @@ class WorkerConnectionsTest {
     assertThat(connections.isAnotherReachable()).isFalse();
   }
 
-  /** Prints what idle connections cost. operator/docs/maintenance.md has the figures. */
+  /** Prints what idle connections cost. operator/docs/performance.md has the figures. */
   @Test
   void costOfIdleConnections() throws IOException {
     int number = Integer.getInteger("hamstring.connections", 0);

@@ -162,7 +162,7 @@ class MonitoringTest {
 
   @Test
   void documentedMetricsAreExported() throws IOException {
-    var page = Files.readString(Path.of("../../operator/docs/metrics.md"));
+    var page = Files.readString(Path.of("../../operator/docs/monitoring.md"));
     var documented =
         Pattern.compile("`(hamstring_\\w+)").matcher(page).results().map(found -> found.group(1));
 

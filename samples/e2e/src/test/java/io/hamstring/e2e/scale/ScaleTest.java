@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the operator with many pipelines of six stages each. At most 384 MiB of its heap may be in
  * use after a garbage collection. The heap is twice as large, because the serial collector reserves
  * a third of it for new objects. {@code .ci/nightly} runs it with 1,000 pipelines;
- * operator/docs/maintenance.md has the figures.
+ * operator/docs/performance.md has the figures.
  */
 @Tag("slow")
 class ScaleTest {

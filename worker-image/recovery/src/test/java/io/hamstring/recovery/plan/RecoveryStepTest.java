@@ -27,7 +27,7 @@ class RecoveryStepTest {
   /** The clients of a standby worker. */
   private static final OpenClients STANDBY = new OpenClients(false, false, true, true);
 
-  /** The same table as in the README of the module. */
+  /** The same table as on the architecture page. */
   @ParameterizedTest(name = "{0}")
   @CsvSource(
       textBlock =
@@ -54,8 +54,9 @@ class RecoveryStepTest {
 
   @ParameterizedTest
   @EnumSource(FailureKind.class)
-  void theReadmeHasThePlanOfEveryKindOfFailure(FailureKind kind) throws IOException {
-    assertThat(Files.readString(Path.of("README.md"))).contains("`" + kind + "`");
+  void theManualHasThePlanOfEveryKindOfFailure(FailureKind kind) throws IOException {
+    assertThat(Files.readString(Path.of("../../operator/docs/architecture.md")))
+        .contains("`" + kind + "`");
   }
 
   @Test

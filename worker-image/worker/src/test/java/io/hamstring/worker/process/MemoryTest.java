@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 class MemoryTest {
 
-  /** The README of the recovery core has the measured values; a busy machine needs more time. */
+  /** The performance page has the measured values; a busy machine needs more time. */
   private static final long BOUND_MILLIS = Long.getLong("hamstring.memory.bound", 20_000);
 
   @TempDir Path folder;

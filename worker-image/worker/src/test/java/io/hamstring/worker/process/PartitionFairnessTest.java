@@ -46,7 +46,7 @@ class PartitionFairnessTest {
   private static final long WORK_NANOS = 5_000_000;
   private static final long PACE_MILLIS = 33;
 
-  /** The README of the recovery core has the measured value; a busy machine needs more time. */
+  /** The performance page has the measured value; a busy machine needs more time. */
   private static final long BOUND_MILLIS = Long.getLong("hamstring.fairness.bound", 2_000);
 
   @TempDir Path folder;
