@@ -1,6 +1,6 @@
 # The HamstringPipeline API, made from the Java types in this module. Do not edit; after a
 # change of the types renew it with:
-#   ./mvnw -pl crds -am test -Dtest=CheckedInCrdTest -Dhamstring.renew=true
+#   ./mvnw -pl crds process-classes -Dhamstring.renew=true
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -234,6 +234,24 @@ spec:
                     - message: "use a number and a unit from 1s to 1h, for example 30s"
                       rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('1s') && duration(self) <= duration('1h')"
                 type: object
+              guard:
+                description: "Deprecated: use fencing."
+                properties:
+                  enabled:
+                    description: "Deprecated: use fencing.enabled."
+                    type: boolean
+                  lostNodes:
+                    description: "Deprecated: use fencing.lostNodes."
+                    type: boolean
+                  unresponsiveAfter:
+                    description: "Deprecated: use fencing.unresponsiveAfter."
+                    maxLength: 24
+                    minLength: 2
+                    type: string
+                    x-kubernetes-validations:
+                    - message: "use a number and a unit from 1s to 1h, for example 30s"
+                      rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('1s') && duration(self) <= duration('1h')"
+                type: object
               kafka:
                 description: "How the pipeline connects to Kafka, and how its topics are created."
                 properties:
@@ -243,6 +261,32 @@ spec:
                       authentication:
                         description: "Credentials of the operator. With credentials of its own, the operator can have administrative permissions that the workers lack. By default, it uses the credentials of the workers."
                         properties:
+                          certificateAndKey:
+                            description: "Deprecated: use certificateSecret and keySecret."
+                            properties:
+                              certificate:
+                                description: "Deprecated: use certificateSecret.key."
+                                maxLength: 253
+                                minLength: 1
+                                pattern: "^[-._a-zA-Z0-9]+$"
+                                type: string
+                              key:
+                                description: "Deprecated: use keySecret.key."
+                                maxLength: 253
+                                minLength: 1
+                                pattern: "^[-._a-zA-Z0-9]+$"
+                                type: string
+                              secretName:
+                                description: "Deprecated: use certificateSecret.name and keySecret.name."
+                                maxLength: 253
+                                minLength: 1
+                                pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                                type: string
+                            required:
+                            - certificate
+                            - key
+                            - secretName
+                            type: object
                           certificateSecret:
                             description: "Secret entry with the client certificate and its chain in PEM format, for tls. For a Strimzi KafkaUser, key is user.crt."
                             properties:
@@ -258,10 +302,22 @@ spec:
                                 minLength: 1
                                 pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                                 type: string
-                            required:
-                            - key
-                            - name
+                              password:
+                                description: "Deprecated: use key."
+                                maxLength: 253
+                                minLength: 1
+                                pattern: "^[-._a-zA-Z0-9]+$"
+                                type: string
+                              secretName:
+                                description: "Deprecated: use name."
+                                maxLength: 253
+                                minLength: 1
+                                pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                                type: string
                             type: object
+                            x-kubernetes-validations:
+                            - message: set name and key
+                              rule: (has(self.name) || has(self.secretName)) && (has(self.key) || has(self.password))
                           clientId:
                             description: "Client ID for the token endpoint, for oauthbearer."
                             maxLength: 253
@@ -282,10 +338,22 @@ spec:
                                 minLength: 1
                                 pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                                 type: string
-                            required:
-                            - key
-                            - name
+                              password:
+                                description: "Deprecated: use key."
+                                maxLength: 253
+                                minLength: 1
+                                pattern: "^[-._a-zA-Z0-9]+$"
+                                type: string
+                              secretName:
+                                description: "Deprecated: use name."
+                                maxLength: 253
+                                minLength: 1
+                                pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                                type: string
                             type: object
+                            x-kubernetes-validations:
+                            - message: set name and key
+                              rule: (has(self.name) || has(self.secretName)) && (has(self.key) || has(self.password))
                           keySecret:
                             description: "Secret entry with the private key of the client certificate, for tls: PEM, PKCS#8, without a password. For a Strimzi KafkaUser, key is user.key. With cert-manager, set privateKey.encoding to PKCS8."
                             properties:
@@ -301,10 +369,22 @@ spec:
                                 minLength: 1
                                 pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                                 type: string
-                            required:
-                            - key
-                            - name
+                              password:
+                                description: "Deprecated: use key."
+                                maxLength: 253
+                                minLength: 1
+                                pattern: "^[-._a-zA-Z0-9]+$"
+                                type: string
+                              secretName:
+                                description: "Deprecated: use name."
+                                maxLength: 253
+                                minLength: 1
+                                pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                                type: string
                             type: object
+                            x-kubernetes-validations:
+                            - message: set name and key
+                              rule: (has(self.name) || has(self.secretName)) && (has(self.key) || has(self.password))
                           passwordSecret:
                             description: "Secret entry with the password, for plain and scram. For a Strimzi KafkaUser, name is the name of the KafkaUser and key is password."
                             properties:
@@ -320,10 +400,22 @@ spec:
                                 minLength: 1
                                 pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                                 type: string
-                            required:
-                            - key
-                            - name
+                              password:
+                                description: "Deprecated: use key."
+                                maxLength: 253
+                                minLength: 1
+                                pattern: "^[-._a-zA-Z0-9]+$"
+                                type: string
+                              secretName:
+                                description: "Deprecated: use name."
+                                maxLength: 253
+                                minLength: 1
+                                pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                                type: string
                             type: object
+                            x-kubernetes-validations:
+                            - message: set name and key
+                              rule: (has(self.name) || has(self.secretName)) && (has(self.key) || has(self.password))
                           scope:
                             description: "Scope of the access token, for oauthbearer. By default, the token endpoint decides."
                             maxLength: 1024
@@ -333,6 +425,12 @@ spec:
                             description: "Certificates of the authorities that signed the certificate of the token endpoint, for oauthbearer. By default, clients trust the public authorities that Java knows."
                             items:
                               properties:
+                                certificate:
+                                  description: "Deprecated: use key."
+                                  maxLength: 253
+                                  minLength: 1
+                                  pattern: "^[-._a-zA-Z0-9]+$"
+                                  type: string
                                 key:
                                   description: "Key of the entry, such as ca.crt. The entry contains one or more certificates in PEM format."
                                   maxLength: 253
@@ -352,10 +450,16 @@ spec:
                                   minLength: 1
                                   pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                                   type: string
-                              required:
-                              - key
-                              - name
+                                secretName:
+                                  description: "Deprecated: use name."
+                                  maxLength: 253
+                                  minLength: 1
+                                  pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                                  type: string
                               type: object
+                              x-kubernetes-validations:
+                              - message: set name and key
+                                rule: (has(self.name) || has(self.secretName)) && (has(self.key) || has(self.certificate))
                             maxItems: 16
                             type: array
                           tokenEndpointUrl:
@@ -389,7 +493,7 @@ spec:
                         type: object
                         x-kubernetes-validations:
                         - message: type tls needs certificateSecret and keySecret
-                          rule: '!has(self.type) || self.type != ''tls'' || has(self.certificateSecret) && has(self.keySecret)'
+                          rule: '!has(self.type) || self.type != ''tls'' || has(self.certificateSecret) && has(self.keySecret) || has(self.certificateAndKey)'
                         - message: types plain and scram need username and passwordSecret
                           rule: "!has(self.type) || self.type in ['tls', 'oauthbearer'] || has(self.username) && has(self.passwordSecret)"
                         - message: "type oauthbearer needs either tokenFile, or tokenEndpointUrl with clientId and clientSecret"
@@ -398,6 +502,32 @@ spec:
                   authentication:
                     description: "Credentials of the workers. By default, they connect without authentication."
                     properties:
+                      certificateAndKey:
+                        description: "Deprecated: use certificateSecret and keySecret."
+                        properties:
+                          certificate:
+                            description: "Deprecated: use certificateSecret.key."
+                            maxLength: 253
+                            minLength: 1
+                            pattern: "^[-._a-zA-Z0-9]+$"
+                            type: string
+                          key:
+                            description: "Deprecated: use keySecret.key."
+                            maxLength: 253
+                            minLength: 1
+                            pattern: "^[-._a-zA-Z0-9]+$"
+                            type: string
+                          secretName:
+                            description: "Deprecated: use certificateSecret.name and keySecret.name."
+                            maxLength: 253
+                            minLength: 1
+                            pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                            type: string
+                        required:
+                        - certificate
+                        - key
+                        - secretName
+                        type: object
                       certificateSecret:
                         description: "Secret entry with the client certificate and its chain in PEM format, for tls. For a Strimzi KafkaUser, key is user.crt."
                         properties:
@@ -413,10 +543,22 @@ spec:
                             minLength: 1
                             pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                             type: string
-                        required:
-                        - key
-                        - name
+                          password:
+                            description: "Deprecated: use key."
+                            maxLength: 253
+                            minLength: 1
+                            pattern: "^[-._a-zA-Z0-9]+$"
+                            type: string
+                          secretName:
+                            description: "Deprecated: use name."
+                            maxLength: 253
+                            minLength: 1
+                            pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                            type: string
                         type: object
+                        x-kubernetes-validations:
+                        - message: set name and key
+                          rule: (has(self.name) || has(self.secretName)) && (has(self.key) || has(self.password))
                       clientId:
                         description: "Client ID for the token endpoint, for oauthbearer."
                         maxLength: 253
@@ -437,10 +579,22 @@ spec:
                             minLength: 1
                             pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                             type: string
-                        required:
-                        - key
-                        - name
+                          password:
+                            description: "Deprecated: use key."
+                            maxLength: 253
+                            minLength: 1
+                            pattern: "^[-._a-zA-Z0-9]+$"
+                            type: string
+                          secretName:
+                            description: "Deprecated: use name."
+                            maxLength: 253
+                            minLength: 1
+                            pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                            type: string
                         type: object
+                        x-kubernetes-validations:
+                        - message: set name and key
+                          rule: (has(self.name) || has(self.secretName)) && (has(self.key) || has(self.password))
                       keySecret:
                         description: "Secret entry with the private key of the client certificate, for tls: PEM, PKCS#8, without a password. For a Strimzi KafkaUser, key is user.key. With cert-manager, set privateKey.encoding to PKCS8."
                         properties:
@@ -456,10 +610,22 @@ spec:
                             minLength: 1
                             pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                             type: string
-                        required:
-                        - key
-                        - name
+                          password:
+                            description: "Deprecated: use key."
+                            maxLength: 253
+                            minLength: 1
+                            pattern: "^[-._a-zA-Z0-9]+$"
+                            type: string
+                          secretName:
+                            description: "Deprecated: use name."
+                            maxLength: 253
+                            minLength: 1
+                            pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                            type: string
                         type: object
+                        x-kubernetes-validations:
+                        - message: set name and key
+                          rule: (has(self.name) || has(self.secretName)) && (has(self.key) || has(self.password))
                       passwordSecret:
                         description: "Secret entry with the password, for plain and scram. For a Strimzi KafkaUser, name is the name of the KafkaUser and key is password."
                         properties:
@@ -475,10 +641,22 @@ spec:
                             minLength: 1
                             pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                             type: string
-                        required:
-                        - key
-                        - name
+                          password:
+                            description: "Deprecated: use key."
+                            maxLength: 253
+                            minLength: 1
+                            pattern: "^[-._a-zA-Z0-9]+$"
+                            type: string
+                          secretName:
+                            description: "Deprecated: use name."
+                            maxLength: 253
+                            minLength: 1
+                            pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                            type: string
                         type: object
+                        x-kubernetes-validations:
+                        - message: set name and key
+                          rule: (has(self.name) || has(self.secretName)) && (has(self.key) || has(self.password))
                       scope:
                         description: "Scope of the access token, for oauthbearer. By default, the token endpoint decides."
                         maxLength: 1024
@@ -488,6 +666,12 @@ spec:
                         description: "Certificates of the authorities that signed the certificate of the token endpoint, for oauthbearer. By default, clients trust the public authorities that Java knows."
                         items:
                           properties:
+                            certificate:
+                              description: "Deprecated: use key."
+                              maxLength: 253
+                              minLength: 1
+                              pattern: "^[-._a-zA-Z0-9]+$"
+                              type: string
                             key:
                               description: "Key of the entry, such as ca.crt. The entry contains one or more certificates in PEM format."
                               maxLength: 253
@@ -507,10 +691,16 @@ spec:
                               minLength: 1
                               pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                               type: string
-                          required:
-                          - key
-                          - name
+                            secretName:
+                              description: "Deprecated: use name."
+                              maxLength: 253
+                              minLength: 1
+                              pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                              type: string
                           type: object
+                          x-kubernetes-validations:
+                          - message: set name and key
+                            rule: (has(self.name) || has(self.secretName)) && (has(self.key) || has(self.certificate))
                         maxItems: 16
                         type: array
                       tokenEndpointUrl:
@@ -544,7 +734,7 @@ spec:
                     type: object
                     x-kubernetes-validations:
                     - message: type tls needs certificateSecret and keySecret
-                      rule: '!has(self.type) || self.type != ''tls'' || has(self.certificateSecret) && has(self.keySecret)'
+                      rule: '!has(self.type) || self.type != ''tls'' || has(self.certificateSecret) && has(self.keySecret) || has(self.certificateAndKey)'
                     - message: types plain and scram need username and passwordSecret
                       rule: "!has(self.type) || self.type in ['tls', 'oauthbearer'] || has(self.username) && has(self.passwordSecret)"
                     - message: "type oauthbearer needs either tokenFile, or tokenEndpointUrl with clientId and clientSecret"
@@ -597,6 +787,12 @@ spec:
                         description: "Certificates of the authorities that signed the brokers' certificates. By default, the clients trust the public authorities that Java knows."
                         items:
                           properties:
+                            certificate:
+                              description: "Deprecated: use key."
+                              maxLength: 253
+                              minLength: 1
+                              pattern: "^[-._a-zA-Z0-9]+$"
+                              type: string
                             key:
                               description: "Key of the entry, such as ca.crt. The entry contains one or more certificates in PEM format."
                               maxLength: 253
@@ -616,10 +812,16 @@ spec:
                               minLength: 1
                               pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                               type: string
-                          required:
-                          - key
-                          - name
+                            secretName:
+                              description: "Deprecated: use name."
+                              maxLength: 253
+                              minLength: 1
+                              pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                              type: string
                           type: object
+                          x-kubernetes-validations:
+                          - message: set name and key
+                            rule: (has(self.name) || has(self.secretName)) && (has(self.key) || has(self.certificate))
                         maxItems: 16
                         type: array
                     type: object
@@ -684,6 +886,12 @@ spec:
                         x-kubernetes-validations:
                         - message: "use a number and a unit from 100ms to 10m, for example 30s"
                           rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('100ms') && duration(self) <= duration('10m')"
+                      credentialsSecret:
+                        description: "Deprecated: use usernameSecret and passwordSecret."
+                        maxLength: 253
+                        minLength: 1
+                        pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                        type: string
                       database:
                         default: default
                         description: Database for the tables. The workers create it if it does not exist. It must not contain tables that HAMSTRING itself created.
@@ -721,14 +929,32 @@ spec:
                             minLength: 1
                             pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                             type: string
-                        required:
-                        - key
-                        - name
+                          password:
+                            description: "Deprecated: use key."
+                            maxLength: 253
+                            minLength: 1
+                            pattern: "^[-._a-zA-Z0-9]+$"
+                            type: string
+                          secretName:
+                            description: "Deprecated: use name."
+                            maxLength: 253
+                            minLength: 1
+                            pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                            type: string
                         type: object
+                        x-kubernetes-validations:
+                        - message: set name and key
+                          rule: (has(self.name) || has(self.secretName)) && (has(self.key) || has(self.password))
                       trustedCertificates:
                         description: "Certificates of the authorities that signed the server's certificate, for an https address. By default, the workers trust the public authorities that Java knows."
                         items:
                           properties:
+                            certificate:
+                              description: "Deprecated: use key."
+                              maxLength: 253
+                              minLength: 1
+                              pattern: "^[-._a-zA-Z0-9]+$"
+                              type: string
                             key:
                               description: "Key of the entry, such as ca.crt. The entry contains one or more certificates in PEM format."
                               maxLength: 253
@@ -748,10 +974,16 @@ spec:
                               minLength: 1
                               pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                               type: string
-                          required:
-                          - key
-                          - name
+                            secretName:
+                              description: "Deprecated: use name."
+                              maxLength: 253
+                              minLength: 1
+                              pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                              type: string
                           type: object
+                          x-kubernetes-validations:
+                          - message: set name and key
+                            rule: (has(self.name) || has(self.secretName)) && (has(self.key) || has(self.certificate))
                         maxItems: 16
                         type: array
                       url:
@@ -765,6 +997,37 @@ spec:
                         maxLength: 253
                         minLength: 1
                         type: string
+                      usernameSecret:
+                        description: Secret entry with the user name. It is used if username is missing.
+                        properties:
+                          key:
+                            description: Key of the entry in the Secret.
+                            maxLength: 253
+                            minLength: 1
+                            pattern: "^[-._a-zA-Z0-9]+$"
+                            type: string
+                          name:
+                            description: Name of the Secret. It must be in the namespace of the pipeline.
+                            maxLength: 253
+                            minLength: 1
+                            pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                            type: string
+                          password:
+                            description: "Deprecated: use key."
+                            maxLength: 253
+                            minLength: 1
+                            pattern: "^[-._a-zA-Z0-9]+$"
+                            type: string
+                          secretName:
+                            description: "Deprecated: use name."
+                            maxLength: 253
+                            minLength: 1
+                            pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                            type: string
+                        type: object
+                        x-kubernetes-validations:
+                        - message: set name and key
+                          rule: (has(self.name) || has(self.secretName)) && (has(self.key) || has(self.password))
                     required:
                     - url
                     type: object
@@ -937,7 +1200,7 @@ spec:
                       description: Your own code for this stage. It replaces the built-in code of the type.
                       properties:
                         className:
-                          description: Full name of a Java class that implements StageProcessor. The image in template.image must contain it.
+                          description: Full name of a Java class that implements RecordProcessor or StageProcessor. The image in template.image must contain it.
                           maxLength: 512
                           minLength: 1
                           pattern: "^[A-Za-z_$][A-Za-z0-9_$]*(\\.[A-Za-z_$][A-Za-z0-9_$]*)*$"
@@ -1449,7 +1712,7 @@ spec:
                 description: Data that the operator needs after a restart. Its format may change at any time.
                 type: string
               observedGeneration:
-                description: Generation of the spec that the operator applied last.
+                description: "Generation of the spec that the operator applied last, or -1 if it has applied none."
                 type: integer
               stages:
                 description: The state of each stage.
@@ -1522,6 +1785,9 @@ spec:
                           description: Number of workers that it decided on.
                           type: integer
                       type: object
+                    standby:
+                      description: "Deprecated: use readyStandbyReplicas and standbyReplicas."
+                      type: string
                     standbyReplicas:
                       description: Standby workers that the stage should have. Missing if none.
                       type: integer
@@ -1530,6 +1796,9 @@ spec:
                       items:
                         type: string
                       type: array
+                    workers:
+                      description: "Deprecated: use readyReplicas and replicas."
+                      type: string
                   required:
                   - name
                   type: object
@@ -1549,8 +1818,14 @@ spec:
                   problems:
                     description: "The stages that have a problem, with the conditions that describe it, such as 'alerter: ProcessorUnavailable'."
                     type: string
+                  stages:
+                    description: "Deprecated: use status.stages."
+                    type: string
                   standby:
                     description: "Ready and wanted standby workers of all stages, such as 1/1. Missing if there are none."
+                    type: string
+                  symptoms:
+                    description: "Deprecated: use problems."
                     type: string
                   workers:
                     description: "Ready and wanted active workers of all stages, such as 11/12."
@@ -1558,6 +1833,9 @@ spec:
                 type: object
             type: object
             description: "The state of the pipeline, written by the operator."
+            default:
+              observedGeneration: -1
+              conditions: []
         type: object
         description: "A pipeline of Kafka consumers that processes each record exactly once. Each stage reads topics, processes the records and writes the results to other topics."
     served: true

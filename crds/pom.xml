@@ -11,6 +11,11 @@
   <artifactId>hamstring-crds</artifactId>
   <name>Hamstring: the API</name>
 
+  <properties>
+    <!-- Whether the build writes the checked-in CRD and API reference, instead of checking them. -->
+    <hamstring.renew>false</hamstring.renew>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.fabric8</groupId>
@@ -75,6 +80,52 @@
             <goals>
               <goal>generate</goal>
             </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>compile-crd-generator</id>
+            <goals>
+              <!-- The goal compile would make these classes the module's artifact. -->
+              <goal>testCompile</goal>
+            </goals>
+            <phase>process-classes</phase>
+            <configuration>
+              <skip>false</skip>
+              <compileSourceRoots>
+                <root>${project.basedir}/src/build/java</root>
+              </compileSourceRoots>
+              <outputDirectory>${project.build.directory}/generator-classes</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <version>3.5.1</version>
+        <executions>
+          <execution>
+            <id>complete-crd</id>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <phase>process-classes</phase>
+            <configuration>
+              <mainClass>io.hamstring.crdgenerator.CrdGenerator</mainClass>
+              <additionalClasspathElements>
+                <element>${project.build.directory}/generator-classes</element>
+              </additionalClasspathElements>
+              <arguments>
+                <argument>${project.basedir}</argument>
+                <argument>${project.build.outputDirectory}</argument>
+                <argument>${hamstring.renew}</argument>
+              </arguments>
+            </configuration>
           </execution>
         </executions>
       </plugin>

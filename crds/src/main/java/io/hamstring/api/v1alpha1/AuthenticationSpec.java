@@ -12,7 +12,7 @@ import java.util.List;
 @ValidationRule(
     value =
         "!has(self.type) || self.type != 'tls' || has(self.certificateSecret) &&"
-            + " has(self.keySecret)",
+            + " has(self.keySecret) || has(self.certificateAndKey)",
     message = "type tls needs certificateSecret and keySecret")
 @ValidationRule(
     value =
@@ -89,6 +89,33 @@ public class AuthenticationSpec extends ApiObject {
   @Pattern("^/[^\\s,]+$")
   @Size(min = 2, max = 1024)
   public String tokenFile;
+
+  @Deprecated
+  @JsonPropertyDescription("Deprecated: use certificateSecret and keySecret.")
+  public CertificateAndKey certificateAndKey;
+
+  /** The former way to name a client certificate and its key. */
+  @Deprecated
+  public static class CertificateAndKey extends ApiObject {
+
+    @Required
+    @JsonPropertyDescription("Deprecated: use certificateSecret.name and keySecret.name.")
+    @Pattern(FieldFormats.OBJECT_NAME)
+    @Size(min = 1, max = 253)
+    public String secretName;
+
+    @Required
+    @JsonPropertyDescription("Deprecated: use certificateSecret.key.")
+    @Pattern(FieldFormats.DATA_KEY)
+    @Size(min = 1, max = 253)
+    public String certificate;
+
+    @Required
+    @JsonPropertyDescription("Deprecated: use keySecret.key.")
+    @Pattern(FieldFormats.DATA_KEY)
+    @Size(min = 1, max = 253)
+    public String key;
+  }
 
   public enum AuthenticationType {
     @JsonProperty("tls")

@@ -33,9 +33,18 @@ public class ClickHouseSpec extends ApiObject {
   @Size(min = 1, max = 253)
   public String username;
 
+  @JsonPropertyDescription("Secret entry with the user name. It is used if username is missing.")
+  public SecretKeyRef usernameSecret;
+
   @JsonPropertyDescription(
       "Secret entry with the password. By default, the workers send no password.")
   public SecretKeyRef passwordSecret;
+
+  @Deprecated
+  @JsonPropertyDescription("Deprecated: use usernameSecret and passwordSecret.")
+  @Pattern(FieldFormats.OBJECT_NAME)
+  @Size(min = 1, max = 253)
+  public String credentialsSecret;
 
   @JsonPropertyDescription(
       "Certificates of the authorities that signed the server's certificate, for an https "

@@ -2,7 +2,7 @@ package io.hamstring.api.v1alpha1;
 
 /**
  * The forms that texts of the API must have, as regular expressions. Durations have rules such as
- * "duration from 1s to 5m" instead; {@code GeneratedCrd} in the tests turns them into CEL.
+ * "duration from 1s to 5m" instead; {@code GeneratedCrd} in the build turns them into CEL.
  */
 final class FieldFormats {
 

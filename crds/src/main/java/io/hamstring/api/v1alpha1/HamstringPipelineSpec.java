@@ -77,6 +77,10 @@ public class HamstringPipelineSpec extends ApiObject {
   @Default("{}")
   public FencingSpec fencing;
 
+  @Deprecated
+  @JsonPropertyDescription("Deprecated: use fencing.")
+  public GuardSpec guard;
+
   @JsonPropertyDescription("When conditions in the status become true.")
   @Default("{}")
   public AlertsSpec alerts;
@@ -243,6 +247,21 @@ public class HamstringPipelineSpec extends ApiObject {
 
     @JsonPropertyDescription("Whether workers on a lost node count as dead.")
     @Default("false")
+    public Boolean lostNodes;
+  }
+
+  /** The former name of {@link FencingSpec}, without defaults. */
+  @Deprecated
+  public static class GuardSpec extends ApiObject {
+
+    @JsonPropertyDescription("Deprecated: use fencing.enabled.")
+    public Boolean enabled;
+
+    @JsonPropertyDescription("Deprecated: use fencing.unresponsiveAfter.")
+    @ValidationRule("duration from 1s to 1h")
+    public String unresponsiveAfter;
+
+    @JsonPropertyDescription("Deprecated: use fencing.lostNodes.")
     public Boolean lostNodes;
   }
 

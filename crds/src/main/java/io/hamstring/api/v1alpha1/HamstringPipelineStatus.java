@@ -1,12 +1,14 @@
 package io.hamstring.api.v1alpha1;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import java.util.List;
 
 /** The state of a pipeline, written by the operator. */
 public class HamstringPipelineStatus extends ApiObject {
 
-  @JsonPropertyDescription("Generation of the spec that the operator applied last.")
+  @JsonPropertyDescription(
+      "Generation of the spec that the operator applied last, or -1 if it has applied none.")
   public Long observedGeneration;
 
   @JsonPropertyDescription("The state of the pipeline in one line, for kubectl get.")
@@ -22,6 +24,7 @@ public class HamstringPipelineStatus extends ApiObject {
 
   @JsonPropertyDescription(
       "Data that the operator needs after a restart. Its format may change at any time.")
+  @JsonDeserialize(using = StatusMemoryDeserializer.class)
   public String memory;
 
   public static class PipelineStatusSummary extends ApiObject {
@@ -45,5 +48,13 @@ public class HamstringPipelineStatus extends ApiObject {
         "The stages that have a problem, with the conditions that describe it, such as "
             + "'alerter: ProcessorUnavailable'.")
     public String problems;
+
+    @Deprecated
+    @JsonPropertyDescription("Deprecated: use status.stages.")
+    public String stages;
+
+    @Deprecated
+    @JsonPropertyDescription("Deprecated: use problems.")
+    public String symptoms;
   }
 }

@@ -175,7 +175,7 @@ public class StageSpec extends ApiObject {
   public static class ProcessorSpec extends ApiObject {
 
     @JsonPropertyDescription(
-        "Full name of a Java class that implements StageProcessor. The image in "
+        "Full name of a Java class that implements RecordProcessor or StageProcessor. The image in "
             + "template.image must contain it.")
     @Pattern(FieldFormats.JAVA_CLASS)
     @Size(min = 1, max = 512)

@@ -24,6 +24,14 @@ public class StageStatus extends ApiObject {
   @JsonPropertyDescription("Standby workers that are ready.")
   public Integer readyStandbyReplicas;
 
+  @Deprecated
+  @JsonPropertyDescription("Deprecated: use readyReplicas and replicas.")
+  public String workers;
+
+  @Deprecated
+  @JsonPropertyDescription("Deprecated: use readyStandbyReplicas and standbyReplicas.")
+  public String standby;
+
   @JsonPropertyDescription(
       "Role of each worker of a stage with standby workers: active, joining (active, but not in the"
           + " group yet), standby, or waiting for its first role.")

@@ -55,6 +55,9 @@ class CelRulesTest {
       kafka/authentication              | {type: plain, username: a}                 | types plain and scram need username
       kafka/authentication              | {type: oauthbearer, clientId: a}           | type oauthbearer needs either
       kafka/authentication              | {type: oauthbearer, tokenFile: /a, tokenEndpointUrl: 'http://a'} | type oauthbearer needs either
+      kafka/authentication/passwordSecret | {name: a}                                | set name and key
+      kafka/authentication/passwordSecret | {password: a}                            | set name and key
+      kafka/tls/trustedCertificates     | {secretName: a}                            | set name and key
       kafka/admin/authentication        | {type: plain}                              | types plain and scram need username
       kafka                             | {authentication: {type: tls}}              | authentication of type tls needs kafka.tls
       kafka                             | {admin: {authentication: {type: tls}}}     | authentication of type tls needs kafka.tls
@@ -79,6 +82,10 @@ class CelRulesTest {
       timeouts                          | {}
       timeouts                          | {message: 29s999ms, transaction: 30s, transactionApi: 15s, maxPollInterval: 5m}
       timeouts/maxPollInterval          | 1h30m
+      kafka/authentication              | {type: tls, certificateAndKey: {}}
+      kafka/authentication/passwordSecret | {name: a, key: b}
+      kafka/authentication/passwordSecret | {secretName: a, password: b}
+      kafka/tls/trustedCertificates     | {secretName: a, certificate: b}
       timeouts/commitRetry              | 0s
       batch/timeout                     | 50ms
       kafka/authentication              | {type: tls, certificateSecret: {}, keySecret: {}}
@@ -107,7 +114,7 @@ class CelRulesTest {
           "", "x", "1d", "15", "s", "1s5", "-1s", "1.5h", "1h30m", "20s", "99999h", "9999999999h");
 
   private final JsonNode spec =
-      GeneratedCrd.checkedIn().at("/spec/versions/0/schema/openAPIV3Schema/properties/spec");
+      CheckedInCrd.read().at("/spec/versions/0/schema/openAPIV3Schema/properties/spec");
 
   CelRulesTest() throws IOException {}
 
@@ -150,6 +157,8 @@ class CelRulesTest {
 
   @Test
   void everyDurationOfThePatternHasLimits() throws IOException {
+    var rule = schema("timeouts/session").at("/x-kubernetes-validations/0/rule").asText();
+    var pattern = rule.split("'")[1];
     for (int units = 1; units < 16; units++) {
       var longest =
           ((units & 1) > 0 ? "99999h" : "")
@@ -157,7 +166,7 @@ class CelRulesTest {
               + ((units & 4) > 0 ? "999999s" : "")
               + ((units & 8) > 0 ? "999999999ms" : "");
 
-      assertThat(longest).matches(GeneratedCrd.DURATION);
+      assertThat(longest).matches(pattern);
       assertThat(violated(schema("timeouts/session"), longest)).as(longest).hasSize(1);
     }
   }

@@ -33,12 +33,12 @@ class CelTypesTest {
 
   @Test
   void everyRuleFitsTheSchema() throws IOException {
-    assertThat(errors(GeneratedCrd.checkedIn().at(SCHEMA))).isEmpty();
+    assertThat(errors(CheckedInCrd.read().at(SCHEMA))).isEmpty();
   }
 
   @Test
   void ruleForAMissingFieldIsFound() throws IOException {
-    var schema = GeneratedCrd.checkedIn().at(SCHEMA).deepCopy();
+    var schema = CheckedInCrd.read().at(SCHEMA).deepCopy();
     var stage = schema.at("/properties/spec/properties/stages/items/properties");
     ((ObjectNode) stage).remove("standby");
 

@@ -18,7 +18,7 @@ class CrdSchemaTest {
   /** Only the operator writes the status, so it needs no limits. */
   private static final String STATUS = "/status";
 
-  private final JsonNode crd = GeneratedCrd.checkedIn();
+  private final JsonNode crd = CheckedInCrd.read();
   private final JsonNode version = crd.at("/spec/versions/0");
   private final JsonNode root = version.at("/schema/openAPIV3Schema");
 

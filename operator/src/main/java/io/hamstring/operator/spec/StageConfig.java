@@ -62,6 +62,11 @@ record StageConfig(Map<String, Object> settings, SortedMap<String, SecretKeyRefe
     settings.put("kafkaBatchSize", server.kafkaBatchSize);
     if (server.username != null) {
       settings.put("username", server.username);
+    } else if (server.usernameSecret != null) {
+      settings.put(
+          "usernameFile",
+          files.add(
+              "clickhouse-username", server.usernameSecret, field + "usernameSecret", Content.ANY));
     }
     if (server.passwordSecret != null) {
       settings.put(

@@ -1,4 +1,4 @@
-package io.hamstring.api.v1alpha1;
+package io.hamstring.crdgenerator;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -13,22 +13,18 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The expected CRD: the output of the generator, plus settings for which it has no annotation. */
+/** The CRD: the output of the generator, plus settings for which it has no annotation. */
 final class GeneratedCrd {
-
-  static final Path GENERATED =
-      Path.of("target/classes/META-INF/fabric8/hamstringpipelines.hamstring.io-v1.yml");
-  static final Path CHECKED_IN = Path.of("hamstringpipelines.hamstring.io-v1.yml");
 
   private static final String HEADER =
       """
       # The HamstringPipeline API, made from the Java types in this module. Do not edit; after a
       # change of the types renew it with:
-      #   ./mvnw -pl crds -am test -Dtest=CheckedInCrdTest -Dhamstring.renew=true
+      #   ./mvnw -pl crds process-classes -Dhamstring.renew=true
       """;
 
   /** {@code 50ms}, {@code 30s}, {@code 5m}, {@code 1h30m}. */
-  static final String DURATION =
+  private static final String DURATION =
       "^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?"
           + "|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?"
           + "|[0-9]{1,6}s([0-9]{1,9}ms)?"
@@ -74,18 +70,13 @@ final class GeneratedCrd {
 
   private GeneratedCrd() {}
 
-  /** The expected text of the CRD. */
-  static String text() throws IOException {
-    return HEADER + YAML.writeValueAsString(crd());
+  static String text(JsonNode crd) throws IOException {
+    return HEADER + YAML.writeValueAsString(crd);
   }
 
-  /** The schema of the resource in the expected CRD. */
-  static JsonNode schema() throws IOException {
-    return crd().at("/spec/versions/0/schema/openAPIV3Schema");
-  }
-
-  private static JsonNode crd() throws IOException {
-    var crd = (ObjectNode) YAML.readTree(Files.readString(GENERATED));
+  /** Completes the file that fabric8's generator wrote. */
+  static JsonNode from(Path generated) throws IOException {
+    var crd = (ObjectNode) YAML.readTree(Files.readString(generated));
     var version = (ObjectNode) crd.at("/spec/versions/0");
     version.set("additionalPrinterColumns", columnsInOrder(version));
     var schema = (ObjectNode) version.at("/schema/openAPIV3Schema");
@@ -96,6 +87,7 @@ final class GeneratedCrd {
     describe(schema.at("/properties/spec"), "The pipeline that you want.");
     describe(
         schema.at("/properties/status"), "The state of the pipeline, written by the operator.");
+    addInitialStatus(schema.at("/properties/status"));
     finishConditions(schema.at("/properties/status/properties/conditions"));
     keyedBy(schema.at("/properties/status/properties/stages"), "name");
     finishStages(schema.at("/properties/spec/properties/stages"));
@@ -108,11 +100,6 @@ final class GeneratedCrd {
     schema.findParents("x-kubernetes-validations").forEach(GeneratedCrd::finishDuration);
     schema.findParents("rule").forEach(GeneratedCrd::finishDurationOrder);
     return crd;
-  }
-
-  /** The checked-in CRD. */
-  static JsonNode checkedIn() throws IOException {
-    return YAML.readTree(Files.readString(CHECKED_IN));
   }
 
   private static ArrayNode columnsInOrder(ObjectNode version) {
@@ -131,6 +118,11 @@ final class GeneratedCrd {
               });
     }
     return sorted;
+  }
+
+  /** Helm and Flux take a resource without an observed generation for ready. */
+  private static void addInitialStatus(JsonNode status) {
+    ((ObjectNode) status).putObject("default").put("observedGeneration", -1).putArray("conditions");
   }
 
   private static void finishConditions(JsonNode conditions) {

@@ -1,12 +1,15 @@
-package io.hamstring.api.v1alpha1;
+package io.hamstring.crdgenerator;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
@@ -18,15 +21,32 @@ final class ApiReference {
       """
       # API reference: HamstringPipeline
 
-      This page lists all fields of a `HamstringPipeline` in `hamstring.io/v1alpha1`. `kubectl explain hpl.spec` shows the
+      This page lists the current fields of a `HamstringPipeline` in `hamstring.io/v1alpha1`. `kubectl explain hpl.spec` shows the
       same texts. For examples, see the [samples](../../samples/README.md).
 
       <!-- Generated from the CRD. Do not edit. Renew it with:
-      ./mvnw -pl crds -am test -Dtest=CheckedInCrdTest -Dhamstring.renew=true -->
+      ./mvnw -pl crds process-classes -Dhamstring.renew=true -->
       """;
 
   private static final Pattern DURATION =
       Pattern.compile("duration\\('(\\w+)'\\).*duration\\('(\\w+)'\\)");
+
+  private static final List<SharedType> SHARED_TYPES =
+      List.of(
+          new SharedType(
+              "CertificateRef",
+              "An entry of a Secret or ConfigMap with certificates. Set `name` and `key`.",
+              fields -> fields.has("key") && fields.has("kind")),
+          new SharedType(
+              "SecretKeyRef",
+              "An entry of a Secret. Set `name` and `key`.",
+              fields -> fields.has("key") && fields.has("name")),
+          new SharedType(
+              "BatchBounds",
+              "Size and timeout of batches.",
+              fields -> fields.has("size") && !fields.has("groupCommit")));
+
+  private record SharedType(String name, String description, Predicate<JsonNode> hasFields) {}
 
   private record Section(String path, JsonNode schema) {}
 
@@ -64,7 +84,8 @@ final class ApiReference {
     section
         .schema()
         .path("properties")
-        .properties()
+        .propertyStream()
+        .filter(field -> !field.getValue().path("description").asText().startsWith("Deprecated"))
         .forEach(
             field -> {
               var name = field.getKey();
@@ -88,12 +109,26 @@ final class ApiReference {
 
   /** A link to the table of an object. Equal objects share a table. */
   private String refer(String path, JsonNode schema) {
-    var known = paths.putIfAbsent(schema.get("properties"), path);
+    var section = sharedSection(schema).orElse(new Section(path, schema));
+    var known = paths.putIfAbsent(schema.get("properties"), section.path());
     if (known == null) {
-      open.addLast(new Section(path, schema));
+      open.addLast(section);
     }
-    var target = known == null ? path : known;
+    var target = known == null ? section.path() : known;
     return "[" + target + "](#" + target.toLowerCase().replaceAll("[^a-z0-9-]", "") + ")";
+  }
+
+  /** The section of a type that several fields have, without the description of one of them. */
+  private static Optional<Section> sharedSection(JsonNode schema) {
+    var fields = schema.get("properties");
+    return SHARED_TYPES.stream()
+        .filter(type -> type.hasFields().test(fields))
+        .findFirst()
+        .map(
+            type ->
+                new Section(
+                    type.name(),
+                    schema.<ObjectNode>deepCopy().put("description", type.description())));
   }
 
   private static String description(JsonNode schema) {
