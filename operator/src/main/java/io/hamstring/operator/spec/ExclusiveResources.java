@@ -1,5 +1,6 @@
 package io.hamstring.operator.spec;
 
+import java.util.Locale;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -39,10 +40,10 @@ public final class ExclusiveResources {
    */
   private static String inCluster(String server, String namespace) {
     int colon = server.lastIndexOf(':');
-    var host = server.substring(0, colon);
+    var host = server.substring(0, colon).toLowerCase(Locale.ROOT);
     return (HostNames.isShort(host)
             ? host + "." + namespace
-            : host.replaceFirst("\\.svc(\\..*)?$", ""))
+            : host.replaceFirst("\\.svc(\\..*)?$|\\.$", ""))
         + server.substring(colon);
   }
 }

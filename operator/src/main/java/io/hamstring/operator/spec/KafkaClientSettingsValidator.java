@@ -152,6 +152,10 @@ record KafkaClientSettingsValidator(ProblemCollector problems) {
   }
 
   private static boolean isValid(ConfigDef.ConfigKey key, String value) {
+    if (key.type == ConfigDef.Type.CLASS) {
+      // Kafka would load and initialize the class, but only the worker's image has to contain it.
+      return value.strip().matches("\\p{javaJavaIdentifierStart}[\\p{javaJavaIdentifierPart}.]*");
+    }
     try {
       var parsed = ConfigDef.parseType(key.name, value, key.type);
       if (key.validator != null) {

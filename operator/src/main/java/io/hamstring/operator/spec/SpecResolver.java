@@ -15,7 +15,6 @@ import io.hamstring.api.v1alpha1.HamstringPipelineSpec.TimeoutsSpec;
 import io.hamstring.api.v1alpha1.StageSpec;
 import io.hamstring.contract.ByteSizeFormat;
 import io.hamstring.contract.StageType;
-import io.hamstring.contract.names.Incarnation;
 import io.hamstring.contract.settings.BatchSettings;
 import io.hamstring.contract.settings.BatchSettings.BatchLimits;
 import io.hamstring.contract.settings.BatchSettings.GroupCommit;
@@ -71,7 +70,8 @@ public final class SpecResolver {
     try {
       var spec =
           HamstringPipelineSpec.parse(
-              HamstringPipelineCrd.addDefaults(ImplicitStages.addTo(written)));
+              HamstringPipelineCrd.addDefaults(
+                  ImplicitStages.addTo(DeprecatedSpecFields.translate(written, problems))));
       var pipeline = new SpecResolver(spec, problems).resolve(identity);
       if (pipeline != null) {
         return SpecResolution.of(pipeline, problems.warnings());
@@ -93,7 +93,7 @@ public final class SpecResolver {
   }
 
   private Pipeline resolve(PipelineIdentity identity) {
-    StageValidator.validate(spec, graph, problems);
+    StageValidator.validate(spec, identity, graph, problems);
     TopicValidator.validate(graph, spec.audit.topic, problems);
     warnOfUnknownBatchKeys();
     var pipeline = assemble(identity);
@@ -201,9 +201,7 @@ public final class SpecResolver {
                 node.name(),
                 node.type(),
                 node.topicName(),
-                stage.group == null
-                    ? Incarnation.consumerGroup(identity.namespace(), identity.name(), node.name())
-                    : stage.group,
+                node.groupIn(identity),
                 graph.inputsOf(node),
                 graph.outputsOf(node),
                 stage.processor == null ? null : stage.processor.className,

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.hamstring.api.v1alpha1.StageSpec;
 import io.hamstring.contract.StageType;
+import io.hamstring.contract.names.Incarnation;
 import io.hamstring.contract.names.MonitoringTopics;
 import io.hamstring.contract.names.TopicNames;
 import io.hamstring.contract.settings.WorkerSettings.Output;
@@ -40,6 +41,12 @@ record StageGraph(List<Node> nodes, String prefix) {
 
     String topicName() {
       return spec.topicName == null ? name() : spec.topicName;
+    }
+
+    String groupIn(PipelineIdentity pipeline) {
+      return spec.group == null
+          ? Incarnation.consumerGroup(pipeline.namespace(), pipeline.name(), name())
+          : spec.group;
     }
 
     List<String> inputStages() {

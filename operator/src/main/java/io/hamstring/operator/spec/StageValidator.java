@@ -33,13 +33,17 @@ record StageValidator(StageGraph graph, ProblemCollector problems) {
           StageType.MONITORING, EnumSet.noneOf(StageType.class),
           StageType.CUSTOM, EnumSet.allOf(StageType.class));
 
-  static void validate(HamstringPipelineSpec spec, StageGraph graph, ProblemCollector problems) {
+  static void validate(
+      HamstringPipelineSpec spec,
+      PipelineIdentity identity,
+      StageGraph graph,
+      ProblemCollector problems) {
     var check = new StageValidator(graph, problems);
     check.settingsWithoutEffect(spec);
     graph.nodes().forEach(check::inputs);
     graph.nodes().forEach(check::outputs);
     check.monitoring();
-    check.groups();
+    check.groups(identity);
     check.cycles();
   }
 
@@ -121,8 +125,11 @@ record StageValidator(StageGraph graph, ProblemCollector problems) {
     }
   }
 
-  private void groups() {
+  private void groups(PipelineIdentity identity) {
     var holders = new HashMap<String, Node>();
+    graph.nodes().stream()
+        .filter(node -> node.spec().group == null)
+        .forEach(node -> holders.put(node.groupIn(identity), node));
     for (var node : graph.nodes()) {
       var group = node.spec().group;
       var holder = group == null ? null : holders.putIfAbsent(group, node);

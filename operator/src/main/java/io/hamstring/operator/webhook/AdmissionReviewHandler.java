@@ -4,11 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.api.v1alpha1.HamstringPipelineSpec;
+import io.hamstring.operator.spec.ContentHash;
 import io.hamstring.operator.spec.ExclusiveResources;
+import io.hamstring.operator.spec.PipelinePolicy;
 import io.hamstring.operator.spec.SpecResolution;
 import io.hamstring.operator.spec.SpecResolver;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -31,16 +32,23 @@ public final class AdmissionReviewHandler {
   private static final int MAX_WARNING_LENGTH = 256;
 
   private final Supplier<Stream<HamstringPipeline>> stored;
+  private final PipelinePolicy policy;
   private final ConcurrentMap<String, CachedClaims> claimed = new ConcurrentHashMap<>();
 
   /**
    * The exclusive resources of a stored pipeline, cached because every request compares all
    * pipelines.
    */
-  private record CachedClaims(long generation, SortedSet<String> claims) {}
+  private record CachedClaims(
+      HamstringPipelineSpec spec, String specHash, SortedSet<String> claims) {}
 
   public AdmissionReviewHandler(Supplier<Stream<HamstringPipeline>> stored) {
+    this(stored, PipelinePolicy.NONE);
+  }
+
+  public AdmissionReviewHandler(Supplier<Stream<HamstringPipeline>> stored, PipelinePolicy policy) {
     this.stored = stored;
+    this.policy = policy;
   }
 
   /**
@@ -96,7 +104,7 @@ public final class AdmissionReviewHandler {
   }
 
   private void validate(HamstringPipeline pipeline, Set<String> alreadyUsed, ObjectNode response) {
-    var specResolution = SpecResolver.resolve(pipeline);
+    var specResolution = policy.check(SpecResolver.resolve(pipeline));
     var claims = claimsIn(specResolution);
     claims.removeAll(alreadyUsed);
     var rejection =
@@ -121,16 +129,17 @@ public final class AdmissionReviewHandler {
     }
   }
 
+  /** Names no other pipeline, because the webhook cannot know who calls it. */
   private String conflicts(HamstringPipeline pipeline, SortedSet<String> claims) {
-    var conflicts = new ArrayList<String>();
+    var conflicts = new TreeSet<String>();
     var seen = new TreeSet<String>();
-    var others = stored.get().sorted(Comparator.comparing(AdmissionReviewHandler::nameOf)).toList();
+    var others = stored.get().toList();
     for (var other : others) {
       seen.add(nameOf(other));
       if (!nameOf(other).equals(nameOf(pipeline))) {
         claimsOf(other).stream()
             .filter(claims::contains)
-            .forEach(claim -> conflicts.add(claim + " is already used by " + nameOf(other)));
+            .forEach(claim -> conflicts.add(claim + " is already used by another pipeline"));
       }
     }
     claimed.keySet().retainAll(seen);
@@ -141,16 +150,18 @@ public final class AdmissionReviewHandler {
   }
 
   private SortedSet<String> claimsOf(HamstringPipeline other) {
-    var metadata = other.getMetadata();
-    long generation = metadata.getGeneration() == null ? 0 : metadata.getGeneration();
-    return claimed
-        .compute(
-            nameOf(other),
-            (same, known) ->
-                known != null && known.generation() == generation && generation > 0
-                    ? known
-                    : new CachedClaims(generation, claimsIn(SpecResolver.resolve(other))))
-        .claims();
+    var known = claimed.get(nameOf(other));
+    if (known != null && known.spec() == other.getSpec()) {
+      return known.claims();
+    }
+    // A generation does not identify a spec: a recreated pipeline starts at 1 again.
+    var hash = ContentHash.of(specOf(other).toString());
+    var claims =
+        known != null && known.specHash().equals(hash)
+            ? known.claims()
+            : claimsIn(SpecResolver.resolve(other));
+    claimed.put(nameOf(other), new CachedClaims(other.getSpec(), hash, claims));
+    return claims;
   }
 
   private static SortedSet<String> claimsIn(SpecResolution specResolution) {

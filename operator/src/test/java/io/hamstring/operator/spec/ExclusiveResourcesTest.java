@@ -79,6 +79,7 @@ class ExclusiveResourcesTest {
     "kafka:1, kafka.security.svc:1, true",
     "kafka:1, kafka.security.svc.cluster.local:1, true",
     "kafka.example.com:1, kafka.example.com:1, true",
+    "kafka.example.com:1, Kafka.Example.com.:1, true",
     "localhost:1, localhost:1, true"
   })
   void clustersAreEqualIfTheirHostNamesMeanTheSameHosts(
@@ -101,5 +102,13 @@ class ExclusiveResourcesTest {
         .asString()
         .startsWith("topic ")
         .contains("same at k.security:1");
+  }
+
+  @Test
+  void stageCannotNameTheDefaultGroupOfAnotherStage() {
+    assertThat(TestSpecs.with("/stages/0/group", "hamstring_security_dns_alert").problems())
+        .singleElement()
+        .asString()
+        .contains("spec.stages[0].group", "the same as in stage 'alert'");
   }
 }

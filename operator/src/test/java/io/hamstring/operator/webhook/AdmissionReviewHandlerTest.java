@@ -7,9 +7,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.operator.spec.PipelinePolicy;
 import io.hamstring.operator.spec.TestSpecs;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class AdmissionReviewHandlerTest {
@@ -97,7 +99,8 @@ class AdmissionReviewHandlerTest {
 
     assertThat(response.get("allowed").asBoolean()).isFalse();
     assertThat(response.at("/status/message").asText())
-        .contains("topic ", " is already used by security/older", "rename one of the pipelines");
+        .contains("topic ", " is already used by another pipeline", "rename one of the pipelines")
+        .doesNotContain("older");
     assertThat(
             create("newer", TestSpecs.GOOD.replace("kafka:9092", "elsewhere:9092")).get("allowed"))
         .isEqualTo(MAPPER.getNodeFactory().booleanNode(true));
@@ -160,5 +163,31 @@ class AdmissionReviewHandlerTest {
     assertThatThrownBy(() -> reviews.review(MAPPER.createObjectNode()))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("AdmissionReview");
+  }
+
+  @Test
+  void recreatedPipelineHasItsNewClaims() {
+    store(pipeline("other", TestSpecs.GOOD.replace("kafka:9092", "elsewhere:9092")));
+    assertThat(create("mine", TestSpecs.GOOD).get("allowed").asBoolean()).isTrue();
+
+    stored.clear();
+    var recreated = pipeline("other", TestSpecs.GOOD);
+    recreated.withObjectProperty("metadata").put("uid", "second");
+    store(recreated);
+
+    assertThat(create("mine", TestSpecs.GOOD).get("allowed").asBoolean()).isFalse();
+  }
+
+  @Test
+  void policyOfTheAdministratorApplies() {
+    var policy = PipelinePolicy.of(Map.of("HAMSTRING_WORKER_RESTRICTIONS", "{\"enabled\": true}"));
+    var review = TestSpecs.tree("{kind: AdmissionReview, request: {uid: a, operation: CREATE}}");
+    review
+        .withObjectProperty("request")
+        .set("object", pipeline("dns", TestSpecs.GOOD + "template: {image: mine}"));
+
+    var answer = new AdmissionReviewHandler(stored::stream, policy).review(review);
+
+    assertThat(answer.at("/response/status/message").asText()).contains("sets image 'mine'");
   }
 }

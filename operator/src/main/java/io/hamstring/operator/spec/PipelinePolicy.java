@@ -1,0 +1,101 @@
+package io.hamstring.operator.spec;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The limits that the operator's administrator sets for all pipelines. */
+public record PipelinePolicy(List<TokenFileBinding> tokenFiles, PodRestrictions pods) {
+
+  public static final PipelinePolicy NONE = new PipelinePolicy(List.of(), PodRestrictions.NONE);
+
+  /** The system property with the URLs from which Kafka clients may get access tokens. */
+  public static final String ALLOWED_URLS_PROPERTY =
+      "org.apache.kafka.sasl.oauthbearer.allowed.urls";
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  public PipelinePolicy {
+    tokenFiles = List.copyOf(tokenFiles);
+  }
+
+  /**
+   * Reads the policy from environment variables, which contain chart values as JSON.
+   *
+   * @throws IllegalArgumentException with the name of an invalid variable
+   */
+  public static PipelinePolicy of(Map<String, String> variables) {
+    return new PipelinePolicy(
+        read(variables, "HAMSTRING_TOKEN_FILES", TokenFileBinding[].class)
+            .map(Arrays::asList)
+            .orElse(List.of()),
+        read(variables, "HAMSTRING_WORKER_RESTRICTIONS", PodRestrictions.class)
+            .orElse(PodRestrictions.NONE));
+  }
+
+  private static <T> Optional<T> read(Map<String, String> variables, String name, Class<T> type) {
+    var text = variables.getOrDefault(name, "");
+    try {
+      return text.isBlank() ? Optional.empty() : Optional.ofNullable(JSON.readValue(text, type));
+    } catch (JsonProcessingException invalid) {
+      var reason =
+          invalid.getCause() instanceof IllegalArgumentException cause
+              ? cause.getMessage()
+              : invalid.getOriginalMessage();
+      throw new IllegalArgumentException(name + ": " + reason, invalid);
+    }
+  }
+
+  /** The same resolution, or an invalid one that names all that this policy forbids. */
+  public SpecResolution check(SpecResolution resolution) {
+    if (resolution.pipeline().isEmpty()) {
+      return resolution;
+    }
+    var pipeline = resolution.pipeline().get();
+    var problems = new ProblemCollector();
+    if (!allowsKafkaAccess(pipeline)) {
+      problems.add(
+          "spec.kafka",
+          "has a tokenFile that the operator may not use for this namespace and these brokers",
+          "ask the administrator to add them to the chart's value kafka.tokenFiles, or set other"
+              + " credentials in spec.kafka.admin.authentication");
+    }
+    pods.check(pipeline, problems);
+    return problems.hasProblems()
+        ? SpecResolution.invalid(problems.problems(), resolution.warnings())
+        : resolution;
+  }
+
+  /** Whether the operator may send the credentials that the pipeline names to its brokers. */
+  public boolean allowsKafkaAccess(Pipeline pipeline) {
+    var tokens = pipeline.access().operator().security().credentials().tokens();
+    if (tokens == null) {
+      return true;
+    }
+    var bindings = bindingsOf(tokens.url());
+    return bindings.isEmpty() || bindings.stream().anyMatch(binding -> binding.allows(pipeline));
+  }
+
+  /** A warning for each token file in {@link #ALLOWED_URLS_PROPERTY} that has no binding. */
+  public List<String> warnings(String allowedUrls) {
+    return Stream.of(allowedUrls.split(","))
+        .map(String::strip)
+        .filter(url -> url.startsWith("file:") && bindingsOf(url).isEmpty())
+        .map(
+            url ->
+                "any pipeline can have the operator send the token in "
+                    + url
+                    + " to any address; bind it to namespaces and brokers with the chart's value"
+                    + " kafka.tokenFiles")
+        .toList();
+  }
+
+  /** Kafka compares allowed URLs as text, so it refuses other spellings of a bound path. */
+  private List<TokenFileBinding> bindingsOf(String url) {
+    return tokenFiles.stream().filter(binding -> url.equals("file://" + binding.path())).toList();
+  }
+}
