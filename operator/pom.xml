@@ -14,7 +14,7 @@
   <properties>
     <hamstring.image.name>hamstring-operator</hamstring.image.name>
     <hamstring.image.main>io.hamstring.operator.OperatorMain</hamstring.image.main>
-    <hamstring.image.training>io.hamstring.operator.reconcile.ImageTraining</hamstring.image.training>
+    <hamstring.image.training>io.hamstring.operator.controller.ImageTraining</hamstring.image.training>
   </properties>
 
   <dependencies>

@@ -3,11 +3,11 @@ package io.hamstring.operator;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.extended.leaderelection.LeaderCallbacks;
-import io.hamstring.operator.apply.OwnedResourceCache;
-import io.hamstring.operator.apply.ResourceApplier;
-import io.hamstring.operator.reconcile.HamstringPipelineReconciler;
-import io.hamstring.operator.reconcile.RoleTokenKeyStore;
+import io.hamstring.operator.controller.HamstringPipelineReconciler;
+import io.hamstring.operator.resources.OwnedResourceCache;
+import io.hamstring.operator.resources.ResourceApplier;
 import io.hamstring.operator.runtime.CrdVersionCheck;
+import io.hamstring.operator.runtime.LivenessCheck;
 import io.hamstring.operator.runtime.OperatorHttpServer;
 import io.hamstring.operator.runtime.UnwatchableNamespaces;
 import io.hamstring.operator.statuspage.runtime.StatusPageServer;
@@ -48,7 +48,7 @@ public final class HamstringOperator implements AutoCloseable {
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final CrdVersionCheck crdVersionCheck;
-  private final HamstringPipelineReconciler reconciler;
+  private final PipelineController pipelines;
   private final Operator operator;
   private OperatorHttpServer http;
   private OperatorHttpServer statusPage;
@@ -64,18 +64,10 @@ public final class HamstringOperator implements AutoCloseable {
     new ProcessorMetrics().bindTo(registry);
     crdVersionCheck =
         CrdVersionCheck.start(() -> client.raw(CrdVersionCheck.OPENAPI_PATH), registry);
-    reconciler =
-        new HamstringPipelineReconciler(
-            settings.workerImage(),
-            new RoleTokenKeyStore(client, settings.namespace()),
-            crdVersionCheck::problem,
-            registry,
-            settings.pollInterval(),
-            settings.timeScale(),
-            clock);
+    pipelines = new PipelineController(client, settings, crdVersionCheck::problem, registry, clock);
     operator = new Operator(this::configure);
     operator.register(
-        reconciler,
+        pipelines.reconciler(),
         controller -> {
           controller
               .withFieldManager(ResourceApplier.FIELD_MANAGER)
@@ -96,8 +88,8 @@ public final class HamstringOperator implements AutoCloseable {
   }
 
   /**
-   * Starts the operator and returns when it runs. With leader election, it returns when this
-   * operator becomes the leader, and the JVM ends if the lease is lost.
+   * Starts the operator and returns when it runs. With leader election, it manages pipelines once
+   * it has the lease, and the JVM ends if the lease is lost.
    */
   public static HamstringOperator start(KubernetesClient client, OperatorSettings settings) {
     return start(client, settings, Clock.systemUTC());
@@ -137,7 +129,8 @@ public final class HamstringOperator implements AutoCloseable {
               // Otherwise the framework calls System.exit also during a normal shutdown, and then
               // waits for itself.
               .withExitOnStopLeading(false)
-              .withLeaderCallbacks(new LeaderCallbacks(() -> {}, this::onLeaseLost, leader -> {}))
+              .withLeaderCallbacks(
+                  new LeaderCallbacks(() -> isLeader = true, this::onLeaseLost, leader -> {}))
               .build());
     }
   }
@@ -165,20 +158,25 @@ public final class HamstringOperator implements AutoCloseable {
           new ValidatingWebhook(
               client,
               settings.webhook(),
-              new AdmissionReviewHandler(reconciler::stored),
-              () -> isLeader,
+              new AdmissionReviewHandler(pipelines::ownersOfNames),
+              () -> true,
               Clock.systemUTC());
     }
     unwatchable = UnwatchableNamespaces.start(operator, settings.namespaces(), registry);
-    http = OperatorHttpServer.start(settings.httpServer(), this::isReady, registry::scrape);
+    var liveness = new LivenessCheck(unwatchable::informers, pipelines::longestRunningTask);
+    http =
+        OperatorHttpServer.start(
+            settings.httpServer(),
+            () -> isStopping || !operator.getRuntimeInfo().isStarted() || liveness.isLive(),
+            this::isReady,
+            registry::scrape);
     if (settings.statusPagePort().isPresent()) {
       statusPage =
           StatusPageServer.start(
               settings.statusPagePort().getAsInt(),
-              () -> isLeader ? reconciler.views() : Optional.empty());
+              () -> isLeader ? Optional.of(pipelines.views()) : Optional.empty());
     }
     operator.start();
-    isLeader = true;
   }
 
   /**
@@ -215,7 +213,7 @@ public final class HamstringOperator implements AutoCloseable {
   public void close() {
     isStopping = true;
     operator.stop();
-    reconciler.close();
+    pipelines.close();
     releaseLease();
     crdVersionCheck.close();
     if (unwatchable != null) {

@@ -31,7 +31,7 @@ class ArchitectureTest {
     OPERATOR + ".telemetry",
     OPERATOR + ".symptom",
     OPERATOR + ".condition",
-    OPERATOR + ".scale",
+    OPERATOR + ".autoscaler",
     OPERATOR + ".standby",
     OPERATOR + ".convert"
   };
@@ -53,12 +53,21 @@ class ArchitectureTest {
           .allow("spec")
           .allow("convert")
           .allow("desired", "spec")
-          .allow("apply", "spec", "desired")
+          .allow(
+              "resources",
+              "spec",
+              "telemetry",
+              "observer",
+              "condition",
+              "fencing",
+              "fencing.runtime",
+              "standby",
+              "standby.runtime")
           .allow("telemetry", "spec")
           .allow("telemetry.runtime", "runtime", "spec", "telemetry")
           .allow("symptom", "spec", "telemetry")
           .allow("condition", "symptom")
-          .allow("scale", "spec", "telemetry")
+          .allow("autoscaler", "spec", "telemetry", "symptom", "condition", "observer")
           .allow("webhook", "spec")
           .allow("webhook.runtime", "runtime", "spec", "webhook")
           .allow("fencing", "spec", "telemetry")
@@ -73,6 +82,15 @@ class ArchitectureTest {
               "fencing",
               "standby")
           .ruleForListedPackages();
+
+  @ArchTest
+  static final ArchRule onlyTheRootKnowsTheController =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages(OPERATOR, OPERATOR + ".controller")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage(OPERATOR + ".controller");
 
   @ArchTest
   static final ArchRule whatIsDesiredIsMadeOfTheSpecAlone =

@@ -9,18 +9,14 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** An HTTP server with threads of its own. */
 public final class OperatorHttpServer implements AutoCloseable {
 
-  private static final int THREADS = 2;
-
   private final HttpServer server;
-  private final ExecutorService threads;
+  private final RequestThreads threads;
 
   /**
    * Starts the server.
@@ -35,7 +31,7 @@ public final class OperatorHttpServer implements AutoCloseable {
     } catch (IOException taken) {
       throw new UncheckedIOException("cannot start the " + name + " server on " + address, taken);
     }
-    threads = Executors.newFixedThreadPool(THREADS, new DaemonThreads(name));
+    threads = new RequestThreads(name);
     server.setExecutor(threads);
     handlersByPath.forEach(server::createContext);
     server.start();
@@ -43,12 +39,15 @@ public final class OperatorHttpServer implements AutoCloseable {
 
   /** Serves {@code /livez}, {@code /readyz} and {@code /metrics}. */
   public static OperatorHttpServer start(
-      InetSocketAddress address, BooleanSupplier ready, Supplier<String> metrics) {
+      InetSocketAddress address,
+      BooleanSupplier live,
+      BooleanSupplier ready,
+      Supplier<String> metrics) {
     return new OperatorHttpServer(
         "http",
         address,
         Map.of(
-            "/livez", exchange -> answer(exchange, true),
+            "/livez", exchange -> answer(exchange, live.getAsBoolean()),
             "/readyz", exchange -> answer(exchange, ready.getAsBoolean()),
             "/metrics",
                 exchange -> answer(exchange, 200, "text/plain; version=0.0.4", metrics.get())));
@@ -79,6 +78,6 @@ public final class OperatorHttpServer implements AutoCloseable {
   @Override
   public void close() {
     server.stop(0);
-    threads.shutdownNow();
+    threads.close();
   }
 }

@@ -1,6 +1,7 @@
 package io.hamstring.operator.runtime;
 
 import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -17,6 +18,7 @@ public final class TaskThread implements AutoCloseable {
 
   private final String name;
   private final ScheduledThreadPoolExecutor executor;
+  private volatile OptionalLong busySince = OptionalLong.empty();
 
   public TaskThread(String name) {
     this.name = name;
@@ -43,6 +45,7 @@ public final class TaskThread implements AutoCloseable {
   }
 
   private void run(Runnable task) {
+    busySince = OptionalLong.of(System.nanoTime());
     try {
       task.run();
     } catch (Throwable bug) {
@@ -51,7 +54,17 @@ public final class TaskThread implements AutoCloseable {
           .addKeyValue("thread", name)
           .setCause(bug)
           .log("an unexpected error stopped a task; the operator continues with the next one");
+    } finally {
+      busySince = OptionalLong.empty();
     }
+  }
+
+  /** How long the current task has been running; zero if there is none. */
+  public Duration busyFor() {
+    var since = busySince;
+    return since.isEmpty()
+        ? Duration.ZERO
+        : Duration.ofNanos(System.nanoTime() - since.getAsLong());
   }
 
   /** Finishes the tasks that are due, without waiting for them, and drops the scheduled ones. */

@@ -59,7 +59,7 @@ public final class UnwatchableNamespaces implements AutoCloseable {
     return watched;
   }
 
-  private Stream<InformerHealthIndicator> informers() {
+  public Stream<InformerHealthIndicator> informers() {
     return operator.getRegisteredControllers().stream()
         .flatMap(
             controller ->

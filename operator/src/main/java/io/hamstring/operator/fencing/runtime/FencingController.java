@@ -11,6 +11,7 @@ import io.hamstring.operator.fencing.ReachableWorker;
 import io.hamstring.operator.fencing.StageFencingConfig;
 import io.hamstring.operator.fencing.StageSnapshot;
 import io.hamstring.operator.fencing.WorkerPodListener;
+import io.hamstring.operator.runtime.ErrorBoundary;
 import io.hamstring.operator.runtime.TaskThread;
 import io.hamstring.operator.runtime.WorkQueue;
 import io.hamstring.operator.telemetry.FencingStatus;
@@ -208,6 +209,11 @@ public final class FencingController implements WorkerPodListener, AutoCloseable
     return pipelines.values().stream().flatMap(pipeline -> pipeline.stages().stream());
   }
 
+  /** How long the deciding thread has been working on its current task. */
+  public Duration busyFor() {
+    return thread.busyFor();
+  }
+
   public void onPolled(Set<PipelineKey> polled) {
     thread.execute(
         () -> {
@@ -215,16 +221,21 @@ public final class FencingController implements WorkerPodListener, AutoCloseable
           polled.stream()
               .filter(pipelines::containsKey)
               .flatMap(key -> pipelines.get(key).stages().stream())
-              .flatMap(stage -> snapshotOf(stage).stream())
               .forEach(
-                  snapshot -> {
-                    onPolled(snapshot);
-                    if (snapshot.stage().settings().enabled()) {
-                      reachable.putAll(snapshot.directlyReachable());
-                    }
-                  });
+                  stage ->
+                      ErrorBoundary.run(
+                          stage.key().pipeline(), () -> reachable.putAll(check(stage))));
           connections.keepOnly(polled, reachable);
         });
+  }
+
+  /** Fences the dead workers of a stage, and returns those to keep a connection to. */
+  private Map<ReachableWorker, InetSocketAddress> check(StageFencingConfig stage) {
+    var snapshot = snapshotOf(stage);
+    snapshot.ifPresent(this::onPolled);
+    return snapshot.isPresent() && stage.settings().enabled()
+        ? snapshot.get().directlyReachable()
+        : Map.of();
   }
 
   private void onPolled(StageSnapshot snapshot) {

@@ -5,6 +5,7 @@ import io.hamstring.contract.names.Incarnation.GroupInstanceId;
 import io.hamstring.contract.report.WorkerRole;
 import io.hamstring.operator.fencing.DeadWorker;
 import io.hamstring.operator.fencing.WorkerPodListener;
+import io.hamstring.operator.runtime.ErrorBoundary;
 import io.hamstring.operator.runtime.TaskThread;
 import io.hamstring.operator.runtime.WorkQueue;
 import io.hamstring.operator.standby.RolePlanner.RoleAssignment;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -88,7 +90,9 @@ public final class StandbyController implements WorkerPodListener, AutoCloseable
     this.clock = clock;
     this.pollInterval = pollInterval;
     thread.repeat(
-        () -> stages.values().forEach(this::assignRoles), RENEWAL_INTERVAL, RENEWAL_INTERVAL);
+        () -> stages.values().forEach(isolated(this::assignRoles)),
+        RENEWAL_INTERVAL,
+        RENEWAL_INTERVAL);
   }
 
   /**
@@ -135,12 +139,17 @@ public final class StandbyController implements WorkerPodListener, AutoCloseable
         });
   }
 
+  /** How long the deciding thread has been working on its current task. */
+  public Duration busyFor() {
+    return thread.busyFor();
+  }
+
   public void onPolled(Set<PipelineKey> polled) {
     thread.execute(
         () ->
             stages.values().stream()
                 .filter(stage -> polled.contains(stage.key().pipeline()))
-                .forEach(this::onPolled));
+                .forEach(isolated(this::onPolled)));
   }
 
   private void onPolled(StageStandbyConfig stage) {
@@ -161,6 +170,10 @@ public final class StandbyController implements WorkerPodListener, AutoCloseable
         deletionCosts.add(new DeletionCost(stage.key().pipeline().namespace(), pod.name(), cost));
       }
     }
+  }
+
+  private static Consumer<StageStandbyConfig> isolated(Consumer<StageStandbyConfig> work) {
+    return stage -> ErrorBoundary.run(stage.key().pipeline(), () -> work.accept(stage));
   }
 
   private void setDeletionCost(DeletionCost change) {

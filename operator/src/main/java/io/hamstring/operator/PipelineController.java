@@ -1,0 +1,207 @@
+package io.hamstring.operator;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.operator.autoscaler.ScalingPlanner;
+import io.hamstring.operator.controller.FencingDispatcher;
+import io.hamstring.operator.controller.HamstringPipelineReconciler;
+import io.hamstring.operator.controller.PipelineSupervisor;
+import io.hamstring.operator.controller.PollDispatcher;
+import io.hamstring.operator.controller.Supervisors;
+import io.hamstring.operator.fencing.runtime.FencingController;
+import io.hamstring.operator.observer.TelemetryConfig;
+import io.hamstring.operator.resources.ManagedPipelines;
+import io.hamstring.operator.resources.OwnedResourceCache;
+import io.hamstring.operator.resources.ResourceApplier;
+import io.hamstring.operator.resources.RoleTokenKeyStore;
+import io.hamstring.operator.resources.SecretWatcher;
+import io.hamstring.operator.resources.WorkerPodCache;
+import io.hamstring.operator.rollout.DrainPlanner;
+import io.hamstring.operator.rollout.PipelineApplier;
+import io.hamstring.operator.rollout.RolloutPlanner;
+import io.hamstring.operator.spec.Pipeline;
+import io.hamstring.operator.spec.SpecResolver;
+import io.hamstring.operator.standby.runtime.StandbyController;
+import io.hamstring.operator.status.AppliedSpec;
+import io.hamstring.operator.status.EventRecorder;
+import io.hamstring.operator.status.PipelineMetrics;
+import io.hamstring.operator.status.PipelineState.ReconcileOutcome;
+import io.hamstring.operator.status.StateEvaluator;
+import io.hamstring.operator.status.StatusBuilder;
+import io.hamstring.operator.status.StatusUpdater;
+import io.hamstring.operator.statuspage.TakeoverHistory;
+import io.hamstring.operator.statuspage.runtime.PipelineViews;
+import io.hamstring.operator.statuspage.runtime.StatusPageServer;
+import io.hamstring.operator.telemetry.PipelineKey;
+import io.hamstring.operator.telemetry.TelemetryStore;
+import io.hamstring.operator.telemetry.runtime.TelemetryPoller;
+import io.hamstring.operator.validation.ConflictDetector;
+import io.hamstring.operator.validation.PipelineResolver;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Creates and connects the parts that manage pipelines, and stops their threads. */
+final class PipelineController
+    implements HamstringPipelineReconciler.Host, PipelineSupervisor.SharedServices, AutoCloseable {
+
+  private final Supervisors supervisors = new Supervisors();
+  private final ManagedPipelines pipelines = new ManagedPipelines(supervisors::close);
+  private final ConflictDetector conflicts =
+      new ConflictDetector(pipelines::all, pipelines::reconcile);
+  private final OwnedResourceCache ownedResources = new OwnedResourceCache();
+  private final TelemetryStore telemetry = new TelemetryStore();
+  private final Clock clock;
+  private final TelemetryConfig config;
+  private final WorkerPodCache pods;
+  private final SecretWatcher secrets;
+  private final RoleTokenKeyStore roleTokens;
+  private final ResourceApplier applier;
+  private final PipelineMetrics metrics;
+  private final StateEvaluator evaluator;
+  private final StatusUpdater statusUpdater;
+  private final StandbyController standby;
+  private final FencingController fencing;
+  private final TelemetryPoller poller;
+  private final HamstringPipelineReconciler reconciler;
+
+  PipelineController(
+      KubernetesClient client,
+      OperatorSettings settings,
+      Supplier<Optional<String>> crdProblem,
+      PrometheusMeterRegistry registry,
+      Clock clock) {
+    this.clock = clock;
+    config = new TelemetryConfig(settings.pollInterval(), settings.timeScale());
+    pods = new WorkerPodCache(client, ownedResources);
+    secrets = new SecretWatcher(client, pipelines::reconcile);
+    roleTokens = new RoleTokenKeyStore(client, settings.namespace());
+    applier = new ResourceApplier(client, ownedResources);
+
+    var events = new EventRecorder(client, clock);
+    metrics = new PipelineMetrics(registry, supervisors::states, telemetry);
+    evaluator =
+        new StateEvaluator(
+            telemetry,
+            pods,
+            config,
+            new ScalingPlanner(telemetry, config),
+            new RolloutPlanner(telemetry, pods, config));
+    statusUpdater =
+        new StatusUpdater(
+            client, applier, supervisors.keys()::size, new StatusBuilder(telemetry), events, clock);
+
+    standby = new StandbyController(telemetry, pods, clock, settings.pollInterval());
+    var fenced = new FencingDispatcher(supervisors, pipelines, standby, metrics, events);
+    fencing = new FencingController(telemetry, pods, fenced, clock);
+    var polled = new PollDispatcher(supervisors, pipelines, fencing, standby, metrics, events);
+    poller = new TelemetryPoller(telemetry, pods::podsOf, polled, clock, settings.pollInterval());
+    pods.addListener(fencing);
+    pods.addListener(standby);
+    ownedResources.addStatusListener(supervisors::onWorkersChanged);
+
+    reconciler =
+        new HamstringPipelineReconciler(
+            this,
+            new PipelineResolver(SpecResolver::resolve, secrets, roleTokens),
+            conflicts,
+            new PipelineApplier(settings.workerImage(), roleTokens, applier, pods),
+            events,
+            crdProblem,
+            clock);
+  }
+
+  HamstringPipelineReconciler reconciler() {
+    return reconciler;
+  }
+
+  /** The pipelines that have exclusive names, each with the spec that uses them. */
+  Stream<HamstringPipeline> ownersOfNames() {
+    return pipelines.all().flatMap(resource -> AppliedSpec.withEffectiveSpec(resource).stream());
+  }
+
+  StatusPageServer.Source views() {
+    return new PipelineViews(supervisors::states, telemetry, supervisors::takeoversOf);
+  }
+
+  Duration longestRunningTask() {
+    return Collections.max(List.of(fencing.busyFor(), standby.busyFor()));
+  }
+
+  @Override
+  public List<EventSource<?, HamstringPipeline>> eventSources(
+      EventSourceContext<HamstringPipeline> context) {
+    var sources = new ArrayList<>(ownedResources.eventSources(context));
+    sources.add(pods.eventSource(context));
+    sources.add(pipelines.eventSource(context));
+    return sources;
+  }
+
+  @Override
+  public PipelineSupervisor supervisorOf(HamstringPipeline resource) {
+    var supervisor = supervisors.open(resource, this::newSupervisor);
+    // The event of the deletion may have come before the supervisor existed.
+    pipelines.forgetIfGone(supervisor.key());
+    return supervisor;
+  }
+
+  private PipelineSupervisor newSupervisor(PipelineKey key) {
+    var drain = new DrainPlanner(ownedResources, pods, telemetry);
+    return new PipelineSupervisor(
+        key, evaluator, drain, new TakeoverHistory(key, telemetry), this, clock);
+  }
+
+  @Override
+  public void onGone(PipelineKey pipeline) {
+    supervisors.close(pipeline);
+  }
+
+  @Override
+  public void watch(Pipeline running, ReconcileOutcome outcome) {
+    var key = TelemetryConfig.keyOf(running);
+    var managesTopics = outcome.appliedSpec() != null && outcome.reconcileBlocker().isNone();
+    poller.watch(config.pollConfig(running, managesTopics));
+    fencing.watch(key, TelemetryConfig.clusterOf(running), TelemetryConfig.fencingConfig(running));
+    standby.watch(key, TelemetryConfig.standbyConfig(running, roleTokens.tokenOf(running)));
+  }
+
+  @Override
+  public void updateStatus(StatusUpdater.StateOwner owner) {
+    statusUpdater.update(owner);
+  }
+
+  @Override
+  public void requestReconcile(PipelineKey pipeline) {
+    pipelines.reconcile(pipeline);
+  }
+
+  @Override
+  public void release(PipelineKey pipeline) {
+    poller.forget(pipeline);
+    fencing.forget(pipeline);
+    standby.watch(pipeline, List.of());
+    telemetry.retainStages(pipeline, Set.of());
+    metrics.forget(pipeline);
+    applier.forget(pipeline);
+    secrets.forget(pipeline);
+    conflicts.forget(pipeline);
+  }
+
+  @Override
+  public void close() {
+    poller.close();
+    fencing.close();
+    standby.close();
+    statusUpdater.close();
+    secrets.close();
+  }
+}

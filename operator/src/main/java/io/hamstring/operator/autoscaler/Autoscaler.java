@@ -1,0 +1,157 @@
+package io.hamstring.operator.autoscaler;
+
+import io.hamstring.contract.DurationFormat;
+import io.hamstring.operator.autoscaler.ScalingDecision.ScalingReason;
+import io.hamstring.operator.spec.ReplicaPolicy.Autoscaled;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Locale;
+
+/**
+ * Computes the number of workers of a stage: {@code (arrivalRate + lag / targetDrain) /
+ * workerRate}, rounded up so that no worker would stay without partitions. It scales up at once,
+ * and down after fewer workers were enough for {@code patience}. It changes nothing while the lag
+ * is unknown, and waits for workers that start, stop or recover, but not longer than {@code
+ * patience}: one that never starts must not stop it.
+ */
+public record Autoscaler(Duration patience) {
+
+  /** Weight of a new measurement of the worker rate against the known rate. */
+  private static final double NEW_RATE_WEIGHT = 0.5;
+
+  /** Rates are rounded to three significant digits. */
+  private static final double DIGITS = 1000;
+
+  public ScalingDecision decide(
+      Autoscaled bounds, StageLoad load, ScalingDecision before, Instant now) {
+    var isStable = load.unstableReason().isEmpty();
+    var unstableSince =
+        isStable ? null : before.unsettledSince() == null ? now : before.unsettledSince();
+    var waits = !isStable && Duration.between(unstableSince, now).compareTo(patience) < 0;
+    var state =
+        before.withMeasurements(
+            waits ? before.workerRate() : workerRate(load, before.workerRate()), unstableSince);
+    var clamped = bounds.clamped(state.replicas());
+    if (clamped != state.replicas()) {
+      return state.scaledTo(
+          clamped,
+          ScalingReason.BOUNDS,
+          "from %s to %s workers".formatted(bounds.min(), bounds.max()),
+          now);
+    }
+    if (!load.lag().isKnown()) {
+      return state.unchanged(
+          ScalingReason.LAG_UNKNOWN,
+          "lag is unknown (%s); the number of workers stays the same"
+              .formatted(load.lag().unknownReason()),
+          now);
+    }
+    if (waits) {
+      return state.unchanged(
+          ScalingReason.UNSETTLED,
+          "%s; the number of workers stays the same for up to %s"
+              .formatted(load.unstableReason(), DurationFormat.format(patience)),
+          now);
+    }
+    if (load.arrivalRate().isEmpty()) {
+      return state.unchanged(ScalingReason.MEASURING, "the arrival rate is not known yet", now);
+    }
+    return state.workerRate() == null
+        ? withoutRate(bounds, load, state, now)
+        : decideTowards(bounds, wanted(bounds, load, state.workerRate()), load, state, now);
+  }
+
+  /** The known rate of a worker, adjusted by a new measurement; null if there was none. */
+  private static Double workerRate(StageLoad load, Double known) {
+    if (load.workerRate().isEmpty()) {
+      return known;
+    }
+    var measured = load.workerRate().getAsDouble();
+    return rounded(
+        known == null ? measured : NEW_RATE_WEIGHT * measured + (1 - NEW_RATE_WEIGHT) * known);
+  }
+
+  /** If there was never a backlog, the rate is unknown: remove one worker at a time. */
+  private ScalingDecision withoutRate(
+      Autoscaled bounds, StageLoad load, ScalingDecision state, Instant now) {
+    return load.lag().value() <= 2 * load.arrivalRate().getAsDouble()
+        ? decideTowards(
+            bounds,
+            Math.max(bounds.min(), withoutIdleWorkers(load.partitions(), state.replicas() - 1)),
+            load,
+            state,
+            now)
+        : state.unchanged(
+            ScalingReason.MEASURING, "the rate of one worker is measured while records wait", now);
+  }
+
+  private ScalingDecision decideTowards(
+      Autoscaled bounds, int wanted, StageLoad load, ScalingDecision state, Instant now) {
+    var figures = figures(bounds, load, state, wanted);
+    if (wanted > state.replicas()) {
+      return state.scaledTo(wanted, ScalingReason.GREW, figures, now);
+    }
+    if (wanted == state.replicas()) {
+      return state.fewerNeeded(null, 0).unchanged(ScalingReason.FITS, figures, now);
+    }
+    var since = state.fewerNeededSince() == null ? now : state.fewerNeededSince();
+    var most =
+        state.fewerNeededSince() == null ? wanted : Math.max(wanted, state.mostNeededSince());
+    return Duration.between(since, now).compareTo(patience) >= 0
+        ? state.scaledTo(most, ScalingReason.SHRANK, figures, now)
+        : state.fewerNeeded(since, most).unchanged(ScalingReason.WAITS, figures, now);
+  }
+
+  /** The smallest number of workers that can process the load. */
+  private static int wanted(Autoscaled bounds, StageLoad load, double rate) {
+    if (load.partitions() == 0) {
+      return bounds.min();
+    }
+    var perSecond =
+        load.arrivalRate().getAsDouble()
+            + load.lag().value() / Math.max(1, bounds.targetDrain().toMillis() / 1000.0);
+    var share = perSecond == 0 ? load.partitions() : rate * load.partitions() / perSecond;
+    var each = (int) Math.max(1, Math.min(load.partitions(), Math.floor(share)));
+    var even = (load.partitions() + each - 1) / each;
+    // Leave out workers that do not lower the largest number of partitions per worker.
+    return bounds.clamped(withoutIdleWorkers(load.partitions(), bounds.clamped(even)));
+  }
+
+  /** The smallest number of workers with the same largest number of partitions per worker. */
+  private static int withoutIdleWorkers(int partitions, int workers) {
+    if (partitions == 0 || workers <= 0) {
+      return Math.max(0, workers);
+    }
+    var each = (partitions + workers - 1) / workers;
+    return (partitions + each - 1) / each;
+  }
+
+  private static String figures(
+      Autoscaled bounds, StageLoad load, ScalingDecision state, int wanted) {
+    return String.format(
+        Locale.ROOT,
+        "%s records/s arrive and %s records wait, to be processed within %ds; one worker processes %s; the best"
+            + " number of workers is %d (minimum %d, maximum %d, %d partitions)",
+        text(load.arrivalRate().getAsDouble()),
+        text(load.lag().value()),
+        bounds.targetDrain().toSeconds(),
+        state.workerRate() == null ? "an unknown number" : text(state.workerRate()) + "/s",
+        wanted,
+        bounds.min(),
+        bounds.max(),
+        load.partitions());
+  }
+
+  private static String text(double figure) {
+    var round = rounded(figure);
+    return round == Math.rint(round) ? Long.toString((long) round) : Double.toString(round);
+  }
+
+  private static double rounded(double figure) {
+    if (figure == 0) {
+      return 0;
+    }
+    var scale = Math.pow(10, Math.floor(Math.log10(Math.abs(figure)))) * 10 / DIGITS;
+    return Math.round(Math.round(figure / scale) * scale * DIGITS) / DIGITS;
+  }
+}

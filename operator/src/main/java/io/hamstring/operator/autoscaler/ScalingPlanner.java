@@ -1,0 +1,90 @@
+package io.hamstring.operator.autoscaler;
+
+import io.hamstring.operator.condition.StageWorkerStatus;
+import io.hamstring.operator.observer.TelemetryConfig;
+import io.hamstring.operator.spec.Pipeline;
+import io.hamstring.operator.spec.ReplicaPolicy.Autoscaled;
+import io.hamstring.operator.telemetry.TelemetryStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Decides how many workers the stages of a pipeline have. */
+public record ScalingPlanner(TelemetryStore telemetryStore, TelemetryConfig telemetryConfig) {
+
+  /** Fewer workers must be enough for this long before the stage is scaled down. */
+  private static final Duration SCALE_DOWN_DELAY = Duration.ofMinutes(5);
+
+  private static final Duration LOAD_WINDOW = Duration.ofSeconds(30);
+
+  /**
+   * The decisions before the first poll: those of an earlier operator, else the current numbers of
+   * workers.
+   *
+   * @param stored the decision of an earlier operator for a stage
+   */
+  public Map<String, ScalingDecision> initialDecisions(
+      Pipeline pipeline,
+      Function<String, Optional<ScalingDecision>> stored,
+      List<StageWorkerStatus> workers,
+      Instant now) {
+    var scaling = new HashMap<String, ScalingDecision>();
+    for (int i = 0; i < workers.size(); i++) {
+      var stage = pipeline.stages().get(i);
+      if (stage.replicaPolicy() instanceof Autoscaled bounds) {
+        scaling.put(
+            stage.name(),
+            stored.apply(stage.name()).orElse(unchanged(workers.get(i), bounds, now)));
+      }
+    }
+    return scaling;
+  }
+
+  private static ScalingDecision unchanged(
+      StageWorkerStatus workers, Autoscaled bounds, Instant now) {
+    return ScalingDecision.of(bounds.clamped(workers.wantedActive()), now);
+  }
+
+  public Map<String, ScalingDecision> nextDecisions(
+      Pipeline pipeline, ScalingPlan before, List<StageWorkerStatus> workers, Instant now) {
+    var maxReportAge = telemetryConfig.thresholds(pipeline).maxReportAge();
+    var timeScale = telemetryConfig.timeScale();
+    var scaling = new HashMap<String, ScalingDecision>();
+
+    for (int i = 0; i < workers.size(); i++) {
+      var stage = pipeline.stages().get(i);
+      var counted = workers.get(i);
+      var window = telemetryStore.of(TelemetryConfig.keyOf(pipeline).stage(stage.name()));
+      if (stage.replicaPolicy() instanceof Autoscaled bounds) {
+        var decision =
+            before.scalingOf(stage.name()).orElseGet(() -> unchanged(counted, bounds, now));
+        if (window.isPresent() && !pipeline.suspend()) {
+          var load =
+              StageLoad.of(
+                  window.get(),
+                  counted.wantedActive(),
+                  timeScale.scaled(LOAD_WINDOW),
+                  maxReportAge,
+                  now);
+          if (!counted.isComplete()) {
+            load =
+                load.withUnstableReason(
+                    counted.ready()
+                        + " of "
+                        + counted.wanted()
+                        + " workers are ready and up to date");
+          }
+          decision =
+              new Autoscaler(timeScale.scaled(SCALE_DOWN_DELAY))
+                  .decide(bounds, load, decision, now);
+        }
+        scaling.put(stage.name(), decision);
+      }
+    }
+    return scaling;
+  }
+}

@@ -1,0 +1,57 @@
+package io.hamstring.operator.controller;
+
+import io.hamstring.operator.fencing.DeadWorker;
+import io.hamstring.operator.fencing.FencingTask;
+import io.hamstring.operator.fencing.runtime.FencingController.FencingListener;
+import io.hamstring.operator.resources.ManagedPipelines;
+import io.hamstring.operator.runtime.ErrorBoundary;
+import io.hamstring.operator.standby.runtime.StandbyController;
+import io.hamstring.operator.status.EventRecorder;
+import io.hamstring.operator.status.PipelineMetrics;
+
+/** Passes on the results of fencing. A takeover waits for no supervisor. */
+public final class FencingDispatcher implements FencingListener {
+
+  private final Supervisors supervisors;
+  private final ManagedPipelines pipelines;
+  private final StandbyController standby;
+  private final PipelineMetrics metrics;
+  private final EventRecorder events;
+
+  public FencingDispatcher(
+      Supervisors supervisors,
+      ManagedPipelines pipelines,
+      StandbyController standby,
+      PipelineMetrics metrics,
+      EventRecorder events) {
+    this.supervisors = supervisors;
+    this.pipelines = pipelines;
+    this.standby = standby;
+    this.metrics = metrics;
+    this.events = events;
+  }
+
+  @Override
+  public void onMemberRemoved(DeadWorker deadWorker) {
+    standby.onMemberRemoved(deadWorker);
+  }
+
+  @Override
+  public void onResult(FencingTask task) {
+    var key = task.deadWorker().stage().pipeline();
+    supervisors
+        .find(key)
+        .ifPresent(
+            supervisor -> {
+              metrics.recordFencing(task);
+              ErrorBoundary.run(key, () -> supervisor.takeovers().onFenced(task));
+            });
+  }
+
+  @Override
+  public void announce(FencingTask task) {
+    pipelines
+        .get(task.deadWorker().stage().pipeline())
+        .ifPresent(pipeline -> events.workerFenced(pipeline, task));
+  }
+}

@@ -1,0 +1,169 @@
+package io.hamstring.operator.controller;
+
+import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.operator.rollout.DrainPlanner;
+import io.hamstring.operator.runtime.ErrorBoundary;
+import io.hamstring.operator.spec.Pipeline;
+import io.hamstring.operator.status.AppliedSpec;
+import io.hamstring.operator.status.PipelineState;
+import io.hamstring.operator.status.PipelineState.ReconcileOutcome;
+import io.hamstring.operator.status.PipelineState.WrittenStatus;
+import io.hamstring.operator.status.StateEvaluator;
+import io.hamstring.operator.status.StatusUpdater;
+import io.hamstring.operator.statuspage.TakeoverHistory;
+import io.hamstring.operator.telemetry.PipelineKey;
+import java.time.Clock;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Owns all that the operator knows about one pipeline. It observes what was applied last, keeps the
+ * status up to date, and asks for a reconciliation when it has decided to scale, to halt a rollout
+ * or to end a drain. No method waits for a server.
+ */
+public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoCloseable {
+
+  private final PipelineKey key;
+  private final StateEvaluator evaluator;
+  private final DrainPlanner drain;
+  private final TakeoverHistory takeovers;
+  private final SharedServices services;
+  private final Clock clock;
+
+  // Null before the first reconciliation and after closing.
+  private volatile PipelineState state;
+  private volatile boolean isClosed;
+
+  /** The threads and clients that work for all pipelines. */
+  public interface SharedServices {
+
+    /** Polls the running pipeline, fences its dead workers and assigns roles. */
+    void watch(Pipeline running, ReconcileOutcome outcome);
+
+    /** Writes the status soon, if it has changed. */
+    void updateStatus(StatusUpdater.StateOwner owner);
+
+    /** Reconciles the pipeline soon. */
+    void requestReconcile(PipelineKey pipeline);
+
+    /** Ends all work for the pipeline and releases what it holds; may be repeated. */
+    void release(PipelineKey pipeline);
+  }
+
+  public PipelineSupervisor(
+      PipelineKey key,
+      StateEvaluator evaluator,
+      DrainPlanner drain,
+      TakeoverHistory takeovers,
+      SharedServices services,
+      Clock clock) {
+    this.key = key;
+    this.evaluator = evaluator;
+    this.drain = drain;
+    this.takeovers = takeovers;
+    this.services = services;
+    this.clock = clock;
+  }
+
+  @Override
+  public PipelineKey key() {
+    return key;
+  }
+
+  @Override
+  public Optional<PipelineState> state() {
+    return Optional.ofNullable(state);
+  }
+
+  DrainPlanner drain() {
+    return drain;
+  }
+
+  TakeoverHistory takeovers() {
+    return takeovers;
+  }
+
+  /** The spec that this operator or an earlier one applied last. */
+  Optional<AppliedSpec> appliedSpec(HamstringPipeline resource) {
+    var known = state;
+    return known == null
+        ? AppliedSpec.in(resource)
+        : Optional.ofNullable(known.outcome().appliedSpec());
+  }
+
+  /** The pipeline with the decided numbers of workers and halted rollouts. */
+  Pipeline withDecisions(HamstringPipeline resource, Pipeline pipeline) {
+    return evaluator.scalingPlan(state, resource, pipeline, clock.instant()).applyTo(pipeline);
+  }
+
+  void onReconciled(HamstringPipeline resource, ReconcileOutcome outcome) {
+    synchronized (this) {
+      if (!isClosed) {
+        state = evaluator.afterReconcile(state, resource, outcome, clock.instant());
+        state.pipeline().ifPresent(running -> services.watch(running, outcome));
+        services.updateStatus(this);
+        return;
+      }
+    }
+    // The reconciliation may have taken names and Secrets after the deletion.
+    services.release(key);
+  }
+
+  void onPolled() {
+    ErrorBoundary.run(key, takeovers::onPolled);
+    reconcileIf(this::evaluate);
+    reconcileIf(this::hasDrained);
+  }
+
+  /** A Deployment reports other numbers of workers. */
+  void onWorkersChanged() {
+    reconcileIf(this::evaluate);
+  }
+
+  private void reconcileIf(Supplier<Boolean> check) {
+    if (ErrorBoundary.attempt(key, check).orElse(false)) {
+      services.requestReconcile(key);
+    }
+  }
+
+  /** Updates the state, and returns whether a decision has changed. */
+  private synchronized boolean evaluate() {
+    var before = state;
+    if (before == null) {
+      return false;
+    }
+    state = evaluator.afterPoll(before, clock.instant());
+    services.updateStatus(this);
+    return !state.scalingPlan().hasSameEffectAs(before.scalingPlan());
+  }
+
+  private boolean hasDrained() {
+    var known = state;
+    // Before an edit is applied, the earlier stages still write to their topics.
+    return known != null
+        && known.outcome().isApplied()
+        && drain.onPolled(known.outcome().runningPipeline());
+  }
+
+  @Override
+  public synchronized void onStatusWritten(WrittenStatus written) {
+    if (state != null) {
+      state = state.with(written);
+    }
+  }
+
+  /** Ends the supervision. Afterwards the operator has nothing of the pipeline. */
+  @Override
+  public void close() {
+    synchronized (this) {
+      isClosed = true;
+      state = null;
+    }
+    services.release(key);
+  }
+
+  @Override
+  public String toString() {
+    return key.toString();
+  }
+}

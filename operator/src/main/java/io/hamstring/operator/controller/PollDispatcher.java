@@ -1,0 +1,58 @@
+package io.hamstring.operator.controller;
+
+import io.hamstring.operator.fencing.runtime.FencingController;
+import io.hamstring.operator.resources.ManagedPipelines;
+import io.hamstring.operator.standby.runtime.StandbyController;
+import io.hamstring.operator.status.EventRecorder;
+import io.hamstring.operator.status.PipelineMetrics;
+import io.hamstring.operator.telemetry.PipelineKey;
+import io.hamstring.operator.telemetry.runtime.TelemetryPoller.PollListener;
+import java.time.Duration;
+import java.util.Set;
+
+/**
+ * Passes the result of a poll to the supervisors, to fencing and to the control of standby workers.
+ */
+public final class PollDispatcher implements PollListener {
+
+  private final Supervisors supervisors;
+  private final ManagedPipelines pipelines;
+  private final FencingController fencing;
+  private final StandbyController standby;
+  private final PipelineMetrics metrics;
+  private final EventRecorder events;
+
+  public PollDispatcher(
+      Supervisors supervisors,
+      ManagedPipelines pipelines,
+      FencingController fencing,
+      StandbyController standby,
+      PipelineMetrics metrics,
+      EventRecorder events) {
+    this.supervisors = supervisors;
+    this.pipelines = pipelines;
+    this.fencing = fencing;
+    this.standby = standby;
+    this.metrics = metrics;
+    this.events = events;
+  }
+
+  @Override
+  public void onPolled(Set<PipelineKey> polled) {
+    supervisors.keys().forEach(pipelines::forgetIfGone);
+    polled.forEach(key -> supervisors.find(key).ifPresent(PipelineSupervisor::onPolled));
+    fencing.onPolled(polled);
+    standby.onPolled(polled);
+  }
+
+  @Override
+  public void onPollDuration(Duration time) {
+    metrics.recordPollDuration(time);
+  }
+
+  @Override
+  public void onPartitionsAdded(Set<PipelineKey> users, PollListener.PartitionIncrease topic) {
+    users.forEach(
+        key -> pipelines.get(key).ifPresent(pipeline -> events.partitionsAdded(pipeline, topic)));
+  }
+}

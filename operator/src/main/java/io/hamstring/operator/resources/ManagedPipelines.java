@@ -1,0 +1,65 @@
+package io.hamstring.operator.resources;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.operator.telemetry.PipelineKey;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
+import io.javaoperatorsdk.operator.api.reconciler.IndexedResourceCache;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import io.javaoperatorsdk.operator.processing.event.source.ResourceEventAware;
+import io.javaoperatorsdk.operator.processing.event.source.inbound.SimpleInboundEventSource;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * All stored pipelines, from the informer's cache. As an event source, it triggers reconciliations
+ * and reports deleted pipelines.
+ */
+public final class ManagedPipelines extends SimpleInboundEventSource<HamstringPipeline>
+    implements ResourceEventAware<HamstringPipeline> {
+
+  private final Consumer<PipelineKey> whenGone;
+  private volatile IndexedResourceCache<HamstringPipeline> cache;
+
+  public ManagedPipelines(Consumer<PipelineKey> whenGone) {
+    super("poll results");
+    this.whenGone = whenGone;
+  }
+
+  /** Connects to the framework's cache, which exists once the reconciler is registered. */
+  public EventSource<?, HamstringPipeline> eventSource(
+      EventSourceContext<HamstringPipeline> context) {
+    cache = context.getPrimaryCache();
+    return this;
+  }
+
+  public static PipelineKey keyOf(HasMetadata pipeline) {
+    return new PipelineKey(pipeline.getMetadata().getNamespace(), pipeline.getMetadata().getName());
+  }
+
+  public Stream<HamstringPipeline> all() {
+    return cache == null ? Stream.empty() : cache.list();
+  }
+
+  public Optional<HamstringPipeline> get(PipelineKey key) {
+    return cache.get(new ResourceID(key.name(), key.namespace()));
+  }
+
+  public void reconcile(PipelineKey pipeline) {
+    propagateEvent(new ResourceID(pipeline.name(), pipeline.namespace()));
+  }
+
+  /** Forgets a pipeline if it is gone, because informers can miss the event of a deletion. */
+  public void forgetIfGone(PipelineKey pipeline) {
+    if (get(pipeline).isEmpty()) {
+      whenGone.accept(pipeline);
+    }
+  }
+
+  @Override
+  public void onResourceDeleted(HamstringPipeline pipeline) {
+    whenGone.accept(keyOf(pipeline));
+  }
+}

@@ -1,0 +1,162 @@
+package io.hamstring.operator.resources;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.ServiceAccount;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.fabric8.kubernetes.client.informers.cache.ItemStore;
+import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.operator.spec.ReservedPodNames;
+import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
+import io.javaoperatorsdk.operator.processing.event.source.informer.TransformingItemStore;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+
+/**
+ * The resources that the operator created for pipelines, from one informer per kind. A change by
+ * somebody else triggers a reconciliation. The operator's own writes and changes of a status do
+ * not.
+ */
+public final class OwnedResourceCache {
+
+  /** Changed by the Deployment controller with each rollout. */
+  private static final String REVISION = "deployment.kubernetes.io/revision";
+
+  private final Map<Class<? extends HasMetadata>, InformerEventSource<?, HamstringPipeline>>
+      informers = new LinkedHashMap<>();
+  private final List<Consumer<ResourceID>> statusListeners = new CopyOnWriteArrayList<>();
+
+  /** Creates the informers. The framework asks once, before its threads start. */
+  public List<EventSource<?, HamstringPipeline>> eventSources(
+      EventSourceContext<HamstringPipeline> context) {
+    add(ConfigMap.class, context);
+    add(Deployment.class, context);
+    add(PodDisruptionBudget.class, context);
+    add(ServiceAccount.class, context);
+    return List.copyOf(informers.values());
+  }
+
+  private <R extends HasMetadata> void add(
+      Class<R> kind, EventSourceContext<HamstringPipeline> context) {
+    informers.put(
+        kind,
+        new InformerEventSource<>(
+            InformerEventSourceConfiguration.from(kind, HamstringPipeline.class)
+                .withName("children-" + kind.getSimpleName().toLowerCase(Locale.ROOT))
+                .withNamespacesInheritedFromController()
+                .withLabelSelector(ReservedPodNames.MANAGED_BY + "=" + ReservedPodNames.OPERATOR)
+                .withItemStore(
+                    itemStore(context.getControllerConfiguration().getEffectiveNamespaces()))
+                .withOnUpdateFilter((newer, older) -> !isOnlyStatusChanged(newer, older))
+                .build(),
+            context) {
+          @Override
+          public void onUpdate(R older, R newer) {
+            super.onUpdate(older, newer);
+            if (isOnlyStatusChanged(newer, older)) {
+              statusChanged(newer);
+            }
+          }
+        });
+  }
+
+  /**
+   * A store without {@code managedFields}, which the operator never reads and which take half of
+   * the heap; null for the framework's own store. If it watches several namespaces, JOSDK 5.2.3 has
+   * one informer for each and gives all of them the same store, in which each deletes what is not
+   * in its own namespace.
+   */
+  public static <R extends HasMetadata> ItemStore<R> itemStore(Set<String> namespaces) {
+    return namespaces.size() > 1
+        ? null
+        : new TransformingItemStore<>(
+            object -> {
+              object.getMetadata().setManagedFields(List.of());
+              return object;
+            });
+  }
+
+  public void addStatusListener(Consumer<ResourceID> listener) {
+    statusListeners.add(listener);
+  }
+
+  private void statusChanged(HasMetadata child) {
+    for (var owner : child.getMetadata().getOwnerReferences()) {
+      var pipeline = new ResourceID(owner.getName(), child.getMetadata().getNamespace());
+      statusListeners.forEach(listener -> listener.accept(pipeline));
+    }
+  }
+
+  private static boolean isOnlyStatusChanged(HasMetadata newer, HasMetadata older) {
+    return newer.getMetadata().getGeneration() != null
+        && withoutServerFields(newer).equals(withoutServerFields(older));
+  }
+
+  /** The metadata that belong to the operator and to people; it contains the generation. */
+  private static ObjectMeta withoutServerFields(HasMetadata object) {
+    return new ObjectMetaBuilder(object.getMetadata())
+        .withResourceVersion(null)
+        .withManagedFields(List.of())
+        .removeFromAnnotations(REVISION)
+        .build();
+  }
+
+  public <R extends HasMetadata> Optional<R> find(Class<R> kind, String namespace, String name) {
+    return informer(kind).get(new ResourceID(name, namespace)).map(kind::cast);
+  }
+
+  /** The Deployments of a pipeline, including those of removed stages. */
+  public List<Deployment> deploymentsOf(HamstringPipeline owner) {
+    return ownedBy(owner).stream()
+        .filter(Deployment.class::isInstance)
+        .map(Deployment.class::cast)
+        .toList();
+  }
+
+  List<HasMetadata> ownedBy(HamstringPipeline owner) {
+    var owned = new ArrayList<HasMetadata>();
+    for (var informer : informers.values()) {
+      informer.getSecondaryResources(owner).stream()
+          .filter(
+              child ->
+                  child.getMetadata().getOwnerReferences().stream()
+                      .anyMatch(ref -> ref.getUid().equals(owner.getMetadata().getUid())))
+          .forEach(owned::add);
+    }
+    return owned;
+  }
+
+  /** Adds the operator's own write to the cache before the watch event arrives. */
+  <R extends HasMetadata> void recordWrite(Class<R> kind, R written, Optional<R> before) {
+    var id = ResourceID.fromResource(written);
+    if (before.isEmpty()) {
+      informer(kind).handleRecentResourceCreate(id, written);
+    } else if (!before
+        .get()
+        .getMetadata()
+        .getResourceVersion()
+        .equals(written.getMetadata().getResourceVersion())) {
+      informer(kind).handleRecentResourceUpdate(id, written, before.get());
+    }
+  }
+
+  @SuppressWarnings("unchecked")
+  private <R extends HasMetadata> InformerEventSource<R, HamstringPipeline> informer(
+      Class<R> kind) {
+    return (InformerEventSource<R, HamstringPipeline>) informers.get(kind);
+  }
+}

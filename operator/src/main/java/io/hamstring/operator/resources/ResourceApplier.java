@@ -1,0 +1,339 @@
+package io.hamstring.operator.resources;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.ServiceAccount;
+import io.fabric8.kubernetes.api.model.Status;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.operator.spec.ContentHash;
+import io.hamstring.operator.spec.ReservedPodNames;
+import io.hamstring.operator.telemetry.PipelineKey;
+import java.net.HttpURLConnection;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Applies the desired resources of a pipeline with server-side apply and deletes resources that are
+ * no longer desired. It writes nothing if nothing differs, and does not touch fields of other
+ * owners.
+ */
+public final class ResourceApplier {
+
+  public static final String FIELD_MANAGER = "hamstring-operator";
+
+  /**
+   * Annotation: hash of the last applied state. Only it reveals that a field is no longer desired.
+   */
+  public static final String APPLIED_HASH = "hamstring.io/applied";
+
+  private static final Logger LOG = LoggerFactory.getLogger(ResourceApplier.class);
+
+  private final KubernetesClient client;
+  private final OwnedResourceCache ownedResourceCache;
+  private final KubernetesSerialization serialization;
+  private final Map<PipelineKey, Set<String>> createdSecrets = new ConcurrentHashMap<>();
+
+  public ResourceApplier(KubernetesClient client, OwnedResourceCache ownedResourceCache) {
+    this.client = client;
+    this.ownedResourceCache = ownedResourceCache;
+    this.serialization = client.getKubernetesSerialization();
+  }
+
+  /**
+   * Applies all {@code desired} resources and deletes the others. A rejected resource does not stop
+   * the rest.
+   *
+   * @param kept names of resources that are not desired but stay; their Deployments only stop and
+   *     start with the pipeline
+   * @throws PipelineGoneException if the owner no longer exists or is being deleted
+   */
+  public ApplyResult apply(HamstringPipeline owner, List<HasMetadata> desired, Set<String> kept) {
+    var applyRun = new ApplyRun(() -> isAlive(owner));
+    var wanted = new HashSet<String>();
+    for (var object : desired) {
+      wanted.add(idOf(object));
+      if (object instanceof Secret secret) {
+        applyRun.attempt("create", secret, () -> createOnce(owner, secret, applyRun));
+      } else {
+        applyRun.attempt("apply", object, () -> writeIfDifferent(object, applyRun));
+      }
+    }
+    ownedResourceCache.deploymentsOf(owner).stream()
+        .filter(live -> kept.contains(live.getMetadata().getName()))
+        .forEach(live -> applyRun.attempt("scale", live, () -> scale(live, owner, applyRun)));
+    prune(owner, wanted, kept, applyRun);
+    return applyRun.result();
+  }
+
+  /**
+   * Applies those of the Deployments that exist with the same pod template, so it starts no
+   * rollout.
+   */
+  public ApplyResult applyWithoutRollout(HamstringPipeline owner, List<Deployment> desired) {
+    var applyRun = new ApplyRun(() -> isAlive(owner));
+    for (var deployment : desired) {
+      var metadata = deployment.getMetadata();
+      var live =
+          ownedResourceCache.find(Deployment.class, metadata.getNamespace(), metadata.getName());
+      var template = WorkerPodCache.templateOf(withAppliedHash(deployment, Deployment.class, live));
+      if (live.map(WorkerPodCache::templateOf).filter(template::equals).isPresent()) {
+        applyRun.attempt("scale", deployment, () -> writeIfDifferent(deployment, applyRun));
+      }
+    }
+    return applyRun.result();
+  }
+
+  /**
+   * Whether a pipeline exists and is not being deleted, as the API server has it. What an informer
+   * holds may be old, such as after an outage.
+   */
+  public boolean isAlive(HamstringPipeline owner) {
+    var metadata = owner.getMetadata();
+    var stored =
+        client
+            .resources(HamstringPipeline.class)
+            .inNamespace(metadata.getNamespace())
+            .withName(metadata.getName())
+            .get();
+    return stored != null
+        && stored.getMetadata().getUid().equals(metadata.getUid())
+        && !stored.isMarkedForDeletion();
+  }
+
+  /**
+   * Deletes what is no longer desired. If a write failed, an older Deployment may still run with
+   * its old ConfigMap and ServiceAccount, so these stay until everything is applied.
+   */
+  private void prune(
+      HamstringPipeline owner, Set<String> wanted, Set<String> kept, ApplyRun applyRun) {
+    var isApplied = applyRun.result().isSuccess();
+    for (var child : ownedResourceCache.ownedBy(owner)) {
+      var mayBeInUse = child instanceof ConfigMap || child instanceof ServiceAccount;
+      if (!wanted.contains(idOf(child))
+          && !kept.contains(child.getMetadata().getName())
+          && (isApplied || !mayBeInUse)) {
+        applyRun.attempt(
+            "delete",
+            child,
+            () -> {
+              applyRun.requireOwner();
+              client.resource(child).delete();
+              applyRun.onChanged(child);
+              log("deleted", child);
+            });
+      }
+    }
+  }
+
+  /**
+   * Creates a Secret that never changes and is never read: its name contains a hash of the content,
+   * so the operator only needs the permission to create Secrets. If somebody deletes it, the next
+   * operator creates it again.
+   */
+  private void createOnce(HamstringPipeline owner, Secret secret, ApplyRun applyRun) {
+    var name = secret.getMetadata().getName();
+    var created =
+        createdSecrets.computeIfAbsent(
+            ManagedPipelines.keyOf(owner), key -> ConcurrentHashMap.newKeySet());
+    if (created.contains(name)) {
+      return;
+    }
+    applyRun.requireOwner();
+    try {
+      client.resource(secret).create();
+      log("created", secret);
+    } catch (KubernetesClientException failed) {
+      if (failed.getCode() != HttpURLConnection.HTTP_CONFLICT) {
+        throw failed;
+      }
+    }
+    created.add(name);
+  }
+
+  public void forget(PipelineKey pipeline) {
+    createdSecrets.remove(pipeline);
+  }
+
+  private void scale(Deployment live, HamstringPipeline owner, ApplyRun applyRun) {
+    var isSuspended = Boolean.TRUE.equals(owner.getSpec().suspend);
+    if (LiveDeploymentFields.ofRemovedStage(live, isSuspended).isPresent()) {
+      applyRun.requireOwner();
+      client
+          .resource(live)
+          .edit(now -> LiveDeploymentFields.ofRemovedStage(now, isSuspended).orElse(now));
+      log("scaled", live);
+    }
+  }
+
+  @SuppressWarnings("unchecked")
+  private <R extends HasMetadata> void writeIfDifferent(R desired, ApplyRun applyRun) {
+    var kind = (Class<R>) desired.getClass();
+    var metadata = desired.getMetadata();
+    var seen = ownedResourceCache.find(kind, metadata.getNamespace(), metadata.getName());
+    // The informers only see resources with the operator's label.
+    var actual = seen.or(() -> Optional.ofNullable(client.resource(desired).get()));
+    actual.ifPresent(live -> requireOwnership(live, desired));
+    var marked = withAppliedHash(desired, kind, actual);
+    var wanted = content(marked);
+    var differences =
+        actual
+            .map(live -> DesiredStateMatcher.differences(content(live), wanted))
+            .orElse(List.of());
+    if (actual.isPresent() && differences.isEmpty()) {
+      return;
+    }
+    applyRun.requireOwner();
+    var written =
+        client.resource(marked).fieldManager(FIELD_MANAGER).forceConflicts().serverSideApply();
+    log(actual.isEmpty() ? "created" : "applied", marked);
+    ownedResourceCache.recordWrite(kind, written, seen);
+    var wasApplied =
+        actual.filter(live -> appliedHashOf(live).equals(appliedHashOf(marked))).isPresent();
+    if (wasApplied) {
+      // Somebody else has changed these fields. Those that still differ are set by a mutating
+      // webhook.
+      var mutated = DesiredStateMatcher.differences(content(written), wanted);
+      differences.stream()
+          .filter(field -> !mutated.contains(field))
+          .findFirst()
+          .ifPresent(field -> applyRun.reverted.add(field + " of " + idOf(marked)));
+    } else {
+      applyRun.onChanged(marked);
+    }
+  }
+
+  /** The operator never overwrites resources of other owners. */
+  private static void requireOwnership(HasMetadata live, HasMetadata desired) {
+    var owner = controllerOf(live);
+    var isOurs =
+        owner.isPresent()
+            ? owner.map(OwnerReference::getUid).equals(controllerOf(desired).map(o -> o.getUid()))
+            // A resource of a deleted pipeline can be adopted.
+            : live.getMetadata().getLabels() != null
+                && ReservedPodNames.OPERATOR.equals(
+                    live.getMetadata().getLabels().get(ReservedPodNames.MANAGED_BY));
+    if (!isOurs) {
+      throw new KubernetesClientException(
+          owner
+              .map(other -> "it belongs to " + other.getKind() + " " + other.getName())
+              .orElse("it exists and was not created by this operator"));
+    }
+  }
+
+  private static Optional<OwnerReference> controllerOf(HasMetadata object) {
+    return object.getMetadata().getOwnerReferences().stream()
+        .filter(owner -> Boolean.TRUE.equals(owner.getController()))
+        .findFirst();
+  }
+
+  private <R extends HasMetadata> R withAppliedHash(R desired, Class<R> kind, Optional<R> actual) {
+    var copy = serialization.clone(desired);
+    var live = actual.map(there -> there instanceof Deployment deployment ? deployment : null);
+    if (copy instanceof Deployment deployment) {
+      live.ifPresent(there -> LiveDeploymentFields.keepAnnotations(there, deployment));
+      // With this annotation, a pod tells from which template it was created.
+      var template = deployment.getSpec().getTemplate();
+      template.getMetadata().getAnnotations().put(ReservedPodNames.TEMPLATE_HASH, hashOf(template));
+    }
+    copy.getMetadata().getAnnotations().put(APPLIED_HASH, hashOf(copy));
+    if (copy instanceof Deployment deployment) {
+      live.ifPresent(there -> LiveDeploymentFields.keepReplicas(there, deployment));
+    }
+    return kind.cast(copy);
+  }
+
+  private String hashOf(Object content) {
+    return ContentHash.of(serialization.convertValue(content, JsonNode.class));
+  }
+
+  private static String appliedHashOf(HasMetadata object) {
+    return Optional.ofNullable(object.getMetadata().getAnnotations())
+        .map(annotations -> annotations.get(APPLIED_HASH))
+        .orElse("");
+  }
+
+  private ObjectNode content(HasMetadata object) {
+    ObjectNode content = serialization.convertValue(object, ObjectNode.class);
+    content.remove(List.of("apiVersion", "kind", "status"));
+    return content;
+  }
+
+  private static void log(String what, HasMetadata object) {
+    LOG.atInfo()
+        .addKeyValue("namespace", object.getMetadata().getNamespace())
+        .addKeyValue("object", idOf(object))
+        .log(what);
+  }
+
+  private static String idOf(HasMetadata object) {
+    return object.getKind() + "/" + object.getMetadata().getName();
+  }
+
+  static final class ApplyRun {
+
+    private final BooleanSupplier isOwnerAlive;
+    private boolean ownerChecked;
+    private boolean hasChangedWorkers;
+    private final List<String> rejected = new ArrayList<>();
+    private final List<String> transientFailures = new ArrayList<>();
+    private final List<String> reverted = new ArrayList<>();
+
+    /**
+     * @param isOwnerAlive asks the API server, before the first write, whether the pipeline still
+     *     exists
+     */
+    ApplyRun(BooleanSupplier isOwnerAlive) {
+      this.isOwnerAlive = isOwnerAlive;
+    }
+
+    void attempt(String verb, HasMetadata object, Runnable write) {
+      try {
+        write.run();
+      } catch (KubernetesClientException failure) {
+        if (isNamespaceTerminating(failure)) {
+          throw new PipelineGoneException();
+        }
+        var message = "cannot " + verb + " " + idOf(object) + ": " + ApiErrors.messageOf(failure);
+        (ApiErrors.isTransient(failure) ? transientFailures : rejected).add(message);
+      }
+    }
+
+    /** To be called before each change of the cluster. */
+    void requireOwner() {
+      ownerChecked = ownerChecked || isOwnerAlive.getAsBoolean();
+      if (!ownerChecked) {
+        throw new PipelineGoneException();
+      }
+    }
+
+    private static boolean isNamespaceTerminating(KubernetesClientException failure) {
+      return Optional.ofNullable(failure.getStatus()).map(Status::getDetails).stream()
+          .flatMap(details -> details.getCauses().stream())
+          .anyMatch(cause -> "NamespaceTerminating".equals(cause.getReason()));
+    }
+
+    void onChanged(HasMetadata object) {
+      hasChangedWorkers |= object instanceof Deployment;
+    }
+
+    ApplyResult result() {
+      return new ApplyResult(rejected, transientFailures, reverted, hasChangedWorkers);
+    }
+  }
+}

@@ -1,0 +1,204 @@
+package io.hamstring.operator.resources;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import io.hamstring.operator.spec.SecretContent;
+import io.hamstring.operator.spec.SecretKeyReference;
+import io.hamstring.operator.spec.SecretResolver;
+import io.hamstring.operator.spec.SpecResolution;
+import io.hamstring.operator.telemetry.PipelineKey;
+import java.net.HttpURLConnection;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Watches the Secrets and ConfigMaps that pipelines refer to. It has one informer for each name, so
+ * the operator does not need the permission to list all Secrets of a namespace. A change triggers a
+ * reconciliation.
+ */
+public final class SecretWatcher {
+
+  private final KubernetesClient client;
+  private final Consumer<PipelineKey> onChanged;
+  private final ConcurrentMap<User, Set<SecretName>> used = new ConcurrentHashMap<>();
+  private final ConcurrentMap<SecretName, SharedIndexInformer<?>> informers =
+      new ConcurrentHashMap<>();
+  private final ConcurrentMap<SecretName, SecretContent> contents = new ConcurrentHashMap<>();
+
+  public SecretWatcher(KubernetesClient client, Consumer<PipelineKey> onChanged) {
+    this.client = client;
+    this.onChanged = onChanged;
+  }
+
+  /** While an edit is not applied, a pipeline has two specs that may refer to different Secrets. */
+  public enum SpecVersion {
+    LATEST,
+    APPLIED
+  }
+
+  private record User(PipelineKey pipeline, SpecVersion version) {}
+
+  record SecretName(String namespace, SecretKeyReference.Source source) {}
+
+  /**
+   * Adds the content of the Secrets to a resolved spec.
+   *
+   * @throws KubernetesClientException if the API server fails
+   */
+  public SpecResolution resolve(
+      PipelineKey key, SpecVersion version, SpecResolution specResolution) {
+    if (specResolution.pipeline().isEmpty()) {
+      forget(key, version);
+      return specResolution;
+    }
+    var names =
+        SecretResolver.sourcesOf(specResolution.pipeline().get()).stream()
+            .map(source -> new SecretName(key.namespace(), source))
+            .collect(Collectors.toSet());
+    use(new User(key, version), names);
+    var found = new HashMap<SecretKeyReference.Source, SecretContent>();
+    names.forEach(name -> found.put(name.source(), contentOf(name)));
+    return SecretResolver.resolve(specResolution, found);
+  }
+
+  private SecretContent contentOf(SecretName name) {
+    try {
+      var informer = informers.computeIfAbsent(name, this::watch);
+      return contents.computeIfAbsent(
+          name,
+          same ->
+              informer.getStore().list().stream()
+                  .findFirst()
+                  .map(found -> SecretContent.of(dataOf(found)))
+                  .orElse(SecretContent.ABSENT));
+    } catch (KubernetesClientException failure) {
+      if (failure.getCode() != HttpURLConnection.HTTP_FORBIDDEN
+          && failure.getCode() != HttpURLConnection.HTTP_UNAUTHORIZED) {
+        throw failure;
+      }
+      return SecretContent.forbidden(ApiErrors.messageOf(failure));
+    }
+  }
+
+  private static Map<String, byte[]> dataOf(Object found) {
+    return found instanceof Secret secret
+        ? decoded(secret.getData(), Base64.getDecoder()::decode)
+        : decoded(((ConfigMap) found).getData(), value -> value.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static Map<String, byte[]> decoded(
+      Map<String, String> data, Function<String, byte[]> decoder) {
+    return Optional.ofNullable(data).orElse(Map.of()).entrySet().stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, entry -> decoder.apply(entry.getValue())));
+  }
+
+  private SharedIndexInformer<?> watch(SecretName name) {
+    var source = name.source().name();
+    return name.source().kind() == SecretKeyReference.Kind.SECRET
+        ? watch(name, client.secrets().inNamespace(name.namespace()).withName(source))
+        : watch(name, client.configMaps().inNamespace(name.namespace()).withName(source));
+  }
+
+  /** Reads the Secret and starts to watch it. After any later failure, the informer tries again. */
+  private <R extends HasMetadata> SharedIndexInformer<R> watch(
+      SecretName name, Resource<R> resource) {
+    // If the permission is missing, this throws an exception. An informer would log an error.
+    resource.get();
+    return resource
+        .runnableInformer(0)
+        .exceptionHandler((isStarted, failure) -> isStarted)
+        .addEventHandler(
+            new ResourceEventHandler<>() {
+              @Override
+              public void onAdd(R added) {
+                changed(name);
+              }
+
+              @Override
+              public void onUpdate(R before, R updated) {
+                changed(name);
+              }
+
+              @Override
+              public void onDelete(R deleted, boolean isFinalStateUnknown) {
+                changed(name);
+              }
+            })
+        .run();
+  }
+
+  /** Without a content that was read before, a reconciliation is already on its way. */
+  private void changed(SecretName name) {
+    if (contents.remove(name) != null) {
+      used.forEach(
+          (user, names) -> {
+            if (names.contains(name)) {
+              onChanged.accept(user.pipeline());
+            }
+          });
+    }
+  }
+
+  /**
+   * Whether the operator is not allowed to read one of the pipeline's Secrets, and has to try again
+   * because no event reports a change.
+   */
+  public boolean hasForbiddenSecret(PipelineKey key) {
+    return Stream.of(SpecVersion.values())
+        .map(version -> used.getOrDefault(new User(key, version), Set.of()))
+        .anyMatch(names -> !informers.keySet().containsAll(names));
+  }
+
+  public void forget(PipelineKey key) {
+    Stream.of(SpecVersion.values()).forEach(version -> use(new User(key, version), Set.of()));
+  }
+
+  public void forget(PipelineKey key, SpecVersion version) {
+    var user = new User(key, version);
+    if (used.containsKey(user)) {
+      use(user, Set.of());
+    }
+  }
+
+  /** Notes the Secrets of a pipeline, and stops to watch those that no pipeline uses any more. */
+  private void use(User user, Set<SecretName> names) {
+    if (names.isEmpty()) {
+      used.remove(user);
+    } else {
+      used.put(user, names);
+    }
+    // All of them: a reconciliation may have started one after its pipeline was deleted.
+    for (var name : informers.keySet()) {
+      informers.computeIfPresent(
+          name,
+          (same, informer) -> {
+            if (used.values().stream().anyMatch(others -> others.contains(name))) {
+              return informer;
+            }
+            informer.stop();
+            contents.remove(name);
+            return null;
+          });
+    }
+  }
+
+  public void close() {
+    informers.values().forEach(SharedIndexInformer::stop);
+  }
+}

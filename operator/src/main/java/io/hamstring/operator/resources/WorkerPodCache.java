@@ -1,0 +1,259 @@
+package io.hamstring.operator.resources;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.DeploymentStatus;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.contract.names.KubernetesNames;
+import io.hamstring.operator.condition.StageWorkerStatus;
+import io.hamstring.operator.condition.StageWorkerStatus.Rollout;
+import io.hamstring.operator.fencing.WorkerPodListener;
+import io.hamstring.operator.fencing.runtime.FencingController.PodLookup;
+import io.hamstring.operator.observer.TelemetryConfig;
+import io.hamstring.operator.spec.Pipeline;
+import io.hamstring.operator.spec.PipelineStage;
+import io.hamstring.operator.spec.ReservedPodNames;
+import io.hamstring.operator.standby.StagePods;
+import io.hamstring.operator.standby.StageStandbyConfig;
+import io.hamstring.operator.standby.runtime.StandbyController.StagePodSource;
+import io.hamstring.operator.telemetry.StageKey;
+import io.hamstring.operator.telemetry.StagePodLabels;
+import io.hamstring.operator.telemetry.WorkerPod;
+import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+
+/**
+ * The worker pods of all stages and their Deployments, from the caches of the informers. A changed
+ * pod triggers no reconciliation.
+ */
+public final class WorkerPodCache implements PodLookup, StagePodSource {
+
+  /** Annotation: Kubernetes deletes pods with lower values first. */
+  static final String DELETION_COST = "controller.kubernetes.io/pod-deletion-cost";
+
+  private static final String BY_STAGE = "stage";
+
+  private final KubernetesClient client;
+  private final OwnedResourceCache ownedResourceCache;
+  private volatile InformerEventSource<Pod, HamstringPipeline> source;
+  private final List<WorkerPodListener> listeners = new CopyOnWriteArrayList<>();
+
+  public WorkerPodCache(KubernetesClient client, OwnedResourceCache ownedResourceCache) {
+    this.client = client;
+    this.ownedResourceCache = ownedResourceCache;
+  }
+
+  /** Creates the informer. The framework asks once, before its threads start. */
+  public EventSource<?, HamstringPipeline> eventSource(
+      EventSourceContext<HamstringPipeline> context) {
+    source =
+        new InformerEventSource<>(
+            InformerEventSourceConfiguration.from(Pod.class, HamstringPipeline.class)
+                .withName("worker-pods")
+                .withNamespacesInheritedFromController()
+                .withLabelSelector(ReservedPodNames.NAME + "=" + ReservedPodNames.WORKER)
+                .withItemStore(
+                    OwnedResourceCache.itemStore(
+                        context.getControllerConfiguration().getEffectiveNamespaces()))
+                .withSecondaryToPrimaryMapper(pod -> Set.of())
+                .build(),
+            context) {
+          @Override
+          public void onUpdate(Pod before, Pod now) {
+            super.onUpdate(before, now);
+            var stateBefore = WorkerPodReader.read(before);
+            var state = WorkerPodReader.read(now);
+            listeners.forEach(listener -> listener.onPodChanged(stateBefore, state));
+          }
+
+          @Override
+          public void onDelete(Pod last, boolean isStale) {
+            super.onDelete(last, isStale);
+            var state = WorkerPodReader.read(last);
+            listeners.forEach(listener -> listener.onPodDeleted(state));
+          }
+        };
+    source.addIndexers(Map.of(BY_STAGE, pod -> List.of(WorkerPodReader.labelsOf(pod).toString())));
+    return source;
+  }
+
+  public void addListener(WorkerPodListener listener) {
+    listeners.add(listener);
+  }
+
+  private List<Pod> of(StageKey stage) {
+    return source.byIndex(BY_STAGE, StagePodLabels.of(stage).toString());
+  }
+
+  @Override
+  public List<WorkerPod> podsOf(StageKey stage) {
+    return of(stage).stream().map(WorkerPodReader::read).toList();
+  }
+
+  @Override
+  public Optional<WorkerPod> find(String namespace, String pod) {
+    return Optional.ofNullable(client.pods().inNamespace(namespace).withName(pod).get())
+        .map(WorkerPodReader::read);
+  }
+
+  @Override
+  public Optional<StagePods> podsOf(StageStandbyConfig stage) {
+    return ownedResourceCache
+        .find(Deployment.class, stage.key().pipeline().namespace(), stage.deployment())
+        .map(
+            deployment -> {
+              int replicas = replicasOf(deployment);
+              return new StagePods(
+                  PipelineStage.activeOf(replicas, stage.standby()),
+                  replicas,
+                  templateOf(deployment),
+                  podsOf(stage.key()));
+            });
+  }
+
+  @Override
+  public void setDeletionCost(String namespace, String pod, int cost) {
+    client
+        .pods()
+        .inNamespace(namespace)
+        .withName(pod)
+        .patch(
+            PatchContext.of(PatchType.JSON_MERGE),
+            "{\"metadata\":{\"annotations\":{\""
+                + DELETION_COST
+                + "\":"
+                + (cost == 0 ? "null" : "\"" + cost + "\"")
+                + "}}}");
+  }
+
+  /**
+   * Whether a pod, possibly a terminating one, runs with the configuration of an earlier spec or
+   * for a stage that the pipeline no longer has. Nobody replaces the pods of draining stages.
+   */
+  public boolean hasOutdatedPods(Pipeline pipeline) {
+    var draining = new HashSet<String>();
+    var templates = new HashSet<String>();
+    for (var stage : pipeline.stages()) {
+      if (stage.isDraining()) {
+        draining.add(stage.name());
+      }
+      deploymentOf(pipeline, stage).map(WorkerPodCache::templateOf).ifPresent(templates::add);
+    }
+    var label = KubernetesNames.ofPipeline(pipeline.name());
+    return source
+        .list(pipeline.namespace())
+        .filter(pod -> WorkerPodReader.labelsOf(pod).pipelineLabel().equals(label))
+        .map(WorkerPodReader::read)
+        // Kubernetes keeps evicted pods for a while.
+        .filter(pod -> !pod.phase().equals("Failed") && !pod.phase().equals("Succeeded"))
+        .filter(pod -> !draining.contains(pod.labels().stage()))
+        .anyMatch(pod -> !templates.contains(pod.template()));
+  }
+
+  private Optional<Deployment> deploymentOf(Pipeline pipeline, PipelineStage stage) {
+    return ownedResourceCache.find(Deployment.class, pipeline.namespace(), stage.objectName());
+  }
+
+  static String templateOf(Deployment deployment) {
+    return ReservedPodNames.templateOf(deployment.getSpec().getTemplate().getMetadata());
+  }
+
+  private String failureReasonOf(StageKey stage) {
+    return of(stage).stream()
+        .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
+        .flatMap(pod -> WorkerPodReader.failureReasonOf(pod).stream())
+        .findFirst()
+        .orElse("");
+  }
+
+  /** Whether the Deployment of a stage replaces no pods at present. */
+  public boolean isPaused(Pipeline pipeline, PipelineStage stage) {
+    return deploymentOf(pipeline, stage).map(live -> live.getSpec().getPaused()).orElse(false);
+  }
+
+  private static int replicasOf(Deployment deployment) {
+    return Optional.ofNullable(deployment.getSpec().getReplicas()).orElse(1);
+  }
+
+  /** The names of the pods with the current template (key true), and of all others (false). */
+  public Map<Boolean, Set<String>> podsByTemplateOf(Pipeline pipeline, PipelineStage stage) {
+    var current = deploymentOf(pipeline, stage).map(WorkerPodCache::templateOf).orElse("");
+    return podsOf(TelemetryConfig.keyOf(pipeline).stage(stage.name())).stream()
+        .filter(pod -> !pod.terminating())
+        .collect(
+            Collectors.partitioningBy(
+                pod -> pod.template().equals(current),
+                Collectors.mapping(WorkerPod::name, Collectors.toSet())));
+  }
+
+  public List<StageWorkerStatus> statusOf(Pipeline pipeline) {
+    return pipeline.stages().stream().map(stage -> statusOf(pipeline, stage)).toList();
+  }
+
+  private StageWorkerStatus statusOf(Pipeline pipeline, PipelineStage stage) {
+    var key = TelemetryConfig.keyOf(pipeline).stage(stage.name());
+    return deploymentOf(pipeline, stage)
+        .map(deployment -> statusOf(stage, deployment, failureReasonOf(key)))
+        .orElseGet(
+            () ->
+                new StageWorkerStatus(
+                    stage.name(),
+                    pipeline.suspend()
+                        ? 0
+                        : stage.podsFor(stage.replicaPolicy().wanted().orElse(1)),
+                    0,
+                    pipeline.suspend() ? 0 : stage.standby(),
+                    stage.isDraining() ? Rollout.DRAINING : Rollout.IN_PROGRESS,
+                    null,
+                    "its Deployment does not exist yet"));
+  }
+
+  /** Kubernetes updates this time whenever a pod is created, becomes ready, or is deleted. */
+  private static Instant progressedAt(DeploymentStatus status) {
+    return status.getConditions().stream()
+        .filter(c -> "Progressing".equals(c.getType()) && "True".equals(c.getStatus()))
+        .flatMap(c -> Timestamps.parse(c.getLastUpdateTime()).stream())
+        .findFirst()
+        .orElse(null);
+  }
+
+  private static StageWorkerStatus statusOf(
+      PipelineStage stage, Deployment deployment, String podTrouble) {
+    var status = Optional.ofNullable(deployment.getStatus());
+    int wanted = replicasOf(deployment);
+    int ready = status.map(s -> s.getReadyReplicas()).orElse(0);
+    int updated = status.map(s -> s.getUpdatedReplicas()).orElse(0);
+    int all = status.map(s -> s.getReplicas()).orElse(0);
+    long observed = status.map(s -> s.getObservedGeneration()).orElse(0L);
+    long generation =
+        Optional.ofNullable(deployment.getMetadata().getGeneration()).orElse(observed);
+    var settled = observed >= generation && updated >= wanted && all <= wanted;
+    var refused =
+        status.stream()
+            .flatMap(s -> s.getConditions().stream())
+            .filter(c -> "ReplicaFailure".equals(c.getType()) && "True".equals(c.getStatus()))
+            .map(c -> c.getMessage())
+            .findFirst();
+    return new StageWorkerStatus(
+        stage.name(),
+        wanted,
+        ready,
+        wanted - stage.activeOf(wanted),
+        stage.isDraining() ? Rollout.DRAINING : settled ? Rollout.COMPLETE : Rollout.IN_PROGRESS,
+        status.map(WorkerPodCache::progressedAt).orElse(null),
+        ready >= wanted ? "" : refused.orElse(podTrouble));
+  }
+}

@@ -1,0 +1,193 @@
+package io.hamstring.operator.resources;
+
+import io.fabric8.kubernetes.api.model.ContainerPort;
+import io.fabric8.kubernetes.api.model.ContainerState;
+import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodStatus;
+import io.hamstring.contract.names.WorkerPodConstants;
+import io.hamstring.operator.fencing.TerminationMessage;
+import io.hamstring.operator.spec.ReservedPodNames;
+import io.hamstring.operator.telemetry.StagePodLabels;
+import io.hamstring.operator.telemetry.WorkerPod;
+import io.hamstring.operator.telemetry.WorkerPod.ContainerPhase;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Reads the state of a worker pod, and why it is not ready. */
+final class WorkerPodReader {
+
+  /** Names of the containers that service meshes add. */
+  private static final Pattern PROXY = Pattern.compile("proxy|envoy|kuma-sidecar|consul-dataplane");
+
+  /** Istio sets this annotation if a proxy on the node accepts connections for the pod. */
+  private static final String AMBIENT_PROXY = "ambient.istio.io/redirection";
+
+  private static final Set<String> STARTING = Set.of("ContainerCreating", "PodInitializing");
+
+  /** Exit code of the JVM after an OutOfMemoryError. */
+  private static final int HEAP_FULL = 3;
+
+  private static final int INVALID_SETTINGS = 78;
+
+  /** Exit codes that are no failure: success, and the end after SIGTERM. */
+  private static final Set<Integer> NORMAL_ENDS = Set.of(0, 143);
+
+  private WorkerPodReader() {}
+
+  static WorkerPod read(Pod pod) {
+    var metadata = pod.getMetadata();
+    var status = Objects.requireNonNullElseGet(pod.getStatus(), PodStatus::new);
+    var worker =
+        status.getContainerStatuses().stream()
+            .filter(container -> WorkerPodConstants.CONTAINER.equals(container.getName()))
+            .findFirst()
+            .orElseGet(ContainerStatus::new);
+    var ends =
+        Stream.of(worker.getState(), worker.getLastState())
+            .filter(state -> state != null && state.getTerminated() != null)
+            .map(state -> state.getTerminated().getMessage())
+            .map(TerminationMessage::restartIn)
+            .toList();
+    var isRunning = worker.getState() != null && worker.getState().getRunning() != null;
+    return new WorkerPod(
+        labelsOf(pod),
+        metadata.getName(),
+        metadata.getUid(),
+        Objects.requireNonNullElse(status.getPhase(), "Pending"),
+        isRunning
+            ? ContainerPhase.RUNNING
+            : ends.isEmpty() ? ContainerPhase.NOT_STARTED : ContainerPhase.ENDED,
+        Objects.requireNonNullElse(worker.getRestartCount(), 0),
+        ends.stream().max(Long::compare).orElse(0L),
+        Boolean.TRUE.equals(worker.getReady()),
+        status.getConditions().stream()
+            .anyMatch(c -> "Ready".equals(c.getType()) && "True".equals(c.getStatus())),
+        metadata.getDeletionTimestamp() != null,
+        ReservedPodNames.templateOf(metadata),
+        deletionCost(pod),
+        hasProxy(pod),
+        status.getPodIP() == null || status.getPodIP().isEmpty()
+            ? null
+            : reportUri(status.getPodIP(), pod));
+  }
+
+  static StagePodLabels labelsOf(Pod pod) {
+    var labels = Optional.ofNullable(pod.getMetadata().getLabels()).orElse(Map.of());
+    return new StagePodLabels(
+        pod.getMetadata().getNamespace(),
+        labels.getOrDefault(ReservedPodNames.INSTANCE, ""),
+        labels.getOrDefault(ReservedPodNames.COMPONENT, ""));
+  }
+
+  private static int deletionCost(Pod pod) {
+    return Optional.ofNullable(pod.getMetadata().getAnnotations())
+        .map(annotations -> annotations.get(WorkerPodCache.DELETION_COST))
+        .filter(cost -> cost.matches("-?\\d{1,9}"))
+        .map(Integer::parseInt)
+        .orElse(0);
+  }
+
+  private static boolean hasProxy(Pod pod) {
+    var spec = pod.getSpec();
+    return Stream.concat(spec.getContainers().stream(), spec.getInitContainers().stream())
+            .anyMatch(container -> PROXY.matcher(container.getName()).find())
+        || Optional.ofNullable(pod.getMetadata().getAnnotations())
+            .filter(annotations -> annotations.containsKey(AMBIENT_PROXY))
+            .isPresent();
+  }
+
+  private static String reportUri(String ip, Pod pod) {
+    var port =
+        pod.getSpec().getContainers().stream()
+            .filter(container -> WorkerPodConstants.CONTAINER.equals(container.getName()))
+            .flatMap(container -> container.getPorts().stream())
+            .filter(one -> WorkerPodConstants.PORT_NAME.equals(one.getName()))
+            .map(ContainerPort::getContainerPort)
+            .findFirst()
+            .orElse(WorkerPodConstants.PORT);
+    var host = ip.indexOf(':') < 0 ? ip : "[" + ip + "]";
+    return "http://" + host + ":" + port + "/report";
+  }
+
+  /** Why a pod is not ready, and what to do about it. */
+  static Optional<String> failureReasonOf(Pod pod) {
+    var name = pod.getMetadata().getName();
+    return Optional.ofNullable(pod.getStatus()).stream()
+        .flatMap(
+            status ->
+                Stream.concat(
+                    status.getInitContainerStatuses().stream(),
+                    status.getContainerStatuses().stream()))
+        .filter(container -> !Boolean.TRUE.equals(container.getReady()))
+        .flatMap(container -> failureReasonOf(pod.getMetadata(), container).stream())
+        .findFirst()
+        .or(() -> unscheduled(pod).map(reason -> "pod " + name + " " + reason));
+  }
+
+  private static Optional<String> failureReasonOf(ObjectMeta pod, ContainerStatus container) {
+    var where = "container " + container.getName() + " of pod " + pod.getName();
+    var end =
+        in(container.getState(), ContainerState::getTerminated)
+            .or(() -> in(container.getLastState(), ContainerState::getTerminated))
+            .filter(ended -> !NORMAL_ENDS.contains(code(ended)));
+    var waiting =
+        in(container.getState(), ContainerState::getWaiting)
+            .filter(state -> state.getReason() != null && !STARTING.contains(state.getReason()));
+    if (waiting.isPresent() && !waiting.get().getReason().equals("CrashLoopBackOff")) {
+      var message = waiting.get().getMessage();
+      return Optional.of(
+          where
+              + " cannot start: "
+              + waiting.get().getReason()
+              + (message == null || message.isBlank() ? "" : ": " + message.strip())
+              + "; create what is missing, or correct the spec");
+    }
+    return end.map(ended -> where + " " + described(pod, container.getName(), ended))
+        .or(() -> waiting.map(state -> where + " ends again and again"));
+  }
+
+  private static <T> Optional<T> in(ContainerState state, Function<ContainerState, T> part) {
+    return Optional.ofNullable(state).map(part);
+  }
+
+  private static int code(ContainerStateTerminated end) {
+    return Optional.ofNullable(end.getExitCode()).orElse(0);
+  }
+
+  private static String described(ObjectMeta pod, String container, ContainerStateTerminated end) {
+    if ("OOMKilled".equals(end.getReason())) {
+      return "exceeded its memory limit; raise template.resources.limits.memory";
+    }
+    if (code(end) == HEAP_FULL && container.equals(WorkerPodConstants.CONTAINER)) {
+      return "ended because its heap was full; raise template.resources.limits.memory";
+    }
+    var problem = TerminationMessage.problemIn(end.getMessage()).map(text -> ": " + text);
+    return "ended with exit code "
+        + code(end)
+        + problem.orElse("")
+        + (code(end) == INVALID_SETTINGS && problem.isPresent()
+            ? "; correct the spec"
+            : "; kubectl logs -n %s %s -c %s --previous shows more"
+                .formatted(pod.getNamespace(), pod.getName(), container));
+  }
+
+  private static Optional<String> unscheduled(Pod pod) {
+    return Optional.ofNullable(pod.getStatus()).stream()
+        .flatMap(status -> status.getConditions().stream())
+        .filter(c -> "PodScheduled".equals(c.getType()) && "False".equals(c.getStatus()))
+        .map(
+            c ->
+                "cannot be scheduled: "
+                    + c.getMessage()
+                    + "; add a node, or lower template.resources.requests")
+        .findFirst();
+  }
+}

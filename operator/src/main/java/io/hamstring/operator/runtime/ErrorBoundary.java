@@ -1,0 +1,56 @@
+package io.hamstring.operator.runtime;
+
+import io.hamstring.operator.telemetry.PipelineKey;
+import java.util.Optional;
+import java.util.ServiceConfigurationError;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps an unexpected error in the pipeline that caused it, on threads that all pipelines share. It
+ * logs the error.
+ */
+public final class ErrorBoundary {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ErrorBoundary.class);
+
+  private ErrorBoundary() {}
+
+  /** The result of the work, or after an error that of {@code fallback}. */
+  public static <T> T call(
+      PipelineKey pipeline, Supplier<T> work, Function<Throwable, T> fallback) {
+    try {
+      return work.get();
+    } catch (RuntimeException
+        | LinkageError
+        | StackOverflowError
+        | AssertionError
+        | ServiceConfigurationError bug) {
+      LOG.atError()
+          .addKeyValue("namespace", pipeline.namespace())
+          .addKeyValue("pipeline", pipeline.name())
+          .setCause(bug)
+          .log(
+              "an unexpected error interrupted the check of a pipeline; its workers continue, and"
+                  + " the operator checks it again");
+      return fallback.apply(bug);
+    }
+  }
+
+  /** The result of the work; empty after an error. */
+  public static <T> Optional<T> attempt(PipelineKey pipeline, Supplier<T> work) {
+    return call(pipeline, () -> Optional.of(work.get()), bug -> Optional.empty());
+  }
+
+  /** Does work that has no result. */
+  public static void run(PipelineKey pipeline, Runnable work) {
+    attempt(
+        pipeline,
+        () -> {
+          work.run();
+          return true;
+        });
+  }
+}

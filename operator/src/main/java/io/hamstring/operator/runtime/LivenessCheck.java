@@ -1,0 +1,42 @@
+package io.hamstring.operator.runtime;
+
+import io.javaoperatorsdk.operator.health.InformerHealthIndicator;
+import java.time.Duration;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds the faults that only a restart of the operator repairs: a watch that has ended for good, or
+ * a blocked thread that all pipelines need. An outage of Kafka or of the API server is none.
+ */
+public final class LivenessCheck {
+
+  private static final Logger LOG = LoggerFactory.getLogger(LivenessCheck.class);
+
+  /** The checked threads wait for no server, so their tasks take milliseconds. */
+  private static final Duration MAX_TASK_TIME = Duration.ofMinutes(1);
+
+  private final Supplier<Stream<InformerHealthIndicator>> informers;
+  private final Supplier<Duration> longestRunningTask;
+
+  public LivenessCheck(
+      Supplier<Stream<InformerHealthIndicator>> informers, Supplier<Duration> longestRunningTask) {
+    this.informers = informers;
+    this.longestRunningTask = longestRunningTask;
+  }
+
+  /** Whether the operator can do its work; if not, the log says why. */
+  public boolean isLive() {
+    if (informers.get().anyMatch(informer -> informer.hasSynced() && !informer.isRunning())) {
+      LOG.error("a watch of the API server has ended for good; the operator needs a restart");
+      return false;
+    }
+    if (longestRunningTask.get().compareTo(MAX_TASK_TIME) > 0) {
+      LOG.error("the thread for fencing or for roles is blocked; the operator needs a restart");
+      return false;
+    }
+    return true;
+  }
+}

@@ -1,0 +1,126 @@
+package io.hamstring.operator.status;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.api.v1alpha1.HamstringPipelineSpec;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Base64;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+
+/**
+ * The spec with which the workers of a pipeline run. It is kept in {@code status.memory}, because
+ * an edit that cannot be applied replaces the only other copy.
+ *
+ * @param uid of the pipeline; a status that a backup restores into another resource does not count
+ * @param spec JSON, compressed with gzip and encoded with Base64
+ */
+public record AppliedSpec(String uid, long generation, String spec) {
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  /** More than the API server accepts for a whole object. */
+  private static final int MAX_BYTES = 4 << 20;
+
+  private static final String REFUSED = "UsedByAnotherPipeline";
+  private static final Set<String> NOT_APPLIED = Set.of(REFUSED, "SpecInvalid");
+
+  public AppliedSpec {
+    Objects.requireNonNull(spec, "spec");
+  }
+
+  /** The current spec of a pipeline. */
+  public static AppliedSpec of(HamstringPipeline resource) {
+    var bytes = new ByteArrayOutputStream();
+    try (var gzip = new GZIPOutputStream(bytes)) {
+      gzip.write(JSON.writeValueAsBytes(resource.getSpec()));
+    } catch (IOException impossible) {
+      throw new UncheckedIOException("a spec can always be written to memory", impossible);
+    }
+    return new AppliedSpec(
+        resource.getMetadata().getUid(),
+        generationOf(resource),
+        Base64.getEncoder().encodeToString(bytes.toByteArray()));
+  }
+
+  /** What was applied last according to the stored status; empty if nothing was. */
+  public static Optional<AppliedSpec> in(HamstringPipeline resource) {
+    return stored(resource)
+        .or(() -> isCurrentSpecRunning(resource) ? Optional.of(of(resource)) : Optional.empty());
+  }
+
+  private static Optional<AppliedSpec> stored(HamstringPipeline resource) {
+    return PersistedState.appliedIn(resource.getStatus())
+        .filter(applied -> Objects.equals(applied.uid, resource.getMetadata().getUid()));
+  }
+
+  /** Earlier releases store no spec, but their status shows whether the current one runs. */
+  private static boolean isCurrentSpecRunning(HamstringPipeline resource) {
+    var status = resource.getStatus();
+    return status != null
+        && status.stages != null
+        && Objects.equals(status.observedGeneration, generationOf(resource))
+        && status.stages.stream()
+            .anyMatch(stage -> stage.readyReplicas != null && stage.readyReplicas > 0)
+        && reasonsOf(resource).noneMatch(NOT_APPLIED::contains)
+        && PersistedState.appliedIn(status).isEmpty();
+  }
+
+  /**
+   * The pipeline with the spec whose exclusive names it has or is about to get; empty if they were
+   * refused.
+   */
+  public static Optional<HamstringPipeline> withEffectiveSpec(HamstringPipeline resource) {
+    var applied = stored(resource);
+    if (applied.isPresent()) {
+      return applied.get().restoreIn(resource);
+    }
+    return reasonsOf(resource).anyMatch(REFUSED::equals) ? Optional.empty() : Optional.of(resource);
+  }
+
+  /** The pipeline as it was when this spec was applied; empty if the spec is unreadable. */
+  public Optional<HamstringPipeline> restoreIn(HamstringPipeline resource) {
+    var metadata = resource.getMetadata();
+    var restored = new HamstringPipeline();
+    restored.setMetadata(
+        new ObjectMetaBuilder()
+            .withNamespace(metadata.getNamespace())
+            .withName(metadata.getName())
+            .withUid(uid)
+            .withGeneration(generation)
+            .build());
+    try {
+      restored.setSpec(generation == generationOf(resource) ? resource.getSpec() : decoded());
+      return Optional.of(restored);
+    } catch (IOException | IllegalArgumentException unreadable) {
+      return Optional.empty();
+    }
+  }
+
+  private HamstringPipelineSpec decoded() throws IOException {
+    try (var gzip =
+        new GZIPInputStream(new ByteArrayInputStream(Base64.getDecoder().decode(spec)))) {
+      return JSON.readValue(gzip.readNBytes(MAX_BYTES), HamstringPipelineSpec.class);
+    }
+  }
+
+  private static long generationOf(HamstringPipeline resource) {
+    return Objects.requireNonNullElse(resource.getMetadata().getGeneration(), 0L);
+  }
+
+  private static Stream<String> reasonsOf(HamstringPipeline resource) {
+    return Optional.ofNullable(resource.getStatus()).map(status -> status.conditions).stream()
+        .flatMap(List::stream)
+        .map(condition -> condition.reason)
+        .filter(Objects::nonNull);
+  }
+}

@@ -1,0 +1,200 @@
+package io.hamstring.operator.status;
+
+import io.fabric8.kubernetes.api.model.EventBuilder;
+import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.api.v1alpha1.HamstringPipelineStatus;
+import io.hamstring.api.v1alpha1.PipelineCondition;
+import io.hamstring.operator.fencing.AdminCallResult;
+import io.hamstring.operator.fencing.FencingTask;
+import io.hamstring.operator.resources.ResourceApplier;
+import io.hamstring.operator.spec.PipelineAnnotations;
+import io.hamstring.operator.symptom.ConditionStatus;
+import io.hamstring.operator.symptom.SymptomType;
+import io.hamstring.operator.telemetry.runtime.TelemetryPoller.PollListener.PartitionIncrease;
+import java.net.HttpURLConnection;
+import java.time.Clock;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Writes the Kubernetes Events of pipelines, and the same messages to the log. */
+public record EventRecorder(KubernetesClient client, Clock clock) {
+
+  private static final Logger LOG = LoggerFactory.getLogger(EventRecorder.class);
+
+  /** Limit of the Kubernetes API. */
+  private static final int MAX_MESSAGE = 1024;
+
+  /** Other conditions already have an Event for what these two summarize. */
+  private static final Set<String> SUMMARIES = Set.of("Healthy", "Stalled");
+
+  /**
+   * Records each condition whose status changed. Conditions that start healthy have no Event.
+   *
+   * @param stored the status before, or null
+   */
+  void conditionsChanged(
+      HamstringPipeline pipeline, HamstringPipelineStatus stored, HamstringPipelineStatus fresh) {
+    var before = new HashMap<String, PipelineCondition>();
+    if (stored != null && stored.conditions != null) {
+      stored.conditions.forEach(condition -> before.put(condition.type, condition));
+    }
+    for (var condition : fresh.conditions) {
+      if (isNews(before.get(condition.type), condition)) {
+        record(
+            pipeline,
+            condition.type + condition.status + condition.lastTransitionTime,
+            isBad(condition) ? "Warning" : "Normal",
+            condition.reason,
+            condition.type + " is " + condition.status + ": " + condition.message);
+      }
+    }
+  }
+
+  private static boolean isNews(PipelineCondition was, PipelineCondition is) {
+    if (SUMMARIES.contains(is.type)) {
+      return false;
+    }
+    if (was == null) {
+      return isBad(is);
+    }
+    // Symptoms become unknown and known again whenever information is missing for a while.
+    return !was.status.equals(is.status)
+        && (SymptomType.ofId(is.type).isEmpty() || isBad(is) || isBad(was));
+  }
+
+  private static boolean isBad(PipelineCondition condition) {
+    var isSymptom = SymptomType.ofId(condition.type).isPresent();
+    var bad = isSymptom ? ConditionStatus.TRUE : ConditionStatus.FALSE;
+    return condition.status.equals(bad.text()) && !condition.type.equals("Progressing");
+  }
+
+  public void partitionsAdded(HamstringPipeline pipeline, PartitionIncrease topic) {
+    warn(
+        pipeline,
+        topic.toString(),
+        "PartitionsAdded",
+        "topic %s now has %s partitions instead of %s; from now on, records with the same key may"
+            + " go to another partition",
+        topic.topic(),
+        topic.to(),
+        topic.from());
+  }
+
+  /** Records the result of a fencing task, unless it had nothing to do. */
+  public void workerFenced(HamstringPipeline pipeline, FencingTask task) {
+    var isRefused = task.lastFailure().kind() == AdminCallResult.Kind.FORBIDDEN;
+    if (!task.hasRemovedMember() && !isRefused) {
+      return;
+    }
+    var worker = task.deadWorker();
+    warn(
+        pipeline,
+        worker + " " + task.detectedAt(),
+        isRefused ? "FencingNotAuthorized" : "WorkerFenced",
+        "stage %s, pod %s (%s): fenced producers: %s, removed group members: %s, after %s ms%s",
+        worker.stage().stage(),
+        worker.pod(),
+        worker.cause().description(),
+        task.fencing().isFinal() ? 1 : 0,
+        task.hasRemovedMember() ? 1 : 0,
+        task.took().toMillis(),
+        isRefused ? "; the operator needs the permission " + task.lastFailure().detail() : "");
+  }
+
+  public void partitionsNotRemoved(HamstringPipeline pipeline, int from, int to) {
+    warn(
+        pipeline,
+        "fewer partitions " + from + " " + to + " " + pipeline.getMetadata().getGeneration(),
+        "PartitionsNotRemoved",
+        "spec.kafka.topics.partitions changed from %s to %s, but Kafka cannot remove partitions;"
+            + " existing topics keep theirs",
+        from,
+        to);
+  }
+
+  public void changeReverted(HamstringPipeline pipeline, String field) {
+    warn(
+        pipeline,
+        "reverted " + field,
+        "ChangeReverted",
+        "somebody changed %s, and the operator has restored it; change the HamstringPipeline"
+            + " instead, or set its annotation %s to true first",
+        field,
+        PipelineAnnotations.PAUSE);
+  }
+
+  public void crdOutdated(HamstringPipeline pipeline, String message) {
+    warn(pipeline, message, "CrdOutdated", "%s", message);
+  }
+
+  void statusRejected(HamstringPipeline pipeline, String error) {
+    warn(
+        pipeline,
+        error,
+        "StatusRejected",
+        "the API server rejects the status of this pipeline; correct the fields that it names, or"
+            + " apply the CRD of the operator's release: %s",
+        error);
+  }
+
+  private void warn(
+      HamstringPipeline pipeline, String id, String reason, String message, Object... values) {
+    record(pipeline, id, "Warning", reason, message.formatted(values));
+  }
+
+  /**
+   * Creates an Event. Failures are ignored.
+   *
+   * @param id identifies the change, so that a repeated attempt creates no second Event
+   */
+  private void record(
+      HamstringPipeline pipeline, String id, String type, String reason, String message) {
+    var metadata = pipeline.getMetadata();
+    var at = clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
+    var event =
+        new EventBuilder()
+            .withNewMetadata()
+            .withName(
+                metadata.getName() + "." + Integer.toHexString((metadata.getUid() + id).hashCode()))
+            .withNamespace(metadata.getNamespace())
+            .endMetadata()
+            .withInvolvedObject(
+                new ObjectReferenceBuilder()
+                    .withApiVersion(pipeline.getApiVersion())
+                    .withKind(pipeline.getKind())
+                    .withNamespace(metadata.getNamespace())
+                    .withName(metadata.getName())
+                    .withUid(metadata.getUid())
+                    .withResourceVersion(metadata.getResourceVersion())
+                    .build())
+            .withType(type)
+            .withReason(reason)
+            .withMessage(message.substring(0, Math.min(MAX_MESSAGE, message.length())))
+            .withFirstTimestamp(at)
+            .withLastTimestamp(at)
+            .withCount(1)
+            .withReportingComponent(ResourceApplier.FIELD_MANAGER)
+            .withReportingInstance(ResourceApplier.FIELD_MANAGER)
+            .withNewSource(ResourceApplier.FIELD_MANAGER, null)
+            .build();
+    try {
+      client.v1().events().resource(event).create();
+    } catch (KubernetesClientException refused) {
+      if (refused.getCode() == HttpURLConnection.HTTP_CONFLICT) {
+        return;
+      }
+      LOG.atDebug().setCause(refused).log("cannot create the Event");
+    }
+    LOG.atInfo()
+        .addKeyValue("namespace", metadata.getNamespace())
+        .addKeyValue("pipeline", metadata.getName())
+        .addKeyValue("reason", reason)
+        .log(event.getMessage());
+  }
+}

@@ -1,0 +1,172 @@
+package io.hamstring.operator.status;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import io.hamstring.api.v1alpha1.HamstringPipelineStatus;
+import io.hamstring.api.v1alpha1.PipelineCondition;
+import io.hamstring.operator.autoscaler.ScalingDecision;
+import io.hamstring.operator.condition.PipelineConditions;
+import io.hamstring.operator.condition.ReportedCondition;
+import io.hamstring.operator.observer.TelemetryConfig;
+import io.hamstring.operator.resources.Timestamps;
+import io.hamstring.operator.symptom.ConditionStatus;
+import io.hamstring.operator.symptom.ObservedCondition;
+import io.hamstring.operator.symptom.SymptomType;
+import io.hamstring.operator.telemetry.PersistedWindow;
+import io.hamstring.operator.telemetry.PipelineKey;
+import io.hamstring.operator.telemetry.TelemetryStore;
+import java.io.UncheckedIOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Reads and writes {@code status.memory}, the state that survives a restart of the operator and
+ * that the rest of the status does not contain. Unreadable parts are ignored.
+ */
+final class PersistedState {
+
+  private static final ObjectMapper MAPPER =
+      JsonMapper.builder()
+          .addModule(new JavaTimeModule())
+          .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
+          .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+          .defaultSetterInfo(JsonSetter.Value.forContentNulls(Nulls.FAIL))
+          .build();
+
+  /** What {@link PipelineConditions} adds to the message of the first stage. */
+  private static final String OTHER_STAGES = "; and \\d+ other stages?$";
+
+  private PersistedState() {}
+
+  @JsonInclude(JsonInclude.Include.NON_EMPTY)
+  record Document(
+      Map<String, Map<SymptomType, ReportedCondition>> symptoms,
+      Map<String, PersistedWindow> stages,
+      Map<String, ScalingDecision> scaling,
+      AppliedSpec applied) {
+
+    Document {
+      symptoms = symptoms == null ? Map.of() : symptoms;
+      stages = stages == null ? Map.of() : stages;
+      scaling = scaling == null ? Map.of() : scaling;
+    }
+  }
+
+  /** The status in its stored form, for comparisons. */
+  static ObjectNode asJson(HamstringPipelineStatus value) {
+    return MAPPER.valueToTree(value);
+  }
+
+  /** The document for the status; null if there is nothing to remember. */
+  static String of(PipelineState state, TelemetryStore telemetryStore) {
+    var symptoms = state.conditions().activeSymptoms();
+    var pipeline = state.pipeline().orElseThrow();
+    var stages = new TreeMap<String, PersistedWindow>();
+    for (var stage : pipeline.stages()) {
+      telemetryStore
+          .persistedWindowOf(TelemetryConfig.keyOf(pipeline).stage(stage.name()))
+          // More lost memberships than the threshold do not change the condition.
+          .map(window -> window.withLosses(pipeline.alerts().membershipLosses()))
+          .filter(window -> window.noCommitSince() != null || !window.losses().isEmpty())
+          .ifPresent(window -> stages.put(stage.name(), window));
+    }
+    var scaling = new TreeMap<>(state.scalingPlan().scaling());
+    var applied = state.outcome().appliedSpec();
+    if (applied == null && symptoms.isEmpty() && stages.isEmpty() && scaling.isEmpty()) {
+      return null;
+    }
+    try {
+      return MAPPER.writeValueAsString(new Document(symptoms, stages, scaling, applied));
+    } catch (JsonProcessingException impossible) {
+      throw new UncheckedIOException("these values can always be written", impossible);
+    }
+  }
+
+  /** It is read on its own, so that a symptom of a later release does not hide it. */
+  static Optional<AppliedSpec> appliedIn(HamstringPipelineStatus status) {
+    if (status == null || status.memory == null) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.ofNullable(
+          MAPPER.treeToValue(MAPPER.readTree(status.memory).get("applied"), AppliedSpec.class));
+    } catch (JsonProcessingException notOurs) {
+      return Optional.empty();
+    }
+  }
+
+  static Optional<ScalingDecision> scalingIn(HamstringPipelineStatus status, String stage) {
+    return Optional.ofNullable(document(status).scaling().get(stage));
+  }
+
+  /** The stored conditions; {@code status} may be null. */
+  static PipelineConditions conditionsIn(HamstringPipelineStatus status, List<String> stages) {
+    if (status == null) {
+      return PipelineConditions.notObserved();
+    }
+    var reported = new LinkedHashMap<String, ReportedCondition>();
+    for (var condition :
+        Optional.ofNullable(status.conditions).orElse(List.<PipelineCondition>of())) {
+      var known = ConditionStatus.of(condition.status);
+      var since = Timestamps.parse(condition.lastTransitionTime);
+      if (known.isPresent() && since.isPresent()) {
+        var observed = ObservedCondition.of(known.get(), condition.reason, condition.message);
+        reported.put(condition.type, new ReportedCondition(observed, since.get()));
+      }
+    }
+    var symptoms = document(status).symptoms();
+    symptoms.forEach(
+        (stage, active) ->
+            active.replaceAll(
+                (type, stored) -> withMessage(stage, stored, reported.get(type.id()))));
+    return PipelineConditions.restored(
+        reported, Optional.ofNullable(status.observedGeneration).orElse(0L), stages, symptoms);
+  }
+
+  /** The document has no messages. The condition of the pipeline has the one of its worst stage. */
+  private static ReportedCondition withMessage(
+      String stage, ReportedCondition stored, ReportedCondition ofPipeline) {
+    var message = ofPipeline == null ? "" : ofPipeline.observed().message();
+    var isOfStage = message.contains("stage " + stage);
+    return new ReportedCondition(
+        ObservedCondition.alert(
+                stored.observed().reason(),
+                0,
+                isOfStage ? message.replaceAll(OTHER_STAGES, "") : "")
+            .stoppingStage(stored.observed().stopsStage()),
+        stored.since(),
+        stored.pendingStatus(),
+        stored.pendingSince());
+  }
+
+  static void restoreWindows(
+      HamstringPipelineStatus status, PipelineKey pipeline, TelemetryStore telemetryStore) {
+    document(status)
+        .stages()
+        .forEach((stage, window) -> telemetryStore.restoreWindow(pipeline.stage(stage), window));
+  }
+
+  private static Document document(HamstringPipelineStatus status) {
+    var nothing = new Document(null, null, null, null);
+    if (status == null || status.memory == null) {
+      return nothing;
+    }
+    try {
+      var document = MAPPER.readValue(status.memory, Document.class);
+      return document == null ? nothing : document;
+    } catch (JsonProcessingException notOurs) {
+      return nothing;
+    }
+  }
+}

@@ -1,0 +1,137 @@
+package io.hamstring.operator.status;
+
+import io.hamstring.operator.fencing.AdminCallResult;
+import io.hamstring.operator.fencing.FencingTask;
+import io.hamstring.operator.symptom.ConditionStatus;
+import io.hamstring.operator.telemetry.PipelineKey;
+import io.hamstring.operator.telemetry.StageObservation.StageLag;
+import io.hamstring.operator.telemetry.TelemetryStore;
+import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.Timer;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.prometheus.metrics.model.registry.MultiCollector;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.Labels;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.function.Supplier;
+
+/**
+ * Metrics of all pipelines. An unknown value has no series. The gauges are created for each
+ * request, because permanent meters would need 10% of the operator's memory.
+ */
+public final class PipelineMetrics implements MultiCollector {
+
+  private final PrometheusMeterRegistry registry;
+  private final Supplier<Map<PipelineKey, PipelineState>> states;
+  private final TelemetryStore telemetryStore;
+  private final Timer pollTimer;
+  private final ConcurrentMap<PipelineKey, Set<Meter>> fencingTimers = new ConcurrentHashMap<>();
+
+  public PipelineMetrics(
+      PrometheusMeterRegistry registry,
+      Supplier<Map<PipelineKey, PipelineState>> states,
+      TelemetryStore telemetryStore) {
+    this.registry = registry;
+    this.states = states;
+    this.telemetryStore = telemetryStore;
+    this.pollTimer =
+        Timer.builder("hamstring_cluster_poll")
+            .description("duration of one poll of a Kafka cluster, including its evaluation")
+            .register(registry);
+    registry.getPrometheusRegistry().register(this);
+  }
+
+  public void recordPollDuration(Duration time) {
+    pollTimer.record(time);
+  }
+
+  public void recordFencing(FencingTask task) {
+    var stage = task.deadWorker().stage();
+    var timer =
+        Timer.builder("hamstring_fencing")
+            .description(
+                "time from the detection of a dead worker until it is fenced and removed from its group")
+            .tag("namespace", stage.pipeline().namespace())
+            .tag("pipeline", stage.pipeline().name())
+            .tag("stage", stage.stage())
+            .tag("cause", task.deadWorker().cause().label())
+            .tag("result", resultOf(task))
+            .register(registry);
+    fencingTimers
+        .computeIfAbsent(stage.pipeline(), key -> ConcurrentHashMap.newKeySet())
+        .add(timer);
+    timer.record(task.took());
+  }
+
+  private static String resultOf(FencingTask task) {
+    if (task.lastFailure().kind() == AdminCallResult.Kind.FORBIDDEN) {
+      return "not_authorized";
+    }
+    if (task.lastFailure().kind() == AdminCallResult.Kind.FAILED) {
+      return "failed";
+    }
+    return task.hasRemovedMember() ? "removed" : "nothing_left";
+  }
+
+  public void forget(PipelineKey pipeline) {
+    var gone = fencingTimers.remove(pipeline);
+    if (gone != null) {
+      gone.forEach(registry::remove);
+    }
+  }
+
+  @Override
+  public MetricSnapshots collect() {
+    var conditions =
+        gauge("hamstring_pipeline_condition", "1 for the current status of a condition, else 0");
+    var workers = gauge("hamstring_stage_workers", "wanted and ready workers of a stage");
+    var lags = gauge("hamstring_stage_lag", "records that can be read and are not processed yet");
+    var blockedOffsets =
+        gauge(
+            "hamstring_stage_blocked_offsets",
+            "offsets that consumers cannot read yet because of open transactions");
+    for (var entry : states.get().entrySet()) {
+      var key = entry.getKey();
+      var pipeline = Labels.of("namespace", key.namespace(), "pipeline", key.name());
+      for (var condition : entry.getValue().conditions().conditions().entrySet()) {
+        var labels = pipeline.add("condition", condition.getKey());
+        var current = condition.getValue().observed().status();
+        for (var status : ConditionStatus.values()) {
+          var name = status.text().toLowerCase(Locale.ROOT);
+          add(conditions, labels.add("status", name), current == status ? 1 : 0);
+        }
+      }
+      for (var stage : entry.getValue().workers()) {
+        var labels = pipeline.add("stage", stage.stage());
+        add(workers, labels.add("state", "wanted"), stage.wanted());
+        add(workers, labels.add("state", "ready"), stage.ready());
+        telemetryStore
+            .of(key.stage(stage.stage()))
+            .map(window -> window.latest().lag())
+            .filter(StageLag::isComplete)
+            .ifPresent(
+                lag -> {
+                  add(lags, labels, lag.total().value());
+                  add(blockedOffsets, labels, lag.blockedByTransaction());
+                });
+      }
+    }
+    return MetricSnapshots.of(
+        conditions.build(), workers.build(), lags.build(), blockedOffsets.build());
+  }
+
+  private static GaugeSnapshot.Builder gauge(String name, String help) {
+    return GaugeSnapshot.builder().name(name).help(help);
+  }
+
+  private static void add(GaugeSnapshot.Builder gauge, Labels labels, double value) {
+    gauge.dataPoint(GaugeDataPointSnapshot.builder().labels(labels).value(value).build());
+  }
+}

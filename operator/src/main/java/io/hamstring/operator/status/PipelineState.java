@@ -1,0 +1,114 @@
+package io.hamstring.operator.status;
+
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.api.v1alpha1.HamstringPipelineStatus;
+import io.hamstring.operator.autoscaler.ScalingPlan;
+import io.hamstring.operator.condition.PipelineConditions;
+import io.hamstring.operator.condition.ReconcileBlocker;
+import io.hamstring.operator.condition.StageWorkerStatus;
+import io.hamstring.operator.resources.ApplyResult;
+import io.hamstring.operator.spec.Pipeline;
+import io.hamstring.operator.spec.SpecResolution;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Everything that the operator knows about a pipeline. Immutable.
+ *
+ * @param workers numbers of workers by stage, in the order of the spec
+ * @param written the stored status
+ */
+public record PipelineState(
+    ReconcileOutcome outcome,
+    List<StageWorkerStatus> workers,
+    ScalingPlan scalingPlan,
+    PipelineConditions conditions,
+    WrittenStatus written) {
+
+  /**
+   * @param resource the reconciled resource, without spec and status
+   * @param runningPipeline what the workers run with, or null
+   * @param appliedSpec the spec that was applied last, or null
+   * @param failuresSince since when each apply has failed, or null
+   */
+  public record ReconcileOutcome(
+      HamstringPipeline resource,
+      SpecResolution specResolution,
+      Pipeline runningPipeline,
+      AppliedSpec appliedSpec,
+      ApplyResult applyResult,
+      Instant failuresSince,
+      ReconcileBlocker reconcileBlocker) {
+
+    /** Temporary failures are reported after this time. */
+    private static final Duration FAILURE_GRACE_PERIOD = Duration.ofSeconds(30);
+
+    public ReconcileOutcome {
+      var metadata = resource.getMetadata();
+      resource = new HamstringPipeline();
+      resource.setMetadata(
+          new ObjectMetaBuilder()
+              .withNamespace(metadata.getNamespace())
+              .withName(metadata.getName())
+              .withUid(metadata.getUid())
+              .withGeneration(metadata.getGeneration())
+              .withResourceVersion(metadata.getResourceVersion())
+              .build());
+    }
+
+    long generation() {
+      return Optional.ofNullable(resource.getMetadata().getGeneration()).orElse(0L);
+    }
+
+    /** Whether the cluster has all resources of the latest spec. */
+    public boolean isApplied() {
+      return specResolution.pipeline().isPresent()
+          && reconcileBlocker.isNone()
+          && applyResult.isSuccess();
+    }
+
+    /** The failures of the last apply to report in the status. */
+    List<String> applyProblems(Instant now) {
+      var problems = new ArrayList<>(applyResult.rejected());
+      if (failuresSince != null && !now.isBefore(failuresSince.plus(FAILURE_GRACE_PERIOD))) {
+        problems.addAll(applyResult.transientFailures());
+      }
+      return problems;
+    }
+  }
+
+  /**
+   * @param status the stored status, or null
+   * @param at when it was last written
+   * @param version resource version after the operator's last write, or 0
+   */
+  public record WrittenStatus(HamstringPipelineStatus status, Instant at, long version) {
+
+    static long versionOf(HamstringPipeline resource) {
+      return Optional.ofNullable(resource.getMetadata().getResourceVersion())
+          .map(Long::parseLong)
+          .orElse(0L);
+    }
+  }
+
+  public Optional<Pipeline> pipeline() {
+    return Optional.ofNullable(outcome.runningPipeline());
+  }
+
+  /** The generation that was applied last; while reconciliation is paused, it does not change. */
+  long observedGeneration() {
+    return outcome.reconcileBlocker().kind() == ReconcileBlocker.Kind.PAUSED
+        ? Optional.ofNullable(written.status())
+            .map(s -> s.observedGeneration)
+            .orElse(outcome.generation())
+        : outcome.generation();
+  }
+
+  public PipelineState with(WrittenStatus newer) {
+    return new PipelineState(outcome, workers, scalingPlan, conditions, newer);
+  }
+}

@@ -1,0 +1,219 @@
+package io.hamstring.operator.status;
+
+import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.operator.autoscaler.ScalingPlan;
+import io.hamstring.operator.autoscaler.ScalingPlanner;
+import io.hamstring.operator.condition.PipelineConditions;
+import io.hamstring.operator.condition.PipelineObservation;
+import io.hamstring.operator.condition.PipelineObservation.Activity;
+import io.hamstring.operator.condition.StageWorkerStatus;
+import io.hamstring.operator.condition.StageWorkerStatus.Rollout;
+import io.hamstring.operator.observer.TelemetryConfig;
+import io.hamstring.operator.resources.ManagedPipelines;
+import io.hamstring.operator.resources.WorkerPodCache;
+import io.hamstring.operator.rollout.RolloutPlanner;
+import io.hamstring.operator.runtime.ErrorBoundary;
+import io.hamstring.operator.spec.Pipeline;
+import io.hamstring.operator.status.PipelineState.ReconcileOutcome;
+import io.hamstring.operator.status.PipelineState.WrittenStatus;
+import io.hamstring.operator.symptom.ObservedCondition;
+import io.hamstring.operator.symptom.SymptomEvaluator;
+import io.hamstring.operator.symptom.SymptomEvaluator.MonitoredStage;
+import io.hamstring.operator.symptom.SymptomType;
+import io.hamstring.operator.telemetry.MaybeUnknownLong;
+import io.hamstring.operator.telemetry.TelemetryStore;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Computes the next state of a pipeline from a reconciliation or from new observations. It stores
+ * no state.
+ */
+public final class StateEvaluator {
+
+  private final TelemetryStore telemetryStore;
+  private final WorkerPodCache workerPodCache;
+  private final TelemetryConfig telemetryConfig;
+  private final ScalingPlanner scalingPlanner;
+  private final RolloutPlanner rolloutPlanner;
+
+  public StateEvaluator(
+      TelemetryStore telemetryStore,
+      WorkerPodCache workerPodCache,
+      TelemetryConfig telemetryConfig,
+      ScalingPlanner scalingPlanner,
+      RolloutPlanner rolloutPlanner) {
+    this.telemetryStore = telemetryStore;
+    this.workerPodCache = workerPodCache;
+    this.telemetryConfig = telemetryConfig;
+    this.scalingPlanner = scalingPlanner;
+    this.rolloutPlanner = rolloutPlanner;
+  }
+
+  /**
+   * The plan of the last poll, or before it the plan of an earlier operator.
+   *
+   * @param before null before the first reconciliation
+   */
+  public ScalingPlan scalingPlan(
+      PipelineState before, HamstringPipeline resource, Pipeline pipeline, Instant now) {
+    var isObserved = before != null && before.pipeline().isPresent();
+    var stored = isObserved ? null : resource.getStatus();
+    var initial =
+        new ScalingPlan(
+            scalingPlanner.initialDecisions(
+                pipeline,
+                stage -> PersistedState.scalingIn(stored, stage),
+                workersOf(pipeline),
+                now),
+            rolloutPlanner.initialHalts(pipeline));
+    return isObserved ? before.scalingPlan().withDefaultsFrom(initial) : initial;
+  }
+
+  /**
+   * The state after a reconciliation.
+   *
+   * @param before null for the first one, which continues from the stored status
+   */
+  public PipelineState afterReconcile(
+      PipelineState before, HamstringPipeline resource, ReconcileOutcome outcome, Instant now) {
+    if (before == null) {
+      PersistedState.restoreWindows(
+          resource.getStatus(), ManagedPipelines.keyOf(resource), telemetryStore);
+    }
+    var running = outcome.runningPipeline();
+    var written = written(resource, before, now);
+    var workers = workersOf(running);
+    // Until now, there may have been no stages to observe.
+    var isFirstObservation = before == null || before.pipeline().isEmpty() && running != null;
+    var names = workers.stream().map(StageWorkerStatus::stage).toList();
+    return observe(
+        outcome,
+        workers,
+        running == null ? ScalingPlan.NONE : scalingPlan(before, resource, running, now),
+        isFirstObservation
+            ? PersistedState.conditionsIn(written.status(), names)
+            : before.conditions(),
+        written,
+        now);
+  }
+
+  /**
+   * The status that the operator wrote last is valid until somebody else changes the resource. The
+   * API server may have dropped fields that its CRD lacks, and would do so again. The values of an
+   * earlier operator are as recent as our own.
+   */
+  private static WrittenStatus written(
+      HamstringPipeline resource, PipelineState before, Instant now) {
+    var stored = resource.getStatus();
+    if (before == null) {
+      return new WrittenStatus(stored, stored == null ? Instant.EPOCH : now, 0);
+    }
+    return WrittenStatus.versionOf(resource) > before.written().version()
+        ? new WrittenStatus(stored, before.written().at(), before.written().version())
+        : before.written();
+  }
+
+  /** The state after a poll, with new decisions about scaling and rollouts. */
+  public PipelineState afterPoll(PipelineState before, Instant now) {
+    var pipeline = before.outcome().runningPipeline();
+    var workers = workersOf(pipeline);
+    var plan = before.scalingPlan();
+    if (pipeline != null) {
+      var key = TelemetryConfig.keyOf(pipeline);
+      workers.stream()
+          .filter(stage -> stage.wanted() == 0)
+          .forEach(stage -> telemetryStore.markWithoutWorkers(key.stage(stage.stage())));
+      plan =
+          new ScalingPlan(
+              scalingPlanner.nextDecisions(pipeline, plan, workers, now),
+              rolloutPlanner.nextHalts(pipeline, plan.rolloutHaltReasons(), workers, now));
+    }
+    return observe(before.outcome(), workers, plan, before.conditions(), before.written(), now);
+  }
+
+  private List<StageWorkerStatus> workersOf(Pipeline pipeline) {
+    return pipeline == null ? List.of() : workerPodCache.statusOf(pipeline);
+  }
+
+  private PipelineState observe(
+      ReconcileOutcome outcome,
+      List<StageWorkerStatus> counted,
+      ScalingPlan scalingPlan,
+      PipelineConditions before,
+      WrittenStatus written,
+      Instant now) {
+    var pipeline = outcome.runningPipeline();
+    var workers =
+        counted.stream()
+            .map(
+                stage ->
+                    stage.rollout() == Rollout.DRAINING
+                        ? draining(pipeline, stage)
+                        : stage.withRolloutHalted(scalingPlan.rolloutHaltReason(stage.stage())))
+            .toList();
+    var conditions =
+        before.afterObservation(
+            new PipelineObservation(
+                outcome.generation(),
+                activity(pipeline, workers),
+                outcome.specResolution().problems(),
+                outcome.specResolution().warnings(),
+                outcome.applyProblems(now),
+                outcome.reconcileBlocker(),
+                workers,
+                symptoms(pipeline, workers, now)),
+            telemetryConfig.timeScale(),
+            now);
+    return new PipelineState(outcome, workers, scalingPlan, conditions, written);
+  }
+
+  private static Activity activity(Pipeline pipeline, List<StageWorkerStatus> workers) {
+    if (pipeline != null && pipeline.suspend()) {
+      return Activity.SUSPENDED;
+    }
+    return pipeline != null && workers.stream().allMatch(stage -> stage.wanted() == 0)
+        ? Activity.SCALED_TO_ZERO
+        : Activity.ACTIVE;
+  }
+
+  private StageWorkerStatus draining(Pipeline pipeline, StageWorkerStatus workers) {
+    var lag =
+        telemetryStore
+            .of(TelemetryConfig.keyOf(pipeline).stage(workers.stage()))
+            .map(window -> window.latest().lag().total())
+            .filter(MaybeUnknownLong::isKnown);
+    return workers.withDraining(lag.map(MaybeUnknownLong::toString).orElse("unknown number of"));
+  }
+
+  private Map<String, Map<SymptomType, ObservedCondition>> symptoms(
+      Pipeline pipeline, List<StageWorkerStatus> workers, Instant now) {
+    var symptoms = new TreeMap<String, Map<SymptomType, ObservedCondition>>();
+    for (int i = 0; i < workers.size(); i++) {
+      var stage = pipeline.stages().get(i);
+      if (workers.get(i).wanted() > 0) {
+        var monitored =
+            new MonitoredStage(
+                pipeline.namespace(),
+                stage.name(),
+                stage.objectName(),
+                stage.settings().stage().onPoison().deadLetterTopic());
+        var thresholds = telemetryConfig.thresholds(pipeline);
+        var ofStage =
+            telemetryStore
+                .of(TelemetryConfig.keyOf(pipeline).stage(stage.name()))
+                .flatMap(
+                    window ->
+                        ErrorBoundary.attempt(
+                            TelemetryConfig.keyOf(pipeline),
+                            () -> SymptomEvaluator.evaluate(monitored, window, thresholds, now)))
+                .orElseGet(() -> SymptomEvaluator.notObserved(stage.name()));
+        ofStage.put(SymptomType.WORKERS_NOT_READY, workers.get(i).symptom(now));
+        symptoms.put(stage.name(), ofStage);
+      }
+    }
+    return symptoms;
+  }
+}

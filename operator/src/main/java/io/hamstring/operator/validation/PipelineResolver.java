@@ -1,0 +1,127 @@
+package io.hamstring.operator.validation;
+
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.operator.resources.ApiErrors;
+import io.hamstring.operator.resources.ManagedPipelines;
+import io.hamstring.operator.resources.RoleTokenKeyStore;
+import io.hamstring.operator.resources.SecretWatcher;
+import io.hamstring.operator.resources.SecretWatcher.SpecVersion;
+import io.hamstring.operator.rollout.DrainPlanner;
+import io.hamstring.operator.runtime.ErrorBoundary;
+import io.hamstring.operator.spec.Pipeline;
+import io.hamstring.operator.spec.SpecResolution;
+import io.hamstring.operator.status.AppliedSpec;
+import io.hamstring.operator.status.PipelineState.ReconcileOutcome;
+import io.hamstring.operator.telemetry.PipelineKey;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Turns a stored spec into a pipeline with its Secrets, its standby workers and its draining
+ * stages.
+ */
+public final class PipelineResolver {
+
+  private static final Logger LOG = LoggerFactory.getLogger(PipelineResolver.class);
+
+  private final Function<HamstringPipeline, SpecResolution> specResolver;
+  private final SecretWatcher secrets;
+  private final RoleTokenKeyStore roleTokens;
+
+  public PipelineResolver(
+      Function<HamstringPipeline, SpecResolution> specResolver,
+      SecretWatcher secrets,
+      RoleTokenKeyStore roleTokens) {
+    this.specResolver = specResolver;
+    this.secrets = secrets;
+    this.roleTokens = roleTokens;
+  }
+
+  /** Checks the spec alone. An unexpected error is a problem of this spec. */
+  public SpecResolution validate(HamstringPipeline resource) {
+    return ErrorBoundary.call(
+        ManagedPipelines.keyOf(resource),
+        () -> specResolver.apply(resource),
+        PipelineResolver::uncheckable);
+  }
+
+  private static SpecResolution uncheckable(Throwable bug) {
+    var problem = "spec: cannot be checked (%s); undo the last edit, and report the operator's log";
+    return SpecResolution.invalid(
+        List.of(problem.formatted(bug.getClass().getSimpleName())), List.of());
+  }
+
+  /**
+   * Adds to the latest spec what the cluster knows.
+   *
+   * @throws KubernetesClientException if the API server fails
+   */
+  public SpecResolution complete(
+      HamstringPipeline resource, SpecResolution valid, DrainPlanner drain) {
+    var withSecrets = secrets.resolve(ManagedPipelines.keyOf(resource), SpecVersion.LATEST, valid);
+    return drain.complete(resource, roleTokens.withoutStandbyIfKeyMissing(withSecrets));
+  }
+
+  /**
+   * The pipeline that runs with an applied spec; empty if the operator lacks its credentials for
+   * Kafka.
+   */
+  public Optional<Pipeline> restore(
+      HamstringPipeline resource, AppliedSpec applied, DrainPlanner drain) {
+    var key = ManagedPipelines.keyOf(resource);
+    try {
+      return applied
+          .restoreIn(resource)
+          .flatMap(earlier -> validate(earlier).pipeline())
+          .flatMap(pipeline -> withAvailableSecrets(key, pipeline))
+          .map(this::withAvailableStandbys)
+          .map(pipeline -> drain.complete(resource, valid(pipeline)).pipeline().orElse(pipeline));
+    } catch (KubernetesClientException outage) {
+      LOG.warn("cannot read the Secrets of {}: {}", key, ApiErrors.messageOf(outage));
+      return Optional.empty();
+    }
+  }
+
+  /** Supervision does not need the Secrets that only the workers read. */
+  private Optional<Pipeline> withAvailableSecrets(PipelineKey key, Pipeline pipeline) {
+    return withSecrets(key, pipeline)
+        .or(
+            () ->
+                withSecrets(key, pipeline.with(List.of()))
+                    .map(bare -> bare.with(pipeline.stages())));
+  }
+
+  private Optional<Pipeline> withSecrets(PipelineKey key, Pipeline pipeline) {
+    return secrets.resolve(key, SpecVersion.APPLIED, valid(pipeline)).pipeline();
+  }
+
+  private Pipeline withAvailableStandbys(Pipeline pipeline) {
+    try {
+      return roleTokens.withoutStandbyIfKeyMissing(valid(pipeline)).pipeline().orElseThrow();
+    } catch (KubernetesClientException outage) {
+      // Polls and fencing do not need the key.
+      return pipeline;
+    }
+  }
+
+  private static SpecResolution valid(Pipeline pipeline) {
+    return SpecResolution.of(pipeline, List.of());
+  }
+
+  /** The latest spec runs, so the Secrets of an earlier one no longer matter. */
+  public void onApplied(PipelineKey key) {
+    secrets.forget(key, SpecVersion.APPLIED);
+  }
+
+  /** Whether a Secret could not be read. No event reports when that changes. */
+  public boolean lacksSecret(PipelineKey key, SpecResolution latest, ReconcileOutcome outcome) {
+    var running = outcome.runningPipeline();
+    return secrets.hasForbiddenSecret(key)
+        || roleTokens.isKeyMissing(latest)
+        || running != null && roleTokens.isKeyMissing(valid(running));
+  }
+}

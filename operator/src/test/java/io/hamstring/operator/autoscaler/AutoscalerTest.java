@@ -1,0 +1,184 @@
+package io.hamstring.operator.autoscaler;
+
+import static io.hamstring.operator.telemetry.StageObservations.T0;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hamstring.operator.autoscaler.ScalingDecision.ScalingReason;
+import io.hamstring.operator.spec.ReplicaPolicy.Autoscaled;
+import io.hamstring.operator.telemetry.MaybeUnknownLong;
+import java.time.Duration;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class AutoscalerTest {
+
+  private static final Autoscaler SCALER = new Autoscaler(Duration.ofMinutes(5));
+
+  private static Autoscaled bounds(int min, int max) {
+    return new Autoscaled(min, max, Duration.ofSeconds(60), false, OptionalInt.empty());
+  }
+
+  private static StageLoad load(int partitions, double arriving, long lag) {
+    return new StageLoad(
+        partitions,
+        MaybeUnknownLong.of(lag),
+        OptionalDouble.of(arriving),
+        OptionalDouble.empty(),
+        "");
+  }
+
+  private static ScalingDecision with(int workers, Double rate) {
+    return new ScalingDecision(workers, ScalingReason.FITS, "", T0, rate, null, 0, null);
+  }
+
+  private static ScalingDecision next(
+      Autoscaled bounds, StageLoad load, ScalingDecision before, long second) {
+    return SCALER.decide(bounds, load, before, T0.plusSeconds(second));
+  }
+
+  @ParameterizedTest(
+      name = "{0}-{1} workers, {2} partitions, {3}/s arrive, {4} wait, one does {5}/s: {6}")
+  @CsvSource(
+      textBlock =
+          """
+          # what arrives, and what waits within a minute
+          1, 6, 6,   90,     0, 100, 1
+          1, 6, 6,  100,     0, 100, 1
+          1, 6, 6,  101,     0, 100, 2
+          1, 6, 6,   60,  6000, 100, 2
+          # the busiest worker must keep up with its whole partitions: 4 of 6 would not
+          1, 6, 6,  310,     0, 100, 6
+          1, 6, 6,  300,     0, 100, 3
+          1, 9, 12, 310,     0, 100, 4
+          1, 9, 12, 410,     0, 100, 6
+          # never more than there are partitions, or than the spec allows, or fewer
+          1, 9, 6, 9999,     0, 100, 6
+          1, 5, 6, 9999,     0, 100, 3
+          4, 9, 6, 9999, 99999, 100, 6
+          2, 9, 6,    0,     0, 100, 2
+          1, 1, 6, 9999,     0, 100, 1
+          # one partition keeps one worker busy at most
+          1, 9, 1, 9999,     0, 100, 1
+          """)
+  void numberOfWorkersFollowsTheLoad(
+      int min, int max, int partitions, double arriving, long lag, double rate, int expected) {
+    var state = next(bounds(min, max), load(partitions, arriving, lag), with(min, rate), 0);
+
+    assertThat(state.replicas()).isEqualTo(expected);
+    assertThat(state.reason()).isEqualTo(expected == min ? ScalingReason.FITS : ScalingReason.GREW);
+  }
+
+  @Test
+  void scalesDownOnlyAfterFewerWorkersWereEnoughForTheWholeDelay() {
+    var bounds = bounds(1, 6);
+    var state = with(6, 100.0);
+
+    state = next(bounds, load(6, 50, 0), state, 0);
+    state = next(bounds, load(6, 150, 0), state, 100);
+    state = next(bounds, load(6, 50, 0), state, 299);
+    assertThat(state.replicas()).isEqualTo(6);
+    assertThat(state.reason()).isEqualTo(ScalingReason.WAITS);
+
+    state = next(bounds, load(6, 50, 0), state, 300);
+    assertThat(state.replicas()).as("the most that was needed meanwhile").isEqualTo(2);
+    assertThat(state.reason()).isEqualTo(ScalingReason.SHRANK);
+  }
+
+  @Test
+  void loadPeakRestartsTheScaleDownDelay() {
+    var bounds = bounds(1, 6);
+
+    var state = next(bounds, load(6, 50, 0), with(6, 100.0), 0);
+    state = next(bounds, load(6, 600, 0), state, 290);
+    state = next(bounds, load(6, 50, 0), state, 300);
+
+    assertThat(state.replicas()).isEqualTo(6);
+    assertThat(state.fewerNeededSince()).isEqualTo(T0.plusSeconds(300));
+  }
+
+  @Test
+  void noScalingWhileLagIsUnknownOrWorkersChange() {
+    var unknown =
+        new StageLoad(
+            6,
+            MaybeUnknownLong.unknown("no leader"),
+            OptionalDouble.of(9999),
+            OptionalDouble.empty(),
+            "");
+    var unsettled = load(6, 9999, 99_999).withUnstableReason("w-1 is recovering");
+
+    var blind = next(bounds(1, 6), unknown, with(2, 100.0), 0);
+    var waiting = next(bounds(1, 6), unsettled, with(2, 100.0), 0);
+
+    assertThat(blind.replicas()).isEqualTo(2);
+    assertThat(blind.reason()).isEqualTo(ScalingReason.LAG_UNKNOWN);
+    assertThat(blind.message()).contains("no leader");
+    assertThat(waiting.replicas()).isEqualTo(2);
+    assertThat(waiting.reason()).isEqualTo(ScalingReason.UNSETTLED);
+    assertThat(waiting.message()).contains("w-1 is recovering");
+  }
+
+  @Test
+  void workerThatNeverStartsDoesNotStopTheAutoscaler() {
+    var idle = load(12, 0, 0).withUnstableReason("11 of 12 workers are ready and up to date");
+    var busy = load(12, 900, 0).withUnstableReason("11 of 12 workers are ready and up to date");
+    var state = with(6, 100.0);
+
+    for (int second = 0; second < 600; second += 5) {
+      state = next(bounds(1, 12), idle, state, second);
+      assertThat(state.replicas()).isEqualTo(6);
+    }
+    state = next(bounds(1, 12), idle, state, 600);
+    assertThat(state.replicas()).isEqualTo(1);
+
+    assertThat(next(bounds(1, 12), busy, state, 610).reason())
+        .as("it waits again for the workers that it has just changed")
+        .isEqualTo(ScalingReason.UNSETTLED);
+  }
+
+  @Test
+  void newLimitsApplyAtOnce() {
+    var unknown =
+        new StageLoad(
+            6,
+            MaybeUnknownLong.unknown("no leader"),
+            OptionalDouble.empty(),
+            OptionalDouble.empty(),
+            "");
+
+    assertThat(next(bounds(1, 3), unknown, with(6, null), 0).replicas()).isEqualTo(3);
+    assertThat(next(bounds(4, 6), unknown, with(2, null), 0).replicas()).isEqualTo(4);
+  }
+
+  @Test
+  void withoutARateOneWorkerAtATimeIsRemoved() {
+    var backlog = next(bounds(1, 6), load(6, 100, 5000), with(2, null), 0);
+    var none = next(bounds(1, 6), load(6, 100, 10), with(6, null), 0);
+
+    assertThat(backlog.reason()).isEqualTo(ScalingReason.MEASURING);
+    assertThat(backlog.replicas()).isEqualTo(2);
+    assertThat(next(bounds(1, 6), load(6, 100, 10), none, 300).replicas())
+        .as("5 would leave the busiest as many partitions as 3")
+        .isEqualTo(3);
+  }
+
+  @Test
+  void newMeasurementCountsHalf() {
+    var faster =
+        new StageLoad(6, MaybeUnknownLong.of(0), OptionalDouble.of(0), OptionalDouble.of(300), "");
+
+    assertThat(next(bounds(1, 6), faster, with(1, 100.0), 0).workerRate()).isEqualTo(200.0);
+    assertThat(next(bounds(1, 6), faster, with(1, null), 0).workerRate()).isEqualTo(300.0);
+  }
+
+  @Test
+  void steadyLoadKeepsTheDecision() {
+    var first = next(bounds(1, 6), load(6, 0, 0), with(1, 100.0), 0);
+
+    assertThat(next(bounds(1, 6), load(6, 0, 0), first, 3600)).isEqualTo(first);
+    assertThat(first.message()).contains("0 records/s arrive", "one worker processes 100/s");
+  }
+}

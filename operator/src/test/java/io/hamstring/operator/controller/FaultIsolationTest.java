@@ -1,0 +1,111 @@
+package io.hamstring.operator.controller;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.hamstring.operator.HamstringOperator;
+import io.hamstring.operator.symptom.TimeScale;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Pipelines with unreachable clusters or invalid specs do not affect others. */
+@Tag("slow")
+class FaultIsolationTest {
+
+  private static final int GOOD = 50;
+  private static final int BAD = 10;
+
+  private static final String SPEC =
+      """
+      kafka: {bootstrapServers: '127.0.0.1:%d'}
+      stages:
+        - {name: alerter, type: alerter, inputs: {topics: [in]}, replicas: %d}
+      %s
+      """;
+
+  private final List<ServerSocket> silent = new ArrayList<>();
+  private MockApiServer api;
+  private HamstringOperator operator;
+
+  @BeforeEach
+  void start() throws Exception {
+    api = new MockApiServer();
+    for (int i = 0; i < BAD; i++) {
+      // The kernel accepts the connection, but nobody reads from it.
+      silent.add(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()));
+    }
+  }
+
+  @AfterEach
+  void stop() throws Exception {
+    operator.close();
+    for (var socket : silent) {
+      socket.close();
+    }
+    api.close();
+  }
+
+  private static void within(Duration bound, ThrowingRunnable assertion) {
+    await().atMost(bound).untilAsserted(assertion);
+  }
+
+  private int ready() throws Exception {
+    return OperatorHttp.get(operator, "/readyz").statusCode();
+  }
+
+  private void apply(String name, int port, int replicas, String more) {
+    api.apply(name, SPEC.formatted(port, replicas, more));
+  }
+
+  private void isApplied(String name, int replicas, Duration bound) {
+    within(
+        bound,
+        () ->
+            assertThat(api.deployment(name + "-alerter"))
+                .isNotNull()
+                .extracting(deployment -> deployment.getSpec().getReplicas())
+                .isEqualTo(replicas));
+  }
+
+  @Test
+  void brokenPipelinesAreReportedAndAffectNoOthers() {
+    for (int i = 0; i < GOOD; i++) {
+      apply("good" + i, 1, 1, "");
+    }
+    for (int i = 0; i < BAD; i++) {
+      apply("silent" + i, silent.get(i).getLocalPort(), 1, "");
+    }
+    apply("senseless", 1, 1, "batch: {size: fifty}");
+
+    operator =
+        HamstringOperator.start(
+            api.client,
+            MockApiServer.settings().with(MockApiServer.POLL_INTERVAL, new TimeScale(10)));
+    within(Duration.ofSeconds(60), () -> assertThat(ready()).isEqualTo(200));
+    isApplied("good" + (GOOD - 1), 1, Duration.ofSeconds(60));
+    for (int i = 0; i < BAD; i++) {
+      var name = "silent" + i;
+      within(
+          Duration.ofSeconds(60),
+          () -> assertThat(api.condition(name, "KafkaUnreachable")).startsWith("True"));
+    }
+
+    apply("good7", 1, 4, "");
+
+    isApplied("good7", 4, Duration.ofSeconds(10));
+    assertThat(api.full("senseless", "SpecValid").message).contains("spec.batch.size");
+    assertThat(api.deployment("senseless-alerter")).isNull();
+
+    apply("senseless", 1, 1, "batch: {size: 50}");
+
+    isApplied("senseless", 1, Duration.ofSeconds(10));
+  }
+}

@@ -1,0 +1,238 @@
+package io.hamstring.operator.controller;
+
+import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.DeploymentStatusBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.server.mock.KubernetesMockServer;
+import io.fabric8.mockwebserver.Context;
+import io.fabric8.mockwebserver.MockWebServer;
+import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.api.v1alpha1.PipelineCondition;
+import io.hamstring.contract.names.WorkerPodConstants;
+import io.hamstring.operator.OperatorSettings;
+import io.hamstring.operator.desired.WorkerImage;
+import io.hamstring.operator.symptom.TimeScale;
+import io.hamstring.operator.webhook.WebhookSettings;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+
+/**
+ * A Kubernetes API server in this JVM with the CRD of HamstringPipeline, but without controllers.
+ */
+final class MockApiServer implements AutoCloseable {
+
+  static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+  static final String NAMESPACE = "security";
+
+  private static final String DEFINITION =
+      "/io/hamstring/api/hamstringpipelines.hamstring.io-v1.yml";
+
+  // The mock logs every request.
+  private static final Logger QUIET = Logger.getLogger("io.fabric8.mockwebserver");
+
+  final ServerSideApplyDispatcher dispatcher = new ServerSideApplyDispatcher();
+  final KubernetesClient client;
+  private final KubernetesMockServer server;
+
+  MockApiServer() {
+    QUIET.setLevel(Level.WARNING);
+    server =
+        new KubernetesMockServer(
+            new Context(), new MockWebServer(), new HashMap<>(), dispatcher, false);
+    server.init();
+    client = server.createClient();
+    try (var definition = MockApiServer.class.getResourceAsStream(DEFINITION)) {
+      client
+          .resource(
+              client
+                  .getKubernetesSerialization()
+                  .unmarshal(definition, CustomResourceDefinition.class))
+          .create();
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+  }
+
+  static OperatorSettings settings() {
+    return settings(Set.of(NAMESPACE));
+  }
+
+  static OperatorSettings settings(Set<String> namespaces) {
+    return new OperatorSettings(
+        namespaces,
+        WorkerImage.of("hamstring-worker:test"),
+        POLL_INTERVAL,
+        TimeScale.REAL_TIME,
+        new InetSocketAddress("127.0.0.1", 0),
+        "",
+        WebhookSettings.OFF,
+        "default",
+        OptionalInt.of(0));
+  }
+
+  void apply(String name, String spec) {
+    var yaml =
+        """
+        apiVersion: hamstring.io/v1alpha1
+        kind: HamstringPipeline
+        metadata: {name: %s, namespace: %s}
+        spec:
+        %s\
+        """
+            .formatted(name, NAMESPACE, spec.indent(2));
+    var resource = client.getKubernetesSerialization().unmarshal(yaml, HamstringPipeline.class);
+    if (find(name).isPresent()) {
+      // Without a resource version, because the operator can write the status at any time.
+      client
+          .resources(HamstringPipeline.class)
+          .inNamespace(NAMESPACE)
+          .withName(name)
+          .patch(
+              PatchContext.of(PatchType.JSON),
+              "[{\"op\":\"replace\",\"path\":\"/spec\",\"value\":%s}]"
+                  .formatted(client.getKubernetesSerialization().asJson(resource.getSpec())));
+    } else {
+      client.resource(resource).create();
+    }
+  }
+
+  void edit(String name, String json) {
+    client
+        .resources(HamstringPipeline.class)
+        .inNamespace(NAMESPACE)
+        .withName(name)
+        .patch(PatchContext.of(PatchType.JSON_MERGE), json);
+  }
+
+  Optional<HamstringPipeline> find(String name) {
+    return Optional.ofNullable(
+        client.resources(HamstringPipeline.class).inNamespace(NAMESPACE).withName(name).get());
+  }
+
+  HamstringPipeline pipeline(String name) {
+    return find(name).orElseThrow();
+  }
+
+  /** Status and reason of a condition, or an empty string. */
+  String condition(String name, String type) {
+    return find(name).map(HamstringPipeline::getStatus).stream()
+        .flatMap(status -> status.conditions.stream())
+        .filter(condition -> condition.type.equals(type))
+        .map(condition -> condition.status + " " + condition.reason)
+        .findFirst()
+        .orElse("");
+  }
+
+  PipelineCondition full(String name, String type) {
+    return pipeline(name).getStatus().conditions.stream()
+        .filter(condition -> condition.type.equals(type))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** Ready and wanted workers of the first stage, such as 1/2. */
+  String workers(String name) {
+    var stage = pipeline(name).getStatus().stages.get(0);
+    return stage.readyReplicas + "/" + stage.replicas;
+  }
+
+  Deployment deployment(String name) {
+    return client.apps().deployments().inNamespace(NAMESPACE).withName(name).get();
+  }
+
+  /** Sets all replicas to ready, like the Deployment controller. */
+  void rollOut(String name, int ready) {
+    var deployment = deployment(name);
+    deployment.setStatus(
+        new DeploymentStatusBuilder()
+            .withObservedGeneration(deployment.getMetadata().getGeneration())
+            .withReplicas(deployment.getSpec().getReplicas())
+            .withUpdatedReplicas(deployment.getSpec().getReplicas())
+            .withReadyReplicas(ready)
+            .build());
+    client.resource(deployment).updateStatus();
+  }
+
+  /** Creates a running worker pod that answers on a loopback port. */
+  void pod(String deployment, String name, int port) {
+    var template = deployment(deployment).getSpec().getTemplate();
+    client
+        .resource(
+            new PodBuilder()
+                .withNewMetadata()
+                .withName(name)
+                .withNamespace(NAMESPACE)
+                .withLabels(template.getMetadata().getLabels())
+                .endMetadata()
+                .withNewSpec()
+                .addNewContainer()
+                .withName(WorkerPodConstants.CONTAINER)
+                .addNewPort()
+                .withName(WorkerPodConstants.PORT_NAME)
+                .withContainerPort(port)
+                .endPort()
+                .endContainer()
+                .endSpec()
+                .withNewStatus()
+                .withPhase("Running")
+                .withPodIP("127.0.0.1")
+                .endStatus()
+                .build())
+        .create();
+  }
+
+  /** Reports a restarted container, like the kubelet. */
+  void restarted(String pod, String terminationMessage) {
+    var running =
+        client
+            .pods()
+            .inNamespace(NAMESPACE)
+            .withName(pod)
+            .get()
+            .edit()
+            .editStatus()
+            .addNewContainerStatus()
+            .withName(WorkerPodConstants.CONTAINER)
+            .withReady(false)
+            .withRestartCount(1)
+            .withNewState()
+            .withNewRunning("2026-01-01T00:00:00Z")
+            .endState()
+            .withNewLastState()
+            .withNewTerminated()
+            .withExitCode(137)
+            .withMessage(terminationMessage)
+            .endTerminated()
+            .endLastState()
+            .endContainerStatus()
+            .endStatus()
+            .build();
+    client.resource(running).updateStatus();
+  }
+
+  List<Event> events(String pipeline) {
+    return client.v1().events().inNamespace(NAMESPACE).list().getItems().stream()
+        .filter(event -> pipeline.equals(event.getInvolvedObject().getName()))
+        .toList();
+  }
+
+  @Override
+  public void close() {
+    client.close();
+    server.destroy();
+  }
+}

@@ -1,0 +1,80 @@
+package io.hamstring.operator.resources;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class WorkerPodReaderTest {
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {} | containers: [{name: worker}, {name: processor}] | false
+          {} | containers: [{name: worker}, {name: istio-proxy}] | true
+          {} | containers: [{name: worker}], initContainers: [{name: linkerd-proxy}] | true
+          {ambient.istio.io/redirection: enabled} | containers: [{name: worker}] | true
+          """)
+  void proxiesOfServiceMeshesAreRecognized(String annotations, String spec, boolean hasProxy) {
+    var pod =
+        Serialization.unmarshal(
+            "metadata: {name: p, namespace: dns, annotations: %s}\nspec: {%s}"
+                .formatted(annotations, spec),
+            Pod.class);
+
+    assertThat(WorkerPodReader.read(pod).hasProxy()).isEqualTo(hasProxy);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      nullValues = "nothing",
+      quoteCharacter = '`',
+      textBlock =
+          """
+          ready: true, state: {running: {}} | nothing
+          ready: false, state: {running: {}} | nothing
+          ready: false, state: {waiting: {reason: ContainerCreating}} | nothing
+          ready: false, state: {running: {}}, lastState: {terminated: {exitCode: 143, reason: Error}} | nothing
+          ready: true, state: {running: {}}, lastState: {terminated: {exitCode: 137, reason: OOMKilled}} | nothing
+          ready: false, state: {waiting: {reason: CreateContainerConfigError, message: 'configmap "rules" not found'}} | cannot start: CreateContainerConfigError: configmap "rules" not found; create what is missing, or correct the spec
+          ready: false, state: {waiting: {reason: ImagePullBackOff, message: 'Back-off pulling image "w:9"'}} | cannot start: ImagePullBackOff: Back-off pulling image "w:9"; create what is missing, or correct the spec
+          ready: false, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 137, reason: OOMKilled}} | exceeded its memory limit; raise template.resources.limits.memory
+          ready: false, state: {running: {}}, lastState: {terminated: {exitCode: 3, reason: Error}} | ended because its heap was full; raise template.resources.limits.memory
+          ready: false, state: {terminated: {exitCode: 78, message: '{"boot": 3, "problem": "className: there is no class a.B"}'}} | ended with exit code 78: className: there is no class a.B; correct the spec
+          ready: false, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 64, reason: Error}} | ended with exit code 64; kubectl logs -n dns p -c worker --previous shows more
+          """)
+  void messageHasTheErrorAndARemedy(String worker, String message) {
+    assertThat(reason("[{name: worker, %s}]".formatted(worker)))
+        .isEqualTo(message == null ? null : "container worker of pod p " + message);
+  }
+
+  private static String reason(String containers) {
+    var pod =
+        Serialization.unmarshal(
+            "metadata: {name: p, namespace: dns}\nstatus: {containerStatuses: %s}"
+                .formatted(containers),
+            Pod.class);
+    return WorkerPodReader.failureReasonOf(pod).orElse(null);
+  }
+
+  @Test
+  void crashingSidecarIsNamedWithTheEndOfItsLog() {
+    assertThat(
+            reason(
+                """
+                [{name: worker, ready: false, state: {running: {}}},
+                 {name: processor, ready: false, state: {waiting: {reason: CrashLoopBackOff}},
+                  lastState: {terminated: {exitCode: 1, message:
+                    "Traceback (most recent call last):\\n  File x\\nImportError: no module rules\\n"}}}]
+                """))
+        .isEqualTo(
+            "container processor of pod p ended with exit code 1: ImportError: no module rules;"
+                + " kubectl logs -n dns p -c processor --previous shows more");
+  }
+}

@@ -1,0 +1,88 @@
+package io.hamstring.operator.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hamstring.operator.autoscaler.ScalingPlan;
+import io.hamstring.operator.condition.PipelineConditions;
+import io.hamstring.operator.condition.StageWorkerStatus;
+import io.hamstring.operator.condition.StageWorkerStatus.Rollout;
+import io.hamstring.operator.telemetry.PipelineKey;
+import io.hamstring.operator.telemetry.StageObservations;
+import io.hamstring.operator.telemetry.TelemetryStore;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class PipelineMetricsTest {
+
+  private static final PipelineKey DNS = new PipelineKey("security", "dns");
+
+  private final PrometheusMeterRegistry registry =
+      new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+  private final Map<PipelineKey, PipelineState> states = new HashMap<>();
+
+  private final TelemetryStore telemetryStore = new TelemetryStore();
+
+  PipelineMetricsTest() {
+    new PipelineMetrics(registry, () -> states, telemetryStore);
+  }
+
+  private void publish(int ready) {
+    states.put(
+        DNS,
+        new PipelineState(
+            null,
+            List.of(new StageWorkerStatus("detector", 2, ready, 0, Rollout.COMPLETE, null, "")),
+            ScalingPlan.NONE,
+            PipelineConditions.notObserved(),
+            null));
+  }
+
+  private static String workers(String state, int count) {
+    return "hamstring_stage_workers{namespace=\"security\",pipeline=\"dns\",stage=\"detector\",state=\""
+        + state
+        + "\"} "
+        + count
+        + ".0\n";
+  }
+
+  @Test
+  void metricsHaveTheLatestValues() {
+    publish(1);
+    assertThat(registry.scrape())
+        .contains(
+            "# TYPE hamstring_stage_workers gauge", workers("wanted", 2), workers("ready", 1));
+
+    publish(2);
+    assertThat(registry.scrape()).contains(workers("ready", 2)).doesNotContain(workers("ready", 1));
+  }
+
+  @Test
+  void partlyUnknownOffsetsHaveNoMetrics() {
+    publish(1);
+    observe(StageObservations.at(0).partition(0, 3, 10));
+    assertThat(registry.scrape())
+        .contains("hamstring_stage_lag{", "hamstring_stage_blocked_offsets{");
+
+    observe(StageObservations.at(10).partition(0, 3, 10).unknown(1));
+    assertThat(registry.scrape())
+        .doesNotContain("hamstring_stage_lag{", "hamstring_stage_blocked_offsets{");
+  }
+
+  private void observe(StageObservations observation) {
+    telemetryStore.record(DNS.stage("detector"), Duration.ofMinutes(10), observation.build());
+  }
+
+  @Test
+  void removedPipelineHasNoMetrics() {
+    publish(1);
+
+    states.remove(DNS);
+
+    assertThat(registry.scrape()).doesNotContain("security");
+  }
+}

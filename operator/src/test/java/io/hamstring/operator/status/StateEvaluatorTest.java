@@ -1,0 +1,129 @@
+package io.hamstring.operator.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.api.v1alpha1.HamstringPipelineStatus;
+import io.hamstring.api.v1alpha1.PipelineCondition;
+import io.hamstring.api.v1alpha1.StageStatus;
+import io.hamstring.operator.condition.ReconcileBlocker;
+import io.hamstring.operator.observer.TelemetryConfig;
+import io.hamstring.operator.resources.ApplyResult;
+import io.hamstring.operator.spec.SpecResolution;
+import io.hamstring.operator.status.PipelineState.ReconcileOutcome;
+import io.hamstring.operator.status.PipelineState.WrittenStatus;
+import io.hamstring.operator.symptom.TimeScale;
+import io.hamstring.operator.telemetry.PipelineKey;
+import io.hamstring.operator.telemetry.TelemetryStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The operator started while the spec was invalid, so there is no stage to observe. */
+class StateEvaluatorTest {
+
+  private static final Instant T0 = Instant.parse("2026-01-01T00:00:00Z");
+  private static final PipelineKey KEY = new PipelineKey("security", "dns");
+
+  private final TelemetryStore telemetryStore = new TelemetryStore();
+  private final StateEvaluator evaluator =
+      new StateEvaluator(
+          telemetryStore,
+          null,
+          new TelemetryConfig(Duration.ofSeconds(5), TimeScale.REAL_TIME),
+          null,
+          null);
+  private PipelineState state;
+
+  private PipelineState resolved(HamstringPipeline resource, long second) {
+    var outcome =
+        new ReconcileOutcome(
+            resource,
+            SpecResolution.invalid(List.of("spec.stages: must not be empty; name one"), List.of()),
+            null,
+            null,
+            ApplyResult.SUCCESS,
+            null,
+            ReconcileBlocker.NONE);
+    state = evaluator.afterReconcile(state, resource, outcome, T0.plusSeconds(second));
+    return state;
+  }
+
+  private static HamstringPipeline resource(long version, HamstringPipelineStatus status) {
+    var resource = new HamstringPipeline();
+    resource.setMetadata(
+        new ObjectMetaBuilder()
+            .withNamespace("security")
+            .withName("dns")
+            .withGeneration(1L)
+            .withResourceVersion(Long.toString(version))
+            .build());
+    resource.setStatus(status);
+    return resource;
+  }
+
+  private static HamstringPipelineStatus status(long lag) {
+    var stage = new StageStatus();
+    stage.name = "detector";
+    stage.lag = lag;
+    var status = new HamstringPipelineStatus();
+    status.observedGeneration = 1L;
+    status.stages = List.of(stage);
+    status.memory = "{\"kept\": " + lag + "}";
+    var condition = new PipelineCondition();
+    condition.type = "PoisonRecords";
+    condition.status = "False";
+    condition.reason = "NoPoisonRecords";
+    condition.message = "well";
+    condition.lastTransitionTime = T0.toString();
+    status.conditions = List.of(condition);
+    return status;
+  }
+
+  @Test
+  void outdatedResourceDoesNotReplaceTheWrittenStatus() {
+    resolved(resource(5, status(1)), 0);
+    var ours = status(2);
+    state = state.with(new WrittenStatus(ours, T0, 8));
+
+    assertThat(resolved(resource(5, status(1)), 1).written().status()).isSameAs(ours);
+    assertThat(resolved(resource(7, status(1)), 2).written().status()).isSameAs(ours);
+    var another = status(3);
+    assertThat(resolved(resource(9, another), 3).written().status()).isSameAs(another);
+  }
+
+  @Test
+  void storedValuesStayUntilTheFirstPoll() {
+    assertThat(resolved(resource(5, status(1)), 30).written().at()).isEqualTo(T0.plusSeconds(30));
+    state = null;
+    assertThat(resolved(resource(5, null), 30).written().at()).isEqualTo(Instant.EPOCH);
+  }
+
+  @Test
+  void restartedOperatorRemembersSinceWhenNothingIsCommitted() {
+    var stored = status(41);
+    stored.memory = "{\"stages\": {\"detector\": {\"noCommitSince\": \"" + T0 + "\"}}}";
+
+    resolved(resource(5, stored), 60);
+
+    assertThat(telemetryStore.persistedWindowOf(KEY.stage("detector")))
+        .hasValueSatisfying(window -> assertThat(window.noCommitSince()).isEqualTo(T0));
+  }
+
+  @Test
+  void conditionsStayKnownWithoutStagesToObserve() {
+    var stored = status(41);
+
+    var page = new StatusBuilder(telemetryStore).build(resolved(resource(5, stored), 60), T0);
+
+    assertThat(page.stages).isEqualTo(stored.stages);
+    assertThat(page.memory).isEqualTo(stored.memory);
+    assertThat(page.conditions)
+        .filteredOn(condition -> condition.type.equals("PoisonRecords"))
+        .singleElement()
+        .matches(condition -> condition.status.equals("Unknown"))
+        .matches(condition -> condition.reason.equals("SpecInvalid"));
+  }
+}

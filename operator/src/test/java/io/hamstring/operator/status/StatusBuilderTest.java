@@ -1,0 +1,177 @@
+package io.hamstring.operator.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hamstring.api.v1alpha1.HamstringPipelineStatus;
+import io.hamstring.contract.FailureKind;
+import io.hamstring.operator.autoscaler.ScalingPlan;
+import io.hamstring.operator.condition.PipelineConditions;
+import io.hamstring.operator.condition.PipelineObservation;
+import io.hamstring.operator.condition.PipelineObservation.Activity;
+import io.hamstring.operator.condition.ReconcileBlocker;
+import io.hamstring.operator.condition.StageWorkerStatus;
+import io.hamstring.operator.condition.StageWorkerStatus.Rollout;
+import io.hamstring.operator.observer.TelemetryConfig;
+import io.hamstring.operator.resources.ApplyResult;
+import io.hamstring.operator.spec.Pipeline;
+import io.hamstring.operator.spec.SpecResolution;
+import io.hamstring.operator.spec.SpecResolver;
+import io.hamstring.operator.spec.TestSpecs;
+import io.hamstring.operator.status.PipelineState.ReconcileOutcome;
+import io.hamstring.operator.status.PipelineState.WrittenStatus;
+import io.hamstring.operator.symptom.ObservedCondition;
+import io.hamstring.operator.symptom.SymptomEvaluator;
+import io.hamstring.operator.symptom.SymptomEvaluator.MonitoredStage;
+import io.hamstring.operator.symptom.SymptomType;
+import io.hamstring.operator.symptom.TimeScale;
+import io.hamstring.operator.telemetry.PipelineKey;
+import io.hamstring.operator.telemetry.StageObservations;
+import io.hamstring.operator.telemetry.StageObservations.Report;
+import io.hamstring.operator.telemetry.TelemetryStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** The status of the sample pipeline with seven stages. */
+class StatusBuilderTest {
+
+  private static final int MAX_BYTES = 8_000;
+
+  private final TelemetryStore telemetryStore = new TelemetryStore();
+  private final Pipeline pipeline =
+      SpecResolver.resolve(TestSpecs.sample("dns-pipeline")).pipeline().orElseThrow();
+
+  private HamstringPipelineStatus status(String processorError) {
+    return status(processorError, "");
+  }
+
+  /**
+   * Polls all stages every ten seconds for a minute.
+   *
+   * @param partlyUnknown a stage with one unknown partition, or empty
+   */
+  private HamstringPipelineStatus status(String processorError, String partlyUnknown) {
+    var thresholds =
+        new TelemetryConfig(Duration.ofSeconds(5), TimeScale.REAL_TIME).thresholds(pipeline);
+    var conditions = PipelineConditions.notObserved();
+    var workers =
+        pipeline.stages().stream()
+            .map(stage -> new StageWorkerStatus(stage.name(), 2, 2, 0, Rollout.COMPLETE, null, ""))
+            .toList();
+    for (int second = 0; second <= 60; second += 10) {
+      var now = StageObservations.T0.plusSeconds(second);
+      var symptoms = new TreeMap<String, Map<SymptomType, ObservedCondition>>();
+      for (var stage : workers) {
+        var key = new PipelineKey("security", "dns").stage(stage.stage());
+        var report = Report.of("dns-" + stage.stage() + "-7d4b9c6f5-abcde", 1);
+        if (processorError != null) {
+          report.recovering(FailureKind.PROCESSOR_UNAVAILABLE, 0, processorError);
+        }
+        var observation =
+            StageObservations.at(second)
+                .partition(0, 10, processorError == null ? 10 : 26_055)
+                .worker(report.report());
+        if (stage.stage().equals(partlyUnknown)) {
+          observation.unknown(1);
+        }
+        telemetryStore.record(key, thresholds.longestWindow(), observation.build());
+        var ofStage =
+            SymptomEvaluator.evaluate(
+                new MonitoredStage("security", stage.stage(), "dns-" + stage.stage(), null),
+                telemetryStore.of(key).orElseThrow(),
+                thresholds,
+                now);
+        ofStage.put(SymptomType.WORKERS_NOT_READY, stage.symptom(now));
+        symptoms.put(stage.stage(), ofStage);
+      }
+      conditions =
+          conditions.afterObservation(
+              new PipelineObservation(
+                  1,
+                  Activity.ACTIVE,
+                  List.of(),
+                  List.of(),
+                  List.of(),
+                  ReconcileBlocker.NONE,
+                  workers,
+                  symptoms),
+              TimeScale.REAL_TIME,
+              now);
+    }
+    var resource = TestSpecs.sample("dns-pipeline");
+    resource.getMetadata().setGeneration(1L);
+    return new StatusBuilder(telemetryStore)
+        .build(
+            new PipelineState(
+                new ReconcileOutcome(
+                    resource,
+                    SpecResolution.of(pipeline, List.of()),
+                    pipeline,
+                    null,
+                    ApplyResult.SUCCESS,
+                    null,
+                    ReconcileBlocker.NONE),
+                workers,
+                ScalingPlan.NONE,
+                conditions,
+                new WrittenStatus(null, Instant.EPOCH, 0)),
+            StageObservations.T0.plusSeconds(60));
+  }
+
+  private static String condition(HamstringPipelineStatus status, String type) {
+    return status.conditions.stream()
+        .filter(condition -> condition.type.equals(type))
+        .map(condition -> condition.status + " " + condition.message)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  @Test
+  void healthyPipelineHasAShortStatusAndNoMemory() {
+    var status = status(null);
+
+    assertThat(condition(status, "Ready")).startsWith("True");
+    assertThat(condition(status, "Healthy")).startsWith("True");
+    assertThat(status.summary.workers).isEqualTo("14/14");
+    assertThat(status.summary.problems).isEmpty();
+    assertThat(status.memory).isNull();
+    assertThat(PersistedState.asJson(status).toString()).hasSizeLessThan(MAX_BYTES);
+  }
+
+  @Test
+  void everyConditionHasTheObservedGeneration() {
+    assertThat(status(null).conditions)
+        .extracting(condition -> condition.observedGeneration)
+        .containsOnly(1L);
+  }
+
+  @Test
+  void lagIsMissingUnlessAllPartitionsAreKnown() {
+    assertThat(status(null).summary.lag).isZero();
+
+    var status = status(null, "alerter");
+
+    assertThat(status.summary.lag).isNull();
+    assertThat(status.stages)
+        .allSatisfy(
+            stage ->
+                assertThat(stage.lag)
+                    .isEqualTo(stage.name.equals("alerter") ? null : Long.valueOf(0)));
+  }
+
+  @Test
+  void sickPipelineNamesItsStagesAndStaysShort() {
+    var status = status("the sidecar on port 8090 returned status 500: boom");
+
+    assertThat(condition(status, "Ready"))
+        .startsWith("False stage ")
+        .contains("returned status 500: boom", "repair the sidecar");
+    assertThat(status.summary.problems)
+        .contains("alerter: ProcessorUnavailable, InputWithoutOutput");
+    assertThat(PersistedState.asJson(status).toString()).hasSizeLessThan(MAX_BYTES + 4_000);
+    assertThat(status.memory).hasSizeLessThan(2_500);
+  }
+}

@@ -1,0 +1,83 @@
+package io.hamstring.operator.validation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.operator.condition.ReconcileBlocker;
+import io.hamstring.operator.resources.ApplyResult;
+import io.hamstring.operator.resources.ManagedPipelines;
+import io.hamstring.operator.spec.SpecResolution;
+import io.hamstring.operator.spec.SpecResolver;
+import io.hamstring.operator.spec.TestSpecs;
+import io.hamstring.operator.status.PipelineState.ReconcileOutcome;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class ConflictDetectorTest {
+
+  private final Map<String, HamstringPipeline> stored = new HashMap<>();
+  private final List<String> retried = new ArrayList<>();
+  private final ConflictDetector detector =
+      new ConflictDetector(() -> stored.values().stream(), key -> retried.add(key.namespace()));
+
+  /** All pipelines use the same consumer groups. The uid is also the day of the creation. */
+  private void store(String namespace, String uid) {
+    var resource = TestSpecs.sample("dns-pipeline");
+    resource.getMetadata().setNamespace(namespace);
+    resource.getMetadata().setUid(uid);
+    resource.getMetadata().setCreationTimestamp("2026-01-0" + uid + "T00:00:00Z");
+    resource.getSpec().kafka.bootstrapServers = "kafka.example.com:9092";
+    stored.put(namespace, resource);
+  }
+
+  private Optional<String> claim(String namespace) {
+    var resource = stored.get(namespace);
+    return detector.claim(resource, SpecResolver.resolve(resource).pipeline().orElseThrow());
+  }
+
+  /** The informer reports an update if it missed the deletion. */
+  @Test
+  void recreatedPipelineReleasesItsNames() {
+    store("older", "1");
+    store("newer", "2");
+    assertThat(claim("older")).isEmpty();
+    assertThat(claim("newer")).isPresent();
+
+    store("older", "3");
+    detector.forget(ManagedPipelines.keyOf(stored.get("older")));
+
+    assertThat(retried).containsExactly("newer");
+    assertThat(claim("newer")).isEmpty();
+  }
+
+  @Test
+  void olderOfTwoNewPipelinesWinsInAnyOrder() {
+    store("older", "1");
+    store("newer", "2");
+
+    assertThat(claim("newer").orElseThrow()).contains("already used by older/");
+    assertThat(claim("older")).isEmpty();
+  }
+
+  @Test
+  void pipelineThatIsNotAppliedBlocksNobody() {
+    store("older", "1");
+    store("newer", "2");
+    claim("newer");
+    var older = stored.get("older");
+    var invalid = SpecResolution.invalid(List.of("a Secret is missing"), List.of());
+
+    detector.onReconciled(
+        older,
+        new ReconcileOutcome(
+            older, invalid, null, null, ApplyResult.SUCCESS, null, ReconcileBlocker.NONE));
+
+    assertThat(retried).containsExactly("newer");
+    assertThat(claim("newer")).isEmpty();
+    assertThat(claim("older").orElseThrow()).contains("already used by newer/");
+  }
+}
