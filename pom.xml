@@ -25,6 +25,10 @@
     <module>worker-image/older-brokers/3.9</module>
     <module>worker-image/older-brokers/4.0</module>
     <module>worker-image/kafka</module>
+    <module>worker-image/stage-support</module>
+    <module>worker-image/dns-traffic</module>
+    <module>worker-image/dns-stages</module>
+    <module>worker-image/clickhouse-sink</module>
     <module>worker-image/worker</module>
     <module>worker-image/bench</module>
     <module>operator</module>

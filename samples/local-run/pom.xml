@@ -30,6 +30,16 @@
     </dependency>
     <dependency>
       <groupId>io.hamstring</groupId>
+      <artifactId>hamstring-dns-stages</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.hamstring</groupId>
+      <artifactId>hamstring-dns-traffic</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.hamstring</groupId>
       <artifactId>hamstring-broker</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -9,13 +9,58 @@
   </parent>
 
   <artifactId>hamstring-bench</artifactId>
-  <name>Hamstring: benchmark of the recovery core</name>
+  <name>Hamstring: benchmarks and model training</name>
 
   <dependencies>
     <dependency>
       <groupId>io.hamstring</groupId>
       <artifactId>hamstring-worker</artifactId>
       <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.hamstring</groupId>
+      <artifactId>hamstring-dns-stages</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.hamstring</groupId>
+      <artifactId>hamstring-dns-traffic</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.hamstring</groupId>
+      <artifactId>hamstring-worker</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.hamstring</groupId>
+      <artifactId>hamstring-kafka</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.hamstring</groupId>
+      <artifactId>hamstring-stage-support</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.hamstring</groupId>
+      <artifactId>hamstring-dns-stages</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -24,6 +24,24 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <groupId>io.hamstring</groupId>
+      <artifactId>hamstring-stage-support</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <!-- The image contains the built-in stages; the worker finds them with ServiceLoader. -->
+    <dependency>
+      <groupId>io.hamstring</groupId>
+      <artifactId>hamstring-dns-stages</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.hamstring</groupId>
+      <artifactId>hamstring-clickhouse-sink</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
@@ -56,9 +74,25 @@
       <artifactId>logback-classic</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.microsoft.onnxruntime</groupId>
-      <artifactId>onnxruntime</artifactId>
-      <scope>provided</scope>
+      <groupId>io.hamstring</groupId>
+      <artifactId>hamstring-stage-support</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.hamstring</groupId>
+      <artifactId>hamstring-dns-stages</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.hamstring</groupId>
+      <artifactId>hamstring-clickhouse-sink</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.hamstring</groupId>
@@ -103,6 +137,19 @@
   </dependencies>
   <build>
     <plugins>
+      <!-- The tests of other modules use the fixtures. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>test-fixtures</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>

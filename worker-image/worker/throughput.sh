@@ -2,6 +2,6 @@
 # Measures the throughput of the stages with real workers and a real broker: throughput.sh [--only stages|chain|latency] [--runs N] [--lines N].
 set -euo pipefail
 cd "$(dirname "$0")"
-../../mvnw -B -q -f ../../pom.xml -pl worker-image/worker -am process-test-classes
-exec java -Xmx768m -XX:+UseSerialGC -Dlogback.configurationFile=logback-test.xml \
-  -cp "target/test-classes:target/classes:$(cat target/scenario-classpath.txt)" io.hamstring.worker.throughput.ThroughputMain "$@"
+../../mvnw -B -q -f ../../pom.xml -pl worker-image/bench -am process-test-classes
+exec java -Xmx768m -XX:+UseSerialGC -Dlogback.configurationFile=logback-bench.xml \
+  -cp "../bench/target/test-classes:$(cat ../bench/target/bench-classpath.txt)" io.hamstring.bench.throughput.ThroughputMain "$@"

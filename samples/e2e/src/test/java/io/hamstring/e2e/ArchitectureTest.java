@@ -31,9 +31,24 @@ class ArchitectureTest {
           .allow("recovery", "contract", "stage")
           .allow("broker")
           .allow("kafka", "contract", "recovery", "stage")
-          .allow("worker", "contract", "kafka", "recovery", "stage")
+          .allow("support", "contract", "stage")
+          .allow("traffic")
+          .allow("dns", "contract", "stage", "support")
+          .allow("clickhouse", "contract", "stage", "support")
+          .allow("worker", "contract", "kafka", "recovery", "stage", "support")
           .allow("operator", "api", "contract")
-          .allow("localrun", "api", "broker", "contract", "operator", "recovery", "stage", "worker")
+          .allow(
+              "localrun",
+              "api",
+              "broker",
+              "contract",
+              "dns",
+              "operator",
+              "recovery",
+              "stage",
+              "support",
+              "traffic",
+              "worker")
           .rule();
 
   /** Kafka's server classes are only available in the broker's process. */
@@ -56,7 +71,9 @@ class ArchitectureTest {
         .haveAtLeast(40, "io.hamstring.recovery..")
         .haveAtLeast(2, "io.hamstring.broker..")
         .haveAtLeast(10, "io.hamstring.kafka..")
-        .haveAtLeast(40, "io.hamstring.worker..")
+        .haveAtLeast(15, "io.hamstring.worker..")
+        .haveAtLeast(40, "io.hamstring.dns..")
+        .haveAtLeast(5, "io.hamstring.clickhouse..")
         .haveAtLeast(10, "io.hamstring.operator..")
         .haveAtLeast(30, "io.hamstring.localrun..");
   }

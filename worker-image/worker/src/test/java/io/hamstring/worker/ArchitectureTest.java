@@ -9,7 +9,6 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
 import io.hamstring.architecture.CommonRules;
-import io.hamstring.architecture.PackageDependencies;
 import io.hamstring.architecture.ScannedClasses;
 
 /** The worker is adapters: Kafka is known in one package, and a stage knows bytes only. */
@@ -27,21 +26,11 @@ class ArchitectureTest {
       noClasses().should().dependOnClassesThat().resideInAnyPackage("org.apache.kafka..");
 
   @ArchTest
-  static final ArchRule directions =
-      PackageDependencies.in(WORKER)
-          .allow("stage.format")
-          .allow("stage.rules", "stage.format")
-          .allow("stage.logserver", "stage.format", "stage.rules")
-          .allow("stage.collector", "stage.format", "stage.rules")
-          .allow("stage.prefilter", "stage.format", "stage.rules")
-          .allow("stage.inspector", "stage.format")
-          .allow("stage.detector", "stage.format")
-          .allow("stage.http")
-          .allow("stage.alerter", "stage.detector", "stage.format", "stage.http")
-          .allow("stage.sidecar", "stage.format", "stage.http")
-          .allow("stage.sink", "stage.format", "stage.http")
-          .allow("stage.monitoring", "stage.format")
-          .ruleForListedPackages();
+  static final ArchRule theWorkerKnowsNoBuiltInStage =
+      noClasses()
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage("io.hamstring.dns..", "io.hamstring.clickhouse..");
 
   @ArchTest
   static final ArchRule aStageKnowsNothingOfItsWorker =
@@ -54,6 +43,6 @@ class ArchitectureTest {
 
   @ArchTest
   static void theRulesSawTheWorker(JavaClasses classes) {
-    new ScannedClasses(classes).haveAtLeast(40, WORKER + ".stage..");
+    new ScannedClasses(classes).haveAtLeast(5, WORKER + ".stage..");
   }
 }

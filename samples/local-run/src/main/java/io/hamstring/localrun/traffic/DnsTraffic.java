@@ -2,10 +2,10 @@ package io.hamstring.localrun.traffic;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hamstring.worker.stage.detector.simulation.BenignBehaviors;
-import io.hamstring.worker.stage.detector.simulation.ClientBehavior;
-import io.hamstring.worker.stage.detector.simulation.MalwareBehaviors;
-import io.hamstring.worker.stage.detector.training.DomainNames;
+import io.hamstring.traffic.BenignBehaviors;
+import io.hamstring.traffic.ClientBehavior;
+import io.hamstring.traffic.DomainNames;
+import io.hamstring.traffic.MalwareBehaviors;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;

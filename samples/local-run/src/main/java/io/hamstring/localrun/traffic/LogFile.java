@@ -1,8 +1,8 @@
 package io.hamstring.localrun.traffic;
 
-import io.hamstring.worker.stage.format.Json;
-import io.hamstring.worker.stage.format.LogLine;
-import io.hamstring.worker.stage.format.ZeekColumns;
+import io.hamstring.dns.format.LogLine;
+import io.hamstring.dns.format.ZeekColumns;
+import io.hamstring.support.Json;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;

@@ -13,7 +13,7 @@ import io.hamstring.contract.names.WorkerPodConstants;
 import io.hamstring.contract.report.RoleRequest;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerRole;
-import io.hamstring.worker.stage.format.Json;
+import io.hamstring.support.Json;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -4,7 +4,7 @@ import io.hamstring.contract.names.Incarnation;
 import io.hamstring.contract.names.WorkerPodConstants;
 import io.hamstring.contract.settings.InvalidSettingsException;
 import io.hamstring.contract.settings.WorkerSettings;
-import io.hamstring.worker.stage.format.Json;
+import io.hamstring.support.Json;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;

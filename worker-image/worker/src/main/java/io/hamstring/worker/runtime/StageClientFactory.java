@@ -14,7 +14,7 @@ import io.hamstring.stage.OutputRecord;
 import io.hamstring.stage.Partition;
 import io.hamstring.stage.ProcessorUnavailableException;
 import io.hamstring.stage.StageProcessor;
-import io.hamstring.worker.stage.monitoring.WritableMonitoringTopics;
+import io.hamstring.support.WritableMonitoringTopics;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

@@ -10,12 +10,9 @@ import io.hamstring.recovery.client.ClientFactory;
 import io.hamstring.recovery.context.WorkerEvent;
 import io.hamstring.recovery.loop.ProcessingLoop;
 import io.hamstring.recovery.runtime.WorkerThreads;
-import io.hamstring.stage.StageProcessor;
 import io.hamstring.worker.http.WorkerHttpServer;
 import io.hamstring.worker.http.WorkerHttpServer.RoleRequests;
 import io.hamstring.worker.stage.StageProcessorFactory;
-import io.hamstring.worker.stage.monitoring.MonitoredProcessor;
-import io.hamstring.worker.stage.monitoring.WritableMonitoringTopics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
@@ -55,10 +52,10 @@ public record WorkerProcess(
   public ExitCode run() {
     var address = pod.httpAddress();
     pod.incarnation(settings, 1);
-    var monitoringTopics =
-        new WritableMonitoringTopics(
-            writesMonitoringRows() ? settings.monitoringTopicPrefix() : null);
-    try (var processor = createProcessor(monitoringTopics)) {
+    var processors =
+        new StageProcessorFactory(WorkerProcess.class.getClassLoader(), clock, pod.secretsFolder());
+    var monitoringTopics = processors.monitoringTopics(settings);
+    try (var processor = processors.create(settings, monitoringTopics)) {
       var restartCounter = RestartCounter.openAndIncrement(pod.stateFolder(), clock.instant());
       var incarnation = pod.incarnation(settings, restartCounter.current());
       pod.writeTerminationMessage(incarnation, null);
@@ -106,22 +103,6 @@ public record WorkerProcess(
       LOG.error("the worker cannot start: {}", failure.toString());
       return ExitCode.IO_ERROR;
     }
-  }
-
-  private boolean writesMonitoringRows() {
-    var stage = settings.stage();
-    boolean isBuiltIn = stage.className() == null && !stage.config().containsKey("sidecar");
-    return settings.monitoringRows() && isBuiltIn && MonitoredProcessor.supports(stage.type());
-  }
-
-  private StageProcessor<?> createProcessor(WritableMonitoringTopics monitoringTopics) {
-    var stage =
-        new StageProcessorFactory(WorkerProcess.class.getClassLoader(), clock, pod.secretsFolder())
-            .create(settings);
-    return writesMonitoringRows()
-        ? new MonitoredProcessor<>(
-            stage, settings.stage().type(), settings.stage().topicName(), monitoringTopics, clock)
-        : stage;
   }
 
   /**

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.hamstring.broker.ClickHouseServer;
+import io.hamstring.clickhouse.TestClickHouse;
 import io.hamstring.kafka.TestKafka;
 import io.hamstring.worker.process.TestWorkerProcess;
-import io.hamstring.worker.stage.sink.TestClickHouse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;

@@ -1,5 +1,7 @@
 package io.hamstring.worker.sink;
 
+import io.hamstring.clickhouse.TestClickHouse;
+import io.hamstring.clickhouse.TestMonitoringRows;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.names.MonitoringTopics;
 import io.hamstring.contract.names.WorkerPodConstants;
@@ -17,8 +19,6 @@ import io.hamstring.contract.settings.WorkerSettings.Stage;
 import io.hamstring.contract.settings.WorkerSettings.Timeouts;
 import io.hamstring.kafka.TestKafka;
 import io.hamstring.worker.process.TestWorkerProcess;
-import io.hamstring.worker.stage.sink.TestClickHouse;
-import io.hamstring.worker.stage.sink.TestMonitoringRows;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package io.hamstring.worker.sink;
 import static org.awaitility.Awaitility.await;
 
 import io.hamstring.broker.ClickHouseServer;
+import io.hamstring.clickhouse.TestClickHouse;
 import io.hamstring.kafka.TestKafka;
-import io.hamstring.worker.stage.sink.TestClickHouse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.hamstring.broker.ClickHouseServer;
+import io.hamstring.clickhouse.TestClickHouse;
+import io.hamstring.clickhouse.TestMonitoringRows;
 import io.hamstring.kafka.TestKafka;
 import io.hamstring.worker.process.HangBeforeCommitMain;
 import io.hamstring.worker.process.TestWorkerProcess;
-import io.hamstring.worker.stage.sink.TestClickHouse;
-import io.hamstring.worker.stage.sink.TestMonitoringRows;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -13,6 +13,8 @@ import io.hamstring.stage.RecordProcessor;
 import io.hamstring.stage.Result;
 import io.hamstring.stage.StageContext;
 import io.hamstring.stage.StageProcessor;
+import io.hamstring.support.TestRecords;
+import io.hamstring.support.TestStageSettings;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -32,7 +34,7 @@ class StageProcessorFactoryTest {
   })
   void everyTypeHasABuiltInProcessor(StageType type, String name) {
     var processor =
-        TestStageSettings.factory().create(TestStageSettings.of(type, null, Map.of(), OUT));
+        TestProcessors.factory().create(TestStageSettings.of(type, null, Map.of(), OUT));
 
     assertThat(processor.getClass().getSimpleName()).isEqualTo(name);
   }
@@ -124,7 +126,7 @@ class StageProcessorFactoryTest {
   void aCustomProcessorIsCreatedByItsConstructor(StageType type) {
     var settings = TestStageSettings.of(type, Own.class.getName(), Map.of("any", 1), OUT);
 
-    assertThat(TestStageSettings.factory().create(settings)).isInstanceOf(Own.class);
+    assertThat(TestProcessors.factory().create(settings)).isInstanceOf(Own.class);
   }
 
   @ParameterizedTest
@@ -153,7 +155,7 @@ class StageProcessorFactoryTest {
             StageType.CUSTOM, Single.class.getName(), Map.of("greeting", "hello "), OUT);
 
     var result =
-        TestStageSettings.factory().create(settings).process(TestRecords.batch("world"), null);
+        TestProcessors.factory().create(settings).process(TestRecords.batch("world"), null);
 
     assertThat(result.outputs())
         .singleElement()
@@ -184,7 +186,7 @@ class StageProcessorFactoryTest {
       StageType type, String className, Map<String, Object> config, Output... outputs) {
     var settings = TestStageSettings.of(type, className, config, outputs);
     return catchThrowableOfType(
-            InvalidSettingsException.class, () -> TestStageSettings.factory().create(settings))
+            InvalidSettingsException.class, () -> TestProcessors.factory().create(settings))
         .problems();
   }
 

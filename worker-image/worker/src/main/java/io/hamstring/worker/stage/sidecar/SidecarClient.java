@@ -3,7 +3,7 @@ package io.hamstring.worker.stage.sidecar;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.hamstring.stage.ProcessorUnavailableException;
-import io.hamstring.worker.stage.http.HttpSender;
+import io.hamstring.support.HttpSender;
 import io.hamstring.worker.stage.sidecar.SidecarProcessor.BatchRejectedException;
 import io.hamstring.worker.stage.sidecar.SidecarRequest.InvalidResponseException;
 import java.io.IOException;

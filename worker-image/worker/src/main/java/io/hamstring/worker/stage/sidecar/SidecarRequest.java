@@ -11,7 +11,7 @@ import io.hamstring.stage.Partition;
 import io.hamstring.stage.RecordHeader;
 import io.hamstring.stage.RecordOutcome;
 import io.hamstring.stage.Result;
-import io.hamstring.worker.stage.format.Json;
+import io.hamstring.support.Json;
 import io.hamstring.worker.stage.sidecar.SidecarProcessor.Settings.Values;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;

@@ -9,8 +9,8 @@ import io.hamstring.contract.settings.WorkerSettings.Output;
 import io.hamstring.stage.Batch;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.StageProcessor;
-import io.hamstring.worker.stage.TestRecords;
-import io.hamstring.worker.stage.TestStageSettings;
+import io.hamstring.support.TestRecords;
+import io.hamstring.worker.stage.TestProcessors;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -72,7 +72,7 @@ class PythonDetectorTest {
   }
 
   private static StageProcessor<Object> processor(int port) {
-    return TestStageSettings.processor(
+    return TestProcessors.processor(
         StageType.CUSTOM,
         Map.of("sidecar", Map.of("port", port)),
         new Output("alerts", StageType.ALERTER));

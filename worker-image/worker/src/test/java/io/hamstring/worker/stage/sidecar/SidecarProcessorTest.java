@@ -1,7 +1,7 @@
 package io.hamstring.worker.stage.sidecar;
 
-import static io.hamstring.worker.stage.TestRecords.batchAt;
-import static io.hamstring.worker.stage.TestRecords.text;
+import static io.hamstring.support.TestRecords.batchAt;
+import static io.hamstring.support.TestRecords.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -14,8 +14,9 @@ import io.hamstring.stage.OutputRecord;
 import io.hamstring.stage.ProcessorUnavailableException;
 import io.hamstring.stage.RecordHeader;
 import io.hamstring.stage.Result;
-import io.hamstring.worker.stage.TestRecords;
-import io.hamstring.worker.stage.TestStageSettings;
+import io.hamstring.support.TestRecords;
+import io.hamstring.support.TestStageSettings;
+import io.hamstring.worker.stage.TestProcessors;
 import io.hamstring.worker.stage.sidecar.SidecarProcessor.BatchRejectedException;
 import io.hamstring.worker.stage.sidecar.TestSidecar.Response;
 import java.io.IOException;
@@ -296,13 +297,13 @@ class SidecarProcessorTest {
   @Test
   void anyStageTypeCanUseASidecarAndAllProblemsAreReported() {
     var good =
-        TestStageSettings.factory()
+        TestProcessors.factory()
             .create(TestStageSettings.of(StageType.DETECTOR, null, Map.of("sidecar", Map.of())));
 
     assertThat(good).isInstanceOf(SidecarProcessor.class);
     assertThatThrownBy(
             () ->
-                TestStageSettings.factory()
+                TestProcessors.factory()
                     .create(
                         TestStageSettings.of(
                             StageType.CUSTOM,

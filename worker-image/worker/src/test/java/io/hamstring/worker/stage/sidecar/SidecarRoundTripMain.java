@@ -3,11 +3,11 @@ package io.hamstring.worker.stage.sidecar;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.hamstring.contract.settings.ConfigSection;
+import io.hamstring.dns.TestLogLines;
 import io.hamstring.stage.Batch;
 import io.hamstring.stage.InputRecord;
-import io.hamstring.worker.stage.TestLogLines;
-import io.hamstring.worker.stage.TestRecords;
-import io.hamstring.worker.stage.format.Json;
+import io.hamstring.support.Json;
+import io.hamstring.support.TestRecords;
 import io.hamstring.worker.stage.sidecar.TestSidecar.Response;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,0 +1,206 @@
+package io.hamstring.bench.detection;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.hamstring.contract.StageType;
+import io.hamstring.contract.settings.WorkerSettings.Output;
+import io.hamstring.dns.detector.DetectorOutputWriter;
+import io.hamstring.dns.detector.DgaDetectorProcessor;
+import io.hamstring.dns.detector.DnsQuery;
+import io.hamstring.dns.detector.Finding;
+import io.hamstring.dns.detector.NameModel;
+import io.hamstring.dns.detector.TunnelDetectorProcessor;
+import io.hamstring.dns.detector.TunnelScorer;
+import io.hamstring.dns.format.LogLine;
+import io.hamstring.dns.format.OutputLimits;
+import io.hamstring.stage.Batch;
+import io.hamstring.stage.OutputRecord;
+import io.hamstring.stage.StageProcessor;
+import io.hamstring.support.TestRecords;
+import io.hamstring.support.TestStageSettings;
+import io.hamstring.traffic.ClientBehavior;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.zip.GZIPInputStream;
+
+/** Sends the log of simulated clients through the stages, without Kafka, and collects findings. */
+final class DetectionMeasurement {
+
+  private static final Instant START = Instant.parse("2026-03-01T12:00:00Z");
+  private static final int CLIENTS_PER_SUBNET = 100;
+  private static final int MAX_BATCH = 2_000;
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final NameModel model;
+  private final Duration batchLength;
+  private long lineCount;
+  private long rejected;
+
+  /** Creates a measurement; collectors close a batch after {@code batchLength}. */
+  DetectionMeasurement(NameModel model, Duration batchLength) {
+    this.model = model;
+    this.batchLength = batchLength;
+  }
+
+  /** The findings about each client, by its number; clients without findings are missing. */
+  Map<Integer, List<Finding>> findings(List<ClientBehavior> clients, Duration length, long seed)
+      throws Exception {
+    var findings = new TreeMap<Integer, List<Finding>>();
+    for (int first = 0; first < clients.size(); first += CLIENTS_PER_SUBNET) {
+      int last = Math.min(clients.size(), first + CLIENTS_PER_SUBNET);
+      var lines = new ArrayList<TimedLine>();
+      for (int client = first; client < last; client++) {
+        addLines(clients.get(client), address(client), length, new Random(seed + client), lines);
+      }
+      lines.sort(Comparator.comparingLong(TimedLine::millis));
+      for (var finding : findings(lines)) {
+        findings.computeIfAbsent(number(finding.client()), c -> new ArrayList<>()).add(finding);
+      }
+    }
+    return findings;
+  }
+
+  private static String address(int client) {
+    return "10.0." + client / CLIENTS_PER_SUBNET + "." + client % CLIENTS_PER_SUBNET;
+  }
+
+  private static int number(String address) {
+    var parts = address.split("\\.");
+    return Integer.parseInt(parts[2]) * CLIENTS_PER_SUBNET + Integer.parseInt(parts[3]);
+  }
+
+  /**
+   * A line of the log.
+   *
+   * @param millis since 1970
+   */
+  @SuppressWarnings("ArrayRecordComponent")
+  record TimedLine(long millis, byte[] text) {}
+
+  private static void addLines(
+      ClientBehavior client,
+      String address,
+      Duration length,
+      Random random,
+      List<TimedLine> lines) {
+    double meanGap = 60_000 / client.questionsPerMinute();
+    double millis = random.nextDouble() * meanGap;
+    while (millis < length.toMillis()) {
+      var question = client.questions().apply(random);
+      var time = START.plusMillis((long) millis);
+      var line =
+          JSON.createObjectNode()
+              .put("ts", time.toString())
+              .put("uid", "C" + Long.toString(random.nextLong() >>> 1, 36))
+              .put("id.orig_h", address)
+              .put("query", question.name())
+              .put("qtype_name", question.recordType());
+      if (!question.responseCode().isEmpty()) {
+        line.put("rcode_name", question.responseCode());
+      }
+      lines.add(new TimedLine(time.toEpochMilli(), line.toString().getBytes(UTF_8)));
+      millis += meanGap * -Math.log(1 - random.nextDouble());
+    }
+  }
+
+  /** The findings of both detectors in the log of one partition. */
+  List<Finding> findings(List<TimedLine> lines) throws Exception {
+    var outputs =
+        new DetectorOutputWriter(
+            "detector", new OutputLimits(900_000, 10_000), List.of("out"), List.of());
+    var detectors =
+        List.<Step<?>>of(
+            new Step<>(new DgaDetectorProcessor(model, model, 0.5, outputs)),
+            new Step<>(
+                new TunnelDetectorProcessor(
+                    new TunnelScorer.EncodedCharacters(model),
+                    0.5,
+                    TunnelDetectorProcessor.lookupDomains(),
+                    1_000,
+                    outputs)));
+    var collector = step(StageType.COLLECTOR, StageType.INSPECTOR);
+    var inspector = step(StageType.INSPECTOR, StageType.DETECTOR);
+    var findings = new ArrayList<Finding>();
+    for (int start = 0; start < lines.size(); ) {
+      int end = start;
+      long close = lines.get(start).millis + batchLength.toMillis();
+      while (end < lines.size() && end - start < MAX_BATCH && lines.get(end).millis < close) {
+        end++;
+      }
+      var texts = lines.subList(start, end).stream().map(TimedLine::text).toArray(byte[][]::new);
+      var collected = collector.run(TestRecords.batchOf(start, texts));
+      lineCount += texts.length;
+      rejected += collector.withoutOutput;
+      var suspicious = collected.isEmpty() ? collected : inspector.run(read(collected));
+      for (var detector : suspicious.isEmpty() ? List.<Step<?>>of() : detectors) {
+        for (var alert : detector.run(read(suspicious))) {
+          findings.add(Finding.of(JSON.readTree(alert.value())).orElseThrow());
+        }
+      }
+      start = end;
+    }
+    return findings;
+  }
+
+  /** Reads a log whose lines are in the order of their times. */
+  static List<TimedLine> read(Path file) throws IOException {
+    try (var stream = Files.newInputStream(file);
+        var text = file.toString().endsWith(".gz") ? new GZIPInputStream(stream) : stream) {
+      return new String(text.readAllBytes(), UTF_8)
+          .lines()
+          .map(line -> new TimedLine(millis(line), line.getBytes(UTF_8)))
+          .toList();
+    }
+  }
+
+  private static long millis(String line) {
+    return LogLine.parse(line.getBytes(UTF_8))
+        .map(LogLine::fields)
+        .map(fields -> DnsQuery.of(fields).time() / 1_000)
+        .orElse(0L);
+  }
+
+  /** The share of the lines that the collector rejected. */
+  double rejectedShare() {
+    return (double) rejected / lineCount;
+  }
+
+  private static Batch read(List<OutputRecord> outputs) {
+    return TestRecords.read("out", outputs);
+  }
+
+  private static Step<?> step(StageType type, StageType next) {
+    return new Step<>(TestStageSettings.processor(type, Map.of(), new Output("out", next)));
+  }
+
+  /** A stage with its state. */
+  private static final class Step<S> {
+
+    private final StageProcessor<S> stage;
+    private S state;
+    private int withoutOutput;
+
+    Step(StageProcessor<S> stage) {
+      this.stage = stage;
+      this.state = stage.initialState();
+    }
+
+    List<OutputRecord> run(Batch input) throws Exception {
+      var result = stage.process(input, state);
+      state = result.state();
+      withoutOutput = result.recordsWithoutOutput().size();
+      return result.outputs();
+    }
+  }
+}

@@ -1,0 +1,79 @@
+package io.hamstring.bench.throughput;
+
+import io.hamstring.contract.StageType;
+import io.hamstring.contract.settings.BatchSettings;
+import io.hamstring.contract.settings.BatchSettings.BatchLimits;
+import io.hamstring.contract.settings.KafkaSecurity;
+import io.hamstring.contract.settings.WorkerSettings;
+import io.hamstring.contract.settings.WorkerSettings.Audit;
+import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
+import io.hamstring.contract.settings.WorkerSettings.Kafka;
+import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
+import io.hamstring.contract.settings.WorkerSettings.OnPoison;
+import io.hamstring.contract.settings.WorkerSettings.Output;
+import io.hamstring.contract.settings.WorkerSettings.Stage;
+import io.hamstring.contract.settings.WorkerSettings.Timeouts;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** The six stages in their order, with their settings. */
+enum ChainStage {
+  LOGSERVER(StageType.LOGSERVER),
+  COLLECTOR(StageType.COLLECTOR),
+  PREFILTER(StageType.PREFILTER),
+  INSPECTOR(StageType.INSPECTOR),
+  DETECTOR(StageType.DETECTOR),
+  ALERTER(StageType.ALERTER);
+
+  private final StageType type;
+
+  ChainStage(StageType type) {
+    this.type = type;
+  }
+
+  String id() {
+    return type.name().toLowerCase(Locale.ROOT);
+  }
+
+  /** The consumer group of a topic; each topic has one. */
+  static String group(String topic) {
+    return "group-of-" + topic;
+  }
+
+  /**
+   * The settings of a worker between two topics.
+   *
+   * @param batchTimeout how long the collector collects lines
+   */
+  WorkerSettings settings(String servers, String in, String out, String batchTimeout) {
+    var reader = this == ALERTER ? StageType.CUSTOM : values()[ordinal() + 1].type;
+    return new WorkerSettings(
+        "ns",
+        "dns",
+        new Stage(
+            id(),
+            type,
+            id(),
+            group(in),
+            List.of(in),
+            List.of(new Output(out, reader)),
+            null,
+            1,
+            OnPoison.DEFAULT,
+            this == COLLECTOR ? Map.of("batchTimeout", batchTimeout) : Map.of(),
+            false),
+        new Kafka(
+            servers,
+            GroupProtocol.CONSUMER,
+            OffsetReset.EARLIEST,
+            KafkaSecurity.NONE,
+            Map.of(),
+            Map.of()),
+        Timeouts.DEFAULT,
+        BatchSettings.defaults(),
+        BatchLimits.NONE,
+        new Audit(true, null),
+        null);
+  }
+}

@@ -1,0 +1,93 @@
+package io.hamstring.bench.throughput;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.hamstring.dns.TestLogLines;
+import io.hamstring.traffic.DomainNames;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+
+/** Writes log lines of 100 clients in 10 subnets. Every 20th client queries generated names. */
+final class LogLineProducer implements AutoCloseable {
+
+  private static final int CLIENTS = 100;
+  private static final int SUBNETS = 10;
+  private static final int ONE_IN_THIS_MANY_IS_INFECTED = 20;
+  private static final int SECONDS_OF_AN_HOUR = 3_600;
+
+  private final KafkaProducer<byte[], byte[]> producer;
+
+  LogLineProducer(String servers) {
+    producer =
+        new KafkaProducer<>(
+            Map.<String, Object>of("bootstrap.servers", servers),
+            new ByteArraySerializer(),
+            new ByteArraySerializer());
+  }
+
+  /** Generates lines that depend only on the seed. */
+  static List<byte[]> generate(int count, long seed) {
+    var random = new Random(seed);
+    var names = DomainNames.load();
+    var benign = names.sites().values().stream().flatMap(List::stream).toList();
+    var generated = names.families().get("tinba").stream().flatMap(List::stream).toList();
+    return IntStream.range(0, count)
+        .mapToObj(
+            i -> {
+              int host = random.nextInt(CLIENTS);
+              boolean infected = host % ONE_IN_THIS_MANY_IS_INFECTED == 0;
+              var list = infected ? generated : benign;
+              var name = list.get(random.nextInt(list.size()));
+              return TestLogLines.line(
+                      "10.0." + host / (CLIENTS / SUBNETS) + "." + host,
+                      (int) ((long) i * SECONDS_OF_AN_HOUR / count),
+                      "www." + name,
+                      infected ? "NXDOMAIN" : "NOERROR")
+                  .getBytes(UTF_8);
+            })
+        .toList();
+  }
+
+  /** Writes all lines as fast as possible. */
+  void write(String topic, int partitions, List<byte[]> lines) {
+    for (int i = 0; i < lines.size(); i++) {
+      producer.send(new ProducerRecord<>(topic, i % partitions, null, lines.get(i)));
+    }
+    producer.flush();
+  }
+
+  /** Writes lines at a fixed rate. */
+  void write(String topic, int partitions, List<byte[]> lines, int perSecond) {
+    long began = System.nanoTime();
+    for (int i = 0; i < lines.size(); i++) {
+      long ahead = began + i * 1_000_000_000L / perSecond - System.nanoTime();
+      if (ahead > 0) {
+        LockSupport.parkNanos(ahead);
+      }
+      producer.send(new ProducerRecord<>(topic, i % partitions, null, lines.get(i)));
+    }
+    producer.flush();
+  }
+
+  /** Copies records to the same partitions of another topic. */
+  void copy(List<ConsumerRecord<byte[], byte[]>> records, String topic) {
+    for (var record : records) {
+      producer.send(
+          new ProducerRecord<>(
+              topic, record.partition(), null, record.key(), record.value(), record.headers()));
+    }
+    producer.flush();
+  }
+
+  @Override
+  public void close() {
+    producer.close();
+  }
+}

@@ -1,0 +1,228 @@
+package io.hamstring.bench.throughput;
+
+import io.hamstring.broker.BrokerOptions;
+import io.hamstring.kafka.TestKafka;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Measures the throughput and latency of the stages with real workers and a real broker. */
+@Command(
+    name = "throughput.sh",
+    description =
+        "Measures how many log lines each stage, and the chain of all six, works off in a second,"
+            + " with one real worker each, exactly once; and how long a line takes to its alert.",
+    mixinStandardHelpOptions = true)
+public final class ThroughputMain implements Callable<Integer> {
+
+  private static final String SHORT = "200ms";
+
+  /** The last batches are not measured, because they wait for lines that do not come any more. */
+  private static final Duration LAST_BATCHES = Duration.ofSeconds(2);
+
+  /** The broker gets more memory than in tests and compiles normally. */
+  private static final List<String> BROKER_JVM =
+      List.of("-Xms512m", "-Xmx512m", "-XX:+UseSerialGC", "-XX:-UsePerfData");
+
+  enum Part {
+    STAGES,
+    CHAIN,
+    LATENCY
+  }
+
+  @Option(names = "--only", split = ",", description = "What to measure: ${COMPLETION-CANDIDATES}.")
+  private List<Part> parts = List.of(Part.values());
+
+  @Option(names = "--lines", description = "Log lines per run (${DEFAULT-VALUE}).")
+  private int lines = 100_000;
+
+  @Option(names = "--warm-up", description = "Warm-up lines (${DEFAULT-VALUE}).")
+  private int warmUp = 30_000;
+
+  @Option(names = "--runs", description = "Runs (${DEFAULT-VALUE}).")
+  private int runs = 3;
+
+  @Option(names = "--rate", description = "Lines per second for the latency (${DEFAULT-VALUE}).")
+  private int rate = 500;
+
+  @Option(names = "--seconds", description = "Duration of the latency test (${DEFAULT-VALUE}).")
+  private int seconds = 120;
+
+  @Option(names = "--batch-timeout", description = "The collector's batchTimeout.")
+  private String batchTimeout = "1s";
+
+  @Option(names = "--logs", description = "Folder for broker and workers (${DEFAULT-VALUE}).")
+  private Path logs = Path.of("target", "throughput");
+
+  private final Map<String, List<Double>> figures = new TreeMap<>();
+
+  public static void main(String[] arguments) {
+    System.exit(
+        new CommandLine(new ThroughputMain())
+            .setCaseInsensitiveEnumValuesAllowed(true)
+            .execute(arguments));
+  }
+
+  @Override
+  public Integer call() throws Exception {
+    for (int run = 0; run < runs; run++) {
+      var folder = logs.resolve(String.valueOf(System.currentTimeMillis()));
+      var options = BrokerOptions.forTests(folder.resolve("broker")).withJvmOptions(BROKER_JVM);
+      try (var kafka = TestKafka.start(options);
+          var feed = new LogLineProducer(kafka.broker().bootstrapServers());
+          var groupProgress = new GroupProgress(kafka.broker().bootstrapServers())) {
+        var testBench = new TestBench(kafka, feed, groupProgress, folder);
+        if (parts.contains(Part.STAGES)) {
+          eachStageAlone(testBench, run);
+        }
+        if (parts.contains(Part.CHAIN)) {
+          wholeChain(testBench, run);
+        }
+        if (parts.contains(Part.LATENCY)) {
+          latency(testBench, run);
+        }
+      }
+    }
+    System.out.println("medians of " + runs + " runs:");
+    figures.forEach(
+        (what, values) -> System.out.printf(Locale.ROOT, "%-50s %,10.0f%n", what, median(values)));
+    return 0;
+  }
+
+  private record TestBench(
+      TestKafka kafka, LogLineProducer feed, GroupProgress groupProgress, Path folder) {}
+
+  private void eachStageAlone(TestBench testBench, int run) throws Exception {
+    List<ConsumerRecord<byte[], byte[]>> before = null;
+    for (var chainStage : ChainStage.values()) {
+      try (var alone =
+          StageChain.start(testBench.kafka, testBench.folder, List.of(chainStage), SHORT)) {
+        if (before == null) {
+          write(testBench, alone, run);
+        } else {
+          copy(testBench, alone, before);
+        }
+        alone.awaitDone(testBench.groupProgress);
+        rate((chainStage.ordinal() + 1) + " " + chainStage.id() + " alone", alone);
+        before = testBench.groupProgress.records(alone.lastTopic());
+      }
+    }
+  }
+
+  private void wholeChain(TestBench testBench, int run) throws Exception {
+    try (var stageChain = chain(testBench, SHORT)) {
+      write(testBench, stageChain, run);
+      stageChain.awaitDone(testBench.groupProgress);
+      rate("7 whole chain", stageChain);
+      audited(new RecordLineage(testBench.groupProgress, stageChain.topics()), warmUp + lines);
+    }
+  }
+
+  private void write(TestBench testBench, StageChain stageChain, int run) {
+    var generated = LogLineProducer.generate(warmUp + lines, run);
+    testBench.feed.write(
+        stageChain.firstTopic(), StageChain.PARTITIONS, generated.subList(0, warmUp));
+    stageChain.awaitDone(testBench.groupProgress);
+    stageChain.startMeasuring();
+    testBench.feed.write(
+        stageChain.firstTopic(),
+        StageChain.PARTITIONS,
+        generated.subList(warmUp, generated.size()));
+  }
+
+  /** Copies records that contain the lines in equal shares. */
+  private void copy(
+      TestBench testBench, StageChain alone, List<ConsumerRecord<byte[], byte[]>> records) {
+    int first = (int) ((long) records.size() * warmUp / (warmUp + lines));
+    testBench.feed.copy(records.subList(0, first), alone.firstTopic());
+    alone.awaitDone(testBench.groupProgress);
+    alone.startMeasuring();
+    testBench.feed.copy(records.subList(first, records.size()), alone.firstTopic());
+  }
+
+  /** The first half of the lines only warms up the workers: their JVMs compile for a minute. */
+  private void latency(TestBench testBench, int run) throws Exception {
+    var generated = LogLineProducer.generate(rate * seconds, run);
+    try (var stageChain = chain(testBench, batchTimeout);
+        var alerts =
+            AlertReader.of(
+                testBench.kafka.broker().bootstrapServers(),
+                stageChain.lastTopic(),
+                StageChain.PARTITIONS)) {
+      long measured = System.currentTimeMillis() + seconds * 500L;
+      testBench.feed.write(stageChain.firstTopic(), StageChain.PARTITIONS, generated, rate);
+      long ended = System.currentTimeMillis() - LAST_BATCHES.toMillis();
+      stageChain.awaitDone(testBench.groupProgress);
+      var recordLineage = new RecordLineage(testBench.groupProgress, stageChain.topics());
+      audited(recordLineage, generated.size());
+      var sinceNewest = new ArrayList<Long>();
+      var sinceOldest = new ArrayList<Long>();
+      alerts
+          .seen()
+          .forEach(
+              (alert, seen) -> {
+                var written = recordLineage.written(alert);
+                if (written.getMin() >= measured && written.getMax() < ended) {
+                  sinceNewest.add(seen - written.getMax());
+                  sinceOldest.add(seen - written.getMin());
+                }
+              });
+      System.out.printf("at %d lines/s, batch timeout %s:%n", rate, batchTimeout);
+      percentiles("ms from a batch's newest line to its alert", sinceNewest);
+      percentiles("ms from a batch's oldest line to its alert", sinceOldest);
+    }
+  }
+
+  private static StageChain chain(TestBench testBench, String batchTimeout) throws Exception {
+    return StageChain.start(
+        testBench.kafka, testBench.folder, Arrays.asList(ChainStage.values()), batchTimeout);
+  }
+
+  private static void audited(RecordLineage recordLineage, int lines) {
+    long once = recordLineage.linesCollectedOnce();
+    System.out.printf(
+        "  %d lines written, %d collected exactly once; %d batches, %d alerts%n",
+        lines, once, recordLineage.count(2), recordLineage.count(ChainStage.values().length));
+    if (once != lines) {
+      throw new IllegalStateException(lines - once + " lines were lost");
+    }
+  }
+
+  /** Calculates the rate by elapsed time and by CPU time of workers and broker. */
+  private void rate(String what, StageChain stageChain) {
+    double took = stageChain.elapsedSeconds();
+    double used = stageChain.cpuTimes().stream().mapToLong(Duration::toNanos).sum() / 1e9;
+    System.out.println("  CPU time of the workers and the broker: " + stageChain.cpuTimes());
+    note(what + ": lines per second", lines / took);
+    note(what + ": lines per second of CPU time", lines / used);
+  }
+
+  private void percentiles(String what, List<Long> values) {
+    Collections.sort(values);
+    if (values.isEmpty()) {
+      throw new IllegalStateException("there was no alert in time");
+    }
+    note(what + ", p50", values.get(values.size() / 2));
+    note(what + ", p99", values.get(values.size() * 99 / 100));
+  }
+
+  private void note(String what, double value) {
+    System.out.printf(Locale.ROOT, "%-50s %,10.0f%n", what, value);
+    figures.computeIfAbsent(what, w -> new ArrayList<>()).add(value);
+  }
+
+  private static double median(List<Double> values) {
+    return values.stream().sorted().skip(values.size() / 2).findFirst().orElseThrow();
+  }
+}

@@ -1,0 +1,226 @@
+package io.hamstring.clickhouse;
+
+import static io.hamstring.contract.report.SinkFailure.MISCONFIGURED;
+import static io.hamstring.contract.report.SinkFailure.OVERLOADED;
+import static io.hamstring.contract.report.SinkFailure.REFUSED;
+import static io.hamstring.contract.report.SinkFailure.UNREACHABLE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.hamstring.contract.report.SinkFailure;
+import io.hamstring.stage.ProcessorUnavailableException;
+import io.hamstring.support.HttpSender;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+
+/**
+ * The client for ClickHouse's HTTP interface. User and password are sent in headers, never in the
+ * URL or in a message. Thread-safe.
+ */
+final class ClickHouseClient {
+
+  private static final Pattern CODE = Pattern.compile("Code: (\\d{1,6})");
+  private static final int EXCERPT = 300;
+
+  /** Errors in the rows, such as CANNOT_PARSE_*, TYPE_MISMATCH and ARGUMENT_OUT_OF_BOUND. */
+  private static final Set<Integer> ROW_ERRORS =
+      Set.of(
+          6, 25, 26, 27, 32, 33, 38, 41, 53, 69, 70, 72, 117, 131, 153, 190, 321, 349, 376, 441,
+          467, 675, 691);
+
+  /** Errors of user, password or grants, such as UNKNOWN_USER, WRONG_PASSWORD and ACCESS_DENIED. */
+  private static final Set<Integer> ACCESS_ERRORS = Set.of(192, 193, 194, 195, 291, 372, 497, 516);
+
+  /**
+   * Errors in the schema or the settings, such as UNKNOWN_TABLE, NO_SUCH_COLUMN_IN_TABLE and
+   * SYNTAX_ERROR.
+   */
+  private static final Set<Integer> SCHEMA_ERRORS =
+      Set.of(8, 10, 15, 16, 20, 36, 44, 46, 47, 48, 50, 56, 57, 60, 62, 73, 81, 115, 164, 344, 452);
+
+  private final ClickHouseSinkProcessor.Settings settings;
+  private final Path secrets;
+  private volatile Session session;
+
+  ClickHouseClient(ClickHouseSinkProcessor.Settings settings, Path secrets) {
+    this.settings = settings;
+    this.secrets = secrets;
+  }
+
+  private record Session(HttpClient http, Map<String, String> headers, String certificates) {}
+
+  /** Reads the password and the certificates again, so that a corrected Secret needs no restart. */
+  void reconnect() throws ProcessorUnavailableException {
+    var headers = new HashMap<String, String>();
+    headers.put("X-ClickHouse-User", settings.username());
+    if (settings.passwordFile() != null) {
+      headers.put("X-ClickHouse-Key", secret(settings.passwordFile()));
+    }
+    var certificates = new StringBuilder();
+    for (var file : settings.certificateFiles()) {
+      certificates.append(secret(file)).append('\n');
+    }
+    var trusted = certificates.toString();
+    var current = session;
+    // Each HTTP client has a thread until it is garbage-collected, so a new one is rarely created.
+    if (current == null
+        || !current.headers.equals(headers)
+        || !current.certificates.equals(trusted)) {
+      session = new Session(newClient(trusted), headers, trusted);
+    }
+  }
+
+  private HttpClient newClient(String certificates) throws ProcessorUnavailableException {
+    var http =
+        HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .connectTimeout(settings.connectTimeout())
+            .followRedirects(HttpClient.Redirect.NEVER);
+    return (certificates.isEmpty() ? http : http.sslContext(trusting(certificates))).build();
+  }
+
+  private String secret(String name) throws ProcessorUnavailableException {
+    var file = secrets.resolve(name);
+    try {
+      // Editors often add a newline at the end of a file.
+      return Files.readString(file).strip();
+    } catch (IOException unreadable) {
+      throw unavailable(
+          MISCONFIGURED,
+          "secret file " + file + " cannot be read (" + unreadable.getClass().getSimpleName() + ")",
+          unreadable);
+    }
+  }
+
+  private static SSLContext trusting(String certificates) throws ProcessorUnavailableException {
+    try {
+      var store = KeyStore.getInstance(KeyStore.getDefaultType());
+      store.load(null, null);
+      var pem = new ByteArrayInputStream(certificates.getBytes(UTF_8));
+      for (var found : CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
+        store.setCertificateEntry("authority-" + store.size(), found);
+      }
+      var factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+      factory.init(store);
+      var context = SSLContext.getInstance("TLS");
+      context.init(null, factory.getTrustManagers(), null);
+      return context;
+    } catch (GeneralSecurityException | IOException unusable) {
+      throw unavailable(
+          MISCONFIGURED, "the certificate authority is not a PEM certificate", unusable);
+    }
+  }
+
+  String query(String sql, Duration timeout)
+      throws ProcessorUnavailableException, InterruptedException {
+    try {
+      return send("", sql.getBytes(UTF_8), timeout);
+    } catch (InvalidRowsException invalid) {
+      throw unavailable(MISCONFIGURED, invalid.getMessage(), invalid);
+    }
+  }
+
+  /** Inserts rows. If it fails, some of them may be inserted. */
+  void insert(String sql, byte[] rows)
+      throws InvalidRowsException, ProcessorUnavailableException, InterruptedException {
+    send("?query=" + URLEncoder.encode(sql, UTF_8), rows, settings.operationTimeout());
+  }
+
+  private String send(String query, byte[] body, Duration timeout)
+      throws InvalidRowsException, ProcessorUnavailableException, InterruptedException {
+    var current = session;
+    var base = settings.url().toString();
+    var request =
+        HttpRequest.newBuilder(
+                URI.create(base + (base.matches("https?://[^/]+") ? "/" : "") + query))
+            .POST(HttpRequest.BodyPublishers.ofByteArray(body));
+    current.headers.forEach(request::header);
+    try {
+      var response =
+          HttpSender.send(
+              current.http, request.build(), HttpResponse.BodyHandlers.ofString(), timeout);
+      var code = response.headers().firstValue("X-ClickHouse-Exception-Code").orElse("");
+      if (response.statusCode() != 200 || !code.isEmpty()) {
+        throwFailure(response.statusCode(), code, response.body());
+      }
+      return response.body().strip();
+    } catch (IOException unreachable) {
+      throw unavailable(UNREACHABLE, settings.url() + ": " + message(unreachable), unreachable);
+    }
+  }
+
+  private static void throwFailure(int status, String code, String text)
+      throws InvalidRowsException, ProcessorUnavailableException {
+    var line = text.lines().findFirst().orElse("").strip();
+    var excerpt = line.substring(0, Math.min(EXCERPT, line.length()));
+    var found = CODE.matcher(code.isEmpty() ? text : "Code: " + code);
+    if (!found.lookingAt()) {
+      throw unavailable(ofStatus(status), "it returned " + status + " " + excerpt, null);
+    }
+    int error = Integer.parseInt(found.group(1));
+    if (ROW_ERRORS.contains(error)) {
+      throw new InvalidRowsException(excerpt);
+    }
+    throw unavailable(ofErrorCode(error), excerpt, null);
+  }
+
+  /** Unknown errors are treated as temporary, so that no row is dropped by mistake. */
+  private static SinkFailure ofErrorCode(int code) {
+    if (ACCESS_ERRORS.contains(code)) {
+      return REFUSED;
+    }
+    return SCHEMA_ERRORS.contains(code) ? MISCONFIGURED : OVERLOADED;
+  }
+
+  /** A response without an error code comes from a proxy or another kind of server. */
+  private static SinkFailure ofStatus(int status) {
+    return switch (status) {
+      case 401, 403, 407 -> REFUSED;
+      case 408, 429 -> OVERLOADED;
+      default -> status >= 500 ? OVERLOADED : MISCONFIGURED;
+    };
+  }
+
+  static ProcessorUnavailableException unavailable(
+      SinkFailure failure, String details, Throwable cause) {
+    return new ProcessorUnavailableException(failure.describe(details), cause);
+  }
+
+  /** The JDK's client often puts the message into the cause. */
+  private static String message(IOException failure) {
+    return Stream.of(failure, failure.getCause())
+        .filter(Objects::nonNull)
+        .map(Throwable::getMessage)
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(failure.getClass().getSimpleName());
+  }
+
+  /** Thrown if ClickHouse rejects an insert because of its rows. */
+  static final class InvalidRowsException extends Exception {
+
+    private static final long serialVersionUID = 1L;
+
+    InvalidRowsException(String message) {
+      super(message);
+    }
+  }
+}

@@ -1,0 +1,157 @@
+package io.hamstring.dns;
+
+import static io.hamstring.contract.StageType.ALERTER;
+import static io.hamstring.contract.StageType.COLLECTOR;
+import static io.hamstring.contract.StageType.CUSTOM;
+import static io.hamstring.contract.StageType.DETECTOR;
+import static io.hamstring.contract.StageType.INSPECTOR;
+import static io.hamstring.contract.StageType.PREFILTER;
+
+import io.hamstring.contract.StageType;
+import io.hamstring.contract.settings.ConfigSection;
+import io.hamstring.contract.settings.InvalidSettingsException;
+import io.hamstring.contract.settings.WorkerSettings.Stage;
+import io.hamstring.dns.alerter.AlertDeliveryProcessor;
+import io.hamstring.dns.alerter.AlerterProcessor;
+import io.hamstring.dns.alerter.AlerterSettings;
+import io.hamstring.dns.collector.CollectorProcessor;
+import io.hamstring.dns.detector.DetectorOutputWriter;
+import io.hamstring.dns.detector.DgaDetectorProcessor;
+import io.hamstring.dns.detector.ModelFile;
+import io.hamstring.dns.detector.NameModel;
+import io.hamstring.dns.detector.NameScorer;
+import io.hamstring.dns.detector.TunnelDetectorProcessor;
+import io.hamstring.dns.detector.TunnelScorer;
+import io.hamstring.dns.format.OutputLimits;
+import io.hamstring.dns.inspector.InspectorProcessor;
+import io.hamstring.dns.logserver.LogserverProcessor;
+import io.hamstring.dns.prefilter.PrefilterProcessor;
+import io.hamstring.stage.StageProcessor;
+import io.hamstring.support.StageEnvironment;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Creates the processor of one DNS stage, and collects all problems of its settings. */
+final class DnsStageFactory {
+
+  /** These stages read the same format, so a pipeline can leave out some of them. */
+  private static final StageType[] BATCH_READERS = {PREFILTER, INSPECTOR, DETECTOR, CUSTOM};
+
+  // HAMSTRING's names for the detectors of generated names and of DNS tunnels.
+  private static final String DGA = "DGADetector";
+  private static final String TUNNEL = "DomainatorDetector";
+
+  private final StageEnvironment environment;
+  private final Stage stage;
+  private final List<String> topics;
+  private final List<String> problems = new ArrayList<>();
+  private final ConfigSection config;
+
+  DnsStageFactory(Stage stage, StageEnvironment environment) {
+    this.environment = environment;
+    this.stage = stage;
+    this.topics = stage.outputTopics(reader -> true);
+    this.config = ConfigSection.at("config", stage.config(), problems);
+  }
+
+  StageProcessor<?> processor() {
+    var processor = builtIn();
+    requireNoProblems();
+    return processor;
+  }
+
+  private void requireNoProblems() {
+    config.rejectUnknownKeys();
+    if (!problems.isEmpty()) {
+      throw new InvalidSettingsException(problems);
+    }
+  }
+
+  private StageProcessor<?> builtIn() {
+    return switch (stage.type()) {
+      case LOGSERVER -> {
+        requireReaders(COLLECTOR, CUSTOM);
+        yield LogserverProcessor.of(config, topics);
+      }
+      case COLLECTOR -> {
+        requireReaders(BATCH_READERS);
+        yield CollectorProcessor.of(config, topics);
+      }
+      case PREFILTER -> {
+        requireReaders(BATCH_READERS);
+        yield PrefilterProcessor.of(config, topics);
+      }
+      case INSPECTOR -> {
+        requireReaders(BATCH_READERS);
+        yield InspectorProcessor.of(config, topics);
+      }
+      case DETECTOR -> detector();
+      case ALERTER -> alerter();
+      case MONITORING, CUSTOM ->
+          throw new IllegalArgumentException(stage.type().id() + " is not a DNS stage");
+    };
+  }
+
+  private StageProcessor<?> detector() {
+    requireReaders(ALERTER, DETECTOR, CUSTOM);
+    var outputs =
+        new DetectorOutputWriter(
+            stage.topicName(),
+            OutputLimits.of(config),
+            stage.outputTopics(reader -> reader != DETECTOR),
+            stage.outputTopics(reader -> reader == DETECTOR));
+    var name = config.choice("detectorClassName", List.of(DGA, TUNNEL), each -> each, DGA);
+    double threshold = config.decimal("threshold", 0.5, 0, 1);
+    var file = config.has("model") ? ModelFile.of(config.section("model")) : null;
+    if (name.equals(DGA)) {
+      requireNoProblems();
+      var builtIn = NameModel.load();
+      var scorer = file == null ? builtIn : NameScorer.of(file.load(NameScorer.FEATURES));
+      return new DgaDetectorProcessor(scorer, builtIn, threshold, outputs);
+    }
+    var ignoredDomains = TunnelDetectorProcessor.ignoredDomains(config);
+    int maxWindows = config.integer("maxWindows", 1_000, 1, 100_000);
+    requireNoProblems();
+    var scorer =
+        file == null
+            ? new TunnelScorer.EncodedCharacters(NameModel.load())
+            : new TunnelScorer.Similarities(file.load(TunnelScorer.SIMILARITIES));
+    return new TunnelDetectorProcessor(scorer, threshold, ignoredDomains, maxWindows, outputs);
+  }
+
+  private StageProcessor<?> alerter() {
+    var settings = AlerterSettings.of(config);
+    if (!settings.deliversOutsideKafka()) {
+      if (topics.isEmpty()) {
+        problems.add(
+            "outputs: an alerter needs an output topic, config.logToFile: true or"
+                + " config.webhook");
+      }
+      return new AlerterProcessor(settings, topics);
+    }
+    if (!topics.isEmpty()) {
+      problems.add(
+          "outputs: an alerter with config.webhook or config.logToFile cannot also write to"
+              + " Kafka; use two stages, as the operator does");
+    }
+    return new AlertDeliveryProcessor(settings, environment.clock(), environment.secretsFolder());
+  }
+
+  /** Adds a problem if there is no output, or if a stage of another type reads an output. */
+  private void requireReaders(StageType... types) {
+    var type = stage.type().id();
+    var names = Stream.of(types).map(StageType::id).collect(Collectors.joining(" or "));
+    if (topics.isEmpty()) {
+      problems.add("outputs: a " + type + " needs a topic that a " + names + " reads");
+    }
+    for (var output : stage.outputs()) {
+      if (!List.of(types).contains(output.to())) {
+        problems.add(
+            "outputs: a %s writes for a %s, but %s is read by a %s"
+                .formatted(type, names, output.topic(), output.to().id()));
+      }
+    }
+  }
+}

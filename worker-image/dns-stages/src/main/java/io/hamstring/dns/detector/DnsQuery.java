@@ -1,0 +1,62 @@
+package io.hamstring.dns.detector;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.hamstring.support.Json;
+import io.hamstring.support.Timestamps;
+import java.time.Instant;
+import java.util.Set;
+
+/**
+ * A DNS query in a log line.
+ *
+ * @param recordType such as {@code AAAA}; empty if the line has none
+ * @param time microseconds since 1970
+ * @param uid Zeek's id of the connection; may be empty
+ */
+public record DnsQuery(String name, String recordType, Response response, long time, String uid) {
+
+  /** DNS names have at most 255 bytes, and Zeek writes some bytes as four characters. */
+  private static final int MAX_NAME_LENGTH = 1_020;
+
+  private static final Set<String> ADDRESS_TYPES = Set.of("", "A", "AAAA", "HTTPS");
+
+  public enum Response {
+    /** The name exists. */
+    EXISTS,
+    /** The name does not exist (NXDOMAIN). */
+    NOT_FOUND,
+    /** The server failed (SERVFAIL), or there is no response. */
+    FAILED,
+    /** The server refused to look the name up. */
+    REFUSED;
+
+    /** Reads a response code; empty if there was no response. */
+    public static Response of(String code) {
+      return switch (code) {
+        case "NOERROR" -> EXISTS;
+        case "NXDOMAIN" -> NOT_FOUND;
+        case "", "-", "SERVFAIL" -> FAILED;
+        default -> REFUSED;
+      };
+    }
+  }
+
+  public static DnsQuery of(JsonNode line) {
+    return new DnsQuery(
+        Json.text(line, "domain_name").filter(name -> name.length() <= MAX_NAME_LENGTH).orElse(""),
+        Json.text(line, "record_type").orElse(""),
+        Response.of(Json.text(line, "status_code").orElse("")),
+        Json.text(line, "ts").map(Timestamps::ofIso).map(time -> time.orElse(0)).orElse(0L),
+        Json.text(line, "uid").orElse(""));
+  }
+
+  public static Instant instant(long micros) {
+    return Instant.ofEpochSecond(micros / 1_000_000, micros % 1_000_000 * 1_000);
+  }
+
+  /** Whether the client wanted to connect to the name, and could not. */
+  boolean mayBeMissing() {
+    return (response == Response.NOT_FOUND || response == Response.FAILED)
+        && ADDRESS_TYPES.contains(recordType);
+  }
+}
