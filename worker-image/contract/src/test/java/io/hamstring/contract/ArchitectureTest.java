@@ -55,6 +55,7 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule packageDependencies =
       PackageDependencies.in("io.hamstring.contract")
+          .allow("batch")
           .allow("")
           .allow("names", "")
           .allow("records")

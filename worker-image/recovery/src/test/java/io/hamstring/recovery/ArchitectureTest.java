@@ -63,6 +63,7 @@ class ArchitectureTest {
       PackageDependencies.in(RECOVERY)
           .allow("client")
           .allow("plan")
+          .allow("processing")
           .allow("context", "client", "plan")
           .allow("partition", "client", "context")
           .allow("commit", "client", "context", "partition", "plan")
