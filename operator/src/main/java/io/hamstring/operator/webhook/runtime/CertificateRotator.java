@@ -69,7 +69,8 @@ final class CertificateRotator {
             client.secrets().inNamespace(settings.namespace()).withName(settings.secret()).get());
     var stored = secret.map(Secret::getData).flatMap(WebhookCertificate::fromSecretData);
     var valid = stored.filter(certificate -> certificate.isValid(settings.names(), now));
-    if (isLeader.getAsBoolean()) {
+    // An upgrade may turn the webhook on: the old leader has none, and waits for a ready follower.
+    if (isLeader.getAsBoolean() || valid.isEmpty()) {
       try {
         valid = Optional.of(renewIfNeeded(secret, stored, valid, now));
       } catch (KubernetesClientException refused) {

@@ -1,6 +1,7 @@
 package io.hamstring.operator.webhook.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -133,13 +134,15 @@ class CertificateRotatorTest {
   }
 
   @Test
-  void followersWaitForTheCertificateOfTheLeader() {
+  void followerCreatesAMissingCertificateButDoesNotRenewIt() {
     var leader = new Replica(true);
     var other = new Replica(false);
 
     other.check(T0);
-    assertThat(other.rotator.isReady(T0)).isFalse();
-    assertThat(secret()).isNull();
+    assertThat(other.rotator.isReady(T0)).isTrue();
+    var created = secret().getData();
+    other.check(day(61));
+    assertThat(secret().getData()).isEqualTo(created);
 
     leader.check(T0);
     other.check(T0);
@@ -229,9 +232,10 @@ class CertificateRotatorTest {
   @Test
   void serverUsesTheNewCertificateWithoutARestart() throws Exception {
     var reviews = new AdmissionReviewHandler(Stream::empty);
-    // For the clock of its own thread, no certificate is valid yet.
-    var clock = Clock.fixed(Instant.EPOCH, ZoneOffset.UTC);
+    var clock = Clock.fixed(T0, ZoneOffset.UTC);
     try (var webhook = new ValidatingWebhook(client, SETTINGS, reviews, () -> false, clock)) {
+      // After this, its own thread pauses for a minute.
+      await().atMost(Duration.ofMinutes(1)).until(webhook::isReady);
       var leader = new CertificateRotator(client, SETTINGS, webhook::use, () -> true);
       leader.rotateIfNeeded(T0);
       var first = ask(webhook.port(), caBundle(), T0);
