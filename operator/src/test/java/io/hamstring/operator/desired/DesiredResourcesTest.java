@@ -19,7 +19,6 @@ import io.hamstring.operator.spec.PipelineIdentity;
 import io.hamstring.operator.spec.SpecResolver;
 import io.hamstring.operator.spec.TestSpecs;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -198,24 +197,44 @@ class DesiredResourcesTest {
   }
 
   @Test
-  void templatesUseTheNamesOfTheContract() throws IOException {
-    try (var templates = DesiredResources.class.getResourceAsStream("resources.yaml")) {
-      assertThat(new String(templates.readAllBytes(), StandardCharsets.UTF_8))
-          .contains(
-              "{name: " + WorkerPodConstants.CONFIG + ",",
-              "{name: " + WorkerPodConstants.STATE_DIR + ",",
-              "{name: " + WorkerPodConstants.TERMINATION_LOG + ",",
-              "{name: " + WorkerPodConstants.HTTP_PORT + ",",
-              "{name: " + WorkerPodConstants.POD_NAME + ",",
-              "{name: " + WorkerPodConstants.POD_NAMESPACE + ",",
-              "{name: " + WorkerPodConstants.POD_IP + ",",
-              "name: " + WorkerPodConstants.SECRETS_DIR + ",",
-              "name: " + WorkerPodConstants.CLIENT_RACK + ",",
-              "name: " + WorkerPodConstants.ROLE_TOKEN_FILE + ",",
-              "{name: " + WorkerPodConstants.SIDECAR_PORT_VARIABLE + ",",
-              WorkerPodConstants.CONFIG_DIR + "/" + WorkerPodConstants.CONFIG_FILE,
-              WorkerPodConstants.ROLE_PATH + "/" + WorkerPodConstants.ROLE_TOKEN);
-    }
+  void podsUseTheNamesOfTheContract() {
+    var pipeline =
+        resolved(
+            """
+            kafka:
+              bootstrapServers: kafka:9092
+              rack: {topologyKey: zone}
+              tls: {trustedCertificates: [{name: ca, key: ca.crt}]}
+            stages: [{name: in, type: logserver, standby: 1, processor: {container: {image: a}}}]
+            """);
+
+    var variables =
+        DesiredResources.of(pipeline, IMAGE, Optional.of("token")).stream()
+            .filter(Deployment.class::isInstance)
+            .map(Deployment.class::cast)
+            .flatMap(one -> one.getSpec().getTemplate().getSpec().getContainers().stream())
+            .flatMap(container -> container.getEnv().stream())
+            .toList();
+
+    assertThat(variables)
+        .extracting("name")
+        .contains(
+            WorkerPodConstants.CONFIG,
+            WorkerPodConstants.STATE_DIR,
+            WorkerPodConstants.TERMINATION_LOG,
+            WorkerPodConstants.HTTP_PORT,
+            WorkerPodConstants.POD_NAME,
+            WorkerPodConstants.POD_NAMESPACE,
+            WorkerPodConstants.POD_IP,
+            WorkerPodConstants.SECRETS_DIR,
+            WorkerPodConstants.CLIENT_RACK,
+            WorkerPodConstants.ROLE_TOKEN_FILE,
+            WorkerPodConstants.SIDECAR_PORT_VARIABLE);
+    assertThat(variables)
+        .extracting("value")
+        .contains(
+            WorkerPodConstants.CONFIG_DIR + "/" + WorkerPodConstants.CONFIG_FILE,
+            WorkerPodConstants.ROLE_PATH + "/" + WorkerPodConstants.ROLE_TOKEN);
   }
 
   @Test

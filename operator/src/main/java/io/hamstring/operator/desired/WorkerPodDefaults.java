@@ -1,0 +1,271 @@
+package io.hamstring.operator.desired;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.EnvVarBuilder;
+import io.fabric8.kubernetes.api.model.IntOrString;
+import io.fabric8.kubernetes.api.model.KeyToPath;
+import io.fabric8.kubernetes.api.model.KeyToPathBuilder;
+import io.fabric8.kubernetes.api.model.LocalObjectReference;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.PodSpecBuilder;
+import io.fabric8.kubernetes.api.model.Probe;
+import io.fabric8.kubernetes.api.model.ProbeBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.VolumeBuilder;
+import io.fabric8.kubernetes.api.model.VolumeMount;
+import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
+import io.fabric8.kubernetes.api.model.VolumeProjection;
+import io.fabric8.kubernetes.api.model.VolumeProjectionBuilder;
+import io.hamstring.contract.names.WorkerPodConstants;
+import io.hamstring.operator.spec.KafkaAccess;
+import io.hamstring.operator.spec.PipelineStage;
+import io.hamstring.operator.spec.SecretKeyReference;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Builds the pod of a stage's workers, before the templates of the spec are applied.
+ *
+ * @param roleSecret name of the Secret with the role token, or null if the workers get none
+ */
+record WorkerPodDefaults(
+    PipelineStage stage, KafkaAccess access, WorkerImage image, String roleSecret) {
+
+  /** The pod security standard "restricted" forbids user 0. No image defines this user. */
+  private static final long USER = 10_001;
+
+  /** Only the pod's user and group can read the files. */
+  private static final int SECRET_FILE_MODE = 0440;
+
+  private static final String TERMINATION_LOG = "/dev/termination-log";
+
+  /** The pod without its containers. */
+  PodSpec pod(String serviceAccount, Duration gracePeriod) {
+    return new PodSpecBuilder()
+        .withServiceAccountName(serviceAccount)
+        .withAutomountServiceAccountToken(false)
+        .withEnableServiceLinks(false)
+        .withTerminationGracePeriodSeconds(gracePeriod.toSeconds())
+        .withImagePullSecrets(image.pullSecrets().stream().map(LocalObjectReference::new).toList())
+        .withNewSecurityContext()
+        .withRunAsNonRoot(true)
+        .withRunAsUser(USER)
+        .withRunAsGroup(USER)
+        .withFsGroup(USER)
+        .withNewSeccompProfile()
+        .withType("RuntimeDefault")
+        .endSeccompProfile()
+        .endSecurityContext()
+        .withVolumes(volumes())
+        .build();
+  }
+
+  Container worker() {
+    return new ContainerBuilder()
+        .withName(WorkerPodConstants.CONTAINER)
+        .withImage(image.reference())
+        .withImagePullPolicy(image.pullPolicy())
+        .withEnv(variables())
+        .addNewPort()
+        .withName(WorkerPodConstants.PORT_NAME)
+        .withContainerPort(WorkerPodConstants.PORT)
+        .withProtocol("TCP")
+        .endPort()
+        .withNewResources()
+        .addToRequests("cpu", new Quantity("100m"))
+        .addToRequests("memory", new Quantity("384Mi"))
+        // The heap is two thirds of the limit, or without one, of the node's memory.
+        .addToLimits("memory", new Quantity("384Mi"))
+        .endResources()
+        .withNewSecurityContext()
+        .withReadOnlyRootFilesystem(true)
+        .endSecurityContext()
+        .withTerminationMessagePath(TERMINATION_LOG)
+        .withTerminationMessagePolicy("File")
+        // Two minutes for the start of the JVM on a busy node.
+        .withStartupProbe(probe("/livez", 2, 60))
+        // The endpoint already tolerates 60 s without progress, so few failures are enough.
+        .withLivenessProbe(probe("/livez", 10, 3))
+        .withReadinessProbe(probe("/readyz", 5, 2))
+        .withVolumeMounts(mounts())
+        .build();
+  }
+
+  /** The container with the user's processor. */
+  Container sidecar() {
+    var port =
+        stage.settings().stage().config().get("sidecar") instanceof Map<?, ?> sidecar
+            ? sidecar.get("port")
+            : null;
+    return new ContainerBuilder()
+        .withName("processor")
+        .withEnv(
+            variable(
+                WorkerPodConstants.SIDECAR_PORT_VARIABLE,
+                Objects.toString(port, String.valueOf(WorkerPodConstants.SIDECAR_PORT))))
+        .withNewSecurityContext()
+        .withReadOnlyRootFilesystem(true)
+        .endSecurityContext()
+        // Without a message of its own, the end of its log says why it ended.
+        .withTerminationMessagePolicy("FallbackToLogsOnError")
+        .withVolumeMounts(mount("sidecar-tmp", "/tmp").build())
+        .build();
+  }
+
+  private List<EnvVar> variables() {
+    var variables = new ArrayList<EnvVar>();
+    variables.add(
+        variable(
+            WorkerPodConstants.CONFIG,
+            WorkerPodConstants.CONFIG_DIR + "/" + WorkerPodConstants.CONFIG_FILE));
+    variables.add(variable(WorkerPodConstants.STATE_DIR, WorkerPodConstants.STATE_PATH));
+    variables.add(variable(WorkerPodConstants.TERMINATION_LOG, TERMINATION_LOG));
+    variables.add(variable(WorkerPodConstants.HTTP_PORT, String.valueOf(WorkerPodConstants.PORT)));
+    variables.add(fromPod(WorkerPodConstants.POD_NAME, "metadata.name"));
+    variables.add(fromPod(WorkerPodConstants.POD_NAMESPACE, "metadata.namespace"));
+    variables.add(fromPod(WorkerPodConstants.POD_IP, "status.podIP"));
+    if (!secretFiles().isEmpty()) {
+      variables.add(variable(WorkerPodConstants.SECRETS_DIR, WorkerPodConstants.SECRETS_PATH));
+    }
+    if (access.rack() != null) {
+      variables.add(
+          fromPod(WorkerPodConstants.CLIENT_RACK, "metadata.labels['" + access.rack() + "']"));
+    }
+    if (roleSecret != null) {
+      variables.add(
+          variable(
+              WorkerPodConstants.ROLE_TOKEN_FILE,
+              WorkerPodConstants.ROLE_PATH + "/" + WorkerPodConstants.ROLE_TOKEN));
+    }
+    return variables;
+  }
+
+  private List<Volume> volumes() {
+    var volumes = new ArrayList<Volume>();
+    volumes.add(
+        volume("config").withNewConfigMap().withName(stage.objectName()).endConfigMap().build());
+    if (!secretFiles().isEmpty()) {
+      volumes.add(
+          volume("kafka-secrets")
+              .withNewProjected()
+              .withDefaultMode(SECRET_FILE_MODE)
+              .withSources(projections())
+              .endProjected()
+              .build());
+    }
+    if (roleSecret != null) {
+      // Without the Secret, the worker starts and joins the group on its own.
+      volumes.add(
+          volume("role-token")
+              .withNewSecret()
+              .withSecretName(roleSecret)
+              .withDefaultMode(SECRET_FILE_MODE)
+              .withOptional(true)
+              .endSecret()
+              .build());
+    }
+    volumes.add(emptyDir("state"));
+    volumes.add(emptyDir("tmp"));
+    if (stage.template().sidecar() != null) {
+      volumes.add(emptyDir("sidecar-tmp"));
+    }
+    return volumes;
+  }
+
+  private List<VolumeMount> mounts() {
+    var mounts = new ArrayList<VolumeMount>();
+    mounts.add(mount("config", WorkerPodConstants.CONFIG_DIR).withReadOnly(true).build());
+    if (!secretFiles().isEmpty()) {
+      mounts.add(
+          mount("kafka-secrets", WorkerPodConstants.SECRETS_PATH).withReadOnly(true).build());
+    }
+    if (roleSecret != null) {
+      mounts.add(mount("role-token", WorkerPodConstants.ROLE_PATH).withReadOnly(true).build());
+    }
+    mounts.add(mount("state", WorkerPodConstants.STATE_PATH).build());
+    mounts.add(mount("tmp", "/tmp").build());
+    return mounts;
+  }
+
+  private SortedMap<String, SecretKeyReference> secretFiles() {
+    var files = new TreeMap<>(access.workers().files());
+    files.putAll(stage.secretFiles());
+    return files;
+  }
+
+  private List<VolumeProjection> projections() {
+    var items = new TreeMap<SecretKeyReference.Source, List<KeyToPath>>();
+    secretFiles()
+        .forEach(
+            (file, entry) ->
+                items
+                    .computeIfAbsent(entry.source(), first -> new ArrayList<>())
+                    .add(new KeyToPathBuilder().withKey(entry.key()).withPath(file).build()));
+    return items.entrySet().stream()
+        .map(source -> projection(source.getKey(), source.getValue()))
+        .toList();
+  }
+
+  private static VolumeProjection projection(
+      SecretKeyReference.Source source, List<KeyToPath> items) {
+    var builder = new VolumeProjectionBuilder();
+    return switch (source.kind()) {
+      case SECRET ->
+          builder.withNewSecret().withName(source.name()).withItems(items).endSecret().build();
+      case CONFIG_MAP ->
+          builder
+              .withNewConfigMap()
+              .withName(source.name())
+              .withItems(items)
+              .endConfigMap()
+              .build();
+    };
+  }
+
+  private static Probe probe(String path, int periodSeconds, int failures) {
+    return new ProbeBuilder()
+        .withNewHttpGet()
+        .withPath(path)
+        .withPort(new IntOrString(WorkerPodConstants.PORT_NAME))
+        .endHttpGet()
+        .withPeriodSeconds(periodSeconds)
+        .withTimeoutSeconds(5)
+        .withFailureThreshold(failures)
+        .build();
+  }
+
+  private static EnvVar variable(String name, String value) {
+    return new EnvVarBuilder().withName(name).withValue(value).build();
+  }
+
+  private static EnvVar fromPod(String name, String fieldPath) {
+    return new EnvVarBuilder()
+        .withName(name)
+        .withNewValueFrom()
+        .withNewFieldRef()
+        .withFieldPath(fieldPath)
+        .endFieldRef()
+        .endValueFrom()
+        .build();
+  }
+
+  private static VolumeBuilder volume(String name) {
+    return new VolumeBuilder().withName(name);
+  }
+
+  private static Volume emptyDir(String name) {
+    return volume(name).withNewEmptyDir().endEmptyDir().build();
+  }
+
+  private static VolumeMountBuilder mount(String volume, String path) {
+    return new VolumeMountBuilder().withName(volume).withMountPath(path);
+  }
+}

@@ -1,0 +1,47 @@
+# FieldEffectTest sets each field of the CRD in this spec. Keys below are regular expressions for the field's JSON pointer.
+spec:
+  kafka: {bootstrapServers: "kafka:9092", tls: {}}
+  stages:
+    - {name: in, type: logserver, inputs: {topics: [in]}, outputs: {topics: [out]}}
+    - {name: alert, type: alerter, inputs: {topics: [findings]}}
+
+# Other fields that a field needs. Each match is put at the pointer in the first group, in this order.
+context:
+  (.*/authentication)/.*:
+    type: plain
+    username: u
+    passwordSecret: {name: s, key: k}
+    certificateSecret: {name: s, key: k}
+    keySecret: {name: s, key: k}
+    tokenFile: /token
+  (.*/authentication)/(certificate|key)Secret.*:
+    {type: tls, certificateSecret: {name: s, key: k}, keySecret: {name: s, key: k}}
+  (.*/authentication)/certificateAndKey.*:
+    {type: tls, certificateAndKey: {secretName: s, certificate: c, key: k}}
+  (.*/authentication)/(client|scope|token).*:
+    {type: oauthbearer, tokenEndpointUrl: "https://a", clientId: c, clientSecret: {name: s, key: k}}
+  (/monitoring/clickhouse)/.*: {url: "https://a"}
+  (.*Secret|.*Certificates/0)/.*: {name: s, key: k}
+  (.*Secret|.*Certificates/0)/secretName: {key: k}
+  (.*Secret|.*Certificates/0)/(password|certificate): {name: s}
+  (.*/autoscaling)/.*: {maxReplicas: 6}
+  (/stages)/0/inputs/stages/0:
+    - {name: in, type: collector}
+    - {name: 21s, type: logserver}
+    - {name: 22s, type: logserver}
+
+# Values for fields whose type does not tell what is valid.
+values:
+  .*/bootstrapServers: ["a:1", "b:1"]
+  .*/maxBytes: [1Mi, 2Mi]
+  .*/(url|tokenEndpointUrl): ["https://a", "https://b"]
+  /stages/0/type: [logserver, collector, prefilter, inspector, detector, alerter, custom]
+  .*/container: [{image: a}, {image: b}]
+  .*/affinity: [{nodeAffinity: {}}, {podAffinity: {}}]
+  .*/dnsConfig: [{searches: [a]}, {searches: [b]}]
+  .*/envFrom/0: [{prefix: a}, {prefix: b}]
+  .*/hostAliases/0: [{hostnames: [a]}, {hostnames: [b]}]
+  .*/(podS|s)ecurityContext: [{runAsUser: 1}, {runAsUser: 2}]
+  .*/resources: [{limits: {cpu: 1}}, {limits: {cpu: 2}}]
+  .*/tolerations/0: [{key: a}, {key: b}]
+  .*/topologySpreadConstraints/0: [{maxSkew: 1}, {maxSkew: 2}]
