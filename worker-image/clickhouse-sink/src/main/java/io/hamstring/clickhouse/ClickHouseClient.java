@@ -70,7 +70,9 @@ final class ClickHouseClient {
   /** Reads the password and the certificates again, so that a corrected Secret needs no restart. */
   void reconnect() throws ProcessorUnavailableException {
     var headers = new HashMap<String, String>();
-    headers.put("X-ClickHouse-User", settings.username());
+    headers.put(
+        "X-ClickHouse-User",
+        settings.usernameFile() == null ? settings.username() : secret(settings.usernameFile()));
     if (settings.passwordFile() != null) {
       headers.put("X-ClickHouse-Key", secret(settings.passwordFile()));
     }

@@ -211,6 +211,7 @@ public final class ClickHouseSinkProcessor implements StageProcessor<Void> {
   }
 
   /**
+   * @param usernameFile a file in the secrets folder that replaces {@code username}, or null
    * @param passwordFile a file in the secrets folder, or null for no password
    * @param certificateFiles certificate authorities in the secrets folder, in PEM format; empty for
    *     Java's own list
@@ -222,6 +223,7 @@ public final class ClickHouseSinkProcessor implements StageProcessor<Void> {
       URI url,
       String database,
       String username,
+      String usernameFile,
       String passwordFile,
       List<String> certificateFiles,
       Duration connectTimeout,
@@ -236,6 +238,7 @@ public final class ClickHouseSinkProcessor implements StageProcessor<Void> {
               config.converted("url", Settings::url, null),
               database(config),
               config.text("username", "default"),
+              config.text("usernameFile", null),
               config.text("passwordFile", null),
               config.texts("certificateFiles"),
               timeout(config, "connectTimeout", Duration.ofSeconds(5)),

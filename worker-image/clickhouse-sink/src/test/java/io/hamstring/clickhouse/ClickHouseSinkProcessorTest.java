@@ -84,6 +84,33 @@ class ClickHouseSinkProcessorTest {
   }
 
   @Test
+  void theUserCanComeFromASecret() throws Exception {
+    Files.writeString(secrets.resolve("user"), ClickHouseServer.USER + "\n");
+
+    prepared(Map.of("username", "nobody", "usernameFile", "user"))
+        .process(TestMonitoringRows.batch("alerts", TestMonitoringRows.of("alerts")), null);
+
+    assertThat(ask("SELECT count() FROM @.alerts")).isEqualTo("1");
+  }
+
+  /** The file is a dump of a database in which the sink of cd58f0ac stored one row per table. */
+  @Test
+  void theTablesOfTheLastReleaseAreContinued() throws Exception {
+    database = "released";
+    Files.readAllLines(Path.of("src/test/resources/cd58f0ac/tables.sql")).forEach(server::query);
+    var sink = prepared(Map.of());
+
+    for (var table : MonitoringTopics.tables()) {
+      var stored = ask("SELECT * FROM @." + table);
+      var row = TestMonitoringRows.of(table);
+      // The first record is the stored one again, as after a crash during the upgrade.
+      sink.process(TestMonitoringRows.batchAt(table, TestMonitoringRows.START, 0, row, row), null);
+
+      assertThat(ask("SELECT * FROM @." + table).lines()).containsExactly(stored, stored);
+    }
+  }
+
+  @Test
   void anotherWorkerUsesTheExistingSchema() throws Exception {
     prepared(Map.of());
     var tables = "SELECT name, metadata_modification_time FROM system.tables WHERE database = '@'";
