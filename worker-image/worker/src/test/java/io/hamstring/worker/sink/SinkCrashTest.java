@@ -53,7 +53,8 @@ class SinkCrashTest {
         var workers = new TestWorkerProcess[] {one, other};
         for (int kill = 0; kill < KILLS; kill++) {
           environment.write(PARTITIONS, kill * ROWS, ROWS);
-          pause(chance.nextInt(1_500));
+          // The sink may be up to three rounds behind, so that crashes also hit its recovery.
+          awaitRows(server, (kill + 1) * ROWS * PARTITIONS - chance.nextInt(3 * ROWS * PARTITIONS));
           kill(chance.nextInt(4), workers, kafka, server);
         }
         environment.write(PARTITIONS, KILLS * ROWS, ROWS);
@@ -83,12 +84,10 @@ class SinkCrashTest {
     switch (which) {
       case 0 -> {
         kafka.broker().kill();
-        pause(chance.nextInt(500));
         kafka.broker().start();
       }
       case 1 -> {
         server.kill();
-        pause(chance.nextInt(2_000));
         server.start();
       }
       default -> {
@@ -100,7 +99,12 @@ class SinkCrashTest {
     }
   }
 
-  private static void pause(int millis) {
-    await().pollDelay(Duration.ofMillis(millis)).until(() -> true);
+  private static void awaitRows(ClickHouseServer server, int rows) {
+    await()
+        .pollInSameThread()
+        .atMost(Duration.ofMinutes(3))
+        .ignoreExceptions()
+        .until(
+            () -> Integer.parseInt(server.query("SELECT count() FROM kills.server_logs")) >= rows);
   }
 }

@@ -72,10 +72,12 @@ class SinkWorkerTest {
       worker
           .withVariable(HangBeforeCommitMain.REACHED, reached.toString())
           .start(HangBeforeCommitMain.class);
-      while (!Files.exists(reached)) {
-        environment.write(1, 1_000, 1);
-        await().pollDelay(Duration.ofMillis(100)).until(() -> true);
-      }
+      eventually()
+          .until(
+              () -> {
+                environment.write(1, 1_000, 1);
+                return Files.exists(reached);
+              });
       eventually().until(() -> count("server_logs_rows") > 0);
       worker.process().kill();
       worker.awaitExitValue();
@@ -105,12 +107,15 @@ class SinkWorkerTest {
       eventually().until(() -> isAway(worker, "ClickHouse cannot be reached"));
 
       environment.write(2, 110, 20_000);
-      for (int i = 0; i < 50; i++) {
-        assertThat(kafka.memberCount(environment.group())).isZero();
-        assertThat(worker.httpStatus("/readyz")).isEqualTo(503);
-        assertThat(worker.httpStatus("/livez")).isEqualTo(200);
-        await().pollDelay(Duration.ofMillis(100)).until(() -> true);
-      }
+      eventually()
+          .during(Duration.ofSeconds(5))
+          .failFast(
+              () -> {
+                assertThat(kafka.memberCount(environment.group())).isZero();
+                assertThat(worker.httpStatus("/readyz")).isEqualTo(503);
+                assertThat(worker.httpStatus("/livez")).isEqualTo(200);
+              })
+          .until(() -> worker.process().isAlive());
       server.start();
 
       eventually().until(() -> count("server_logs") == 40_220);
@@ -145,7 +150,8 @@ class SinkWorkerTest {
       for (int i = 0; i < 3; i++) {
         server.kill();
         server.start();
-        await().pollDelay(Duration.ofMillis(500)).until(() -> true);
+        long stored = count("server_logs");
+        eventually().until(() -> count("server_logs") >= Math.min(stored + 1, 6_000));
       }
 
       eventually().until(() -> count("server_logs") == 6_000);

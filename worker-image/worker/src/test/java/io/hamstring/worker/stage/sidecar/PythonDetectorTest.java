@@ -37,7 +37,7 @@ class PythonDetectorTest {
           .atMost(Duration.ofSeconds(60))
           .until(
               () -> {
-                assumeTrue(python.isAlive(), "there is no python3 that can run the example");
+                assertThat(python.isAlive()).as("the example is running").isTrue();
                 return stage.unreadyReason().isEmpty();
               });
 
