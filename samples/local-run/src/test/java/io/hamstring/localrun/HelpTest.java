@@ -30,7 +30,10 @@ class HelpTest {
   @MethodSource("programs")
   void theHelpDescribesEachOption(CommandLine program) throws IOException {
     var help = Files.readString(Path.of("help", program.getCommandName() + ".txt"));
-    var options = program.getCommandSpec().options().stream().map(option -> option.longestName());
+    var options =
+        program.getCommandSpec().options().stream()
+            .filter(option -> !option.hidden())
+            .map(option -> option.longestName());
 
     assertThat(OPTION.matcher(help).results().map(option -> option.group(1)))
         .containsExactlyInAnyOrderElementsOf(options.toList());

@@ -7,18 +7,19 @@ import io.hamstring.localrun.runtime.RunFolder;
 import io.hamstring.localrun.runtime.RunOptions.DurationConverter;
 import java.nio.file.Path;
 import java.time.Duration;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of a drill. {@code help/drill.sh.txt} describes them. */
 final class DrillOptions {
 
-  @Option(names = "--protocol")
+  @Option(names = "--protocol", preprocessor = DeprecatedDrillOptions.EveryValue.class)
   GroupProtocol protocol = GroupProtocol.CONSUMER;
 
-  @Option(names = "--mode")
+  @Option(names = "--mode", preprocessor = DeprecatedDrillOptions.EveryValue.class)
   Fault fault = Fault.SIGKILL;
 
-  @Option(names = "--fencing")
+  @Option(names = "--fencing", preprocessor = DeprecatedDrillOptions.EveryValue.class)
   Fencing fencing = Fencing.ON;
 
   @Option(names = "--standby")
@@ -49,6 +50,8 @@ final class DrillOptions {
   @Option(names = "--report")
   Path report = RunFolder.module().resolve("target/drill");
 
+  @Mixin DeprecatedDrillOptions deprecated = new DeprecatedDrillOptions();
+
   enum Fencing {
     ON,
     OFF
@@ -64,6 +67,23 @@ final class DrillOptions {
     SIGSTOP,
     /** Replaces all workers in a rolling update. */
     RESTART
+  }
+
+  /** The same options for another kind of run. */
+  DrillOptions with(GroupProtocol otherProtocol, Fault otherFault, Fencing otherFencing) {
+    var copy = new DrillOptions();
+    copy.protocol = otherProtocol;
+    copy.fault = otherFault;
+    copy.fencing = otherFencing;
+    copy.standby = standby;
+    copy.rate = rate;
+    copy.runs = runs;
+    copy.seed = seed;
+    copy.kubeletDelay = kubeletDelay;
+    copy.maxTakeover = maxTakeover;
+    copy.returnAfter = returnAfter;
+    copy.report = report;
+    return copy;
   }
 
   void validate() throws RunFailedException {
