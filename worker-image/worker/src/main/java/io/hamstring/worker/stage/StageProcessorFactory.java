@@ -41,7 +41,7 @@ public record StageProcessorFactory(ClassLoader classLoader, Clock clock, Path s
       return BuiltInStageProvider.of(stage.type(), classLoader)
           .create(stage, new StageEnvironment(clock, secretsFolder, monitoringTopics));
     }
-    return stage.className() == null ? sidecar(stage) : customProcessor(stage);
+    return stage.className() == null ? sidecar(stage) : customProcessor(settings);
   }
 
   /** The topics for the stage's monitoring rows; none if it writes no such rows. */
@@ -58,8 +58,9 @@ public record StageProcessorFactory(ClassLoader classLoader, Clock clock, Path s
     return stage.className() == null && !stage.config().containsKey(SIDECAR);
   }
 
-  private StageProcessor<?> customProcessor(Stage stage) {
-    var instance = newInstance(stage.className());
+  private StageProcessor<?> customProcessor(WorkerSettings settings) {
+    var stage = settings.stage();
+    var instance = DeprecatedProcessors.adapt(newInstance(stage.className()), settings);
     if (!(instance instanceof StageProcessor) && !(instance instanceof RecordProcessor)) {
       throw invalidClassName(
           "%s must implement %s or %s"
@@ -85,7 +86,8 @@ public record StageProcessorFactory(ClassLoader classLoader, Clock clock, Path s
     try {
       return Class.forName(className, true, classLoader).getConstructor().newInstance();
     } catch (ClassNotFoundException e) {
-      throw invalidClassName(className + " is not on the class path");
+      return DeprecatedProcessors.provider(className, classLoader)
+          .orElseThrow(() -> invalidClassName(className + " is not on the class path"));
     } catch (NoSuchMethodException | IllegalAccessException | InstantiationException e) {
       throw invalidClassName(
           className + " must be a public class with a public constructor without arguments");
