@@ -49,16 +49,32 @@ public final class RecordFeed implements AutoCloseable {
   /** Starts to send {@code records}, which may be infinite, and closes the stream at the end. */
   public RecordFeed(
       String bootstrapServers, Stream<ProducerRecord<byte[], byte[]>> records, FeedRate feedRate) {
+    this(bootstrapServers, records, feedRate, "none");
+  }
+
+  /** Starts a feed whose producer has this {@code compression.type}. */
+  public RecordFeed(
+      String bootstrapServers,
+      Stream<ProducerRecord<byte[], byte[]>> records,
+      FeedRate feedRate,
+      String compressionType) {
     this.records = records;
     this.feedRate = feedRate;
     producer =
         new KafkaProducer<>(
             Map.of(
-                "bootstrap.servers", bootstrapServers,
-                "acks", "all",
-                "enable.idempotence", "true",
-                "linger.ms", "5",
-                "client.id", "hamstring-feed"),
+                "bootstrap.servers",
+                bootstrapServers,
+                "acks",
+                "all",
+                "enable.idempotence",
+                "true",
+                "linger.ms",
+                "5",
+                "compression.type",
+                compressionType,
+                "client.id",
+                "hamstring-feed"),
             new ByteArraySerializer(),
             new ByteArraySerializer());
     thread.setDaemon(true);

@@ -23,10 +23,12 @@ import io.hamstring.operator.KubernetesClientFactory;
 import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks that the operator's client can handle all recorded responses of kube-apiserver 1.36. */
+@Tag("slow")
 class OperatorClientTest {
 
   /** The kinds that the operator reads, by their plural names. */
