@@ -10,6 +10,7 @@ import io.hamstring.operator.runtime.CrdVersionCheck;
 import io.hamstring.operator.runtime.LivenessCheck;
 import io.hamstring.operator.runtime.OperatorHttpServer;
 import io.hamstring.operator.runtime.UnwatchableNamespaces;
+import io.hamstring.operator.spec.PipelinePolicy;
 import io.hamstring.operator.statuspage.runtime.StatusPageServer;
 import io.hamstring.operator.webhook.AdmissionReviewHandler;
 import io.hamstring.operator.webhook.runtime.ValidatingWebhook;
@@ -152,14 +153,18 @@ public final class HamstringOperator implements AutoCloseable {
 
   private void begin() {
     isLeader = !isElected();
+    settings
+        .policy()
+        .warnings(System.getProperty(PipelinePolicy.ALLOWED_URLS_PROPERTY, ""))
+        .forEach(LOG::warn);
     if (settings.webhook().isOn()) {
       // Replicas that are not the leader answer, too.
       validatingWebhook =
           new ValidatingWebhook(
               client,
               settings.webhook(),
-              new AdmissionReviewHandler(pipelines::ownersOfNames),
-              () -> true,
+              new AdmissionReviewHandler(pipelines::ownersOfNames, settings.policy()),
+              () -> isLeader,
               Clock.systemUTC());
     }
     unwatchable = UnwatchableNamespaces.start(operator, settings.namespaces(), registry);

@@ -2,6 +2,7 @@ package io.hamstring.operator;
 
 import io.hamstring.contract.DurationFormat;
 import io.hamstring.operator.desired.WorkerImage;
+import io.hamstring.operator.spec.PipelinePolicy;
 import io.hamstring.operator.symptom.TimeScale;
 import io.hamstring.operator.webhook.WebhookSettings;
 import java.net.InetAddress;
@@ -35,7 +36,8 @@ public record OperatorSettings(
     String leaseHolder,
     WebhookSettings webhook,
     String namespace,
-    OptionalInt statusPagePort) {
+    OptionalInt statusPagePort,
+    PipelinePolicy policy) {
 
   public static final Duration DEFAULT_POLL_INTERVAL = Duration.ofSeconds(5);
 
@@ -45,6 +47,30 @@ public record OperatorSettings(
       throw new IllegalArgumentException(
           "pollInterval must be at least 100ms, was " + pollInterval.toMillis() + "ms");
     }
+  }
+
+  /** Settings without limits for pipelines. */
+  public OperatorSettings(
+      Set<String> namespaces,
+      WorkerImage workerImage,
+      Duration pollInterval,
+      TimeScale timeScale,
+      InetSocketAddress httpServer,
+      String leaseHolder,
+      WebhookSettings webhook,
+      String namespace,
+      OptionalInt statusPagePort) {
+    this(
+        namespaces,
+        workerImage,
+        pollInterval,
+        timeScale,
+        httpServer,
+        leaseHolder,
+        webhook,
+        namespace,
+        statusPagePort,
+        PipelinePolicy.NONE);
   }
 
   /**
@@ -98,7 +124,8 @@ public record OperatorSettings(
                 reader.text("HAMSTRING_WEBHOOK_CONFIGURATION", webhookName))
             : WebhookSettings.OFF,
         namespace.isEmpty() ? "default" : namespace,
-        statusPagePort < 0 ? OptionalInt.empty() : OptionalInt.of(statusPagePort));
+        statusPagePort < 0 ? OptionalInt.empty() : OptionalInt.of(statusPagePort),
+        PipelinePolicy.of(variables));
   }
 
   private record VariableReader(Map<String, String> variables, List<String> problems) {
@@ -179,6 +206,7 @@ public record OperatorSettings(
         leaseHolder,
         webhook,
         namespace,
-        statusPagePort);
+        statusPagePort,
+        policy);
   }
 }

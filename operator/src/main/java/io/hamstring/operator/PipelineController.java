@@ -20,7 +20,6 @@ import io.hamstring.operator.rollout.DrainPlanner;
 import io.hamstring.operator.rollout.PipelineApplier;
 import io.hamstring.operator.rollout.RolloutPlanner;
 import io.hamstring.operator.spec.Pipeline;
-import io.hamstring.operator.spec.SpecResolver;
 import io.hamstring.operator.standby.runtime.StandbyController;
 import io.hamstring.operator.status.AppliedSpec;
 import io.hamstring.operator.status.EventRecorder;
@@ -112,7 +111,7 @@ final class PipelineController
     reconciler =
         new HamstringPipelineReconciler(
             this,
-            new PipelineResolver(SpecResolver::resolve, secrets, roleTokens),
+            new PipelineResolver(settings.policy(), secrets, roleTokens),
             conflicts,
             new PipelineApplier(settings.workerImage(), roleTokens, applier, pods),
             events,

@@ -102,7 +102,9 @@ record SmokeTestCommand(PrintStream out, Supplier<KubernetesClient> clients) {
   }
 
   private void conditions(HamstringPipeline pipeline) {
-    if (pipeline == null || pipeline.getStatus() == null) {
+    if (pipeline == null
+        || pipeline.getStatus() == null
+        || pipeline.getStatus().conditions.isEmpty()) {
       out.println("  it has no status; check whether an operator watches this namespace");
       return;
     }

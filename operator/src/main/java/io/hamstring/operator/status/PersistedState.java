@@ -27,6 +27,7 @@ import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -120,8 +121,10 @@ final class PersistedState {
         Optional.ofNullable(status.conditions).orElse(List.<PipelineCondition>of())) {
       var known = ConditionStatus.of(condition.status);
       var since = Timestamps.parse(condition.lastTransitionTime);
-      if (known.isPresent() && since.isPresent()) {
-        var observed = ObservedCondition.of(known.get(), condition.reason, condition.message);
+      if (known.isPresent() && since.isPresent() && condition.reason != null) {
+        var observed =
+            ObservedCondition.of(
+                known.get(), condition.reason, Objects.requireNonNullElse(condition.message, ""));
         reported.put(condition.type, new ReportedCondition(observed, since.get()));
       }
     }

@@ -104,6 +104,8 @@ public record PipelineState(
     return outcome.reconcileBlocker().kind() == ReconcileBlocker.Kind.PAUSED
         ? Optional.ofNullable(written.status())
             .map(s -> s.observedGeneration)
+            // The default of the CRD is -1.
+            .filter(generation -> generation >= 0)
             .orElse(outcome.generation())
         : outcome.generation();
   }

@@ -57,6 +57,12 @@ public record StatusBuilder(TelemetryStore telemetryStore) {
     }
     status.summary =
         summary(state.conditions(), Optional.ofNullable(status.stages).orElse(List.of()));
+    DeprecatedStatusFields.addTo(
+        status,
+        state.conditions().activeSymptoms().values().stream()
+            .flatMap(symptoms -> symptoms.keySet().stream())
+            .map(SymptomType::id)
+            .toList());
     return status;
   }
 

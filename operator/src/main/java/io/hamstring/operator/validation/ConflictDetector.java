@@ -74,7 +74,7 @@ public final class ConflictDetector {
     var owners = ownersOf(wanted, resource);
     if (!owners.isEmpty()) {
       refused.add(key);
-      return Optional.of(describe(owners));
+      return Optional.of(describe(owners, key));
     }
     wanted.addAll(own.held());
     names.put(key, new Names(own.uid(), Set.copyOf(wanted), own.expected()));
@@ -131,15 +131,24 @@ public final class ConflictDetector {
     return owners;
   }
 
-  private static String describe(SortedMap<String, PipelineKey> owners) {
+  private static String describe(SortedMap<String, PipelineKey> owners, PipelineKey claimant) {
     var more = owners.size() - MAX_CONFLICTS_NAMED;
     return owners.entrySet().stream()
             .limit(MAX_CONFLICTS_NAMED)
-            .map(owned -> owned.getKey() + " is already used by " + owned.getValue())
+            .map(
+                owned ->
+                    owned.getKey() + " is already used by " + nameOf(owned.getValue(), claimant))
             .collect(Collectors.joining("; "))
         + (more > 0 ? "; and " + more + " more" : "")
         + ", which had it first. This spec is not applied until one of the two is renamed,"
         + " uses other consumer groups or topics, or is deleted";
+  }
+
+  /** The readers of a status may have no right to see other namespaces. */
+  private static String nameOf(PipelineKey owner, PipelineKey claimant) {
+    return owner.namespace().equals(claimant.namespace())
+        ? owner.toString()
+        : "a pipeline in another namespace";
   }
 
   private Names namesOf(HamstringPipeline resource) {

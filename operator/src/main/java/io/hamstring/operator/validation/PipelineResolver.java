@@ -10,13 +10,14 @@ import io.hamstring.operator.resources.SecretWatcher.SpecVersion;
 import io.hamstring.operator.rollout.DrainPlanner;
 import io.hamstring.operator.runtime.ErrorBoundary;
 import io.hamstring.operator.spec.Pipeline;
+import io.hamstring.operator.spec.PipelinePolicy;
 import io.hamstring.operator.spec.SpecResolution;
+import io.hamstring.operator.spec.SpecResolver;
 import io.hamstring.operator.status.AppliedSpec;
 import io.hamstring.operator.status.PipelineState.ReconcileOutcome;
 import io.hamstring.operator.telemetry.PipelineKey;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,15 +29,13 @@ public final class PipelineResolver {
 
   private static final Logger LOG = LoggerFactory.getLogger(PipelineResolver.class);
 
-  private final Function<HamstringPipeline, SpecResolution> specResolver;
+  private final PipelinePolicy policy;
   private final SecretWatcher secrets;
   private final RoleTokenKeyStore roleTokens;
 
   public PipelineResolver(
-      Function<HamstringPipeline, SpecResolution> specResolver,
-      SecretWatcher secrets,
-      RoleTokenKeyStore roleTokens) {
-    this.specResolver = specResolver;
+      PipelinePolicy policy, SecretWatcher secrets, RoleTokenKeyStore roleTokens) {
+    this.policy = policy;
     this.secrets = secrets;
     this.roleTokens = roleTokens;
   }
@@ -45,7 +44,7 @@ public final class PipelineResolver {
   public SpecResolution validate(HamstringPipeline resource) {
     return ErrorBoundary.call(
         ManagedPipelines.keyOf(resource),
-        () -> specResolver.apply(resource),
+        () -> policy.check(SpecResolver.resolve(resource)),
         PipelineResolver::uncheckable);
   }
 
@@ -67,8 +66,8 @@ public final class PipelineResolver {
   }
 
   /**
-   * The pipeline that runs with an applied spec; empty if the operator lacks its credentials for
-   * Kafka.
+   * The pipeline that runs with an applied spec; empty if the operator lacks or may not use its
+   * credentials for Kafka.
    */
   public Optional<Pipeline> restore(
       HamstringPipeline resource, AppliedSpec applied, DrainPlanner drain) {
@@ -76,7 +75,8 @@ public final class PipelineResolver {
     try {
       return applied
           .restoreIn(resource)
-          .flatMap(earlier -> validate(earlier).pipeline())
+          .flatMap(earlier -> SpecResolver.resolve(earlier).pipeline())
+          .filter(policy::allowsKafkaAccess)
           .flatMap(pipeline -> withAvailableSecrets(key, pipeline))
           .map(this::withAvailableStandbys)
           .map(pipeline -> drain.complete(resource, valid(pipeline)).pipeline().orElse(pipeline));

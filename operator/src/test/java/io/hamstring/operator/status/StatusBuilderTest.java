@@ -110,7 +110,7 @@ class StatusBuilderTest {
                     resource,
                     SpecResolution.of(pipeline, List.of()),
                     pipeline,
-                    null,
+                    AppliedSpec.of(resource),
                     ApplyResult.SUCCESS,
                     null,
                     ReconcileBlocker.NONE),
@@ -130,15 +130,25 @@ class StatusBuilderTest {
   }
 
   @Test
-  void healthyPipelineHasAShortStatusAndNoMemory() {
+  void healthyPipelineHasAShortStatusAndRemembersOnlyItsSpec() {
     var status = status(null);
 
     assertThat(condition(status, "Ready")).startsWith("True");
     assertThat(condition(status, "Healthy")).startsWith("True");
     assertThat(status.summary.workers).isEqualTo("14/14");
     assertThat(status.summary.problems).isEmpty();
-    assertThat(status.memory).isNull();
+    assertThat(status.memory).matches("\\{\"applied\":\\{[^{}]{1,1000}}}");
     assertThat(PersistedState.asJson(status).toString()).hasSizeLessThan(MAX_BYTES);
+  }
+
+  @Test
+  void deprecatedFieldsAreFilled() {
+    var status = PersistedState.asJson(status("boom"));
+
+    assertThat(status.at("/stages/0/workers").asText()).isEqualTo("2/2");
+    assertThat(status.at("/summary/stages").asText()).isEqualTo("7/7");
+    assertThat(status.at("/summary/symptoms").asText())
+        .isEqualTo("InputWithoutOutput,ProcessorUnavailable");
   }
 
   @Test
@@ -172,6 +182,6 @@ class StatusBuilderTest {
     assertThat(status.summary.problems)
         .contains("alerter: ProcessorUnavailable, InputWithoutOutput");
     assertThat(PersistedState.asJson(status).toString()).hasSizeLessThan(MAX_BYTES + 4_000);
-    assertThat(status.memory).hasSizeLessThan(2_500);
+    assertThat(status.memory.replaceFirst(",\"applied\":.*", "")).hasSizeLessThan(2_500);
   }
 }

@@ -59,7 +59,9 @@ class ConflictDetectorTest {
     store("older", "1");
     store("newer", "2");
 
-    assertThat(claim("newer").orElseThrow()).contains("already used by older/");
+    assertThat(claim("newer").orElseThrow())
+        .contains("already used by a pipeline in another namespace")
+        .doesNotContain("older/");
     assertThat(claim("older")).isEmpty();
   }
 
@@ -78,6 +80,6 @@ class ConflictDetectorTest {
 
     assertThat(retried).containsExactly("newer");
     assertThat(claim("newer")).isEmpty();
-    assertThat(claim("older").orElseThrow()).contains("already used by newer/");
+    assertThat(claim("older").orElseThrow()).contains("already used by");
   }
 }
