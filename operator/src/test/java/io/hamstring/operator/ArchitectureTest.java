@@ -13,7 +13,6 @@ import io.hamstring.architecture.CommonRules;
 import io.hamstring.architecture.PackageDependencies;
 import io.hamstring.architecture.ScannedClasses;
 import io.hamstring.architecture.SideEffectRules;
-import java.util.Set;
 
 /**
  * Checks the direction of dependencies, and that packages with decisions do not use threads, clocks
@@ -41,11 +40,7 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule asksForNothing = SideEffectRules.usesNoClockRandomOrEnvironment(PURE);
 
-  /** It reads templates from resources. */
-  @ArchTest
-  static final ArchRule touchesNothing =
-      SideEffectRules.doesNoInputOrOutputExcept(
-          Set.of(OPERATOR + ".desired.DesiredResources"), PURE);
+  @ArchTest static final ArchRule touchesNothing = SideEffectRules.doesNoInputOrOutput(PURE);
 
   @ArchTest
   static final ArchRule directions =

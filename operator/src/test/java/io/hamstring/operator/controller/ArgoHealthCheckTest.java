@@ -1,7 +1,6 @@
 package io.hamstring.operator.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -103,7 +102,7 @@ class ArgoHealthCheckTest {
 
   @Test
   void everyStateHasItsHealth() throws Exception {
-    assumeTrue(lua != null, "luaj is not on the class path");
+
     assertThat(health(1)).as("no status yet").isEqualTo("Progressing");
 
     see(Activity.ACTIVE, List.of(), workers(0), null);

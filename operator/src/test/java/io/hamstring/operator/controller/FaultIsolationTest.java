@@ -3,10 +3,14 @@ package io.hamstring.operator.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.hamstring.broker.BrokerOptions;
+import io.hamstring.broker.BrokerProcess;
 import io.hamstring.operator.HamstringOperator;
 import io.hamstring.operator.symptom.TimeScale;
+import io.hamstring.operator.telemetry.StageObservations.Report;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Pipelines with unreachable clusters or invalid specs do not affect others. */
 @Tag("slow")
@@ -25,18 +30,21 @@ class FaultIsolationTest {
 
   private static final String SPEC =
       """
-      kafka: {bootstrapServers: '127.0.0.1:%d'}
+      kafka: {bootstrapServers: '%s', topics: {partitions: 1, replicationFactor: 1}}
       stages:
         - {name: alerter, type: alerter, inputs: {topics: [in]}, replicas: %d}
       %s
       """;
 
   private final List<ServerSocket> silent = new ArrayList<>();
+  private final FakeWorker worker = new FakeWorker(Report.of("w-0", 1).report());
+  private BrokerProcess broker;
   private MockApiServer api;
   private HamstringOperator operator;
 
   @BeforeEach
-  void start() throws Exception {
+  void start(@TempDir Path folder) throws Exception {
+    broker = BrokerProcess.start(BrokerOptions.forTests(folder));
     api = new MockApiServer();
     for (int i = 0; i < BAD; i++) {
       // The kernel accepts the connection, but nobody reads from it.
@@ -51,6 +59,8 @@ class FaultIsolationTest {
       socket.close();
     }
     api.close();
+    worker.close();
+    broker.close();
   }
 
   private static void within(Duration bound, ThrowingRunnable assertion) {
@@ -61,8 +71,8 @@ class FaultIsolationTest {
     return OperatorHttp.get(operator, "/readyz").statusCode();
   }
 
-  private void apply(String name, int port, int replicas, String more) {
-    api.apply(name, SPEC.formatted(port, replicas, more));
+  private void apply(String name, String servers, int replicas, String more) {
+    api.apply(name, SPEC.formatted(servers, replicas, more));
   }
 
   private void isApplied(String name, int replicas, Duration bound) {
@@ -78,19 +88,24 @@ class FaultIsolationTest {
   @Test
   void brokenPipelinesAreReportedAndAffectNoOthers() {
     for (int i = 0; i < GOOD; i++) {
-      apply("good" + i, 1, 1, "");
+      apply("good" + i, broker.bootstrapServers(), 1, "");
     }
     for (int i = 0; i < BAD; i++) {
-      apply("silent" + i, silent.get(i).getLocalPort(), 1, "");
+      apply("silent" + i, "127.0.0.1:" + silent.get(i).getLocalPort(), 1, "");
     }
-    apply("senseless", 1, 1, "batch: {size: fifty}");
+    apply("senseless", broker.bootstrapServers(), 1, "batch: {size: fifty}");
 
     operator =
         HamstringOperator.start(
             api.client,
             MockApiServer.settings().with(MockApiServer.POLL_INTERVAL, new TimeScale(10)));
     within(Duration.ofSeconds(60), () -> assertThat(ready()).isEqualTo(200));
-    isApplied("good" + (GOOD - 1), 1, Duration.ofSeconds(60));
+    for (int i = 0; i < GOOD; i++) {
+      var name = "good" + i;
+      isApplied(name, 1, Duration.ofSeconds(60));
+      api.pod(name + "-alerter", name + "-alerter-0", worker.port());
+      api.rollOut(name + "-alerter", 1);
+    }
     for (int i = 0; i < BAD; i++) {
       var name = "silent" + i;
       within(
@@ -98,14 +113,24 @@ class FaultIsolationTest {
           () -> assertThat(api.condition(name, "KafkaUnreachable")).startsWith("True"));
     }
 
-    apply("good7", 1, 4, "");
+    for (int i = 0; i < GOOD; i++) {
+      var name = "good" + i;
+      within(
+          Duration.ofSeconds(60),
+          () -> {
+            assertThat(api.condition(name, "Ready")).isEqualTo("True AllStagesReady");
+            assertThat(api.condition(name, "KafkaUnreachable")).startsWith("False");
+            assertThat(api.pipeline(name).getStatus().summary.lag).isZero();
+          });
+    }
+    apply("good7", broker.bootstrapServers(), 4, "");
 
-    isApplied("good7", 4, Duration.ofSeconds(10));
+    isApplied("good7", 4, Duration.ofSeconds(60));
     assertThat(api.full("senseless", "SpecValid").message).contains("spec.batch.size");
     assertThat(api.deployment("senseless-alerter")).isNull();
 
-    apply("senseless", 1, 1, "batch: {size: 50}");
+    apply("senseless", broker.bootstrapServers(), 1, "batch: {size: 50}");
 
-    isApplied("senseless", 1, Duration.ofSeconds(10));
+    isApplied("senseless", 1, Duration.ofSeconds(60));
   }
 }

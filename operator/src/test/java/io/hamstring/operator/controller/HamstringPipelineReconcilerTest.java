@@ -19,9 +19,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The operator with a mock Kubernetes API and an unreachable Kafka cluster. */
+@Tag("slow")
 class HamstringPipelineReconcilerTest {
 
   private static final String SPEC =

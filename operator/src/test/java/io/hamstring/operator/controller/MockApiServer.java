@@ -20,6 +20,7 @@ import io.hamstring.operator.symptom.TimeScale;
 import io.hamstring.operator.webhook.WebhookSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.HashMap;
@@ -53,7 +54,7 @@ final class MockApiServer implements AutoCloseable {
     server =
         new KubernetesMockServer(
             new Context(), new MockWebServer(), new HashMap<>(), dispatcher, false);
-    server.init();
+    server.init(InetAddress.getLoopbackAddress(), 0);
     client = server.createClient();
     try (var definition = MockApiServer.class.getResourceAsStream(DEFINITION)) {
       client
@@ -177,6 +178,7 @@ final class MockApiServer implements AutoCloseable {
                 .withName(name)
                 .withNamespace(NAMESPACE)
                 .withLabels(template.getMetadata().getLabels())
+                .withAnnotations(template.getMetadata().getAnnotations())
                 .endMetadata()
                 .withNewSpec()
                 .addNewContainer()
@@ -193,6 +195,32 @@ final class MockApiServer implements AutoCloseable {
                 .endStatus()
                 .build())
         .create();
+  }
+
+  /** Reports a ready container, like the kubelet. */
+  void ready(String pod) {
+    var running =
+        client
+            .pods()
+            .inNamespace(NAMESPACE)
+            .withName(pod)
+            .get()
+            .edit()
+            .editStatus()
+            .addNewCondition()
+            .withType("Ready")
+            .withStatus("True")
+            .endCondition()
+            .addNewContainerStatus()
+            .withName(WorkerPodConstants.CONTAINER)
+            .withReady(true)
+            .withNewState()
+            .withNewRunning("2026-01-01T00:00:00Z")
+            .endState()
+            .endContainerStatus()
+            .endStatus()
+            .build();
+    client.resource(running).updateStatus();
   }
 
   /** Reports a restarted container, like the kubelet. */

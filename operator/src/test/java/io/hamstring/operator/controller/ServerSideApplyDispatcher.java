@@ -31,6 +31,7 @@ final class ServerSideApplyDispatcher extends KubernetesCrudDispatcher {
   private volatile String forbiddenNamespace = "";
   private volatile Fault fault = new Fault("", "", 0, "", 0);
   private volatile String unknownField = "";
+  private volatile UnaryOperator<String> mutation = UnaryOperator.identity();
 
   private record Fault(String method, String path, int code, String status, int times) {
 
@@ -91,6 +92,11 @@ final class ServerSideApplyDispatcher extends KubernetesCrudDispatcher {
   /** Answers 403 to all requests for this namespace; to none if it is empty. */
   void forbid(String namespace) {
     forbiddenNamespace = namespace;
+  }
+
+  /** Changes the JSON of each applied object, like a mutating webhook. */
+  void mutate(UnaryOperator<String> change) {
+    mutation = change;
   }
 
   int failuresLeft() {
@@ -176,6 +182,15 @@ final class ServerSideApplyDispatcher extends KubernetesCrudDispatcher {
 
   @Override
   public MockResponse handleCreate(RecordedRequest request) {
+    if (request.getPath().endsWith("/selfsubjectrulesreviews")) {
+      return new MockResponse()
+          .setResponseCode(201)
+          .setBody(
+              """
+              {"apiVersion": "authorization.k8s.io/v1", "kind": "SelfSubjectRulesReview", "status":
+                {"resourceRules": [{"apiGroups": ["*"], "resources": ["*"], "verbs": ["*"]}]}}
+              """);
+    }
     writes.add("POST " + request.getPath());
     return super.handleCreate(request);
   }
@@ -207,7 +222,7 @@ final class ServerSideApplyDispatcher extends KubernetesCrudDispatcher {
     if (type == null || !type.contains("apply-patch")) {
       return patched(request, path);
     }
-    var body = request.getUtf8Body();
+    var body = mutation.apply(request.getUtf8Body());
     if (!unknownField.isEmpty() && body.contains("\"" + unknownField + "\"")) {
       return new Fault(
               "",

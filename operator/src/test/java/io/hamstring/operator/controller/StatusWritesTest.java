@@ -16,9 +16,10 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class StatusWritesTest {
 
+  /** No Kafka client can be created for this protocol, so each poll ends at once. */
   private static final String SPEC =
       """
-      kafka: {bootstrapServers: '127.0.0.1:1'}
+      kafka: {bootstrapServers: '127.0.0.1:1', tls: {}, consumerConfig: {ssl.protocol: none}}
       stages:
         - {name: alerter, type: alerter, inputs: {topics: [in]}, replicas: 2}
       """;
@@ -58,13 +59,8 @@ class StatusWritesTest {
     return api.dispatcher.writes().stream().filter(write -> write.contains("/status")).toList();
   }
 
-  /** Sees to it that the operator has looked at the pipeline many times. */
-  private void awaitPolls() {
-    await().pollDelay(Duration.ofSeconds(3)).until(() -> true);
-  }
-
   @Test
-  void statusIsStoredWithoutTheFieldsThatAnOlderCrdLacks() {
+  void statusIsStoredWithoutTheFieldsThatAnOlderCrdLacks() throws Exception {
     api.dispatcher.lacksStatusField("roles");
     api.dispatcher.lacksStatusField("replicas");
     startOperator();
@@ -74,7 +70,7 @@ class StatusWritesTest {
     eventually(() -> assertThat(api.condition("p", "KafkaUnreachable")).isNotEmpty());
     assertThat(api.pipeline("p").getStatus().stages.get(0).replicas).isNull();
 
-    awaitPolls();
+    OperatorHttp.awaitPolls(operator, 10);
     assertThat(statusWrites()).as("not once for each poll").hasSizeLessThan(6);
   }
 
@@ -90,7 +86,7 @@ class StatusWritesTest {
   }
 
   @Test
-  void rejectedStatusIsReportedAndNotWrittenWithEachPoll() {
+  void rejectedStatusIsReportedAndNotWrittenWithEachPoll() throws Exception {
     api.dispatcher.failNext("PATCH", "/status", 422, INVALID, Integer.MAX_VALUE);
     startOperator();
     api.apply("p", SPEC);
@@ -105,7 +101,7 @@ class StatusWritesTest {
                       assertThat(event.getMessage()).contains("spec.timeouts: too long", "correct");
                     }));
     eventually(() -> assertThat(api.deployment("p-alerter")).isNotNull());
-    awaitPolls();
+    OperatorHttp.awaitPolls(operator, 10);
     assertThat(Integer.MAX_VALUE - api.dispatcher.failuresLeft()).isLessThan(6);
 
     api.dispatcher.failNext("", "", 0, 0);

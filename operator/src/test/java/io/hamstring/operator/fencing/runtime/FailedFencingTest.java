@@ -27,9 +27,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Fencing while Kafka does not answer. */
+@Tag("slow")
 class FailedFencingTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -3,7 +3,6 @@ package io.hamstring.operator.fencing.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.hamstring.contract.names.Incarnation;
@@ -25,6 +24,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class WorkerConnectionsTest {
@@ -196,8 +196,12 @@ class WorkerConnectionsTest {
       }
 
       connection.close();
-      // The first attempt gets no answer, unless this machine is very slow.
-      await().pollDelay(Duration.ofMillis(WorkerConnections.TIMEOUT_MS * 3 / 2)).until(() -> true);
+      // While the attempts get no answer, the worker does not count as dead.
+      await()
+          .pollInterval(Duration.ofMillis(10))
+          .during(Duration.ofMillis(WorkerConnections.TIMEOUT_MS * 3 / 2))
+          .atMost(PATIENCE)
+          .until(dead::isEmpty);
       server.close();
 
       awaitDead(worker("a", 1));
@@ -232,9 +236,9 @@ class WorkerConnectionsTest {
 
   /** Prints what idle connections cost. operator/docs/performance.md has the figures. */
   @Test
+  @Tag("nightly")
   void costOfIdleConnections() throws IOException {
-    int number = Integer.getInteger("hamstring.connections", 0);
-    assumeTrue(number > 0, "it only measures, for a minute");
+    int number = Integer.getInteger("hamstring.connections", 500);
     var interval = Duration.ofSeconds(5);
     var measured = Duration.ofMinutes(1);
     try (var server = new ServerSocket(0, number, InetAddress.getLoopbackAddress())) {
@@ -244,10 +248,17 @@ class WorkerConnectionsTest {
       await().atMost(PATIENCE).until(() -> connections.count() > number);
       long heap = usedHeap() - heapBefore;
       long cpuBefore = cpuNanos();
-      for (long passed = 0; passed < measured.toSeconds(); passed += interval.toSeconds()) {
-        await().pollDelay(interval).atMost(PATIENCE).until(() -> true);
-        workers.forEach(worker -> connections.keep(worker, address(server)));
-      }
+      await()
+          .pollDelay(Duration.ZERO)
+          .pollInterval(interval)
+          .during(measured)
+          .atMost(measured.plus(PATIENCE))
+          .untilAsserted(
+              () -> {
+                workers.forEach(worker -> connections.keep(worker, address(server)));
+                assertThat(connections.count()).isEqualTo(number + 1);
+                assertThat(dead).isEmpty();
+              });
       System.out.printf(
           "%d connections: %.1f MiB of heap, %.2f %% of a core%n",
           number, heap / 1024.0 / 1024, 100.0 * (cpuNanos() - cpuBefore) / measured.toNanos());

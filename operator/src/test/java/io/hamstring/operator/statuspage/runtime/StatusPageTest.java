@@ -17,14 +17,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The status page in a real browser, with the screenshots of the documentation. */
+/**
+ * The status page in a real browser. Its screenshots show invented data and stay in the build
+ * folder.
+ */
 @Tag("slow")
 class StatusPageTest {
 
-  private static final Path SCREENSHOTS =
-      Boolean.getBoolean("hamstring.renew")
-          ? Path.of("docs", "images")
-          : Path.of("target", "status-page");
+  private static final Path SCREENSHOTS = Path.of("target", "status-page");
 
   private static final int WIDTH = 1_280;
   private static final int HEIGHT = 860;

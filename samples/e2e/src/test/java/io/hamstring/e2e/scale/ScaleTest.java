@@ -2,7 +2,6 @@ package io.hamstring.e2e.scale;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -43,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * a third of it for new objects. {@code .ci/nightly} runs it with 1,000 pipelines;
  * operator/docs/performance.md has the figures.
  */
-@Tag("slow")
+@Tag("nightly")
 class ScaleTest {
 
   private static final int PIPELINES = Integer.getInteger("hamstring.scale.pipelines", 50);
@@ -56,9 +55,6 @@ class ScaleTest {
 
   @Test
   void manyPipelinesFitInASmallHeapAndEditsAreAppliedQuickly() throws Exception {
-    assumeTrue(
-        System.getProperty("hamstring.scale.pipelines") != null,
-        "it takes minutes; .ci/nightly runs it");
     try (var broker = BrokerProcess.start(BrokerOptions.forTests(folder));
         var reports = new ReportServer();
         var api =

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * watch for a minute, then a bookmark. The client renews each watch after 5 to 10 minutes; {@code
  * -Dhamstring.idle.seconds=900} covers that too.
  */
-@Tag("slow")
+@Tag("nightly")
 class IdleOperatorTest {
 
   private static final String CRD_RESOURCE =
