@@ -11,6 +11,11 @@
   <artifactId>hamstring-recovery</artifactId>
   <name>Hamstring: the recovery core</name>
 
+  <properties>
+    <!-- These tests use no broker, so a failure is never repeated. -->
+    <surefire.rerunFailingTestsCount>0</surefire.rerunFailingTestsCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.hamstring</groupId>

@@ -234,7 +234,7 @@ public record WorkerSettings(
    * @param transaction the brokers abort a transaction after this time
    * @param transactionApi limit for each transactional call
    * @param message limit for the delivery of a record
-   * @param commitRetry limit for retrying commits without a transaction
+   * @param commitRetry how long the monitoring sink retries a commit after transient errors
    * @param shutdown how long running batches may take after SIGTERM
    */
   public record Timeouts(

@@ -1,6 +1,8 @@
 package io.hamstring.recovery.client;
 
 import io.hamstring.contract.names.Incarnation;
+import io.hamstring.contract.report.WorkerProblem;
+import java.util.List;
 import java.util.Optional;
 
 /** Creates the Kafka clients of one worker. */
@@ -48,5 +50,10 @@ public interface ClientFactory {
    */
   default boolean topicExists(String topic) {
     return true;
+  }
+
+  /** What slows or prevents the writing of records now. It does not ask the brokers. */
+  default List<WorkerProblem> writeProblems() {
+    return List.of();
   }
 }

@@ -34,8 +34,20 @@ public record OffsetSnapshot(
    *
    * @param start offset of the first record
    * @param end offset after the last record that a {@code read_committed} consumer can see
+   * @param highWatermark the end of the log; after {@code end} while a transaction is open
    */
-  public record Range(long start, long end) {}
+  public record Range(long start, long end, long highWatermark) {
+
+    /** Creates the range of a partition without an open transaction. */
+    public Range(long start, long end) {
+      this(start, end, end);
+    }
+
+    /** The offset itself if the log contains it, otherwise the start or the end of the log. */
+    public long nearest(long offset) {
+      return Math.max(start, Math.min(offset, highWatermark));
+    }
+  }
 
   public Topic topic(String name) {
     return topics.getOrDefault(name, Topic.UNKNOWN);

@@ -90,12 +90,17 @@ public final class Committer {
 
   private void transactionEnded(Transaction transaction, KafkaCallException failure) {
     var now = context.nanos();
+    transactions.sizeLimit().transactionEnded(transaction, failure == null, timeouts, now);
     if (failure != null) {
       transactionFailed(transaction, failure, now);
       return;
     }
-    metrics.recordCommit(transaction.startedAt(), context.now(), now);
+    var at = context.now();
+    if (!transaction.isRefresh()) {
+      metrics.recordCommit(transaction.startedAt(), at, now);
+    }
     for (var batch : transaction.batches()) {
+      metrics.recordAge(batch.inFlight().firstRecord().timestamp(), at, now);
       metrics.recordCommittedBatch(
           batch.inFlight().batch().size(),
           batch.outputCount(),

@@ -36,6 +36,7 @@ public final class Transaction {
   private long records;
   private long bytes;
   private boolean full;
+  private boolean changesOffsets;
 
   /** The latest addition that was not taken yet. Only this field is changed by both threads. */
   private final AtomicReference<Addition> latestAddition = new AtomicReference<>();
@@ -106,6 +107,7 @@ public final class Transaction {
    * Adds a position without a batch. Only allowed before the producer thread gets the transaction.
    */
   public void add(PartitionState partitionState, CommittedOffset offset) {
+    changesOffsets |= !partitionState.isStored(offset);
     add(partitionState.partition, offset, partitionState.epoch, null);
   }
 
@@ -211,5 +213,15 @@ public final class Transaction {
   /** Monotonic time. */
   public long startedAt() {
     return startedAt;
+  }
+
+  /** The number of input records. */
+  long records() {
+    return records;
+  }
+
+  /** Whether it only keeps offsets from expiring, which is no progress. */
+  boolean isRefresh() {
+    return batches.isEmpty() && !changesOffsets;
   }
 }

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -55,6 +56,7 @@ public final class TransactionBuilder {
   private static final long MAX_WAITING_BYTES = 8L << 20;
 
   private final GroupCommit groupCommit;
+  private final TransactionSizeLimit sizeLimit;
   private final boolean keepsOutputs;
   private final AssignedPartitions assignedPartitions;
 
@@ -80,7 +82,12 @@ public final class TransactionBuilder {
       GroupCommit groupCommit, boolean keepsOutputs, AssignedPartitions assignedPartitions) {
     this.groupCommit = groupCommit;
     this.keepsOutputs = keepsOutputs;
+    this.sizeLimit = new TransactionSizeLimit(groupCommit);
     this.assignedPartitions = assignedPartitions;
+  }
+
+  public TransactionSizeLimit sizeLimit() {
+    return sizeLimit;
   }
 
   public boolean hasOpenTransaction() {
@@ -123,6 +130,9 @@ public final class TransactionBuilder {
           // The first output of a new partition does not wait for the second.
           openTransaction.close();
         }
+        if (partitionState.crashTracker.mustWithdrawAttempt()) {
+          openTransaction.close();
+        }
         fill(openTransaction);
       }
     }
@@ -161,10 +171,13 @@ public final class TransactionBuilder {
       updateOpenTransaction(openTransaction, groupMembership, now);
       return Optional.empty();
     }
+    if (groupMembership.isKnown() && assignedPartitions.mustWithdrawAttempt()) {
+      return offsetsTransaction(PartitionState::offsetToCommit, groupMembership, now);
+    }
     if (!groupMembership.isKnown() || delaysSmallTransaction(now) || awaitsOtherFirstBatches(now)) {
       return Optional.empty();
     }
-    var next = new Transaction(groupCommit, keepsOutputs, groupMembership, now);
+    var next = new Transaction(sizeLimit.groupCommit(), keepsOutputs, groupMembership, now);
     boolean hasRecords = !waiting.isEmpty();
     boolean isSmall = hasRecords && waitingRecords < SMALL_TRANSACTION;
     boolean alone = hasRecords && waiting.peekFirst().hasPoisonRecord();
@@ -262,17 +275,27 @@ public final class TransactionBuilder {
    * any.
    */
   public Optional<Transaction> revocationTransaction(
-      Set<Partition> revoked, GroupMembership groupMembership, long now) {
+      Set<Partition> revoked, boolean leavesGroup, GroupMembership groupMembership, long now) {
     if (openTransaction != null || !groupMembership.isKnown()) {
       return Optional.empty();
     }
+    return offsetsTransaction(
+        state ->
+            revoked.contains(state.partition)
+                ? state.offsetToCommitOnRevocation(leavesGroup)
+                : Optional.empty(),
+        groupMembership,
+        now);
+  }
+
+  /** A transaction without batches. */
+  private Optional<Transaction> offsetsTransaction(
+      Function<PartitionState, Optional<CommittedOffset>> offsets,
+      GroupMembership groupMembership,
+      long now) {
     var transaction = new Transaction(groupCommit, keepsOutputs, groupMembership, now);
     for (var partitionState : assignedPartitions.all()) {
-      if (revoked.contains(partitionState.partition)) {
-        partitionState
-            .offsetToCommitOnRevocation()
-            .ifPresent(offset -> transaction.add(partitionState, offset));
-      }
+      offsets.apply(partitionState).ifPresent(offset -> transaction.add(partitionState, offset));
     }
     if (transaction.offsets().isEmpty()) {
       return Optional.empty();
@@ -286,12 +309,14 @@ public final class TransactionBuilder {
     var inFlightBatch = processedBatch.inFlight();
     return assignedPartitions
         .find(inFlightBatch)
+        .map(state -> state.crashTracker.metadataAt(inFlightBatch.nextPosition().offset()))
         .map(
-            partitionState ->
+            metadata ->
                 processedBatch.hasPoisonRecord()
-                    ? partitionState.crashTracker.metadataAfterPoison(inFlightBatch.lastOffset())
-                    : partitionState.crashTracker.clearedMetadata())
-        .orElseGet(OffsetMetadata.NONE::encoded);
+                    ? metadata.afterPoison(inFlightBatch.lastOffset())
+                    : metadata)
+        .orElse(OffsetMetadata.NONE)
+        .encoded();
   }
 
   void transactionCommitted(long now) {

@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /** Counters and latencies for the worker's report. Used by the loop thread only. */
 public final class LoopMetrics {
@@ -26,6 +27,7 @@ public final class LoopMetrics {
   private final LatencyPercentiles commitLatencies;
   private final LatencyPercentiles batchLatencies;
   private final LastMinuteMaximum pollIntervals = new LastMinuteMaximum();
+  private final LastMinuteMaximum recordAges = new LastMinuteMaximum();
   private final Map<FailureKind, Long> recoveries = new EnumMap<>(FailureKind.class);
   private final ArrayDeque<RecoveryReport> latestRecoveries = new ArrayDeque<>();
   private long recordsIn;
@@ -41,6 +43,8 @@ public final class LoopMetrics {
   private long skipped;
   private long batchMax;
   private long lastPoll;
+
+  public final OffsetJumps offsetJumps = new OffsetJumps();
 
   private Rebalances rebalances = new Rebalances(0, 0, 0, null, null);
 
@@ -92,6 +96,18 @@ public final class LoopMetrics {
     recordsIn += inputs;
     recordsOut += outputs;
     withoutOutput.forEach(this::countOutcome);
+  }
+
+  /** Whole seconds are exact enough, and keep the number of remembered values small. */
+  public void recordAge(long timestamp, Instant at, long now) {
+    if (timestamp >= 0) {
+      recordAges.add(
+          TimeUnit.SECONDS.toNanos(Math.max(0, at.toEpochMilli() - timestamp) / 1_000), now);
+    }
+  }
+
+  public Duration recordAgeMax(long now) {
+    return recordAges.get(now);
   }
 
   private void countOutcome(RecordWithoutOutput recordWithoutOutput) {

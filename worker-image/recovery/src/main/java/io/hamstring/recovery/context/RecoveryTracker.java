@@ -1,6 +1,7 @@
 package io.hamstring.recovery.context;
 
 import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.report.OffsetJump;
 import io.hamstring.contract.report.WorkerReport.RecoveryReport;
 import io.hamstring.recovery.client.KafkaCallException;
 import io.hamstring.recovery.plan.OngoingRecovery;
@@ -8,6 +9,7 @@ import io.hamstring.recovery.plan.OpenClients;
 import io.hamstring.recovery.plan.RecoveryCore;
 import io.hamstring.recovery.plan.RecoveryEvent;
 import io.hamstring.recovery.plan.RecoveryState;
+import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
@@ -16,16 +18,24 @@ import java.util.function.Consumer;
  */
 public final class RecoveryTracker {
 
+  /** Longer than a poll of an idle worker, and shorter than the operator's patience. */
+  private static final Duration FREEZE = Duration.ofSeconds(2);
+
   private final LoopContext context;
   private final LoopMetrics metrics;
   private final Consumer<WorkerEvent> events;
   private final RecoveryCore core;
   private RecoveryState state;
   private boolean stepPending;
+  private long lastRunAt;
+
+  /** Whether the process has stood still since it last lost a producer. */
+  private boolean wasFrozen;
 
   public RecoveryTracker(
       boolean joinsGroup, LoopContext context, LoopMetrics metrics, Consumer<WorkerEvent> events) {
     this.context = context;
+    this.lastRunAt = context.nanos();
     this.metrics = metrics;
     this.events = events;
     this.core = new RecoveryCore(context.backOff());
@@ -63,7 +73,28 @@ public final class RecoveryTracker {
   }
 
   public void fail(FailureKind kind, String detail) {
-    handle(failed(kind, detail));
+    loopRuns();
+    if (kind == FailureKind.PRODUCER_LOST && wasFrozen) {
+      wasFrozen = false;
+      handle(new RecoveryEvent.TransactionTimedOut(failed(kind, detail)));
+    } else {
+      handle(failed(kind, detail));
+    }
+  }
+
+  /**
+   * Notices when the process was frozen. The operator fences such a worker, so the next lost
+   * producer is no sign of another worker with the same ID.
+   */
+  public void loopRuns() {
+    long now = context.nanos();
+    wasFrozen |= isStable() && now - lastRunAt > FREEZE.toNanos();
+    lastRunAt = now;
+  }
+
+  public void offsetJumped(OffsetJump jump) {
+    metrics.offsetJumps.add(jump);
+    events.accept(new WorkerEvent.OffsetJumped(jump));
   }
 
   public RecoveryEvent.Failed failed(FailureKind kind, String detail) {
@@ -76,6 +107,8 @@ public final class RecoveryTracker {
 
   /** Changes the state, and reports the start and the end of recoveries. */
   public void handle(RecoveryEvent event) {
+    // Steps of a plan may take long.
+    loopRuns();
     var previousCause = state.unfinished().map(OngoingRecovery::cause).orElse(null);
     var decision = core.next(state, event);
     state = decision.state();

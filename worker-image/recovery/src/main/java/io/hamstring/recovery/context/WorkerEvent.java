@@ -1,5 +1,6 @@
 package io.hamstring.recovery.context;
 
+import io.hamstring.contract.report.OffsetJump;
 import io.hamstring.contract.report.WorkerReport.RecoveryReport;
 import io.hamstring.contract.report.WorkerRole;
 import io.hamstring.recovery.plan.OngoingRecovery;
@@ -8,6 +9,8 @@ import io.hamstring.recovery.plan.OngoingRecovery;
 public sealed interface WorkerEvent {
 
   record RecoveryStarted(OngoingRecovery recovery) implements WorkerEvent {}
+
+  record OffsetJumped(OffsetJump jump) implements WorkerEvent {}
 
   record RoleChanged(WorkerRole role) implements WorkerEvent {}
 

@@ -55,7 +55,10 @@ final class Backpressure {
     var toResume = new TreeSet<Partition>();
     for (var partitionState : assignedPartitions.all()) {
       boolean pause =
-          exhausted || partitionState.isWaiting() || isFull(partitionState, maxQueueBytes);
+          exhausted
+              || partitionState.isWaiting()
+              || partitionState.fetchRetry.isDelayed()
+              || isFull(partitionState, maxQueueBytes);
       if (pause != partitionState.isPaused()) {
         partitionState.setPaused(pause);
         (pause ? toPause : toResume).add(partitionState.partition);

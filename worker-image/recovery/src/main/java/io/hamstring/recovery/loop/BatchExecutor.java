@@ -98,7 +98,7 @@ final class BatchExecutor implements RunningBatches {
         stoppedEarly = true;
         return;
       }
-      var ready = partitions.takeNextBatch(now);
+      var ready = partitions.takeNextBatch(transactions.sizeLimit().batchRecords(), now);
       if (ready.isEmpty()) {
         return;
       }

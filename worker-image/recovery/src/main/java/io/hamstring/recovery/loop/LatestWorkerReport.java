@@ -1,5 +1,7 @@
 package io.hamstring.recovery.loop;
 
+import io.hamstring.contract.report.Diagnostics;
+import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.Memory;
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
@@ -23,7 +25,9 @@ import io.hamstring.recovery.plan.RecoveryState;
 import io.hamstring.recovery.plan.RecoveryStep;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Publishes an immutable report of the worker, several times a second, or once if the worker is
@@ -44,6 +48,7 @@ final class LatestWorkerReport {
   private final BatchExecutor batchExecutor;
   private final RoleController roleController;
   private final Backpressure backpressure;
+  private final Supplier<List<WorkerProblem>> problems;
   private final Instant startedAt;
   private long publishedAt;
   private volatile WorkerReport latest;
@@ -62,7 +67,9 @@ final class LatestWorkerReport {
       RebalanceHandler rebalanceHandler,
       BatchExecutor batchExecutor,
       RoleController roleController,
-      Backpressure backpressure) {
+      Backpressure backpressure,
+      Supplier<List<WorkerProblem>> problems) {
+    this.problems = problems;
     this.settings = settings;
     this.context = context;
     this.partitions = partitions;
@@ -135,7 +142,9 @@ final class LatestWorkerReport {
         role,
         new Memory(backpressure.used(), backpressure.limit),
         metrics.lastPoisonRecord(),
-        metrics.lastBrokenRule());
+        metrics.lastBrokenRule(),
+        new Diagnostics(
+            problems.get(), metrics.offsetJumps.latest(), metrics.recordAgeMax(publishedAt)));
   }
 
   WorkerReport latest(boolean live) {

@@ -192,7 +192,8 @@ public final class ProcessingLoop implements Runnable {
             rebalanceHandler,
             batchExecutor,
             roleController,
-            backpressure);
+            backpressure,
+            clientFactory::writeProblems);
     this.reportedRole = roleController.role();
     this.nextConnectionCheckAt = context.nanos();
     this.lastIterationAt = context.nanos();
@@ -265,6 +266,7 @@ public final class ProcessingLoop implements Runnable {
   /** One iteration: handle events, continue recoveries, poll, start batches and commit. */
   void runOnce() {
     lastIterationAt = context.nanos();
+    recoveryTracker.loopRuns();
     boolean handledEvents = context.hasEvents();
     for (var event = context.nextEvent(); event.isPresent(); event = context.nextEvent()) {
       event.get().run();
@@ -320,7 +322,7 @@ public final class ProcessingLoop implements Runnable {
     assignedPartitions.all().forEach(PartitionState::endReplayIfDone);
     poisonRecordHandler.checkDeadLetterTopic(now);
     if (acceptsWork()) {
-      assignedPartitions.chooseSuspect();
+      assignedPartitions.chooseSuspect(batchExecutor.isIdle(), now);
       // Hand over what is ready first; the producer thread can write it while new batches are
       // processed here.
       if (transactionBuilder.hasWaitingBatches()) {
@@ -345,6 +347,7 @@ public final class ProcessingLoop implements Runnable {
       }
       var pollResult = poll(consumer.get(), timeout);
       assignedPartitions.addRecords(pollResult, context.nanos());
+      assignedPartitions.addFetchFailures(pollResult.failures(), context.now(), context.nanos());
       startOffsetResolver.addOutOfRange(pollResult.outOfRange());
     } catch (KafkaCallException failed) {
       // After a long pause of the process, the consumer reports here that it is no longer a group

@@ -123,7 +123,10 @@ public final class RebalanceHandler implements RebalanceListener {
           .flatMap(
               consumerClient ->
                   transactions.revocationTransaction(
-                      revoked, consumerClient.membership(), context.nanos()))
+                      revoked,
+                      consumerHolder.isClosingConsumer(),
+                      consumerClient.membership(),
+                      context.nanos()))
           .ifPresent(
               transaction -> {
                 committer.writeTransaction(transaction);

@@ -1,9 +1,11 @@
 package io.hamstring.recovery.partition;
 
 import io.hamstring.contract.names.Incarnation;
+import io.hamstring.contract.settings.BatchSettings;
 import io.hamstring.contract.settings.BatchSettings.BatchLimits;
 import io.hamstring.contract.settings.BatchSettings.GroupCommit;
 import io.hamstring.contract.settings.WorkerSettings;
+import io.hamstring.recovery.client.FetchFailure;
 import io.hamstring.recovery.client.PollResult;
 import io.hamstring.stage.Partition;
 import io.hamstring.stage.StageProcessor;
@@ -11,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -34,6 +37,11 @@ public final class AssignedPartitions {
 
   /** A local counter that increases with every change of the assignment. */
   private long latestEpoch;
+
+  private final Map<Partition, KnownOffset> formerOffsets = new TreeMap<>();
+
+  /** The partition whose next record is tried while no other batch runs, or null. */
+  private PartitionState suspect;
 
   /**
    * @param allowsPartialBatches whether a batch can start before it is full or its timeout is over
@@ -63,7 +71,11 @@ public final class AssignedPartitions {
         new BatchLimits(processor.batchSize().orElse(null), processor.batchTimeout().orElse(null));
     var batch = settings.effectiveBatchLimits(stageLimits);
     boolean hasStageLimits = stageLimits.size() != null || stageLimits.timeout() != null;
-    boolean allowsPartialBatches = groupCommit.enabled() && !hasStageLimits;
+    // Group commit makes waiting needless, so batches wait only if the user has asked for it.
+    boolean hasOwnTimeout =
+        !batch.timeout().isZero()
+            && !batch.timeout().equals(BatchSettings.DEFAULT_LIMITS.timeout());
+    boolean allowsPartialBatches = groupCommit.enabled() && !hasStageLimits && !hasOwnTimeout;
     int firstBatchSize = allowsPartialBatches ? BatchBisection.FIRST_BATCH_SIZE : batch.size();
     int maxAttempts = settings.stage().onPoison().maxAttempts();
     return new AssignedPartitions(
@@ -128,8 +140,30 @@ public final class AssignedPartitions {
   /** Removes partitions and drops their queued records. */
   public void remove(Set<Partition> removed) {
     latestEpoch++;
+    removed.forEach(partition -> find(partition).ifPresent(this::rememberOffset));
     partitions.keySet().removeAll(removed);
     rotation.removeAll(removed);
+  }
+
+  private void rememberOffset(PartitionState state) {
+    if (state.committed() != null) {
+      formerOffsets.put(
+          state.partition,
+          new KnownOffset(state.committed().offset(), state.crashTracker.topicId()));
+    }
+  }
+
+  /** The committed offset that a partition had when this worker last gave it up. */
+  Optional<KnownOffset> formerOffset(Partition partition) {
+    return Optional.ofNullable(formerOffsets.get(partition));
+  }
+
+  /** Delays the fetches of partitions that could not be read, and ends delays that are over. */
+  public void addFetchFailures(Map<Partition, FetchFailure> failures, Instant at, long now) {
+    all().forEach(state -> state.fetchRetry.timePassed(now));
+    failures.forEach(
+        (partition, failure) ->
+            find(partition).ifPresent(state -> state.fetchRetry.failed(failure, at, now)));
   }
 
   public void clear() {
@@ -151,28 +185,41 @@ public final class AssignedPartitions {
 
   /**
    * Chooses the next partition whose first record may have crashed a worker, unless one is being
-   * tried. Only one is tried at a time, so that a crash has a single possible cause.
+   * tried. No other batch runs meanwhile, so that a crash has a single possible cause. Between two
+   * attempts, the other partitions get a turn.
+   *
+   * @param isIdle whether no batch is running
    */
-  public void chooseSuspect() {
-    boolean oneIsChosen =
-        partitions.values().stream()
-            .filter(partitionState -> !partitionState.isWaiting())
-            .anyMatch(partitionState -> partitionState.crashTracker.isChosen());
-    if (!oneIsChosen) {
-      partitions.values().stream()
-          .filter(PartitionState::hasSuspect)
-          .findFirst()
-          .ifPresent(partitionState -> partitionState.crashTracker.choose());
+  public void chooseSuspect(boolean isIdle, long now) {
+    if (suspect == null) {
+      suspect =
+          rotation.stream()
+              .map(partitions::get)
+              .filter(state -> state.hasSuspect(now))
+              .findFirst()
+              .orElse(null);
+    }
+    if (suspect == null) {
+      return;
+    }
+    boolean isAttempting = suspect.crashTracker.isAttempting();
+    if (partitions.get(suspect.partition) != suspect
+        || (!isAttempting && !suspect.hasSuspect(now))) {
+      suspect = null;
+    } else if (isIdle && !isAttempting) {
+      suspect.crashTracker.choose();
     }
   }
 
-  public Optional<PartitionState> takeNextBatch(long now) {
+  public Optional<PartitionState> takeNextBatch(int maxSize, long now) {
+    int size = Math.min(batchSize, maxSize);
     for (int i = rotation.size(); i > 0; i--) {
       var partition = rotation.pollFirst();
       rotation.addLast(partition);
       var partitionState = partitions.get(partition);
-      if (partitionState.isBatchDue(batchSize, batchTimeout, allowsPartialBatches, now)) {
-        partitionState.takeBatch(batchSize, now);
+      if ((suspect == null || suspect == partitionState)
+          && partitionState.isBatchDue(size, batchTimeout, allowsPartialBatches, now)) {
+        partitionState.takeBatch(size, now);
         return Optional.of(partitionState);
       }
     }
@@ -185,5 +232,12 @@ public final class AssignedPartitions {
         .mapToLong(partitionState -> partitionState.nanosUntilDue(batchTimeout, now))
         .min()
         .orElse(Long.MAX_VALUE);
+  }
+
+  /** Whether the end of an attempt has to be committed before anything else. */
+  public boolean mustWithdrawAttempt() {
+    return suspect != null
+        && partitions.get(suspect.partition) == suspect
+        && suspect.crashTracker.mustWithdrawAttempt();
   }
 }

@@ -3,108 +3,155 @@ package io.hamstring.recovery.partition;
 import java.util.Optional;
 
 /**
- * Finds a record that crashes the worker process. Before a worker processes a partition, it stores
- * a start counter with the committed offset; the next commit clears it. If a new owner finds the
- * counter of a dead worker, it suspects the record at that offset and tries it on its own, while no
- * other suspected record is tried. Each attempt is committed before it is made, and only these
- * attempts count. Used by the loop thread only.
+ * Finds a record that crashes the worker process. Each commit names the owner of the partition, and
+ * an owner that leaves removes its name. After each crash in a row, the next owner keeps fewer
+ * records uncommitted, until it has passed all that the previous one may have processed. After the
+ * third, it tries each record while nothing else runs. Such an attempt is committed before it
+ * begins and withdrawn when it ends, and only a crash in between counts against the record. Used by
+ * the loop thread only.
  */
 public final class CrashTracker {
 
-  private final String incarnation;
+  /**
+   * By the number of crashes. The first is what default transactions hold, and is not enforced. The
+   * second is enough for full speed.
+   */
+  private static final int[] UNCOMMITTED_RECORDS = {200_000, 10_000, 50, 1};
+
+  private static final int MAX_CRASHES = UNCOMMITTED_RECORDS.length - 1;
+
+  private final String process;
   private final int maxAttempts;
-  private OffsetMetadata offsetMetadata = OffsetMetadata.NONE;
+  private OffsetMetadata stored = OffsetMetadata.NONE;
+  private int crashes;
+  private int failedAttempts;
 
-  private OffsetMetadata foundMetadata = OffsetMetadata.NONE;
+  /** The previous owner cannot have processed more records than these, or reached this offset. */
+  private long suspectRecords;
+
+  private long suspectUntil;
   private boolean startCommitted;
-  private boolean suspect;
   private boolean chosen;
-  private boolean attemptCommitted;
 
-  public CrashTracker(String incarnation, int maxAttempts) {
-    this.incarnation = incarnation;
+  public CrashTracker(String process, int maxAttempts) {
+    this.process = process;
     this.maxAttempts = maxAttempts;
   }
 
-  public void continueFrom(OffsetMetadata committedMetadata) {
-    this.foundMetadata = committedMetadata;
-    offsetMetadata = committedMetadata;
-    suspect = committedMetadata.isSuspect(incarnation);
+  /** Starts at a committed offset, in a log whose readable records end before {@code end}. */
+  void continueFrom(OffsetMetadata found, long offset, long end) {
+    var mark = found.crashMark();
+    int crashed = mark.owner().isEmpty() || isOwn(mark) ? 0 : 1;
+    stored = found;
+    crashes = offset >= end ? 0 : Math.min(MAX_CRASHES, mark.crashes() + crashed);
+    failedAttempts = crashes == 0 ? 0 : mark.failedAttempts() + (mark.isAttempting() ? crashed : 0);
+    suspectRecords = crashes == 0 ? 0 : UNCOMMITTED_RECORDS[crashes - 1];
+    suspectUntil = end;
     startCommitted = false;
+  }
+
+  private boolean isOwn(CrashMark mark) {
+    return mark.owner().equals(process);
   }
 
   /** The topic ID of the committed offset, or empty if it is unknown. */
   String topicId() {
-    return offsetMetadata.topicId();
+    return stored.topicId();
   }
 
+  OffsetMetadata stored() {
+    return stored;
+  }
+
+  /** Whether the next records may have crashed a worker. */
+  boolean followsCrash() {
+    return crashes > 0;
+  }
+
+  /** Whether each record is tried on its own. */
   boolean isSuspect() {
-    return suspect;
+    return crashes == MAX_CRASHES;
   }
 
-  /** Whether the record is being tried. */
-  boolean isChosen() {
-    return chosen;
+  int maxUncommittedRecords() {
+    return followsCrash() ? UNCOMMITTED_RECORDS[crashes] : Integer.MAX_VALUE;
   }
 
+  /** Begins an attempt. No other batch may run while {@link #isAttempting} is true. */
   void choose() {
     chosen = true;
-    attemptCommitted = false;
+  }
+
+  /** The process has survived the attempt, if there was one. */
+  void endAttempt() {
+    chosen = false;
+  }
+
+  /** Whether a crash could count against the next record. */
+  boolean isAttempting() {
+    return chosen || isAttemptCommitted();
+  }
+
+  private boolean isAttemptCommitted() {
+    return startCommitted && stored.crashMark().isAttempting();
+  }
+
+  /** If so, this comes before the output is written, which can fail for other reasons. */
+  public boolean mustWithdrawAttempt() {
+    return !chosen && isAttemptCommitted();
   }
 
   public boolean hasNoAttemptsLeft() {
-    return suspect && offsetMetadata.attempts() >= maxAttempts;
+    return isSuspect() && failedAttempts >= maxAttempts;
   }
 
   public int attempts() {
-    return offsetMetadata.attempts();
+    return failedAttempts;
   }
 
   boolean mayProcess() {
-    return startCommitted && (!suspect || (chosen && (attemptCommitted || hasNoAttemptsLeft())));
+    boolean mayTry = chosen && isAttemptCommitted();
+    return startCommitted && (!isSuspect() || mayTry || hasNoAttemptsLeft());
   }
 
   /** The metadata that must be committed before a batch can start, if any. */
   Optional<OffsetMetadata> metadataToCommit() {
-    if (!startCommitted) {
-      return Optional.of(startMetadata());
-    }
-    boolean isNextTry = suspect && chosen && !attemptCommitted && !hasNoAttemptsLeft();
-    return isNextTry ? Optional.of(offsetMetadata.attempted(incarnation)) : Optional.empty();
+    return !startCommitted || chosen != isAttemptCommitted()
+        ? Optional.of(startMetadata())
+        : Optional.empty();
   }
 
+  /** The metadata while the offset stays where it is. */
   OffsetMetadata startMetadata() {
-    return offsetMetadata.started(incarnation);
+    return stored.with(new CrashMark(process, crashes, failedAttempts, chosen));
   }
 
-  /** The encoded metadata after a successful batch. */
-  public String clearedMetadata() {
-    return offsetMetadata.cleared().encoded();
+  /** The metadata of a later offset. */
+  public OffsetMetadata metadataAt(long offset) {
+    boolean isPassed = offset >= suspectUntil || suspectRecords <= 0;
+    return stored.with(new CrashMark(process, isPassed ? 0 : crashes, 0, false));
   }
 
-  public String metadataAfterPoison(long offset) {
-    return offsetMetadata.afterPoison(offset).encoded();
-  }
-
-  /**
-   * The metadata for a normal revocation. It keeps the starts of crashed workers and removes the
-   * start of this one.
-   */
+  /** The metadata for a normal revocation. It keeps the crashes of earlier owners. */
   OffsetMetadata metadataOnRevocation() {
-    return suspect ? foundMetadata : offsetMetadata.cleared();
+    return stored.with(new CrashMark("", crashes, failedAttempts, false));
   }
 
   boolean hasCommittedStart() {
-    return startCommitted && offsetMetadata.starts() > 0;
+    return startCommitted;
   }
 
-  public void committed(OffsetMetadata committed) {
-    if (committed.starts() == 0) {
-      suspect = false;
-      chosen = false;
+  void recordsCommitted(int count) {
+    suspectRecords -= count;
+  }
+
+  void committed(OffsetMetadata committed) {
+    stored = committed;
+    var mark = committed.crashMark();
+    if (isOwn(mark)) {
+      startCommitted = true;
+      crashes = Math.min(crashes, mark.crashes());
+      failedAttempts = Math.min(failedAttempts, mark.failedAttempts());
     }
-    attemptCommitted = committed.attempts() > offsetMetadata.attempts();
-    startCommitted = true;
-    offsetMetadata = committed;
   }
 }

@@ -12,9 +12,6 @@ import java.util.Map;
  * @param topicId ID of the topic, or empty; a recreated topic has another one
  * @param initialPartitionCount number of partitions when the group started, or 0; higher partitions
  *     were added later
- * @param starts how often a worker started processing at this offset without committing
- * @param attempts how often the record at this offset was tried on its own
- * @param startedBy instance ID of the worker that wrote {@code starts}
  * @param lookBackFrom records before this offset are not replayed, because one of them is a poison
  *     record
  */
@@ -22,12 +19,10 @@ public record OffsetMetadata(
     String clusterId,
     String topicId,
     int initialPartitionCount,
-    int starts,
-    int attempts,
-    String startedBy,
+    CrashMark crashMark,
     long lookBackFrom) {
 
-  public static final OffsetMetadata NONE = new OffsetMetadata("", "", 0, 0, 0, "", 0);
+  public static final OffsetMetadata NONE = new OffsetMetadata("", "", 0, CrashMark.NONE, 0);
 
   static OffsetMetadata parse(String metadata) {
     Map<String, String> values = new HashMap<>();
@@ -41,10 +36,17 @@ public record OffsetMetadata(
         values.getOrDefault("cluster", ""),
         values.getOrDefault("topic", ""),
         (int) number(values.get("of"), 9),
-        (int) number(values.get("starts"), 9),
-        (int) number(values.get("attempt"), 9),
-        values.getOrDefault("by", ""),
+        crashMark(values),
         number(values.get("from"), 18));
+  }
+
+  /** Earlier releases write {@code starts} and {@code attempt}, and ignore the other keys. */
+  private static CrashMark crashMark(Map<String, String> values) {
+    return new CrashMark(
+        values.getOrDefault("owner", ""),
+        (int) number(values.getOrDefault("crashes", values.get("starts")), 9),
+        (int) number(values.getOrDefault("failed", values.get("attempt")), 9),
+        values.containsKey("attempting"));
   }
 
   private static long number(String text, int digits) {
@@ -57,11 +59,13 @@ public record OffsetMetadata(
     append(text, "topic", topicId);
     append(text, "of", initialPartitionCount == 0 ? "" : Integer.toString(initialPartitionCount));
     append(text, "from", lookBackFrom == 0 ? "" : Long.toString(lookBackFrom));
-    if (starts > 0) {
-      append(text, "starts", Integer.toString(starts));
-      append(text, "attempt", attempts == 0 ? "" : Integer.toString(attempts));
-      append(text, "by", startedBy);
-    }
+    append(text, "owner", crashMark.owner());
+    append(text, "crashes", crashMark.crashes() == 0 ? "" : Integer.toString(crashMark.crashes()));
+    append(
+        text,
+        "failed",
+        crashMark.failedAttempts() == 0 ? "" : Integer.toString(crashMark.failedAttempts()));
+    append(text, "attempting", crashMark.isAttempting() ? "1" : "");
     return text.toString();
   }
 
@@ -86,44 +90,17 @@ public record OffsetMetadata(
     return !clusterId.isEmpty() && !clusterId.equals(cluster);
   }
 
-  /** Whether another worker started here and probably crashed. */
-  boolean isSuspect(String reader) {
-    return starts > 0 && !startedBy.equals(reader);
-  }
-
-  /** A worker starts processing. Further starts of the same worker do not count. */
-  OffsetMetadata started(String incarnation) {
-    return startedBy.equals(incarnation) && starts > 0
-        ? this
-        : new OffsetMetadata(
-            clusterId,
-            topicId,
-            initialPartitionCount,
-            starts + 1,
-            attempts,
-            incarnation,
-            lookBackFrom);
-  }
-
-  /** The record will be tried on its own. */
-  OffsetMetadata attempted(String incarnation) {
-    return new OffsetMetadata(
-        clusterId, topicId, initialPartitionCount, starts, attempts + 1, incarnation, lookBackFrom);
-  }
-
-  /** The offset was passed, or the worker left the partition normally. */
-  OffsetMetadata cleared() {
-    return new OffsetMetadata(clusterId, topicId, initialPartitionCount, 0, 0, "", lookBackFrom);
+  OffsetMetadata with(CrashMark mark) {
+    return new OffsetMetadata(clusterId, topicId, initialPartitionCount, mark, lookBackFrom);
   }
 
   /** The record at {@code offset} is a poison record. */
-  OffsetMetadata afterPoison(long offset) {
-    return new OffsetMetadata(clusterId, topicId, initialPartitionCount, 0, 0, "", offset + 1);
+  public OffsetMetadata afterPoison(long offset) {
+    return new OffsetMetadata(clusterId, topicId, initialPartitionCount, crashMark, offset + 1);
   }
 
   OffsetMetadata withTopic(String cluster, String topic, int partitionCount) {
-    return new OffsetMetadata(
-        cluster, topic, partitionCount, starts, attempts, startedBy, lookBackFrom);
+    return new OffsetMetadata(cluster, topic, partitionCount, crashMark, lookBackFrom);
   }
 
   /**

@@ -33,11 +33,15 @@ public final class PartitionState {
 
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
 
+  /** With this many queued records, the next owner has to catch up. */
+  private static final int BACKLOG = 100;
+
   public final Partition partition;
   public final long epoch;
   public final Instant assignedAt;
   public final BatchBisection batchBisection;
   public final CrashTracker crashTracker;
+  public final FetchRetry fetchRetry = new FetchRetry();
   private final RecordQueue queue = new RecordQueue();
   private Phase phase = Phase.ASSIGNED;
   private Position startPosition;
@@ -52,6 +56,11 @@ public final class PartitionState {
 
   /** Size of the records of these batches. */
   private long processedBytes;
+
+  private int processedRecords;
+
+  /** Whether the committed offset has to be committed again, so that it does not expire. */
+  private boolean refreshDue;
 
   /** Whether there are records to fetch, and the start has not been committed. */
   private boolean startNotCommitted;
@@ -94,8 +103,13 @@ public final class PartitionState {
   }
 
   /** Whether its first record may have crashed a worker, and can be tried. */
-  boolean hasSuspect() {
-    return phase == Phase.READY && crashTracker.isSuspect() && !queue.isEmpty();
+  boolean hasSuspect(long now) {
+    return phase == Phase.READY
+        && crashTracker.isSuspect()
+        && !crashTracker.hasNoAttemptsLeft()
+        && !queue.isEmpty()
+        && processedRecords == 0
+        && mayStartBatch(now);
   }
 
   public Position position() {
@@ -145,7 +159,7 @@ public final class PartitionState {
   }
 
   public PartitionWait waiting() {
-    return wait;
+    return wait == null ? fetchRetry.waiting() : wait;
   }
 
   public boolean isWaiting() {
@@ -154,6 +168,7 @@ public final class PartitionState {
 
   /** Stops this partition. The time of an earlier wait for the same reason is kept. */
   public void waitFor(WaitReason reason, long offset, String detail, Instant now) {
+    crashTracker.endAttempt();
     if (wait == null || wait.reason() != reason || wait.offset() != offset) {
       wait = new PartitionWait(reason, offset, detail, now);
     }
@@ -176,32 +191,31 @@ public final class PartitionState {
   /**
    * Continues from the committed offset and keeps records that were already fetched.
    *
-   * @param hasMoreRecords whether the log has more records; the start is committed while they are
-   *     fetched
+   * @param end where the readable records end; the start is committed while they are fetched
    */
-  public void continueFrom(
-      Position committedAt, OffsetMetadata offsetMetadata, boolean hasMoreRecords) {
+  public void continueFrom(Position committedAt, OffsetMetadata offsetMetadata, long end) {
+    boolean hasMoreRecords = end > committedAt.offset();
     committed = committedAt;
     startNotCommitted = hasMoreRecords;
     awaitsFirstRecords = hasMoreRecords && queue.isEmpty();
     position = position == null ? committedAt : position;
-    crashTracker.continueFrom(offsetMetadata);
+    crashTracker.continueFrom(offsetMetadata, committedAt.offset(), end);
     phase = Phase.READY;
   }
 
   /** Replays the records from {@code from} to the committed offset, then continues there. */
-  void replayFrom(Position committedAt, Position from, OffsetMetadata offsetMetadata) {
+  void replayFrom(Position committedAt, Position from, OffsetMetadata offsetMetadata, long end) {
     queue.clear();
     committed = committedAt;
     position = from;
-    crashTracker.continueFrom(offsetMetadata);
+    crashTracker.continueFrom(offsetMetadata, committedAt.offset(), end);
     phase = Phase.REPLAYING;
   }
 
   /** Starts from {@code chosen} after this position has been committed. */
   void startAt(Position chosen, OffsetMetadata offsetMetadata) {
     queue.clear();
-    crashTracker.continueFrom(offsetMetadata);
+    crashTracker.continueFrom(offsetMetadata, chosen.offset(), chosen.offset());
     startPosition = chosen;
     position = chosen;
     phase = Phase.STARTING;
@@ -214,6 +228,7 @@ public final class PartitionState {
 
   public void moveTo(Position next) {
     position = next;
+    fetchRetry.positionChanged(next.offset());
   }
 
   /**
@@ -225,17 +240,23 @@ public final class PartitionState {
     if (queue.isEmpty() || !mayStartBatch(now)) {
       return false;
     }
-    boolean awaitsCommit = isRecordByRecord() && !uncommittedFirstRecords.isEmpty();
+    boolean awaitsCommit = (isRecordByRecord() && processedRecords > 0) || batchLimit(size) <= 0;
     if (phase == Phase.READY && (awaitsCommit || !crashTracker.mayProcess())) {
       return false;
     }
     // A paused partition gets no more records, so its batch does not wait for them.
     return allowsPartialBatches
         || paused
-        || crashTracker.isSuspect()
         || phase == Phase.REPLAYING
-        || queue.size() >= batchBisection.limit(size)
+        || queue.size() >= batchLimit(size)
         || queue.nanosToWait(timeout, now) == 0;
+  }
+
+  private int batchLimit(int size) {
+    int limit = batchBisection.limit(size);
+    return phase == Phase.REPLAYING
+        ? limit
+        : Math.min(limit, crashTracker.maxUncommittedRecords() - processedRecords);
   }
 
   private boolean mayStartBatch(long now) {
@@ -266,10 +287,7 @@ public final class PartitionState {
   public InFlightBatch takeBatch(int size, long now) {
     boolean replay = phase == Phase.REPLAYING;
     long before = queue.bytes();
-    var records =
-        queue.take(
-            crashTracker.isSuspect() ? 1 : batchBisection.limit(size),
-            replay ? committed.offset() : Long.MAX_VALUE);
+    var records = queue.take(batchLimit(size), replay ? committed.offset() : Long.MAX_VALUE);
     long bytes = before - queue.bytes();
     var last = records.get(records.size() - 1);
     long end = last instanceof UnreadableRecords none ? none.endOffset() : last.offset() + 1;
@@ -282,6 +300,7 @@ public final class PartitionState {
   public void batchFinished(Object nextState) {
     var finished = runningBatch;
     runningBatch = null;
+    crashTracker.endAttempt();
     stageState = nextState;
     if (finished.isReplay()) {
       committedStageState = nextState;
@@ -289,6 +308,7 @@ public final class PartitionState {
     } else {
       uncommittedFirstRecords.addLast(finished.batch().records().get(0));
       processedBytes += finished.bytes();
+      processedRecords += finished.batch().size();
     }
   }
 
@@ -304,6 +324,7 @@ public final class PartitionState {
   }
 
   public void requeueRunningBatch() {
+    crashTracker.endAttempt();
     queue.putBack(runningBatch.batch().records());
     runningBatch = null;
     wait = null;
@@ -322,6 +343,7 @@ public final class PartitionState {
       queue.putBack(batches.get(i).batch().records());
     }
     processedBytes = 0;
+    processedRecords = 0;
     uncommittedFirstRecords.clear();
     stageState = committedStageState;
     if (!batches.isEmpty()) {
@@ -346,6 +368,8 @@ public final class PartitionState {
     hasCommittedBatch = true;
     committed = inFlightBatch.nextPosition();
     processedBytes -= inFlightBatch.bytes();
+    processedRecords -= inFlightBatch.batch().size();
+    crashTracker.recordsCommitted(inFlightBatch.batch().size());
     committedStageState = newStageState;
     uncommittedFirstRecords.pollFirst();
   }
@@ -353,6 +377,7 @@ public final class PartitionState {
   public void offsetCommitted(CommittedOffset to) {
     committed = to.position();
     startNotCommitted = false;
+    refreshDue = false;
     crashTracker.committed(OffsetMetadata.parse(to.metadata()));
     if (phase == Phase.STARTING) {
       phase = Phase.READY;
@@ -361,9 +386,30 @@ public final class PartitionState {
 
   /**
    * The offset to commit without a batch: a start position, metadata that must be stored before
-   * processing starts, or a position that advanced without records.
+   * processing starts, a position that changed without records, or a refresh.
    */
   public Optional<CommittedOffset> offsetToCommit() {
+    if (crashTracker.mustWithdrawAttempt()) {
+      return Optional.of(new CommittedOffset(committed, crashTracker.startMetadata().encoded()));
+    }
+    var changed = changedOffset();
+    return changed.isEmpty() && refreshDue ? Optional.of(storedOffset()) : changed;
+  }
+
+  private CommittedOffset storedOffset() {
+    return new CommittedOffset(committed, crashTracker.stored().encoded());
+  }
+
+  /** Whether a commit of this offset would change nothing. */
+  public boolean isStored(CommittedOffset offset) {
+    return storedOffset().equals(offset);
+  }
+
+  void requestRefresh() {
+    refreshDue = phase == Phase.READY;
+  }
+
+  private Optional<CommittedOffset> changedOffset() {
     if (phase == Phase.STARTING) {
       return Optional.of(
           new CommittedOffset(startPosition, crashTracker.startMetadata().encoded()));
@@ -379,8 +425,9 @@ public final class PartitionState {
           .metadataToCommit()
           .map(offsetMetadata -> new CommittedOffset(committed, offsetMetadata.encoded()));
     }
-    return position.offset() > committed.offset()
-        ? Optional.of(new CommittedOffset(position, crashTracker.clearedMetadata()))
+    return position.offset() != committed.offset()
+        ? Optional.of(
+            new CommittedOffset(position, crashTracker.metadataAt(position.offset()).encoded()))
         : Optional.empty();
   }
 
@@ -399,10 +446,14 @@ public final class PartitionState {
 
   /**
    * The offset to commit before the partition is revoked, so that the next owner does not assume a
-   * crash.
+   * crash. A partition without a backlog is handed over at once, because the assumption ends with
+   * its few records.
+   *
+   * @param leavesGroup whether the group may become empty, so that old offsets expire
    */
-  public Optional<CommittedOffset> offsetToCommitOnRevocation() {
-    return committed != null && crashTracker.hasCommittedStart()
+  public Optional<CommittedOffset> offsetToCommitOnRevocation(boolean leavesGroup) {
+    boolean hasBacklog = !hasCommittedBatch || crashTracker.followsCrash() || queued() >= BACKLOG;
+    return phase == Phase.READY && (leavesGroup || (crashTracker.hasCommittedStart() && hasBacklog))
         ? Optional.of(new CommittedOffset(committed, crashTracker.metadataOnRevocation().encoded()))
         : Optional.empty();
   }

@@ -1,6 +1,8 @@
 package io.hamstring.recovery.partition;
 
 import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.report.OffsetJump;
+import io.hamstring.contract.report.OffsetJump.Kind;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
@@ -17,6 +19,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.StringJoiner;
@@ -38,8 +41,12 @@ public final class StartOffsetResolver {
 
   private static final Duration MAX_RETRY_DELAY = Duration.ofMillis(500);
 
-  /** How often the topic IDs are compared, because a topic can be recreated at any time. */
-  private static final Duration TOPIC_CHECK_INTERVAL = Duration.ofMinutes(1);
+  /**
+   * How often the topic IDs are compared, because a topic can be recreated at any time. Idle
+   * offsets are committed again after that, because brokers can expire them after as little as a
+   * minute.
+   */
+  private static final Duration TOPIC_CHECK_INTERVAL = Duration.ofSeconds(30);
 
   /** After a pause of this length, nothing is processed before the topic IDs were compared. */
   private static final Duration LONG_PAUSE = Duration.ofSeconds(2);
@@ -82,12 +89,12 @@ public final class StartOffsetResolver {
     this.reset = settings.kafka().offsetReset();
     this.lookBack = lookBack;
     this.nextRequestAt = context.nanos();
+    this.nextTopicCheckAt = context.nanos();
     this.lastUsedAt = context.nanos();
   }
 
   public void partitionsAssigned() {
     cancelRequest();
-    nextTopicCheckAt = context.nanos() + TOPIC_CHECK_INTERVAL.toNanos();
   }
 
   /** Whether partitions wait for their position. */
@@ -160,11 +167,21 @@ public final class StartOffsetResolver {
     }
     timeout = FIRST_TIMEOUT;
     mustCheckTopics = false;
-    nextTopicCheckAt = context.nanos() + TOPIC_CHECK_INTERVAL.toNanos();
     checkTopicIds(snapshot);
+    refreshOffsetsIfDue(snapshot);
     var lostOffsets = new Answer(consumer, snapshot).apply();
     if (lostOffsets.length() > 0) {
       recoveryTracker.fail(FailureKind.OFFSETS_LOST, lostOffsets.toString());
+    }
+  }
+
+  /** A commit for a topic that no longer exists would delay all partitions. */
+  private void refreshOffsetsIfDue(OffsetSnapshot snapshot) {
+    if (context.nanos() - nextTopicCheckAt >= 0) {
+      nextTopicCheckAt = context.nanos() + TOPIC_CHECK_INTERVAL.toNanos();
+      partitions.all().stream()
+          .filter(state -> snapshot.topics().containsKey(state.partition.topic()))
+          .forEach(PartitionState::requestRefresh);
     }
   }
 
@@ -253,7 +270,8 @@ public final class StartOffsetResolver {
       var committed = snapshot.committed().get(partition);
       if (committed != null) {
         continueFrom(partitionState, committed, range, topic);
-      } else if (!topic.id().isEmpty()
+      } else if (vanishedOffset(partition).isEmpty()
+          && !topic.id().isEmpty()
           && !topic.id().equals(firstTopicIds.get(partition.topic()))) {
         // Brokers delete the committed offsets with a topic.
         startRecreated(partitionState, range, topic);
@@ -264,12 +282,38 @@ public final class StartOffsetResolver {
           count = initialPartitionCount(partition.topic()).orElse(count);
           startsAtBeginning = count > 0 && partition.number() >= count;
         }
-        long offset = startsAtBeginning ? range.start() : resetOffset(partition, range);
+        long offset = offsetWithoutCommit(partition, range, startsAtBeginning);
         startAt(
             partitionState,
             offset,
             OffsetMetadata.NONE.withTopic(snapshot.clusterId(), topic.id(), count));
       }
+    }
+
+    private Optional<KnownOffset> vanishedOffset(Partition partition) {
+      var topicId = snapshot.topic(partition.topic()).id();
+      return partitions.formerOffset(partition).filter(known -> known.topicId().equals(topicId));
+    }
+
+    /** An offset that was committed once proves that all records before it were processed. */
+    private long offsetWithoutCommit(
+        Partition partition, OffsetSnapshot.Range range, boolean isAdded) {
+      long offset = isAdded ? range.start() : resetOffset(partition, range);
+      var vanished = vanishedOffset(partition);
+      if (vanished.isPresent()) {
+        offset = range.nearest(vanished.get().offset());
+        reportJump(Kind.OFFSET_VANISHED, partition, vanished.get().offset(), offset);
+      } else if (offset > 0 && (isAdded || reset == OffsetReset.EARLIEST)) {
+        reportJump(Kind.DELETED_BEFORE_FIRST_READ, partition, 0, offset);
+      } else {
+        reportJump(Kind.NO_COMMITTED_OFFSET, partition, -1, offset);
+      }
+      return offset;
+    }
+
+    private void reportJump(Kind kind, Partition partition, long from, long to) {
+      recoveryTracker.offsetJumped(
+          new OffsetJump(kind, partition.topic(), partition.number(), from, to, context.now()));
     }
 
     private void startAt(PartitionState partitionState, long offset, OffsetMetadata metadata) {
@@ -283,6 +327,7 @@ public final class StartOffsetResolver {
           partitionState,
           range.start(),
           OffsetMetadata.NONE.withTopic(snapshot.clusterId(), topic.id(), topic.partitions()));
+      reportJump(Kind.TOPIC_RECREATED, partitionState.partition, -1, range.start());
       lostOffsets.add(
           partitionState.partition
               + " belongs to a recreated topic and continues at offset "
@@ -329,33 +374,42 @@ public final class StartOffsetResolver {
         return;
       }
       var metadata = stored.inTopic(snapshot.clusterId(), topic.id(), topic.partitions());
-      if (position.offset() > range.end()) {
-        startAt(partitionState, range.end(), metadata.cleared());
-        reportLoss(partitionState, position.offset(), range.end());
+      if (position.offset() > range.highWatermark()) {
+        startAt(partitionState, range.highWatermark(), metadata);
+        reportLoss(partitionState, position.offset(), range.highWatermark());
         return;
       }
       long from =
           Math.max(Math.max(range.start(), metadata.lookBackFrom()), position.offset() - lookBack);
       if (lookBack > 0 && from < position.offset()) {
         consumer.seek(partitionState.partition, Position.at(from));
-        partitionState.replayFrom(position, Position.at(from), metadata);
+        partitionState.replayFrom(position, Position.at(from), metadata, range.end());
         return;
       }
       if (partitionState.isWaiting()) {
         consumer.seek(partitionState.partition, position);
       }
-      partitionState.continueFrom(position, metadata, range.end() > position.offset());
+      partitionState.continueFrom(position, metadata, range.end());
     }
 
     private void moveIntoRange(PartitionState partitionState, long position) {
       var range = snapshot.ranges().get(partitionState.partition);
-      long to = Math.max(range.start(), Math.min(position, range.end()));
+      long to = range.nearest(position);
+      // After a truncation, the client names the offset up to which the log is unchanged.
+      long from = Math.max(position, partitionState.position().offset());
       consumer.seek(partitionState.partition, Position.at(to));
       partitionState.moveTo(Position.at(to));
-      reportLoss(partitionState, position, to);
+      if (from != to) {
+        reportLoss(partitionState, from, to);
+      }
     }
 
     private void reportLoss(PartitionState partitionState, long position, long to) {
+      reportJump(
+          to > position ? Kind.RECORDS_DELETED : Kind.LOG_TRUNCATED,
+          partitionState.partition,
+          position,
+          to);
       lostOffsets.add(
           partitionState.partition
               + " continues at offset "

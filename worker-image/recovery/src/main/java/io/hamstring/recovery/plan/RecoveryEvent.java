@@ -23,8 +23,8 @@ public sealed interface RecoveryEvent {
       implements RecoveryEvent {}
 
   /**
-   * The brokers aborted a transaction that was open for too long. The producer cannot be used
-   * again, but no other worker uses its ID.
+   * The brokers aborted a transaction that was open for too long, or the operator fenced the worker
+   * while it was frozen. The producer cannot be used again, but no other worker uses its ID.
    */
   record TransactionTimedOut(Failed failure) implements RecoveryEvent {}
 

@@ -332,7 +332,7 @@ class TransactionBuilderTest {
     assignedPartitions
         .find(SECOND)
         .orElseThrow()
-        .continueFrom(Position.at(0), OffsetMetadata.NONE, true);
+        .continueFrom(Position.at(0), OffsetMetadata.NONE, Long.MAX_VALUE);
 
     next(1);
 
@@ -472,7 +472,7 @@ class TransactionBuilderTest {
     assign(SECOND);
 
     var transaction =
-        transactionBuilder.revocationTransaction(Set.of(FIRST), MEMBER, 0).orElseThrow();
+        transactionBuilder.revocationTransaction(Set.of(FIRST), false, MEMBER, 0).orElseThrow();
     addProcessedBatch(SECOND, 1);
 
     assertThat(transaction.batches()).isEmpty();
@@ -488,7 +488,7 @@ class TransactionBuilderTest {
   private void assign(Partition partition) {
     assignedPartitions.add(Set.of(partition), Instant.EPOCH);
     var partitionState = assignedPartitions.find(partition).orElseThrow();
-    partitionState.continueFrom(Position.at(0), OffsetMetadata.NONE, true);
+    partitionState.continueFrom(Position.at(0), OffsetMetadata.NONE, Long.MAX_VALUE);
     partitionState.offsetCommitted(partitionState.offsetToCommit().orElseThrow());
   }
 

@@ -70,8 +70,7 @@ enum Mutant {
   A_SUSPECTED_RECORD_IS_PROCESSED_LIKE_ANY_OTHER(
       new Edit(
           "partition/CrashTracker",
-          "return startCommitted && (!suspect || (chosen && (attemptCommitted ||"
-              + " hasNoAttemptsLeft())));",
+          "return startCommitted && (!isSuspect() || mayTry || hasNoAttemptsLeft());",
           "return startCommitted;")),
   THE_CURRENT_POSITION_IS_COMMITTED_AS_START(
       new Edit(

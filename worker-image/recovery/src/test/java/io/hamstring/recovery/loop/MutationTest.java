@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Checks that {@link StageSimulation} or another test detects each defect of {@link Mutant}. The
  * defect is compiled and loaded instead of the original class.
  */
-@Tag("slow")
+@Tag("nightly")
 class MutationTest {
 
   /** Seeds to try for each protocol; most defects are detected by the first one. */

@@ -166,6 +166,29 @@ class OutagesTest {
     assertThat(workers).allMatch(worker -> worker.processingLoop.isLive());
   }
 
+  @ParameterizedTest
+  @EnumSource
+  void aWorkerThatIsFencedWhileFrozenDoesNotSuspectAnotherWithItsId(RebalanceProtocol protocol) {
+    var scenario = new Scenario(protocol, CopyProcessor.everything(), OffsetReset.EARLIEST);
+    scenario.kafka.create(Scenario.IN, 1, 1_000_000);
+    var worker = scenario.start("pod");
+    for (int freezes = 0; freezes < 5; freezes++) {
+      scenario.runFor(Duration.ofSeconds(10));
+      worker.paused = true;
+      scenario.runFor(Duration.ofSeconds(25));
+      scenario.kafka.fenceProducer(worker.client.incarnation().transactionalId());
+      scenario.kafka.removeStaticMember(worker.client.incarnation().instanceId());
+      worker.paused = false;
+      scenario.write(0, "a");
+      scenario.runUntilNoLag();
+    }
+
+    assertThat(scenario.outputs()).hasSize(5);
+    assertThat(Scenario.causes(worker))
+        .contains(FailureKind.PRODUCER_LOST)
+        .doesNotContain(FailureKind.INSTANCE_FENCED);
+  }
+
   private static long recoveries(List<SimulatedWorker> workers, FailureKind kind) {
     return workers.stream()
         .mapToLong(

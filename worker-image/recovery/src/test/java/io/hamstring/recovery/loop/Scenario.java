@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 
 /**
  * Runs a few workers on a simulated cluster in which only those failures happen that a test causes.
@@ -53,6 +54,11 @@ final class Scenario {
 
   /** For workers that are started later. */
   MemoryBudget memoryBudget = new MemoryBudget(256 << 20);
+
+  OnPoison onPoison = new OnPoison(2, DEAD, OnPoison.Then.STOP);
+  BatchSettings batch =
+      new BatchSettings(
+          new BatchLimits(10, Duration.ofMillis(50)), Map.of(), Map.of(), GroupCommit.DEFAULT);
 
   Scenario(RebalanceProtocol rebalanceProtocol, StageProcessor<?> processor, OffsetReset reset) {
     this.kafka = SimulatedKafka.empty(7, rebalanceProtocol);
@@ -108,6 +114,18 @@ final class Scenario {
             memoryBudget);
     workers.add(worker);
     return worker;
+  }
+
+  /** Kills a worker, unless it is dead, and starts the next container of its pod. */
+  SimulatedWorker killAndRestart(SimulatedWorker worker) {
+    worker.paused = true;
+    worker.client.stopped(true);
+    return start(worker.incarnation.pod(), worker.client.incarnation().restart() + 1);
+  }
+
+  /** Writes the numbers from 0 to {@code count - 1}. */
+  void writeNumbers(int partition, int count) {
+    write(partition, IntStream.range(0, count).mapToObj(String::valueOf).toArray(String[]::new));
   }
 
   /** Runs until {@code done}, for up to an hour of simulated time. */
@@ -179,7 +197,7 @@ final class Scenario {
             List.of(),
             null,
             2,
-            new OnPoison(2, DEAD, OnPoison.Then.STOP),
+            onPoison,
             Map.of(),
             startsAsStandby),
         new Kafka(
@@ -192,8 +210,7 @@ final class Scenario {
             Duration.ofSeconds(20),
             Duration.ofSeconds(30),
             SHUTDOWN),
-        new BatchSettings(
-            new BatchLimits(10, Duration.ofMillis(50)), Map.of(), Map.of(), GroupCommit.DEFAULT),
+        batch,
         BatchLimits.NONE,
         Audit.OFF,
         null);

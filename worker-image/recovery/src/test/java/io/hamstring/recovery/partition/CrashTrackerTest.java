@@ -7,11 +7,12 @@ import org.junit.jupiter.api.Test;
 class CrashTrackerTest {
 
   private static final int MAX_ATTEMPTS = 2;
+  private static final long END = 1_000;
 
   @Test
   void processingStartsAfterTheStartIsCommitted() {
     var fresh = new CrashTracker("a", MAX_ATTEMPTS);
-    fresh.continueFrom(OffsetMetadata.NONE);
+    fresh.continueFrom(OffsetMetadata.NONE, 0, END);
     assertThat(fresh.mayProcess()).isFalse();
 
     fresh.committed(fresh.metadataToCommit().orElseThrow());
@@ -23,16 +24,10 @@ class CrashTrackerTest {
 
   @Test
   void aRecordHasAllItsAttempts() {
-    var committed = crashed("a", OffsetMetadata.NONE);
-    committed = crashed("b", committed);
-    assertThat(committed.attempts()).isEqualTo(1);
-    committed = crashed("c", committed);
-    assertThat(committed.attempts()).isEqualTo(MAX_ATTEMPTS);
+    assertThat(afterCrashes(3).attempts()).isZero();
+    assertThat(afterCrashes(4).hasNoAttemptsLeft()).isFalse();
 
-    var last = new CrashTracker("d", MAX_ATTEMPTS);
-    last.continueFrom(committed);
-    last.committed(last.metadataToCommit().orElseThrow());
-    last.choose();
+    var last = afterCrashes(3 + MAX_ATTEMPTS);
 
     assertThat(last.hasNoAttemptsLeft()).isTrue();
     assertThat(last.mayProcess()).isTrue();
@@ -41,56 +36,69 @@ class CrashTrackerTest {
 
   @Test
   void aSuspectedRecordWaitsUntilItIsChosen() {
-    var suspect = new CrashTracker("b", MAX_ATTEMPTS);
-    suspect.continueFrom(crashed("a", OffsetMetadata.NONE));
-    suspect.committed(suspect.metadataToCommit().orElseThrow());
-
-    assertThat(suspect.isSuspect()).isTrue();
+    var suspect = afterCrashes(3);
     assertThat(suspect.mayProcess()).isFalse();
-  }
 
-  @Test
-  void aCommitEndsTheSuspicion() {
-    var suspect = new CrashTracker("b", MAX_ATTEMPTS);
-    suspect.continueFrom(crashed("a", OffsetMetadata.NONE));
-    suspect.committed(suspect.metadataToCommit().orElseThrow());
-    suspect.choose();
-    suspect.committed(suspect.metadataToCommit().orElseThrow());
-    assertThat(suspect.mayProcess()).isTrue();
+    attempt(suspect);
 
-    suspect.committed(OffsetMetadata.parse(suspect.clearedMetadata()));
-
-    assertThat(suspect.isSuspect()).isFalse();
-    assertThat(suspect.isChosen()).isFalse();
-    assertThat(suspect.hasCommittedStart()).isFalse();
     assertThat(suspect.mayProcess()).isTrue();
   }
 
   @Test
-  void theClearedMetadataFollowsTheLatestMetadata() {
-    var crashTracker = new CrashTracker("a", MAX_ATTEMPTS);
-    crashTracker.continueFrom(OffsetMetadata.NONE);
+  void aWorkerIgnoresItsOwnStart() {
+    var mark = attempt(afterCrashes(3));
+
+    assertThat(started("worker-3", mark).attempts()).isZero();
+    assertThat(started("another", mark).attempts()).isEqualTo(1);
+  }
+
+  @Test
+  void anOwnerThatLeavesHasNotCrashed() {
+    assertThat(started("next", afterCrashes(0).metadataOnRevocation()).followsCrash()).isFalse();
+  }
+
+  @Test
+  void theSuspicionEndsAfterAllRecordsThatTheCrashedWorkerMayHaveProcessed() {
+    var suspect = afterCrashes(3);
+    suspect.recordsCommitted(49);
+    suspect.committed(suspect.metadataAt(50));
+    assertThat(suspect.isSuspect()).isTrue();
+
+    suspect.recordsCommitted(1);
+    suspect.committed(suspect.metadataAt(51));
+
+    assertThat(suspect.followsCrash()).isFalse();
+    assertThat(suspect.mayProcess()).isTrue();
+  }
+
+  @Test
+  void theNextMetadataFollowsTheLatestMetadata() {
+    var crashTracker = started("a", OffsetMetadata.NONE.withTopic("c", "id", 3));
+
+    crashTracker.committed(crashTracker.metadataAt(8).afterPoison(7));
+
+    assertThat(crashTracker.metadataAt(9).encoded())
+        .isEqualTo("cluster=c topic=id of=3 from=8 owner=a");
+  }
+
+  /** The owner after workers that crashed as soon as they could process records. */
+  private static CrashTracker afterCrashes(int count) {
+    return started(
+        "worker-" + count, count == 0 ? OffsetMetadata.NONE : attempt(afterCrashes(count - 1)));
+  }
+
+  private static CrashTracker started(String process, OffsetMetadata found) {
+    var crashTracker = new CrashTracker(process, MAX_ATTEMPTS);
+    crashTracker.continueFrom(found, 0, END);
     crashTracker.committed(crashTracker.metadataToCommit().orElseThrow());
-    assertThat(crashTracker.clearedMetadata()).isEmpty();
-
-    crashTracker.committed(OffsetMetadata.parse(crashTracker.metadataAfterPoison(7)));
-    assertThat(OffsetMetadata.parse(crashTracker.clearedMetadata()).lookBackFrom()).isEqualTo(8);
-
-    crashTracker.continueFrom(OffsetMetadata.NONE.withTopic("c", "id", 3));
-    assertThat(OffsetMetadata.parse(crashTracker.clearedMetadata()))
-        .isEqualTo(OffsetMetadata.NONE.withTopic("c", "id", 3));
+    return crashTracker;
   }
 
-  /** The metadata that a worker leaves if it crashes as soon as it may process records. */
-  private static OffsetMetadata crashed(String incarnation, OffsetMetadata found) {
-    var crashTracker = new CrashTracker(incarnation, MAX_ATTEMPTS);
-    crashTracker.continueFrom(found);
-    var committed = crashTracker.metadataToCommit().orElseThrow();
-    crashTracker.committed(committed);
+  private static OffsetMetadata attempt(CrashTracker crashTracker) {
     if (crashTracker.isSuspect()) {
       crashTracker.choose();
-      committed = crashTracker.metadataToCommit().orElse(committed);
+      crashTracker.committed(crashTracker.metadataToCommit().orElseThrow());
     }
-    return committed;
+    return crashTracker.stored();
   }
 }

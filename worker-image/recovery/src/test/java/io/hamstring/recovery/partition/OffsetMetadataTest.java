@@ -11,11 +11,12 @@ class OffsetMetadataTest {
   @Test
   void parsesWhatItEncodes() {
     var offsetMetadata =
-        new OffsetMetadata("c-1", "id_-1", 6, 2, 1, "hamstring_ns_pod-0_3", 12_345_678_901L);
+        new OffsetMetadata(
+            "c-1", "id_-1", 6, new CrashMark("hamstring_ns_pod-0_3", 3, 1, true), 12_345_678_901L);
 
     assertThat(offsetMetadata.encoded())
         .isEqualTo(
-            "cluster=c-1 topic=id_-1 of=6 from=12345678901 starts=2 attempt=1 by=hamstring_ns_pod-0_3");
+            "cluster=c-1 topic=id_-1 of=6 from=12345678901 owner=hamstring_ns_pod-0_3 crashes=3 failed=1 attempting=1");
     assertThat(OffsetMetadata.parse(offsetMetadata.encoded())).isEqualTo(offsetMetadata);
   }
 
@@ -27,18 +28,12 @@ class OffsetMetadataTest {
   }
 
   @Test
-  void aWorkerIgnoresItsOwnStart() {
-    var own = OffsetMetadata.NONE.started("me");
-
-    assertThat(own.isSuspect("me")).isFalse();
-    assertThat(own.isSuspect("another worker")).isTrue();
-    assertThat(own.started("me")).isEqualTo(own);
-    assertThat(own.started("another worker").starts()).isEqualTo(2);
-  }
-
-  @Test
   void aTranslatedOffsetOfAnotherClusterIsTrusted() {
-    var stored = OffsetMetadata.NONE.withTopic("old", "a", 6).started("me").afterPoison(41);
+    var stored =
+        OffsetMetadata.NONE
+            .withTopic("old", "a", 6)
+            .with(new CrashMark("me", 1, 0, false))
+            .afterPoison(41);
 
     assertThat(stored.isOfAnotherTopic("old", "b")).isTrue();
     assertThat(stored.isOfAnotherTopic("new", "b")).isFalse();
@@ -49,10 +44,10 @@ class OffsetMetadataTest {
   @Test
   void poisonRecordsAreNeverReplayed() {
     var offsetMetadata =
-        OffsetMetadata.NONE.withTopic("c", "id", 6).started("me").afterPoison(41).cleared();
+        OffsetMetadata.NONE.withTopic("c", "id", 6).afterPoison(41).with(CrashMark.NONE);
 
     assertThat(offsetMetadata.lookBackFrom()).isEqualTo(42);
     assertThat(offsetMetadata.topicId()).isEqualTo("id");
-    assertThat(offsetMetadata.starts()).isZero();
+    assertThat(offsetMetadata.crashMark().crashes()).isZero();
   }
 }

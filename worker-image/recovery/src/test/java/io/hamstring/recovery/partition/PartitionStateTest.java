@@ -25,12 +25,12 @@ class PartitionStateTest {
 
   @Test
   void theStartIsCommittedWhileTheFirstRecordsAreFetched() {
-    partitionState.continueFrom(Position.at(7), OffsetMetadata.NONE, true);
+    partitionState.continueFrom(Position.at(7), OffsetMetadata.NONE, Long.MAX_VALUE);
 
     assertThat(partitionState.awaitsOwnCommit()).isTrue();
     var offset = partitionState.offsetToCommit().orElseThrow();
     assertThat(offset.position()).isEqualTo(Position.at(7));
-    assertThat(OffsetMetadata.parse(offset.metadata()).starts()).isEqualTo(1);
+    assertThat(OffsetMetadata.parse(offset.metadata()).crashMark().owner()).isNotEmpty();
 
     partitionState.offsetCommitted(offset);
     assertThat(partitionState.awaitsOwnCommit()).isFalse();
@@ -39,7 +39,7 @@ class PartitionStateTest {
 
   @Test
   void noStartIsCommittedWithoutRecords() {
-    partitionState.continueFrom(Position.at(7), OffsetMetadata.NONE, false);
+    partitionState.continueFrom(Position.at(7), OffsetMetadata.NONE, 7);
 
     assertThat(partitionState.awaitsOwnCommit()).isFalse();
     assertThat(partitionState.offsetToCommit()).isEmpty();
@@ -47,7 +47,7 @@ class PartitionStateTest {
 
   @Test
   void aBlockedPartitionProcessesRequeuedRecords() {
-    partitionState.continueFrom(Position.at(0), OffsetMetadata.NONE, true);
+    partitionState.continueFrom(Position.at(0), OffsetMetadata.NONE, Long.MAX_VALUE);
     partitionState.offsetCommitted(partitionState.offsetToCommit().orElseThrow());
     var good = new SimulatedRecord(partitionState.partition, 0, new byte[0]);
     var bad = new SimulatedRecord(partitionState.partition, 1, new byte[0]);
@@ -70,7 +70,7 @@ class PartitionStateTest {
 
   @Test
   void aBatchInBackOffIsCheckedSoon() {
-    partitionState.continueFrom(Position.at(0), OffsetMetadata.NONE, true);
+    partitionState.continueFrom(Position.at(0), OffsetMetadata.NONE, Long.MAX_VALUE);
     partitionState.offsetCommitted(partitionState.offsetToCommit().orElseThrow());
     partitionState.enqueue(
         List.of(new SimulatedRecord(partitionState.partition, 0, new byte[0])), 0);
@@ -82,14 +82,13 @@ class PartitionStateTest {
   }
 
   @Test
-  void theStartIsClearedIfThereWasNoRecord() {
-    partitionState.continueFrom(Position.at(7), OffsetMetadata.NONE, true);
+  void thePositionIsCommittedIfThereWasNoRecord() {
+    partitionState.continueFrom(Position.at(7), OffsetMetadata.NONE, Long.MAX_VALUE);
     partitionState.offsetCommitted(partitionState.offsetToCommit().orElseThrow());
 
     partitionState.moveTo(Position.at(9));
 
     var passed = partitionState.offsetToCommit().orElseThrow();
-    assertThat(passed)
-        .isEqualTo(new CommittedOffset(Position.at(9), OffsetMetadata.NONE.encoded()));
+    assertThat(passed).isEqualTo(new CommittedOffset(Position.at(9), "owner=pod_1"));
   }
 }

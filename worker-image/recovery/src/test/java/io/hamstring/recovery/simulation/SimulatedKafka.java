@@ -53,6 +53,7 @@ public final class SimulatedKafka {
   private Runnable otherActivity = () -> {};
   int maxFetchRecords = 20;
   int pauses;
+  long writeQuota;
   private long now;
 
   private SimulatedKafka(
@@ -150,6 +151,16 @@ public final class SimulatedKafka {
 
   boolean rejects(OutputRecord record) {
     return rejectedOutputs.test(record);
+  }
+
+  /** Limits the bytes per second of each producer. A delivery times out after 20 seconds. */
+  public void writeQuota(long bytesPerSecond) {
+    writeQuota = bytesPerSecond;
+  }
+
+  /** Deletes the offsets that are older than the retention, as brokers do in an empty group. */
+  public void expireOffsets(Duration retention) {
+    transactions.expireOffsets(now - retention.toNanos());
   }
 
   /** Sets the transaction timeout. */

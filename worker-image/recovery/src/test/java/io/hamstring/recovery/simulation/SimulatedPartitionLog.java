@@ -79,7 +79,7 @@ final class SimulatedPartitionLog {
 
   /** The range that a {@code read_committed} consumer can read. */
   OffsetSnapshot.Range range() {
-    return new OffsetSnapshot.Range(start, open.isEmpty() ? end() : open.firstKey());
+    return new OffsetSnapshot.Range(start, open.isEmpty() ? end() : open.firstKey(), end());
   }
 
   boolean contains(long position) {

@@ -19,6 +19,8 @@ final class SimulatedProducer implements ProducerClient {
   private final String id;
   private final int epoch;
   private boolean commitInDoubt;
+  private long bytes;
+  private long start;
   private KafkaCallException undelivered;
 
   SimulatedProducer(SimulatedClientFactory client, int epoch) {
@@ -32,6 +34,8 @@ final class SimulatedProducer implements ProducerClient {
   public void beginTransaction() {
     CommitInvariants.check(
         !commitInDoubt, "a producer with an unknown commit result is used again");
+    bytes = 0;
+    start = kafka.now();
     undelivered = null;
     kafka.transactions.begin(id, epoch, kafka.now());
   }
@@ -52,6 +56,7 @@ final class SimulatedProducer implements ProducerClient {
               new OutputRecordRejectedException(
                   record.topic(), record.source(), "the record is too large for its topic", null));
     }
+    bytes += record.size();
     kafka.transactions.send(id, epoch, record);
   }
 
@@ -75,6 +80,7 @@ final class SimulatedProducer implements ProducerClient {
 
   @Override
   public void commitTransaction() {
+    awaitQuota();
     kafka.runOtherActivity();
     if (undelivered != null && kafka.transactions.isCurrent(id, epoch)) {
       throw undelivered;
@@ -107,5 +113,17 @@ final class SimulatedProducer implements ProducerClient {
   @Override
   public void close(Duration timeout) {
     // The coordinator keeps the transaction open.
+  }
+
+  private void awaitQuota() {
+    long millis = kafka.writeQuota == 0 ? 0 : bytes * 1_000 / kafka.writeQuota;
+
+    while (kafka.now() - start < Duration.ofMillis(millis).toNanos()) {
+      if (kafka.now() - start > Duration.ofSeconds(20).toNanos()) {
+        throw new KafkaCallException(FailureKind.TRANSPORT_LOST, "the delivery timed out", null);
+      }
+      kafka.advanceTime(Duration.ofMillis(10));
+      kafka.runOtherActivity();
+    }
   }
 }

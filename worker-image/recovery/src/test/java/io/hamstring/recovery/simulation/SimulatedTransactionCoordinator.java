@@ -19,6 +19,7 @@ final class SimulatedTransactionCoordinator {
   private final Map<String, Integer> epochs = new TreeMap<>();
   private final Map<Partition, CommittedOffset> offsets = new TreeMap<>();
   private final List<OutputRecord> outputs = new ArrayList<>();
+  private final Map<Partition, Long> committedAt = new TreeMap<>();
   private final Set<String> deadLettered = new HashSet<>();
   private final CommitInvariants commitInvariants;
 
@@ -77,10 +78,17 @@ final class SimulatedTransactionCoordinator {
     byId.remove(id);
     commitInvariants.checkCommit(done.records, done.offsets, offsets);
     offsets.putAll(done.offsets);
+    done.offsets.keySet().forEach(partition -> committedAt.put(partition, done.since));
     outputs.addAll(done.records);
     done.records.stream()
         .filter(record -> record.topic().equals(SimulatedKafka.DEAD_LETTERS))
         .forEach(record -> deadLettered.add(record.source().id()));
+  }
+
+  void expireOffsets(long committedUntil) {
+    offsets
+        .keySet()
+        .removeIf(partition -> committedAt.getOrDefault(partition, 0L) <= committedUntil);
   }
 
   /** Handles a commit that may arrive too late. */

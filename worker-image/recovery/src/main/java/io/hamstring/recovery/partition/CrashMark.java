@@ -1,0 +1,14 @@
+package io.hamstring.recovery.partition;
+
+/**
+ * The part of an offset's metadata from which the next owner learns of a crash.
+ *
+ * @param owner the process that works on the partition; empty after it has left in order
+ * @param crashes how many owners in a row have ended without leaving, near this offset
+ * @param failedAttempts how many of them processed nothing but the record at this offset
+ * @param isAttempting whether the owner processes nothing but this record now
+ */
+public record CrashMark(String owner, int crashes, int failedAttempts, boolean isAttempting) {
+
+  public static final CrashMark NONE = new CrashMark("", 0, 0, false);
+}

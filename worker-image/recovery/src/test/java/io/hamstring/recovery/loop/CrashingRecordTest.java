@@ -1,0 +1,127 @@
+package io.hamstring.recovery.loop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
+import io.hamstring.contract.settings.WorkerSettings.OnPoison;
+import io.hamstring.recovery.simulation.RebalanceProtocol;
+import java.time.Duration;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests records that end the process, and kills for which no record is to blame. */
+class CrashingRecordTest {
+
+  @ParameterizedTest
+  @CsvSource({"1, 0, 1", "1, 200, 1", "3, 200, 1", "1, 777, 3", "2, 4999, 3"})
+  void aRecordCausesAtMostThreeCrashesBesidesItsAttempts(
+      int maxAttempts, int offset, int partitions) {
+    for (var protocol : RebalanceProtocol.values()) {
+      var scenario =
+          new Scenario(protocol, crashingAt(Set.of("in-0-" + offset)), OffsetReset.EARLIEST);
+      scenario.onPoison = attempts(maxAttempts);
+      scenario.kafka.create(Scenario.IN, partitions, 1_000);
+      IntStream.range(0, partitions).forEach(number -> scenario.writeNumbers(number, 5_000));
+
+      assertThat(crashesUntilNoLag(scenario)).isBetween(maxAttempts, maxAttempts + 3);
+      assertThat(scenario.texts(Scenario.DEAD)).containsExactly(String.valueOf(offset));
+      assertThat(scenario.outputs()).hasSize(5_000 * partitions - 1);
+    }
+  }
+
+  @Test
+  void aCrashIsNeverBlamedOnARecordOfAnotherPartition() {
+    for (int offset = 0; offset < 200; offset += 7) {
+      var poison = Set.of("in-0-20", "in-1-" + offset);
+      var scenario = Scenario.of(crashingAt(poison));
+      scenario.onPoison = attempts(1);
+      scenario.kafka.create(Scenario.IN, 3, 1_000);
+      IntStream.range(0, 3).forEach(number -> scenario.writeNumbers(number, 200));
+
+      assertThat(crashesUntilNoLag(scenario)).isLessThanOrEqualTo(8);
+      assertThat(scenario.kafka.outputs(Scenario.DEAD))
+          .extracting(letter -> letter.source().id())
+          .containsExactlyInAnyOrderElementsOf(poison);
+    }
+  }
+
+  @Test
+  void killsOfAnIdleWorkerCostNoRecord() {
+    var scenario = Scenario.of(CopyProcessor.everything(), new String[0]);
+    scenario.onPoison = attempts(1);
+    var worker = scenario.start("pod");
+    for (int kills = 0; kills < 6; kills++) {
+      scenario.runFor(Duration.ofSeconds(5));
+      worker = scenario.killAndRestart(worker);
+      scenario.write(0, "good");
+    }
+
+    scenario.runUntilNoLag();
+
+    assertThat(scenario.outputs()).hasSize(6);
+  }
+
+  @Test
+  void killsWhileTheOutputCannotBeWrittenCostNoRecord() {
+    var scenario = Scenario.of(CopyProcessor.everything(), "good");
+    scenario.kafka.writeQuota(1);
+    scenario.write(0, "too long for the quota");
+    var worker = scenario.start("pod");
+    for (int kills = 0; kills < 8; kills++) {
+      var running = worker;
+      scenario.runUntil(() -> running.processingLoop.report().counters().aborts() > 0);
+      worker = scenario.killAndRestart(worker);
+    }
+    scenario.kafka.writeQuota(0);
+
+    scenario.runUntilNoLag();
+
+    assertThat(scenario.outputs()).containsExactly("good", "too long for the quota");
+  }
+
+  @Test
+  void oneKillDoesNotSlowTheCatchUp() {
+    var scenario = Scenario.of(CopyProcessor.onLoopThread(), new String[0]);
+    scenario.kafka.maxFetchRecords(1_000);
+    scenario.writeNumbers(0, 50_000);
+    var first = scenario.start("pod");
+    scenario.runUntil(() -> scenario.kafka.lag() < 45_000);
+
+    var second = scenario.killAndRestart(first);
+    scenario.runUntilNoLag();
+
+    var counters = second.processingLoop.report().counters();
+    assertThat(counters.recordsIn() / counters.commits())
+        .as("records per commit")
+        .isGreaterThan(300);
+  }
+
+  private static OnPoison attempts(int count) {
+    return new OnPoison(count, Scenario.DEAD, OnPoison.Then.STOP);
+  }
+
+  private static CopyProcessor crashingAt(Set<String> ids) {
+    return CopyProcessor.except(
+        record -> {
+          if (ids.contains(record.id())) {
+            throw new SimulatedWorker.ProcessCrash();
+          }
+          return false;
+        });
+  }
+
+  private static int crashesUntilNoLag(Scenario scenario) {
+    scenario.start("pod");
+    for (int crashes = 0; ; crashes++) {
+      var worker = scenario.workers.get(crashes);
+      scenario.runUntil(() -> worker.dead || scenario.kafka.lag() == 0);
+      if (!worker.dead) {
+        return crashes;
+      }
+      scenario.killAndRestart(worker);
+    }
+  }
+}
