@@ -86,6 +86,10 @@ record ClientProperties(
     return List.copyOf(names);
   }
 
+  CommitRetry commitRetry() {
+    return CommitRetry.of(worker.stage().type(), worker.timeouts());
+  }
+
   Map<String, Object> producer() {
     var timeouts = worker.timeouts();
     var properties = new LinkedHashMap<String, Object>();
@@ -99,7 +103,7 @@ record ClientProperties(
     addCommon(properties);
     properties.put("transactional.id", incarnation.transactionalId());
     properties.put("transaction.timeout.ms", millis(timeouts.transaction()));
-    properties.put("max.block.ms", millis(timeouts.transactionApi()));
+    properties.put("max.block.ms", millis(commitRetry().callTimeout()));
     properties.put("delivery.timeout.ms", millis(timeouts.message()));
     properties.put("request.timeout.ms", millis(timeouts.message().dividedBy(2)));
     properties.put("acks", "all");

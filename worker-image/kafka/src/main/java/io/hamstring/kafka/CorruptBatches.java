@@ -9,10 +9,8 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.OptionalLong;
 import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -34,42 +32,38 @@ final class CorruptBatches {
    * Whether a poll failed because of a corrupt batch. If so, the next poll continues the search.
    */
   boolean handle(RuntimeException failure) {
-    var corrupt = partitionOf(failure);
+    var corrupt = KafkaErrorClassifier.partitionOf(failure, consumer.assignment());
     if (corrupt.isEmpty()) {
       return false;
     }
     var partition = corrupt.get();
     long position = consumer.position(partition);
     var search = searches.get(partition);
+    boolean isCorruption = KafkaErrorClassifier.isCorruption(failure);
+    if (!isCorruption && (search == null || search.isLastCheck)) {
+      if (search == null) {
+        return false;
+      }
+      searches.remove(partition);
+      consumer.seek(partition, search.start);
+      return true;
+    }
+    var batch = KafkaErrorClassifier.offsetOfWrongChecksum(failure);
     if (search == null) {
       var lag = consumer.currentLag(partition);
       if (lag.isEmpty()) {
         // The client asks for the end of the log now; a later poll fails here again.
         return true;
       }
-      search = new Search(position, position + lag.getAsLong(), failure.getMessage());
+      search = new Search(position, position + lag.getAsLong(), batch, failure.getMessage());
       searches.put(partition, search);
     } else if (search.dropsFetched) {
       search.dropsFetched = false;
     } else {
-      search.failedAt(position);
+      search.failedAt(position, isCorruption && batch.equals(search.batch));
     }
     consumer.seek(partition, search.dropsFetched ? search.readable : search.next);
     return true;
-  }
-
-  /** The client throws a plain exception that names the partition only in its message. */
-  private Optional<TopicPartition> partitionOf(RuntimeException failure) {
-    if (failure.getClass() != KafkaException.class || failure.getMessage() == null) {
-      return Optional.empty();
-    }
-    return consumer.assignment().stream()
-        .filter(
-            partition ->
-                Pattern.compile(" " + Pattern.quote(partition.toString()) + "( |\\. |$)")
-                    .matcher(failure.getMessage())
-                    .find())
-        .findFirst();
   }
 
   /** Forgets partitions that were moved or reassigned. */
@@ -121,6 +115,12 @@ final class CorruptBatches {
     private final long start;
     private final String reason;
 
+    /**
+     * The first offset of the batch, if the client names it. Otherwise each offset is tried,
+     * because a larger step could pass good records and end in another corrupt batch.
+     */
+    private final OptionalLong batch;
+
     /** The last offset that is known to be in the corrupt batch. */
     private long corrupt;
 
@@ -140,7 +140,8 @@ final class CorruptBatches {
     /** The offset to read from. */
     private long next;
 
-    Search(long start, long end, String reason) {
+    Search(long start, long end, OptionalLong batch, String reason) {
+      this.batch = batch;
       this.start = start;
       this.corrupt = start;
       this.readable = end;
@@ -149,11 +150,11 @@ final class CorruptBatches {
       this.dropsFetched = isLastCheck;
     }
 
-    void failedAt(long position) {
+    void failedAt(long position, boolean isSameBatch) {
       if (isLastCheck) {
         isDone = true;
         next = readable;
-      } else if (position > next) {
+      } else if (position > next || !isSameBatch) {
         succeeded();
       } else {
         corrupt = next;
@@ -169,7 +170,7 @@ final class CorruptBatches {
     private void choose() {
       isLastCheck = corrupt + 1 >= readable;
       next = isLastCheck ? start : corrupt + Math.min(step, (readable - corrupt) / 2);
-      step *= 2;
+      step *= batch.isPresent() ? 2 : 1;
     }
 
     UnreadableRecords result(Partition partition) {

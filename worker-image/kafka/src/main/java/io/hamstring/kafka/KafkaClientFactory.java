@@ -2,6 +2,7 @@ package io.hamstring.kafka;
 
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.names.Incarnation;
+import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.recovery.client.ClientFactory;
 import io.hamstring.recovery.client.ConsumerClient;
@@ -9,6 +10,7 @@ import io.hamstring.recovery.client.KafkaCallException;
 import io.hamstring.recovery.client.MemoryBudget;
 import io.hamstring.recovery.client.ProducerClient;
 import io.hamstring.recovery.client.RebalanceListener;
+import io.hamstring.stage.Partition;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.binder.kafka.KafkaClientMetrics;
@@ -20,6 +22,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
@@ -49,6 +52,12 @@ public class KafkaClientFactory implements ClientFactory {
   private final Consumer<Incarnation> onNewIncarnation;
   private final MeterRegistry registry;
   private volatile ClientProperties clientProperties;
+  private final ListenerCheck listenerCheck = new ListenerCheck();
+  private final WriteProblems writeProblems;
+
+  /** Those of the latest consumer, or null. */
+  private volatile InputTopicIds inputTopicIds;
+
   private boolean offersAllAssignors;
   private boolean warmedUp;
 
@@ -74,6 +83,7 @@ public class KafkaClientFactory implements ClientFactory {
     this.clientProperties = new ClientProperties(settings, incarnation, secrets, MEMORY);
     clientProperties.allowTokenSource();
     this.registry = registry;
+    this.writeProblems = new WriteProblems(InSyncReplicas.shortageOfOutputs(clientProperties));
   }
 
   /** Creates a factory whose security settings name no files. */
@@ -135,22 +145,43 @@ public class KafkaClientFactory implements ClientFactory {
   public ProducerClient openProducer() {
     KafkaProducer<byte[], byte[]> producer;
     try {
-      producer = new KafkaProducer<>(clientProperties.producer());
+      var properties = clientProperties.producer();
+      // Each plan opens the producer before any other client.
+      listenerCheck.check(properties);
+      producer = new KafkaProducer<>(properties);
     } catch (RuntimeException failure) {
       throw authorizationHints().toFailedCall(KafkaOperation.OPEN_PRODUCER, failure);
     }
+    var commitRetry = clientProperties.commitRetry();
     var output =
         new KafkaTransactionalProducer(
             producer,
             authorizationHints(),
+            commitRetry,
+            partitions -> checkInputTopics(partitions, commitRetry.callTimeout()),
+            writeProblems,
             bindMetrics(new KafkaClientMetrics(producer, clientTag("producer"))));
     try {
-      producer.initTransactions();
+      commitRetry.newWindow(settings.timeouts().transactionApi()).run(producer::initTransactions);
       return output;
     } catch (RuntimeException failure) {
       output.close(Duration.ZERO);
+      if (KafkaErrorClassifier.isTimeout(failure)) {
+        writeProblems.timedOut();
+      }
       throw authorizationHints().toFailedCall(KafkaOperation.OPEN_PRODUCER, failure);
     }
+  }
+
+  private void checkInputTopics(Set<Partition> partitions, Duration timeout) {
+    if (inputTopicIds != null) {
+      inputTopicIds.requireUnchanged(partitions, timeout);
+    }
+  }
+
+  @Override
+  public List<WorkerProblem> writeProblems() {
+    return writeProblems.current();
   }
 
   @Override
@@ -219,13 +250,16 @@ public class KafkaClientFactory implements ClientFactory {
       cleanUpPredecessors(admin);
       var properties = clientProperties.consumer(offersAllAssignors);
       offersAllAssignors = false;
-      var pollSizeLimit = new PollSizeLimit(MEMORY.poll());
-      var consumer = new KafkaConsumer<>(properties, new ByteArrayDeserializer(), pollSizeLimit);
       var stage = settings.stage();
+      var offsetReader = new KafkaOffsetReader(admin, stage.group(), stage.inputs());
+      inputTopicIds = new InputTopicIds(offsetReader);
+      var pollSizeLimit = new PollSizeLimit(MEMORY.poll(), inputTopicIds::metadataUpdated);
+      var consumer = new KafkaConsumer<>(properties, new ByteArrayDeserializer(), pollSizeLimit);
       int responseSize = intValue(properties, ConsumerConfig.FETCH_MAX_BYTES_CONFIG);
       return new KafkaGroupConsumer(
           consumer,
-          new KafkaOffsetReader(admin, stage.group(), stage.inputs()),
+          offsetReader,
+          inputTopicIds,
           pollSizeLimit,
           intValue(properties, ConsumerConfig.MAX_POLL_RECORDS_CONFIG),
           Math.max(1, (int) (MEMORY.keptResponses() / responseSize)),

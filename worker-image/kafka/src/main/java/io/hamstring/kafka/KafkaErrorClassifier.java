@@ -3,18 +3,22 @@ package io.hamstring.kafka;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.recovery.client.KafkaCallException;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.InvalidOffsetException;
+import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.InvalidTopicException;
@@ -40,39 +44,9 @@ final class KafkaErrorClassifier {
   private static final Pattern MISSING_PARTITION =
       Pattern.compile("Partition \\d+ of topic .* is not present in metadata");
 
-  /**
-   * What the error codes of the brokers mean. Those that are missing say only that the operation
-   * failed.
-   */
-  private static final Map<Errors, FailureKind> MEANINGS =
-      meanings(
-          """
-          MEMBERSHIP_LOST UNKNOWN_MEMBER_ID ILLEGAL_GENERATION STALE_MEMBER_EPOCH
-          MEMBERSHIP_LOST FENCED_MEMBER_EPOCH REBALANCE_IN_PROGRESS
-          INSTANCE_FENCED FENCED_INSTANCE_ID UNRELEASED_INSTANCE_ID
-          ASSIGNOR_REFUSED INCONSISTENT_GROUP_PROTOCOL
-          PRODUCER_LOST PRODUCER_FENCED INVALID_PRODUCER_EPOCH INVALID_PRODUCER_ID_MAPPING
-          PRODUCER_LOST UNKNOWN_PRODUCER_ID INVALID_TXN_STATE OUT_OF_ORDER_SEQUENCE_NUMBER
-          PRODUCER_LOST DUPLICATE_SEQUENCE_NUMBER TRANSACTION_COORDINATOR_FENCED
-          PRODUCER_LOST TRANSACTIONAL_ID_NOT_FOUND
-          RECORD_REJECTED MESSAGE_TOO_LARGE INVALID_RECORD INVALID_TIMESTAMP
-          TOPIC_MISSING UNKNOWN_TOPIC_OR_PARTITION UNKNOWN_TOPIC_ID INCONSISTENT_TOPIC_ID
-          OFFSETS_LOST OFFSET_OUT_OF_RANGE OFFSET_MOVED_TO_TIERED_STORAGE
-          NOT_AUTHORIZED CLUSTER_AUTHORIZATION_FAILED GROUP_AUTHORIZATION_FAILED
-          NOT_AUTHORIZED TOPIC_AUTHORIZATION_FAILED TRANSACTIONAL_ID_AUTHORIZATION_FAILED
-          NOT_AUTHORIZED SASL_AUTHENTICATION_FAILED SECURITY_DISABLED UNACCEPTABLE_CREDENTIAL
-          NOT_AUTHORIZED DELEGATION_TOKEN_AUTHORIZATION_FAILED DELEGATION_TOKEN_AUTH_DISABLED
-          NOT_AUTHORIZED DELEGATION_TOKEN_EXPIRED DELEGATION_TOKEN_NOT_FOUND
-          NOT_AUTHORIZED DELEGATION_TOKEN_OWNER_MISMATCH DELEGATION_TOKEN_REQUEST_NOT_ALLOWED
-          NOT_AUTHORIZED INVALID_PRINCIPAL_TYPE PRINCIPAL_DESERIALIZATION_FAILURE
-          MISCONFIGURED GROUP_MAX_SIZE_REACHED ILLEGAL_SASL_STATE UNSUPPORTED_SASL_MECHANISM
-          MISCONFIGURED INVALID_COMMIT_OFFSET_SIZE OFFSET_METADATA_TOO_LARGE INVALID_FETCH_SIZE
-          MISCONFIGURED INVALID_GROUP_ID INVALID_REGULAR_EXPRESSION INVALID_REPLICATION_FACTOR
-          MISCONFIGURED INVALID_REQUEST INVALID_REQUIRED_ACKS INVALID_SESSION_TIMEOUT
-          MISCONFIGURED INVALID_TOPIC_EXCEPTION INVALID_TRANSACTION_TIMEOUT POLICY_VIOLATION
-          MISCONFIGURED RECORD_LIST_TOO_LARGE UNSUPPORTED_ASSIGNOR UNSUPPORTED_COMPRESSION_TYPE
-          MISCONFIGURED UNSUPPORTED_FOR_MESSAGE_FORMAT UNSUPPORTED_VERSION
-          """);
+  /** The client keeps only the message of a checksum error. */
+  private static final Pattern WRONG_CHECKSUM =
+      Pattern.compile("Record (?:batch )?for partition \\S+ at offset (\\d+) is invalid");
 
   private KafkaErrorClassifier() {}
 
@@ -103,6 +77,41 @@ final class KafkaErrorClassifier {
     return kind == null || (kind == FailureKind.OFFSETS_LOST && !operation.isConsumerOperation)
         ? unspecificKind(operation, failure)
         : kind;
+  }
+
+  /** The partition that a poll could not read. The client names it only in its message. */
+  static Optional<TopicPartition> partitionOf(
+      RuntimeException failure, Set<TopicPartition> assigned) {
+    if (failure.getClass() != KafkaException.class || failure.getMessage() == null) {
+      return Optional.empty();
+    }
+    return assigned.stream()
+        .filter(
+            partition ->
+                Pattern.compile(" " + Pattern.quote(partition.toString()) + "( |\\. |$)")
+                    .matcher(failure.getMessage())
+                    .find())
+        .findFirst();
+  }
+
+  /** Whether the client or the broker has found a wrong checksum or an invalid record format. */
+  static boolean isCorruption(Throwable failure) {
+    return offsetOfWrongChecksum(failure).isPresent()
+        || String.valueOf(failure.getMessage()).startsWith("Encountered corrupt message")
+        || causeChain(failure).stream()
+            .anyMatch(
+                cause ->
+                    cause instanceof CorruptRecordException
+                        || cause instanceof InvalidRecordException);
+  }
+
+  /** The first offset of the batch with a wrong checksum, if that is the failure. */
+  static OptionalLong offsetOfWrongChecksum(Throwable failure) {
+    return causeChain(failure).stream()
+        .map(cause -> WRONG_CHECKSUM.matcher(String.valueOf(cause.getMessage())))
+        .filter(Matcher::lookingAt)
+        .mapToLong(found -> Long.parseLong(found.group(1)))
+        .findFirst();
   }
 
   /** Whether another thread interrupted the call with {@code wakeup()}. */
@@ -194,7 +203,7 @@ final class KafkaErrorClassifier {
         && message.contains(Errors.INVALID_TRANSACTION_TIMEOUT.message())) {
       return FailureKind.MISCONFIGURED;
     }
-    var meaning = MEANINGS.get(Errors.forException(failure));
+    var meaning = meaningOf(Errors.forException(failure));
     return meaning == null ? meaningWithoutErrorCode(failure) : meaning;
   }
 
@@ -231,14 +240,69 @@ final class KafkaErrorClassifier {
     return chain;
   }
 
-  private static Map<Errors, FailureKind> meanings(String table) {
-    var meanings = new EnumMap<Errors, FailureKind>(Errors.class);
-    for (var line : table.lines().toList()) {
-      var words = List.of(line.split(" "));
-      for (var error : words.subList(1, words.size())) {
-        meanings.put(Errors.valueOf(error), FailureKind.valueOf(words.get(0)));
-      }
-    }
-    return meanings;
+  /** What an error code of the brokers means; null if it says only that the operation failed. */
+  private static FailureKind meaningOf(Errors error) {
+    return switch (error) {
+      case UNKNOWN_MEMBER_ID,
+          ILLEGAL_GENERATION,
+          STALE_MEMBER_EPOCH,
+          FENCED_MEMBER_EPOCH,
+          REBALANCE_IN_PROGRESS ->
+          FailureKind.MEMBERSHIP_LOST;
+      case FENCED_INSTANCE_ID, UNRELEASED_INSTANCE_ID -> FailureKind.INSTANCE_FENCED;
+      case INCONSISTENT_GROUP_PROTOCOL -> FailureKind.ASSIGNOR_REFUSED;
+      case PRODUCER_FENCED,
+          INVALID_PRODUCER_EPOCH,
+          INVALID_PRODUCER_ID_MAPPING,
+          UNKNOWN_PRODUCER_ID,
+          INVALID_TXN_STATE,
+          OUT_OF_ORDER_SEQUENCE_NUMBER,
+          DUPLICATE_SEQUENCE_NUMBER,
+          TRANSACTION_COORDINATOR_FENCED,
+          TRANSACTIONAL_ID_NOT_FOUND ->
+          FailureKind.PRODUCER_LOST;
+      case MESSAGE_TOO_LARGE, INVALID_RECORD, INVALID_TIMESTAMP -> FailureKind.RECORD_REJECTED;
+      case UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID, INCONSISTENT_TOPIC_ID ->
+          FailureKind.TOPIC_MISSING;
+      case OFFSET_OUT_OF_RANGE, OFFSET_MOVED_TO_TIERED_STORAGE -> FailureKind.OFFSETS_LOST;
+      case CLUSTER_AUTHORIZATION_FAILED,
+          GROUP_AUTHORIZATION_FAILED,
+          TOPIC_AUTHORIZATION_FAILED,
+          TRANSACTIONAL_ID_AUTHORIZATION_FAILED,
+          SASL_AUTHENTICATION_FAILED,
+          SECURITY_DISABLED,
+          UNACCEPTABLE_CREDENTIAL,
+          DELEGATION_TOKEN_AUTHORIZATION_FAILED,
+          DELEGATION_TOKEN_AUTH_DISABLED,
+          DELEGATION_TOKEN_EXPIRED,
+          DELEGATION_TOKEN_NOT_FOUND,
+          DELEGATION_TOKEN_OWNER_MISMATCH,
+          DELEGATION_TOKEN_REQUEST_NOT_ALLOWED,
+          INVALID_PRINCIPAL_TYPE,
+          PRINCIPAL_DESERIALIZATION_FAILURE ->
+          FailureKind.NOT_AUTHORIZED;
+      case GROUP_MAX_SIZE_REACHED,
+          ILLEGAL_SASL_STATE,
+          UNSUPPORTED_SASL_MECHANISM,
+          INVALID_COMMIT_OFFSET_SIZE,
+          OFFSET_METADATA_TOO_LARGE,
+          INVALID_FETCH_SIZE,
+          INVALID_GROUP_ID,
+          INVALID_REGULAR_EXPRESSION,
+          INVALID_REPLICATION_FACTOR,
+          INVALID_REQUEST,
+          INVALID_REQUIRED_ACKS,
+          INVALID_SESSION_TIMEOUT,
+          INVALID_TOPIC_EXCEPTION,
+          INVALID_TRANSACTION_TIMEOUT,
+          POLICY_VIOLATION,
+          RECORD_LIST_TOO_LARGE,
+          UNSUPPORTED_ASSIGNOR,
+          UNSUPPORTED_COMPRESSION_TYPE,
+          UNSUPPORTED_FOR_MESSAGE_FORMAT,
+          UNSUPPORTED_VERSION ->
+          FailureKind.MISCONFIGURED;
+      default -> null;
+    };
   }
 }

@@ -49,6 +49,8 @@ final class KafkaGroupConsumer implements ConsumerClient {
   private final AuthorizationHints authorizationHints;
   private final Runnable closeMetrics;
   private final CorruptBatches corruptBatches;
+  private final FailedFetches failedFetches;
+  private final InputTopicIds topicIds;
   private final PausedPartitions pausedPartitions;
   private final PollSizeLimit pollSizeLimit;
   private final int maxPollRecords;
@@ -68,6 +70,7 @@ final class KafkaGroupConsumer implements ConsumerClient {
   KafkaGroupConsumer(
       Consumer<byte[], byte[]> consumer,
       KafkaOffsetReader offsetReader,
+      InputTopicIds topicIds,
       PollSizeLimit pollSizeLimit,
       int maxPollRecords,
       int maxKeptResponses,
@@ -79,6 +82,8 @@ final class KafkaGroupConsumer implements ConsumerClient {
     this.closeMetrics = closeMetrics;
     this.corruptBatches = new CorruptBatches(consumer);
     this.pausedPartitions = new PausedPartitions(consumer, maxKeptResponses);
+    this.failedFetches = new FailedFetches(consumer, pausedPartitions);
+    this.topicIds = topicIds;
     this.pollSizeLimit = pollSizeLimit;
     this.maxPollRecords = maxPollRecords;
     this.incomingBytes =
@@ -151,6 +156,7 @@ final class KafkaGroupConsumer implements ConsumerClient {
 
   @Override
   public void subscribe(RebalanceListener listener) {
+    topicIds.clear();
     listenerAdapter = new RebalanceListenerAdapter(listener, this);
     releasedPartitions = new ReleasedPartitions(offsetReader::describeGroup);
     runKafka(
@@ -193,6 +199,19 @@ final class KafkaGroupConsumer implements ConsumerClient {
 
   @Override
   public PollResult poll(Duration timeout) {
+    return failedFetches.update(pollClient(timeout));
+  }
+
+  private boolean concernsOnePartition(RuntimeException failure) {
+    return callKafka(
+        KafkaOperation.POLL,
+        () ->
+            failedFetches.isMoved(failure)
+                || corruptBatches.handle(failure)
+                || failedFetches.handle(failure));
+  }
+
+  private PollResult pollClient(Duration timeout) {
     pollSizeLimit.startPoll();
     try {
       boolean isWarmUp = releasedPartitions == null;
@@ -207,7 +226,7 @@ final class KafkaGroupConsumer implements ConsumerClient {
     } catch (OffsetOutOfRangeException lost) {
       return new PollResult(Map.of(), Map.of(), KafkaTypeConverter.outOfRange(lost));
     } catch (RuntimeException failure) {
-      if (KafkaErrorClassifier.isWakeUp(failure) || corruptBatches.handle(failure)) {
+      if (KafkaErrorClassifier.isWakeUp(failure) || concernsOnePartition(failure)) {
         return PollResult.EMPTY;
       }
       var failed = authorizationHints.toFailedCall(KafkaOperation.POLL, failure);
@@ -252,6 +271,7 @@ final class KafkaGroupConsumer implements ConsumerClient {
         KafkaOperation.READ_OFFSETS,
         () -> {
           corruptBatches.forget(Set.of(KafkaTypeConverter.toKafka(partition)));
+          failedFetches.forget(Set.of(KafkaTypeConverter.toKafka(partition)));
           pausedPartitions.seek(
               KafkaTypeConverter.toKafka(partition), KafkaTypeConverter.toKafka(position, ""));
         });
@@ -260,7 +280,7 @@ final class KafkaGroupConsumer implements ConsumerClient {
   @Override
   public OffsetSnapshot readOffsets(Set<Partition> requested, Duration timeout) {
     try {
-      return offsetReader.read(requested, timeout);
+      return topicIds.readOffsets(requested, timeout);
     } catch (RuntimeException failure) {
       throw authorizationHints.toFailedCall(KafkaOperation.READ_OFFSETS, failure);
     }
@@ -291,6 +311,7 @@ final class KafkaGroupConsumer implements ConsumerClient {
       // The connections are closed even if this fails.
       LOG.debug("closing the consumer", failure);
     } finally {
+      topicIds.clear();
       offsetReader.close();
       closeMetrics.run();
     }
@@ -327,6 +348,7 @@ final class KafkaGroupConsumer implements ConsumerClient {
   private void forget(Collection<TopicPartition> reassigned) {
     pausedPartitions.forget(reassigned);
     corruptBatches.forget(reassigned);
+    failedFetches.forget(reassigned);
   }
 
   private Partition partition(TopicPartition partition) {

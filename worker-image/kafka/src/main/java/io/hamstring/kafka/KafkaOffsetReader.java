@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -50,8 +51,11 @@ record KafkaOffsetReader(Admin admin, String group, List<String> topics) impleme
         admin
             .describeTopics(topics, new DescribeTopicsOptions().timeoutMs(millis))
             .topicNameValues();
-    var starts = listOffsets(requested, OffsetSpec.earliest(), millis);
-    var ends = listOffsets(requested, OffsetSpec.latest(), millis);
+    var starts =
+        listOffsets(requested, OffsetSpec.earliest(), IsolationLevel.READ_COMMITTED, millis);
+    var ends = listOffsets(requested, OffsetSpec.latest(), IsolationLevel.READ_COMMITTED, millis);
+    var highWatermarks =
+        listOffsets(requested, OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED, millis);
     var cluster = admin.describeCluster(new DescribeClusterOptions().timeoutMs(millis)).clusterId();
 
     var found = new HashMap<String, OffsetSnapshot.Topic>();
@@ -103,8 +107,9 @@ record KafkaOffsetReader(Admin admin, String group, List<String> topics) impleme
       try {
         var name = KafkaTypeConverter.toKafka(partition);
         long start = await(starts.partitionResult(name)).offset();
-        ranges.put(
-            partition, new OffsetSnapshot.Range(start, await(ends.partitionResult(name)).offset()));
+        long end = await(ends.partitionResult(name)).offset();
+        long highWatermark = Math.max(end, await(highWatermarks.partitionResult(name)).offset());
+        ranges.put(partition, new OffsetSnapshot.Range(start, end, highWatermark));
       } catch (KafkaException unanswered) {
         if (!KafkaErrorClassifier.isTimeout(unanswered)
             && !KafkaErrorClassifier.isMissingOrForbiddenTopic(unanswered)) {
@@ -113,6 +118,20 @@ record KafkaOffsetReader(Admin admin, String group, List<String> topics) impleme
       }
     }
     return new OffsetSnapshot(await(cluster), found, committed, unstable, ranges);
+  }
+
+  /** The present ID of a topic; empty if it does not exist or may not be described. */
+  Optional<String> topicId(String topic, Duration timeout) {
+    var options = new DescribeTopicsOptions().timeoutMs((int) timeout.toMillis());
+    try {
+      var answer = admin.describeTopics(List.of(topic), options).topicNameValues().get(topic);
+      return Optional.of(await(answer).topicId().toString());
+    } catch (KafkaException failed) {
+      if (KafkaErrorClassifier.isMissingOrForbiddenTopic(failed)) {
+        return Optional.empty();
+      }
+      throw failed;
+    }
   }
 
   /** Asks for the members of the group. It does not wait for the answer. */
@@ -125,11 +144,10 @@ record KafkaOffsetReader(Admin admin, String group, List<String> topics) impleme
   }
 
   private ListOffsetsResult listOffsets(
-      Set<TopicPartition> partitions, OffsetSpec offset, int millis) {
+      Set<TopicPartition> partitions, OffsetSpec offset, IsolationLevel isolation, int millis) {
     var requests = new HashMap<TopicPartition, OffsetSpec>();
     partitions.forEach(partition -> requests.put(partition, offset));
-    return admin.listOffsets(
-        requests, new ListOffsetsOptions(IsolationLevel.READ_COMMITTED).timeoutMs(millis));
+    return admin.listOffsets(requests, new ListOffsetsOptions(isolation).timeoutMs(millis));
   }
 
   /** Each call ends after its timeout. */

@@ -12,7 +12,9 @@ import io.hamstring.stage.Partition;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.Producer;
@@ -39,6 +41,13 @@ final class KafkaTransactionalProducer implements ProducerClient {
   private final AuthorizationHints authorizationHints;
   private final Runnable closeMetrics;
 
+  private final CommitRetry commitRetry;
+  private final Consumer<Set<Partition>> inputCheck;
+  private final WriteProblems writeProblems;
+  private final Metric throttleTime;
+  private CommitRetry.Window retries;
+  private boolean hasRecords;
+
   private final Metric batchSplits;
   private double batchSplitsAtBegin;
 
@@ -51,32 +60,46 @@ final class KafkaTransactionalProducer implements ProducerClient {
   KafkaTransactionalProducer(
       Producer<byte[], byte[]> producer,
       AuthorizationHints authorizationHints,
+      CommitRetry commitRetry,
+      Consumer<Set<Partition>> inputCheck,
+      WriteProblems writeProblems,
       Runnable closeMetrics) {
     this.producer = producer;
     this.authorizationHints = authorizationHints;
     this.closeMetrics = closeMetrics;
-    this.batchSplits =
-        producer.metrics().values().stream()
-            .filter(metric -> metric.metricName().name().equals("batch-split-total"))
-            .findFirst()
-            .orElseThrow();
+    this.commitRetry = commitRetry;
+    this.retries = commitRetry.newWindow();
+    this.inputCheck = inputCheck;
+    this.writeProblems = writeProblems;
+    this.batchSplits = metric("batch-split-total");
+    this.throttleTime = metric("produce-throttle-time-max");
+  }
+
+  private Metric metric(String name) {
+    return producer.metrics().values().stream()
+        .filter(metric -> metric.metricName().name().equals(name))
+        .findFirst()
+        .orElseThrow();
   }
 
   @Override
   public void beginTransaction() {
     failedDelivery = new AtomicReference<>();
     batchSplitsAtBegin = batchSplits();
+    retries = commitRetry.newWindow();
+    hasRecords = false;
     call(KafkaOperation.SEND, producer::beginTransaction);
   }
 
   @Override
   public void send(OutputRecord record) {
+    hasRecords = true;
     try {
       producer.send(
           toProducerRecord(record),
           new DeliveryCallback(record.topic(), record.source(), failedDelivery));
     } catch (RuntimeException failure) {
-      throw toFailedCall(KafkaOperation.SEND, failure);
+      throw diagnosed(toFailedCall(KafkaOperation.SEND, failure));
     }
   }
 
@@ -90,11 +113,13 @@ final class KafkaTransactionalProducer implements ProducerClient {
           "cannot commit offsets without a group membership, was " + groupMembership,
           null);
     }
-    call(
-        KafkaOperation.SEND_OFFSETS,
-        () ->
-            producer.sendOffsetsToTransaction(
-                KafkaTypeConverter.toKafka(offsets), toGroupMetadata(groupMembership)));
+    Runnable send =
+        () -> {
+          inputCheck.accept(offsets.keySet());
+          producer.sendOffsetsToTransaction(
+              KafkaTypeConverter.toKafka(offsets), toGroupMetadata(groupMembership));
+        };
+    call(KafkaOperation.SEND_OFFSETS, () -> retries.run(send));
   }
 
   /**
@@ -107,16 +132,28 @@ final class KafkaTransactionalProducer implements ProducerClient {
     call(KafkaOperation.SEND, producer::flush);
     var first = failedDelivery.get();
     if (first != null) {
-      throw deliveryFailure(first);
+      throw diagnosed(deliveryFailure(first));
     }
-    call(KafkaOperation.COMMIT, producer::commitTransaction);
+    if (hasRecords) {
+      writeProblems.recordsDelivered();
+      writeProblems.throttledFor((double) throttleTime.metricValue());
+    }
+    call(KafkaOperation.COMMIT, () -> retries.run(producer::commitTransaction));
+  }
+
+  private KafkaCallException diagnosed(KafkaCallException failure) {
+    writeProblems.throttledFor((double) throttleTime.metricValue());
+    if (failure.kind() == FailureKind.TRANSPORT_LOST) {
+      writeProblems.timedOut();
+    }
+    return failure;
   }
 
   private void call(KafkaOperation operation, Runnable request) {
     try {
       request.run();
     } catch (RuntimeException failure) {
-      throw toFailedCall(operation, failure);
+      throw diagnosed(toFailedCall(operation, failure));
     }
   }
 

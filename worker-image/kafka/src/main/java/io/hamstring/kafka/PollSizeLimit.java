@@ -1,6 +1,8 @@
 package io.hamstring.kafka;
 
 import java.nio.ByteBuffer;
+import org.apache.kafka.common.ClusterResource;
+import org.apache.kafka.common.ClusterResourceListener;
 import org.apache.kafka.common.errors.SerializationException;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.serialization.Deserializer;
@@ -11,14 +13,22 @@ import org.apache.kafka.common.serialization.Deserializer;
  * after the first record, the client returns the records before it and tries the failed one again
  * with the next poll.
  */
-final class PollSizeLimit implements Deserializer<byte[]> {
+final class PollSizeLimit implements Deserializer<byte[]>, ClusterResourceListener {
 
   private final long limit;
+  private final Runnable onMetadataUpdate;
   private long bytes;
   private boolean isReached;
 
-  PollSizeLimit(long limit) {
+  PollSizeLimit(long limit, Runnable onMetadataUpdate) {
     this.limit = limit;
+    this.onMetadataUpdate = onMetadataUpdate;
+  }
+
+  /** The client reports updates of its metadata only to plug-ins such as this deserializer. */
+  @Override
+  public void onUpdate(ClusterResource cluster) {
+    onMetadataUpdate.run();
   }
 
   void startPoll() {

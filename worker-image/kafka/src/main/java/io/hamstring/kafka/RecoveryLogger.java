@@ -1,5 +1,6 @@
 package io.hamstring.kafka;
 
+import io.hamstring.contract.report.OffsetJump;
 import io.hamstring.recovery.context.WorkerEvent;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -20,6 +21,16 @@ public final class RecoveryLogger implements Consumer<WorkerEvent> {
           .addKeyValue("attempt", ongoingRecovery.attempt())
           .addKeyValue("detail", ongoingRecovery.detail())
           .log("recovery began");
+    } else if (event instanceof WorkerEvent.OffsetJumped jumped) {
+      var jump = jumped.jump();
+      LOG.atLevel(jump.kind() == OffsetJump.Kind.NO_COMMITTED_OFFSET ? Level.INFO : Level.WARN)
+          .log(
+              "{}-{} continues at offset {}{}: {}",
+              jump.topic(),
+              jump.partition(),
+              jump.to(),
+              jump.from() < 0 || jump.from() == jump.to() ? "" : " instead of " + jump.from(),
+              jump.kind());
     } else if (event instanceof WorkerEvent.RoleChanged taken) {
       LOG.atLevel(Level.INFO).addKeyValue("role", taken.role()).log("role changed");
     } else if (event instanceof WorkerEvent.RecoveryEnded ended) {

@@ -35,13 +35,14 @@ class ArchitectureTest {
           .resideInAPackage("org.apache.kafka.common.errors..");
 
   @ArchTest
-  static final ArchRule onlyFiveClassesUseTheAdminClient =
+  static final ArchRule onlyTheseClassesUseTheAdminClient =
       noClasses()
           .that(
               not(
                   belongTo(
                       KafkaClientFactory.class,
                       KafkaOffsetReader.class,
+                      InSyncReplicas.class,
                       ReleasedPartitions.class,
                       PredecessorCleanup.class,
                       ClientProperties.class)))

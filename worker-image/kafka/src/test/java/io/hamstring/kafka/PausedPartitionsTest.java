@@ -87,7 +87,12 @@ class PausedPartitionsTest {
   private KafkaGroupConsumer consumer(GroupProtocol protocol, String topic) {
     var settings =
         TestWorkerSettings.readingFrom(kafka.broker().internalServers(), protocol, topic);
-    var pollSizeLimit = new PollSizeLimit(5 * VALUE.length());
+    var reader =
+        new KafkaOffsetReader(
+            Admin.create(Map.of("bootstrap.servers", kafka.broker().internalServers())),
+            settings.group(),
+            List.of(topic));
+    var pollSizeLimit = new PollSizeLimit(5 * VALUE.length(), () -> {});
     var consumer =
         new KafkaGroupConsumer(
             new KafkaConsumer<>(
@@ -108,10 +113,8 @@ class PausedPartitionsTest {
                     8),
                 new ByteArrayDeserializer(),
                 pollSizeLimit),
-            new KafkaOffsetReader(
-                Admin.create(Map.of("bootstrap.servers", kafka.broker().internalServers())),
-                settings.group(),
-                List.of(topic)),
+            reader,
+            new InputTopicIds(reader),
             pollSizeLimit,
             8,
             1,

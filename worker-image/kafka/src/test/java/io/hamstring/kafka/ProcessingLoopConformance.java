@@ -111,6 +111,29 @@ abstract class ProcessingLoopConformance {
   }
 
   @Test
+  void aTopicRecreatedWithoutANoticeablePauseIsWrittenOnce() throws Exception {
+    var in = kafka.createTopic(1);
+    var out = kafka.createTopic(1);
+    // The consumer cannot fetch between the creation of the topic and its first records.
+    var settings =
+        TestWorkerSettings.readingFrom(kafka.broker().bootstrapServers(), protocol(), in)
+            .writingTo(out)
+            .withConsumer(Map.of("retry.backoff.ms", "1000"));
+    kafka.write(in, 0, "a", "b");
+    try (var worker = RunningWorker.copying(settings, folder)) {
+      worker.awaitRecordsIn(2);
+      kafka.recreateTopic(in, 1);
+      kafka.writeBatch(in, 0, "1", "2", "3", "4");
+      worker.awaitReport(
+          report ->
+              report.counters().recordsIn() > 2
+                  && report.partitions().stream().anyMatch(one -> one.committed() == 4));
+    }
+
+    assertThat(kafka.values(out)).containsExactly("a", "b", "1", "2", "3", "4");
+  }
+
+  @Test
   void aWorkerSharesAGroupWithMembersThatUseAnotherAssignor() throws Exception {
     var in = kafka.createTopic(2);
     var settings =

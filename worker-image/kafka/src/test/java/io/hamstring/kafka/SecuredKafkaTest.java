@@ -1,6 +1,7 @@
 package io.hamstring.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.hamstring.broker.BrokerCertificates;
@@ -142,6 +143,13 @@ class SecuredKafkaTest {
 
       assertCanConnect(cluster);
       cluster.openConsumer(new IgnoringListener()).close(Duration.ofSeconds(5));
+      var password = ClientCredentials.password(Mechanism.valueOf(sasl.name()), "dns", "password");
+      for (var withoutTls :
+          List.of(
+              KafkaSecurity.NONE, new KafkaSecurity(Transport.PLAINTEXT, List.of(), password))) {
+        assertThatThrownBy(cluster(broker, withoutTls)::openProducer)
+            .hasMessageContaining(broker.bootstrapServers() + ": this listener expects TLS");
+      }
     }
   }
 

@@ -2,6 +2,7 @@ package io.hamstring.worker.runtime;
 
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.names.Incarnation;
+import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.recovery.client.ClientFactory;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.ConsumerClient;
@@ -16,6 +17,7 @@ import io.hamstring.stage.ProcessorUnavailableException;
 import io.hamstring.stage.StageProcessor;
 import io.hamstring.support.WritableMonitoringTopics;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -73,6 +75,11 @@ record StageClientFactory(
   @Override
   public Optional<Incarnation> renewIncarnation() {
     return clientFactory.renewIncarnation();
+  }
+
+  @Override
+  public List<WorkerProblem> writeProblems() {
+    return clientFactory.writeProblems();
   }
 
   @Override

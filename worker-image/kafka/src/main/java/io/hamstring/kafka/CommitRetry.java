@@ -1,0 +1,63 @@
+package io.hamstring.kafka;
+
+import io.hamstring.contract.StageType;
+import io.hamstring.contract.settings.WorkerSettings.Timeouts;
+import java.time.Duration;
+
+/**
+ * How long a commit is retried. The client itself retries after transient errors of the
+ * coordinators, until a call times out. The monitoring sink repeats such calls for {@code
+ * timeouts.commitRetry}, because it has already inserted its rows. Other stages give up after one
+ * call.
+ *
+ * @param callTimeout the client's {@code max.block.ms}
+ * @param calls how many calls of one transaction may time out
+ */
+record CommitRetry(Duration callTimeout, long calls) {
+
+  /** Even without retries, a call needs time for its answer. */
+  private static final long MIN_WINDOW_MILLIS = 1_000;
+
+  static CommitRetry of(StageType type, Timeouts timeouts) {
+    if (type != StageType.MONITORING) {
+      return new CommitRetry(timeouts.transactionApi(), 1);
+    }
+    long window = Math.max(MIN_WINDOW_MILLIS, timeouts.commitRetry().toMillis());
+    long calls = (window - 1) / timeouts.transactionApi().toMillis() + 1;
+    return new CommitRetry(Duration.ofMillis(window / calls), calls);
+  }
+
+  /** The retries of one transaction. */
+  Window newWindow() {
+    return new Window(calls);
+  }
+
+  /** The retries of a call that is not part of a commit, and so has another time limit. */
+  Window newWindow(Duration limit) {
+    return new Window(limit.dividedBy(callTimeout));
+  }
+
+  /** Counts the calls that time out. Not thread-safe. */
+  static final class Window {
+
+    private long callsLeft;
+
+    private Window(long calls) {
+      callsLeft = calls;
+    }
+
+    /** Repeats the call while it times out. Any other failure is thrown at once. */
+    void run(Runnable call) {
+      while (true) {
+        try {
+          call.run();
+          return;
+        } catch (RuntimeException failure) {
+          if (!KafkaErrorClassifier.isTimeout(failure) || --callsLeft <= 0) {
+            throw failure;
+          }
+        }
+      }
+    }
+  }
+}

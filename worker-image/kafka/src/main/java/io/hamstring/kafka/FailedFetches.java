@@ -1,0 +1,89 @@
+package io.hamstring.kafka;
+
+import io.hamstring.recovery.client.FetchFailure;
+import io.hamstring.recovery.client.PollResult;
+import io.hamstring.stage.Partition;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * Handles records that the client cannot read although they may be good, for example because the
+ * library of a codec does not load. The client fails on each poll until it drops such records,
+ * which it does when it reads from another offset. So the partition is moved for one poll, whose
+ * result is discarded. Not thread-safe.
+ */
+final class FailedFetches {
+
+  private final Consumer<byte[], byte[]> consumer;
+  private final PausedPartitions pausedPartitions;
+  private final Map<TopicPartition, FetchFailure> moved = new HashMap<>();
+  private TopicPartition movedInThisPoll;
+
+  FailedFetches(Consumer<byte[], byte[]> consumer, PausedPartitions pausedPartitions) {
+    this.consumer = consumer;
+    this.pausedPartitions = pausedPartitions;
+  }
+
+  /** Whether the failure belongs to a partition whose result is discarded. */
+  boolean isMoved(RuntimeException failure) {
+    return KafkaErrorClassifier.partitionOf(failure, moved.keySet()).isPresent();
+  }
+
+  /** Whether the failure of a poll concerns only one partition. */
+  boolean handle(RuntimeException failure) {
+    var failed = KafkaErrorClassifier.partitionOf(failure, consumer.assignment());
+    if (failed.isPresent()) {
+      var partition = failed.get();
+      long position = consumer.position(partition);
+      consumer.seek(partition, position + 1);
+      // If the caller ignores the partition's records, it continues at an earlier offset anyway.
+      if (!pausedPartitions.isDropped(partition)) {
+        moved.put(partition, new FetchFailure(position, reason(failure)));
+        movedInThisPoll = partition;
+      }
+    }
+    return failed.isPresent();
+  }
+
+  /** The client's outer message advises to skip the records, so only the cause is reported. */
+  private static String reason(RuntimeException failure) {
+    var causes = KafkaErrorClassifier.causeChain(failure);
+    return "the Kafka client cannot read the records: "
+        + causes.get(causes.size() - 1)
+        + "; zstd and snappy need their native library and a writable folder for temporary files";
+  }
+
+  /** Forgets partitions that were moved or reassigned. */
+  void forget(Collection<TopicPartition> partitions) {
+    moved.keySet().removeAll(partitions);
+  }
+
+  /** Must get the result of each poll. Moves partitions back and reports their failures. */
+  PollResult update(PollResult result) {
+    if (moved.isEmpty()) {
+      return result;
+    }
+    var records = new HashMap<>(result.records());
+    var positions = new HashMap<>(result.positions());
+    var outOfRange = new HashMap<>(result.outOfRange());
+    var failures = new HashMap<Partition, FetchFailure>();
+    for (var name : List.copyOf(moved.keySet())) {
+      if (!name.equals(movedInThisPoll)) {
+        var failure = moved.remove(name);
+        pausedPartitions.seek(name, new OffsetAndMetadata(failure.offset()));
+        var partition = KafkaTypeConverter.fromKafka(name);
+        records.remove(partition);
+        positions.remove(partition);
+        outOfRange.remove(partition);
+        failures.put(partition, failure);
+      }
+    }
+    movedInThisPoll = null;
+    return new PollResult(records, positions, outOfRange, failures);
+  }
+}

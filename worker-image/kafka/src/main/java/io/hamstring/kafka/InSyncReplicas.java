@@ -1,0 +1,90 @@
+package io.hamstring.kafka;
+
+import io.hamstring.recovery.client.KafkaCallException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.config.TopicConfig;
+
+/** Finds partitions that refuse writes because too few of their replicas are in sync. */
+record InSyncReplicas(Admin admin) {
+
+  /** Short, because a recovery waits for the answer. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+  /** Checks a worker's output topics, each time with a connection of its own. */
+  static Supplier<Optional<String>> shortageOfOutputs(ClientProperties properties) {
+    return () -> {
+      Admin admin;
+      try {
+        admin = Admin.create(properties.admin());
+      } catch (KafkaException | KafkaCallException unreachable) {
+        return Optional.empty();
+      }
+      try {
+        return new InSyncReplicas(admin)
+            .findShortage(properties.worker().stage().outputTopics(reader -> true));
+      } finally {
+        admin.close(Duration.ZERO);
+      }
+    };
+  }
+
+  /** Describes one such partition; empty if there is none or the brokers do not answer. */
+  private Optional<String> findShortage(List<String> topics) {
+    return await(admin.describeTopics(topics).allTopicNames()).stream()
+        .flatMap(found -> found.values().stream())
+        .flatMap(topic -> shortage(topic).stream())
+        .findFirst();
+  }
+
+  private Optional<String> shortage(TopicDescription topic) {
+    var worst =
+        Collections.min(topic.partitions(), Comparator.comparingInt(one -> one.isr().size()));
+    int inSync = worst.isr().size();
+    if (inSync >= worst.replicas().size()) {
+      return Optional.empty();
+    }
+    var required = minimumOf(topic.name());
+    if (required.isPresent() && inSync >= required.get()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "%s-%d has %d of %d replicas in sync, and min.insync.replicas is %s"
+            .formatted(
+                topic.name(),
+                worst.partition(),
+                inSync,
+                worst.replicas().size(),
+                required.map(String::valueOf).orElse("unknown without the right DescribeConfigs")));
+  }
+
+  private Optional<Integer> minimumOf(String topic) {
+    var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+    return await(admin.describeConfigs(List.of(resource)).values().get(resource))
+        .map(config -> config.get(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG))
+        .map(entry -> Integer.valueOf(entry.value()));
+  }
+
+  private static <T> Optional<T> await(Future<T> answer) {
+    try {
+      return Optional.of(answer.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
+    } catch (ExecutionException | TimeoutException unknown) {
+      return Optional.empty();
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,81 @@
+package io.hamstring.kafka;
+
+import io.hamstring.contract.FailureKind;
+import io.hamstring.recovery.client.KafkaCallException;
+import io.hamstring.recovery.client.OffsetSnapshot;
+import io.hamstring.stage.Partition;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Prevents a commit for an input topic that was recreated. The consumer keeps its position in such
+ * a topic, and older brokers accept its offsets. But it fetches by topic ID, so it can reach the
+ * new topic only after an update of its metadata. Only then are the IDs compared. Thread-safe.
+ */
+final class InputTopicIds {
+
+  private final KafkaOffsetReader reader;
+  private final AtomicLong metadataVersion = new AtomicLong();
+  private final Map<String, KnownId> known = new ConcurrentHashMap<>();
+
+  private record KnownId(String id, long confirmedForVersion) {}
+
+  InputTopicIds(KafkaOffsetReader reader) {
+    this.reader = reader;
+  }
+
+  void metadataUpdated() {
+    metadataVersion.incrementAndGet();
+  }
+
+  /** Reads offsets, and remembers the topics in which they are valid. */
+  OffsetSnapshot readOffsets(Set<Partition> partitions, Duration timeout) {
+    long version = metadataVersion.get();
+    var snapshot = reader.read(partitions, timeout);
+    snapshot.topics().forEach((name, topic) -> confirm(name, topic.id(), version));
+    return snapshot;
+  }
+
+  /** Forgets the IDs, because the consumer has no positions any more. */
+  void clear() {
+    known.clear();
+  }
+
+  /**
+   * Checks the topics of partitions whose offsets are about to be committed.
+   *
+   * @throws KafkaCallException if one of them is not the topic in which the consumer started
+   */
+  void requireUnchanged(Set<Partition> partitions, Duration timeout) {
+    long version = metadataVersion.get();
+    for (var partition : partitions) {
+      var topic = partition.topic();
+      var before = known.get(topic);
+      if (before == null || before.confirmedForVersion() >= version) {
+        continue;
+      }
+      var id = reader.topicId(topic, timeout);
+      if (id.isEmpty()) {
+        throw new KafkaCallException(
+            FailureKind.TRANSPORT_LOST,
+            "the topic " + topic + " was deleted, or the worker may no longer describe it",
+            null);
+      }
+      if (!confirm(topic, id.get(), version)) {
+        throw new KafkaCallException(
+            FailureKind.TOPIC_RECREATED, "somebody deleted and recreated the topic " + topic, null);
+      }
+    }
+  }
+
+  private boolean confirm(String topic, String id, long version) {
+    return known
+        .merge(
+            topic, new KnownId(id, version), (first, next) -> first.id().equals(id) ? next : first)
+        .id()
+        .equals(id);
+  }
+}

@@ -1,0 +1,73 @@
+package io.hamstring.kafka;
+
+import io.hamstring.contract.report.WorkerProblem;
+import io.hamstring.contract.report.WorkerProblem.Kind;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/** Remembers why writes are slow or fail, from one producer to the next. Thread-safe. */
+final class WriteProblems {
+
+  /** Longer than a failed transaction and its recovery, so that a lasting problem does not flap. */
+  private static final Duration FAILURE_VALID_FOR = Duration.ofMinutes(2);
+
+  /** The client's own metric adds up to a minute. */
+  private static final Duration THROTTLING_VALID_FOR = Duration.ofSeconds(45);
+
+  private final Supplier<Optional<String>> missingReplicas;
+  private final Map<Kind, Observation> observations = new ConcurrentHashMap<>();
+
+  private record Observation(WorkerProblem problem, long validUntil) {
+    boolean isValid() {
+      return System.nanoTime() - validUntil < 0;
+    }
+  }
+
+  WriteProblems(Supplier<Optional<String>> missingReplicas) {
+    this.missingReplicas = missingReplicas;
+  }
+
+  List<WorkerProblem> current() {
+    return observations.values().stream()
+        .filter(Observation::isValid)
+        .map(Observation::problem)
+        .toList();
+  }
+
+  /** Takes the longest recent delay by a quota, which is NaN if nothing was sent. */
+  void throttledFor(double millis) {
+    if (millis > 0) {
+      observe(
+          Kind.THROTTLED,
+          "the brokers delay writes by up to " + (long) millis + " ms because of a quota",
+          THROTTLING_VALID_FOR);
+    }
+  }
+
+  /**
+   * Asks the brokers for the cause, because the client reports only that its retries took too long.
+   */
+  void timedOut() {
+    missingReplicas
+        .get()
+        .ifPresent(detail -> observe(Kind.TOO_FEW_IN_SYNC_REPLICAS, detail, FAILURE_VALID_FOR));
+  }
+
+  void recordsDelivered() {
+    observations.remove(Kind.TOO_FEW_IN_SYNC_REPLICAS);
+  }
+
+  private void observe(Kind kind, String detail, Duration validFor) {
+    var before = observations.get(kind);
+    var since = before != null && before.isValid() ? before.problem().since() : Instant.now();
+    observations.put(
+        kind,
+        new Observation(
+            new WorkerProblem(kind, detail, since), System.nanoTime() + validFor.toNanos()));
+  }
+}

@@ -1,0 +1,115 @@
+package io.hamstring.kafka;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.WorkerReport;
+import io.hamstring.contract.report.WorkerReport.PartitionReport;
+import io.hamstring.contract.report.WorkerReport.PartitionWait;
+import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Map;
+import java.util.Optional;
+import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Tests that a worker passes only those records whose corruption is proven. */
+@ExtendWith(SharedKafkaExtension.class)
+@Tag("slow")
+class UnreadableBatchesTest {
+
+  private static final int LENGTH_POSITION = 8;
+  private static final int CHECKSUM_POSITION = 17;
+  private static final int ATTRIBUTES_POSITION = 21;
+  private static final short NO_CODEC = 0;
+  private static final short GZIP = 1;
+
+  @TempDir Path folder;
+  private final TestKafka kafka;
+  private final String in;
+  private final String out;
+  private final String dead;
+
+  UnreadableBatchesTest(TestKafka kafka) {
+    this.kafka = kafka;
+    this.in = kafka.createTopic(2);
+    this.out = kafka.createTopic(1);
+    this.dead = kafka.createTopic(1);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void onlyItsPartitionWaitsWhileTheCodecFails(GroupProtocol protocol) throws IOException {
+    kafka.writeBatch(in, 0, "before");
+    kafka.writeBatch(in, 0, "a", "b", "c");
+    setCodecOfSecondBatch(GZIP);
+    try (var worker = RunningWorker.copying(settings(protocol), folder)) {
+      var report =
+          worker.awaitReport(
+              one -> unreadable(one).isPresent() || one.counters().deadLettered() > 0);
+      assertThat(report.counters().deadLettered()).isZero();
+      assertThat(unreadable(report).orElseThrow().offset()).isEqualTo(1);
+      assertThat(unreadable(report).orElseThrow().detail()).contains("ZipException");
+      worker.awaitRecordsIn(1);
+      kafka.write(in, 1, "other");
+      worker.awaitRecordsIn(2);
+
+      setCodecOfSecondBatch(NO_CODEC);
+
+      assertThat(unreadable(worker.awaitRecordsIn(5))).isEmpty();
+    }
+    assertThat(kafka.values(out)).containsExactly("before", "other", "a", "b", "c");
+  }
+
+  @Test
+  void goodRecordsBetweenTwoCorruptBatchesAreProcessed() throws IOException {
+    kafka.writeBatch(in, 0, "0", "1", "2", "3");
+    kafka.writeBatch(in, 0, "good");
+    kafka.writeBatch(in, 0, "5", "6", "7", "8", "9", "10", "11");
+    kafka.writeBatch(in, 0, "last");
+    kafka.corruptBatch(in, 0, 0);
+    kafka.corruptBatch(in, 0, 5);
+    try (var worker = RunningWorker.copying(settings(GroupProtocol.CONSUMER), folder)) {
+      worker.awaitReport(
+          report -> report.partitions().stream().anyMatch(one -> one.committed() == 13));
+    }
+
+    assertThat(kafka.values(out)).containsExactly("good", "last");
+    assertThat(kafka.records(dead)).hasSize(2);
+  }
+
+  private static Optional<PartitionWait> unreadable(WorkerReport report) {
+    return report.partitions().stream()
+        .map(PartitionReport::waiting)
+        .filter(wait -> wait != null && wait.cause() == WaitCause.UNREADABLE_RECORDS)
+        .findFirst();
+  }
+
+  private TestWorkerSettings settings(GroupProtocol protocol) {
+    return TestWorkerSettings.readingFrom(kafka.broker().bootstrapServers(), protocol, in)
+        .writingTo(out)
+        .withDeadLetterTopic(dead)
+        .withConsumer(Map.of("fetch.max.wait.ms", "20"));
+  }
+
+  /** The checksum stays right, so the client fails in the codec, as it does without its library. */
+  private void setCodecOfSecondBatch(short codec) throws IOException {
+    var file = kafka.broker().dataFolder().resolve(in + "-0/00000000000000000000.log");
+    var log = ByteBuffer.wrap(Files.readAllBytes(file));
+    int start = LENGTH_POSITION + Integer.BYTES + log.getInt(LENGTH_POSITION);
+    log.putShort(start + ATTRIBUTES_POSITION, codec);
+    var checksum = new CRC32C();
+    checksum.update(log.duplicate().position(start + ATTRIBUTES_POSITION));
+    log.putInt(start + CHECKSUM_POSITION, (int) checksum.getValue());
+    Files.write(file, log.array(), StandardOpenOption.WRITE);
+  }
+}
