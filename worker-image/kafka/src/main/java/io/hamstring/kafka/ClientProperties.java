@@ -80,6 +80,29 @@ record ClientProperties(
     return properties;
   }
 
+  /** The properties of a consumer without a group that reads one whole partition at a time. */
+  Map<String, Object> changelogConsumer() {
+    var properties = new LinkedHashMap<String, Object>();
+    disableMetricReporters(properties);
+    properties.putAll(worker.kafka().consumerConfig());
+    properties.keySet().removeIf(name -> name.startsWith("group."));
+    addCommon(properties);
+    properties.put("client.id", incarnation.instanceId() + "-restore");
+    properties.put("enable.auto.commit", false);
+    properties.put("isolation.level", "read_committed");
+    properties.put("auto.offset.reset", "none");
+    properties.put("allow.auto.create.topics", false);
+    // The next partition waits until the last fetch of the previous one has ended.
+    properties.put("fetch.max.wait.ms", 10);
+    properties.put("retry.backoff.ms", 10);
+    // Also limits how long closing waits for a broker.
+    properties.put("request.timeout.ms", 5_000);
+    properties.put("max.poll.records", 2_000);
+    properties.put("fetch.max.bytes", memoryBudget.response());
+    properties.put("max.partition.fetch.bytes", memoryBudget.response());
+    return properties;
+  }
+
   private static List<String> withKafkaAssignors(String configured) {
     var names = new LinkedHashSet<>(List.of(configured.trim().split("\\s*,\\s*")));
     KAFKA_ASSIGNORS.forEach(assignor -> names.add(assignor.getName()));

@@ -20,6 +20,8 @@ import io.hamstring.recovery.runtime.WorkerThreads;
 import io.hamstring.stage.RecordProcessor;
 import io.hamstring.stage.StageContext;
 import io.hamstring.stage.StageProcessor;
+import io.hamstring.stage.StatefulRecordProcessor;
+import io.hamstring.stage.StatefulStageProcessor;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
@@ -176,6 +178,17 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
     }
 
     /**
+     * Starts to process records one by one, with a state store per partition. It creates the topic
+     * {@code <group>-changelog-<input>} for each input topic, unless that exists.
+     *
+     * @throws IOException if the state folder cannot be written
+     */
+    public ExactlyOnceProcessor startWithState(StatefulRecordProcessor processor)
+        throws IOException {
+      return startBatches(StatefulStageProcessor.of(processor));
+    }
+
+    /**
      * Starts to process records in batches.
      *
      * @throws IOException if the state folder cannot be written
@@ -195,7 +208,7 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
           new ProcessingLoop(
               settings,
               incarnation,
-              new KafkaClientFactory(settings, incarnation, restarts, metrics),
+              new KafkaClientFactory(settings, incarnation, restarts, metrics).creatingChangelogs(),
               processor,
               workerThreads,
               new RecoveryLogger());

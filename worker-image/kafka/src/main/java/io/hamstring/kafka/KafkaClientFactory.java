@@ -4,6 +4,7 @@ import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.names.Incarnation;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.settings.WorkerSettings;
+import io.hamstring.recovery.client.ChangelogReader;
 import io.hamstring.recovery.client.ClientFactory;
 import io.hamstring.recovery.client.ConsumerClient;
 import io.hamstring.recovery.client.KafkaCallException;
@@ -60,6 +61,7 @@ public class KafkaClientFactory implements ClientFactory {
 
   private boolean offersAllAssignors;
   private boolean warmedUp;
+  private boolean createsChangelogs;
 
   /**
    * Creates the factory without connecting to Kafka.
@@ -182,6 +184,20 @@ public class KafkaClientFactory implements ClientFactory {
   @Override
   public List<WorkerProblem> writeProblems() {
     return writeProblems.current();
+  }
+
+  /** For a program without an operator: missing changelog topics are created. */
+  KafkaClientFactory creatingChangelogs() {
+    createsChangelogs = true;
+    return this;
+  }
+
+  @Override
+  public ChangelogReader changelogReader() {
+    return new KafkaChangelogReader(
+        () -> new ChangelogAdmin(newAdmin(), settings.stage(), authorizationHints().user()),
+        () -> clientProperties.changelogConsumer(),
+        createsChangelogs);
   }
 
   @Override

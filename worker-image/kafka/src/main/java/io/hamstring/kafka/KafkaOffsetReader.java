@@ -151,7 +151,7 @@ record KafkaOffsetReader(Admin admin, String group, List<String> topics) impleme
   }
 
   /** Each call ends after its timeout. */
-  private static <T> T await(Future<T> call) {
+  static <T> T await(Future<T> call) {
     try {
       return call.get();
     } catch (ExecutionException failed) {

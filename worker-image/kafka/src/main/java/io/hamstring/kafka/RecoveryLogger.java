@@ -2,6 +2,7 @@ package io.hamstring.kafka;
 
 import io.hamstring.contract.report.OffsetJump;
 import io.hamstring.recovery.context.WorkerEvent;
+import io.hamstring.stage.Partition;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +32,17 @@ public final class RecoveryLogger implements Consumer<WorkerEvent> {
               jump.to(),
               jump.from() < 0 || jump.from() == jump.to() ? "" : " instead of " + jump.from(),
               jump.kind());
+    } else if (event instanceof WorkerEvent.StateLost lost) {
+      var loss = lost.loss();
+      LOG.atLevel(Level.WARN)
+          .addKeyValue("partition", new Partition(loss.topic(), loss.partition()))
+          .addKeyValue("detail", loss.detail())
+          .log("state was not restored");
+    } else if (event instanceof WorkerEvent.StateProblem problem) {
+      LOG.atLevel(Level.WARN)
+          .addKeyValue("partition", problem.partition())
+          .addKeyValue("detail", problem.detail())
+          .log("state cannot be stored");
     } else if (event instanceof WorkerEvent.RoleChanged taken) {
       LOG.atLevel(Level.INFO).addKeyValue("role", taken.role()).log("role changed");
     } else if (event instanceof WorkerEvent.RecoveryEnded ended) {

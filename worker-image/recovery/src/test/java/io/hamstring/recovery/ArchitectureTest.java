@@ -32,7 +32,8 @@ class ArchitectureTest {
     RECOVERY + ".membership..",
     RECOVERY + ".partition..",
     RECOVERY + ".plan..",
-    RECOVERY + ".poison.."
+    RECOVERY + ".poison..",
+    RECOVERY + ".state.."
   };
 
   @ArchTest static final ArchTests commonRules = ArchTests.in(CommonRules.class);
@@ -69,7 +70,17 @@ class ArchitectureTest {
           .allow("commit", "client", "context", "partition", "plan")
           .allow("poison", "client", "commit", "context", "partition")
           .allow("membership", "client", "commit", "context", "partition", "plan")
-          .allow("loop", "client", "commit", "context", "membership", "partition", "plan", "poison")
+          .allow(
+              "loop",
+              "client",
+              "commit",
+              "context",
+              "membership",
+              "partition",
+              "plan",
+              "poison",
+              "state")
+          .allow("state", "client", "commit", "context", "partition")
           .allow("runtime", "client", "context", "plan")
           .rule();
 

@@ -31,6 +31,9 @@ public interface ClientFactory {
    */
   ProducerClient openProducer();
 
+  /** Creates a reader for the changelogs of the stage, without connecting to Kafka. */
+  ChangelogReader changelogReader();
+
   /**
    * Gives the worker new client IDs, which all clients use that are opened later.
    *

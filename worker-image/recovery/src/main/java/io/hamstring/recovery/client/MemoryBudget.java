@@ -15,6 +15,11 @@ public record MemoryBudget(long heap) {
     return heap / 4;
   }
 
+  /** For state stores. Half of what they use is taken from {@link #records}. */
+  public long state() {
+    return heap / 4;
+  }
+
   /** For the key, value and headers of the records of one poll. */
   public long poll() {
     return heap / 16;

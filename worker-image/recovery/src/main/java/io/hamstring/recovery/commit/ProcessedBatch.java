@@ -3,6 +3,7 @@ package io.hamstring.recovery.commit;
 import io.hamstring.recovery.partition.InFlightBatch;
 import io.hamstring.stage.OutputRecord;
 import io.hamstring.stage.Result;
+import io.hamstring.stage.StateSnapshot;
 import java.util.List;
 
 /**
@@ -48,6 +49,25 @@ public record ProcessedBatch(
             (Object) result.state());
     return new ProcessedBatch(
         inFlight, remaining, List.of(), hasPoisonRecord, false, outputCount, outputBytes);
+  }
+
+  /** Counts the changes of a state store as output, for the limits of transactions and memory. */
+  ProcessedBatch withChangesSince(Object stateBefore) {
+    if (stateBefore instanceof StateSnapshot before
+        && result.state() instanceof StateSnapshot after) {
+      long changed = after.totals().changedBytes() - before.totals().changedBytes();
+      // A key that changes often is kept and written only once.
+      long kept = Math.min(changed, before.totals().bytes() + after.totals().bytes());
+      return new ProcessedBatch(
+          inFlight,
+          result,
+          additionalRecords,
+          hasPoisonRecord,
+          hasOutputs,
+          outputCount,
+          outputBytes + kept);
+    }
+    return this;
   }
 
   private static long bytes(Result<?> result) {

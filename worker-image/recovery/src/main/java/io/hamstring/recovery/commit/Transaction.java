@@ -3,10 +3,12 @@ package io.hamstring.recovery.commit;
 import io.hamstring.contract.settings.BatchSettings.GroupCommit;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.GroupMembership;
+import io.hamstring.recovery.partition.ChangelogUpdate;
 import io.hamstring.recovery.partition.PartitionState;
 import io.hamstring.stage.Partition;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,7 +27,7 @@ import java.util.concurrent.atomic.AtomicReference;
 public final class Transaction {
 
   /** Marks a transaction to which nothing can be added. */
-  private static final Addition CLOSED = new Addition(null, null, null, null);
+  private static final Addition CLOSED = new Addition(null, null, null, null, null);
 
   private final GroupCommit groupCommit;
   private final boolean keepsOutputs;
@@ -33,6 +35,7 @@ public final class Transaction {
   private final List<ProcessedBatch> batches = new ArrayList<>();
   private final Map<Partition, Long> epochs = new LinkedHashMap<>();
   private final Map<Partition, CommittedOffset> offsets = new TreeMap<>();
+  private final Map<Partition, ChangelogUpdate> updates = new TreeMap<>();
   private long records;
   private long bytes;
   private boolean full;
@@ -44,6 +47,7 @@ public final class Transaction {
   private volatile GroupMembership groupMembership;
 
   private final Map<Partition, CommittedOffset> takenOffsets = new TreeMap<>();
+  private final Map<Partition, ChangelogUpdate> takenUpdates = new TreeMap<>();
   private GroupMembership lastUsedMembership;
 
   /**
@@ -67,12 +71,14 @@ public final class Transaction {
    * The next position of a partition, and the batch that led there.
    *
    * @param processedBatch null if the position advanced without a batch
+   * @param update what the changelog needs for this position, or null
    * @param previous the previous addition, or null
    */
   private record Addition(
       Partition partition,
       CommittedOffset offset,
       ProcessedBatch processedBatch,
+      ChangelogUpdate update,
       Addition previous) {}
 
   boolean isOpen() {
@@ -88,9 +94,15 @@ public final class Transaction {
    * closes it.
    */
   public boolean add(ProcessedBatch processedBatch, CommittedOffset offset) {
+    return add(processedBatch, offset, null);
+  }
+
+  /** Adds a batch with its changes of the state, which replace those of earlier batches. */
+  boolean add(ProcessedBatch processedBatch, CommittedOffset offset, ChangelogUpdate update) {
     var inFlightBatch = processedBatch.inFlight();
     full |= !fits(processedBatch);
-    if (full || !add(inFlightBatch.partition(), offset, inFlightBatch.epoch(), processedBatch)) {
+    if (full
+        || !add(inFlightBatch.partition(), offset, inFlightBatch.epoch(), processedBatch, update)) {
       return false;
     }
     batches.add(
@@ -108,11 +120,25 @@ public final class Transaction {
    */
   public void add(PartitionState partitionState, CommittedOffset offset) {
     changesOffsets |= !partitionState.isStored(offset);
-    add(partitionState.partition, offset, partitionState.epoch, null);
+
+    var update = partitionState.changelogUpdate();
+    add(
+        partitionState.partition,
+        partitionState.withState(offset),
+        partitionState.epoch,
+        null,
+        update);
+    if (update != null) {
+      partitionState.checkpoint.writeStarted();
+    }
   }
 
   private boolean add(
-      Partition partition, CommittedOffset offset, long epoch, ProcessedBatch processedBatch) {
+      Partition partition,
+      CommittedOffset offset,
+      long epoch,
+      ProcessedBatch processedBatch,
+      ChangelogUpdate update) {
     Addition before;
     do {
       before = latestAddition.get();
@@ -120,7 +146,10 @@ public final class Transaction {
         return false;
       }
     } while (!latestAddition.compareAndSet(
-        before, new Addition(partition, offset, processedBatch, before)));
+        before, new Addition(partition, offset, processedBatch, update, before)));
+    if (update != null) {
+      updates.put(partition, update);
+    }
     offsets.put(partition, offset);
     epochs.put(partition, epoch);
     return true;
@@ -176,6 +205,9 @@ public final class Transaction {
     var added = new ArrayDeque<ProcessedBatch>(additions.size());
     for (var addition : additions) {
       takenOffsets.put(addition.partition(), addition.offset());
+      if (addition.update() != null) {
+        takenUpdates.put(addition.partition(), addition.update());
+      }
       if (addition.processedBatch() != null) {
         added.add(addition.processedBatch());
       }
@@ -186,6 +218,15 @@ public final class Transaction {
   /** The next positions of all partitions whose batches were taken. */
   Map<Partition, CommittedOffset> takenOffsets() {
     return takenOffsets;
+  }
+
+  /** The changes of the state that belong to {@link #takenOffsets}. For the producer thread. */
+  Collection<ChangelogUpdate> takenUpdates() {
+    return takenUpdates.values();
+  }
+
+  Collection<ChangelogUpdate> updates() {
+    return updates.values();
   }
 
   boolean hasBatchOf(Partition partition) {
@@ -202,7 +243,7 @@ public final class Transaction {
     return Collections.unmodifiableMap(offsets);
   }
 
-  Map<Partition, Long> epochs() {
+  public Map<Partition, Long> epochs() {
     return Collections.unmodifiableMap(epochs);
   }
 

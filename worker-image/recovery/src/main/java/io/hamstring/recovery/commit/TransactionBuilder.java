@@ -119,7 +119,8 @@ public final class TransactionBuilder {
   }
 
   /** Adds a processed batch. The result of a replayed batch is not written. */
-  public void add(PartitionState partitionState, ProcessedBatch processedBatch) {
+  public void add(PartitionState partitionState, ProcessedBatch finished) {
+    var processedBatch = finished.withChangesSince(partitionState.stageState());
     partitionState.batchFinished(processedBatch.result().state());
     if (!processedBatch.inFlight().isReplay()) {
       waiting.addLast(processedBatch);
@@ -199,13 +200,33 @@ public final class TransactionBuilder {
     while (transaction.isOpen() && !waiting.isEmpty()) {
       var processedBatch = waiting.peekFirst();
       var inFlightBatch = processedBatch.inFlight();
-      if (transaction.add(
+      if (addWithState(
+          transaction,
           processedBatch,
           new CommittedOffset(inFlightBatch.nextPosition(), offsetMetadata(processedBatch)))) {
         countWaiting(waiting.pollFirst(), -1);
         closeIfRecordByRecord(transaction, inFlightBatch);
       }
     }
+  }
+
+  private boolean addWithState(
+      Transaction transaction, ProcessedBatch processedBatch, CommittedOffset offset) {
+    var inFlightBatch = processedBatch.inFlight();
+    var partitionState = assignedPartitions.find(inFlightBatch).orElse(null);
+    if (partitionState == null) {
+      return transaction.add(processedBatch, offset);
+    }
+    var state = processedBatch.result().state();
+    boolean isPoison = processedBatch.hasPoisonRecord() && inFlightBatch.batch().size() == 1;
+    var described =
+        partitionState.withState(offset, state, isPoison ? inFlightBatch.lastOffset() : -1);
+    var update = partitionState.checkpoint.updateTo(state);
+    boolean added = transaction.add(processedBatch, described, update);
+    if (added && update != null) {
+      partitionState.checkpoint.writeStarted();
+    }
+    return added;
   }
 
   // The next record of such a partition is processed after the commit.
@@ -320,7 +341,7 @@ public final class TransactionBuilder {
   }
 
   void transactionCommitted(long now) {
-    var committed = endTransaction(now);
+    var committed = endTransaction(now, true);
     if (committed == null) {
       return;
     }
@@ -343,11 +364,18 @@ public final class TransactionBuilder {
 
   /** Marks the open transaction as aborted. Its batches may be committed again. */
   void transactionFailed(long now) {
-    abortedTransaction = endTransaction(now);
+    abortedTransaction = endTransaction(now, false);
   }
 
-  private Transaction endTransaction(long now) {
+  private Transaction endTransaction(long now, boolean committed) {
     var ended = openTransaction;
+    if (ended != null) {
+      for (var update : ended.updates()) {
+        assignedPartitions
+            .find(update.input(), ended.epochs().get(update.input()))
+            .ifPresent(partitionState -> partitionState.checkpoint.writeEnded(update, committed));
+      }
+    }
     openTransaction = null;
     lastTransactionEndedAt = now;
     return ended;

@@ -60,6 +60,8 @@ public final class TransactionalWriter {
     if (hasGrown) {
       producer.sendOffsets(transaction.takenOffsets(), transaction.membership());
     }
+    // Last, so that each key is written once.
+    transaction.takenUpdates().forEach(update -> update.forEachRecord(producer::send));
     commit();
   }
 

@@ -40,6 +40,9 @@ public interface LoopContext {
   /** Sends a request to the brokers, on a thread that only waits for such answers. */
   void submitRequest(Runnable request);
 
+  /** Reads a changelog on a thread of its own, because that can take seconds. */
+  void submitRestore(Runnable restore);
+
   /** Runs a task on the thread that owns the producer, in the order of the calls. */
   void submitToProducerThread(Runnable task);
 
@@ -67,6 +70,11 @@ public interface LoopContext {
    */
   default <T> void request(Supplier<T> request, BiConsumer<T, KafkaCallException> handler) {
     submitRequest(() -> post(ending(request, handler)));
+  }
+
+  /** Like {@link #request}, on the thread that reads changelogs. */
+  default <T> void restore(Supplier<T> restore, BiConsumer<T, KafkaCallException> handler) {
+    submitRestore(() -> post(ending(restore, handler)));
   }
 
   /**

@@ -1,9 +1,11 @@
 package io.hamstring.recovery.context;
 
 import io.hamstring.contract.report.OffsetJump;
+import io.hamstring.contract.report.StateReport;
 import io.hamstring.contract.report.WorkerReport.RecoveryReport;
 import io.hamstring.contract.report.WorkerRole;
 import io.hamstring.recovery.plan.OngoingRecovery;
+import io.hamstring.stage.Partition;
 
 /** An event that the worker logs. */
 public sealed interface WorkerEvent {
@@ -11,6 +13,11 @@ public sealed interface WorkerEvent {
   record RecoveryStarted(OngoingRecovery recovery) implements WorkerEvent {}
 
   record OffsetJumped(OffsetJump jump) implements WorkerEvent {}
+
+  record StateLost(StateReport.Loss loss) implements WorkerEvent {}
+
+  /** A state store cannot be restored, written or enlarged. */
+  record StateProblem(Partition partition, String detail) implements WorkerEvent {}
 
   record RoleChanged(WorkerRole role) implements WorkerEvent {}
 

@@ -4,6 +4,7 @@ import io.hamstring.recovery.client.ConsumerClient;
 import io.hamstring.recovery.commit.TransactionBuilder;
 import io.hamstring.recovery.partition.AssignedPartitions;
 import io.hamstring.recovery.partition.PartitionState;
+import io.hamstring.recovery.state.StateManager;
 import io.hamstring.stage.Partition;
 import java.util.TreeSet;
 
@@ -22,6 +23,7 @@ final class Backpressure {
 
   private final AssignedPartitions assignedPartitions;
   private final TransactionBuilder transactionBuilder;
+  private final StateManager stateManager;
   private final int maxQueueRecords;
   final long limit;
   private boolean exhausted;
@@ -30,7 +32,11 @@ final class Backpressure {
    * @param limit maximum number of bytes for fetched records and their results
    */
   Backpressure(
-      AssignedPartitions assignedPartitions, TransactionBuilder transactionBuilder, long limit) {
+      AssignedPartitions assignedPartitions,
+      TransactionBuilder transactionBuilder,
+      StateManager stateManager,
+      long limit) {
+    this.stateManager = stateManager;
     this.assignedPartitions = assignedPartitions;
     this.transactionBuilder = transactionBuilder;
     this.maxQueueRecords = Math.max(2 * assignedPartitions.batchSize, MIN_QUEUE_RECORDS);
@@ -48,7 +54,7 @@ final class Backpressure {
 
   /** Pauses and resumes partitions. Must be called after each poll, also during a recovery. */
   void update(ConsumerClient consumerClient) {
-    long used = used();
+    long used = used() + Math.min(limit, stateManager.usedBytes()) / 2;
     exhausted = used >= limit || (exhausted && used > limit - limit / 8);
     long maxQueueBytes = maxQueueBytes(used);
     var toPause = new TreeSet<Partition>();

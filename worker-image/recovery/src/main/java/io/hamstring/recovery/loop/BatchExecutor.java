@@ -15,9 +15,11 @@ import io.hamstring.recovery.partition.InFlightBatch;
 import io.hamstring.recovery.partition.PartitionState;
 import io.hamstring.recovery.plan.OngoingRecovery;
 import io.hamstring.recovery.poison.PoisonRecordHandler;
+import io.hamstring.recovery.state.StateManager;
 import io.hamstring.stage.ProcessorUnavailableException;
 import io.hamstring.stage.Result;
 import io.hamstring.stage.StageProcessor;
+import io.hamstring.stage.StateLimitException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -40,6 +42,7 @@ final class BatchExecutor implements RunningBatches {
   private final LoopMetrics metrics;
   private final RecoveryTracker recoveryTracker;
   private final PoisonRecordHandler poisonRecordHandler;
+  private final StateManager stateManager;
   private final int concurrency;
 
   /** A batch that takes longer is interrupted. */
@@ -64,8 +67,10 @@ final class BatchExecutor implements RunningBatches {
       AuditTrail auditTrail,
       LoopMetrics metrics,
       RecoveryTracker recoveryTracker,
-      PoisonRecordHandler poisonRecordHandler) {
+      PoisonRecordHandler poisonRecordHandler,
+      StateManager stateManager) {
     this.processor = processor;
+    this.stateManager = stateManager;
     this.context = context;
     this.partitions = partitions;
     this.transactions = transactions;
@@ -120,7 +125,7 @@ final class BatchExecutor implements RunningBatches {
 
   private void startBatch(PartitionState partitionState) {
     var inFlightBatch = partitionState.runningBatch();
-    var stageState = partitionState.stageState();
+    var stageState = stateManager.stateForBatch(partitionState);
     var giveUpReason = poisonRecordHandler.giveUpReason(partitionState, inFlightBatch);
     if (giveUpReason.isPresent()) {
       giveUpFirstRecord(partitionState, giveUpReason.get());
@@ -219,6 +224,11 @@ final class BatchExecutor implements RunningBatches {
     }
     var partitionState = found.get();
     metrics.recordBatch(now - inFlightBatch.createdAt(), now);
+    if (outcome.failure instanceof StateLimitException) {
+      partitionState.requeueRunningBatch();
+      stateManager.limitReached(partitionState);
+      return false;
+    }
     if (outcome.failure instanceof ProcessorUnavailableException unavailable) {
       partitionState.requeueRunningBatch();
       partitionState.batchBisection.postponed(now);

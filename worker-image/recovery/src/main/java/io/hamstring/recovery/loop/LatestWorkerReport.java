@@ -23,6 +23,7 @@ import io.hamstring.recovery.partition.PartitionState;
 import io.hamstring.recovery.plan.OngoingRecovery;
 import io.hamstring.recovery.plan.RecoveryState;
 import io.hamstring.recovery.plan.RecoveryStep;
+import io.hamstring.recovery.state.StateManager;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -49,6 +50,7 @@ final class LatestWorkerReport {
   private final RoleController roleController;
   private final Backpressure backpressure;
   private final Supplier<List<WorkerProblem>> problems;
+  private final StateManager stateManager;
   private final Instant startedAt;
   private long publishedAt;
   private volatile WorkerReport latest;
@@ -68,8 +70,10 @@ final class LatestWorkerReport {
       BatchExecutor batchExecutor,
       RoleController roleController,
       Backpressure backpressure,
+      StateManager stateManager,
       Supplier<List<WorkerProblem>> problems) {
     this.problems = problems;
+    this.stateManager = stateManager;
     this.settings = settings;
     this.context = context;
     this.partitions = partitions;
@@ -144,7 +148,10 @@ final class LatestWorkerReport {
         metrics.lastPoisonRecord(),
         metrics.lastBrokenRule(),
         new Diagnostics(
-            problems.get(), metrics.offsetJumps.latest(), metrics.recordAgeMax(publishedAt)));
+            problems.get(),
+            metrics.offsetJumps.latest(),
+            metrics.recordAgeMax(publishedAt),
+            stateManager.report()));
   }
 
   WorkerReport latest(boolean live) {

@@ -26,12 +26,13 @@ import io.hamstring.recovery.membership.RoleController;
 import io.hamstring.recovery.membership.ShutdownController;
 import io.hamstring.recovery.membership.UncommittedWork;
 import io.hamstring.recovery.partition.AssignedPartitions;
-import io.hamstring.recovery.partition.PartitionState;
 import io.hamstring.recovery.partition.StartOffsetResolver;
 import io.hamstring.recovery.plan.OpenClients;
 import io.hamstring.recovery.plan.RecoveryEvent;
 import io.hamstring.recovery.plan.RecoveryState;
 import io.hamstring.recovery.poison.PoisonRecordHandler;
+import io.hamstring.recovery.state.ChangelogAbortHandler;
+import io.hamstring.recovery.state.StateManager;
 import io.hamstring.stage.StageProcessor;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -65,6 +66,7 @@ public final class ProcessingLoop implements Runnable {
   private final String firstInput;
   private final AssignedPartitions assignedPartitions;
   private final TransactionBuilder transactionBuilder;
+  private final StateManager stateManager;
   private final Backpressure backpressure;
   private final BatchExecutor batchExecutor;
   private final PoisonRecordHandler poisonRecordHandler;
@@ -115,8 +117,12 @@ public final class ProcessingLoop implements Runnable {
         AssignedPartitions.of(settings, incarnation, stageProcessor, groupCommit);
     this.transactionBuilder =
         new TransactionBuilder(groupCommit, !processor.isNonBlocking(), assignedPartitions);
+    this.stateManager =
+        new StateManager(
+            settings.stage(), processor, context, clientFactory, assignedPartitions, events);
     this.backpressure =
-        new Backpressure(assignedPartitions, transactionBuilder, context.memoryBudget().records());
+        new Backpressure(
+            assignedPartitions, transactionBuilder, stateManager, context.memoryBudget().records());
     var auditTrail = new AuditTrail(settings.stage().name(), settings.audit());
     var timeouts = settings.timeouts();
     this.recoveryTracker =
@@ -137,7 +143,8 @@ public final class ProcessingLoop implements Runnable {
             context,
             transactionBuilder,
             new TransactionalWriter(auditTrail),
-            poisonRecordHandler,
+            new ChangelogAbortHandler(
+                stateManager, assignedPartitions, transactionBuilder, poisonRecordHandler),
             recoveryTracker,
             loopMetrics);
     this.recoveryRunner =
@@ -145,12 +152,7 @@ public final class ProcessingLoop implements Runnable {
             timeouts, context, clientFactory, recoveryTracker, consumerHolder, committer);
     this.startOffsetResolver =
         new StartOffsetResolver(
-            settings,
-            context,
-            assignedPartitions,
-            recoveryTracker,
-            consumerHolder,
-            processor.lookBack());
+            settings, context, assignedPartitions, recoveryTracker, consumerHolder);
     this.rebalanceHandler =
         new RebalanceHandler(
             settings,
@@ -173,7 +175,8 @@ public final class ProcessingLoop implements Runnable {
             auditTrail,
             loopMetrics,
             recoveryTracker,
-            poisonRecordHandler);
+            poisonRecordHandler,
+            stateManager);
     var work = new UncommittedWork(batchExecutor, transactionBuilder, assignedPartitions);
     this.roleController =
         new RoleController(settings, context, recoveryTracker, recoveryRunner, work);
@@ -193,6 +196,7 @@ public final class ProcessingLoop implements Runnable {
             batchExecutor,
             roleController,
             backpressure,
+            stateManager,
             clientFactory::writeProblems);
     this.reportedRole = roleController.role();
     this.nextConnectionCheckAt = context.nanos();
@@ -237,8 +241,12 @@ public final class ProcessingLoop implements Runnable {
   @Override
   public void run() {
     start();
-    while (!isStopped()) {
-      runOnce();
+    try {
+      while (!isStopped()) {
+        runOnce();
+      }
+    } finally {
+      stateManager.close();
     }
     publish();
   }
@@ -279,6 +287,7 @@ public final class ProcessingLoop implements Runnable {
     recoveryRunner.runSteps(rebalanceHandler);
     // What events have finished must not wait for new records.
     pollOrWait(handledEvents ? Duration.ZERO : pollTimeout());
+    stateManager.followAssignment();
     batchExecutor.interruptOverdue(context.nanos());
     if (recoveryTracker.isStable()) {
       consumerHolder.consumer().ifPresent(this::processAndCommit);
@@ -319,7 +328,10 @@ public final class ProcessingLoop implements Runnable {
     if (startOffsetResolver.mustCheckTopics()) {
       return;
     }
-    assignedPartitions.all().forEach(PartitionState::endReplayIfDone);
+    consumerHolder.useConsumer(stateManager::advance);
+    if (!recoveryTracker.isStable()) {
+      return;
+    }
     poisonRecordHandler.checkDeadLetterTopic(now);
     if (acceptsWork()) {
       assignedPartitions.chooseSuspect(batchExecutor.isIdle(), now);

@@ -55,7 +55,7 @@ public final class CrashTracker {
   }
 
   /** The topic ID of the committed offset, or empty if it is unknown. */
-  String topicId() {
+  public String topicId() {
     return stored.topicId();
   }
 

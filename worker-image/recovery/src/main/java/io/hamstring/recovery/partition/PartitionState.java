@@ -3,6 +3,7 @@ package io.hamstring.recovery.partition;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.recovery.client.CommittedOffset;
+import io.hamstring.recovery.client.OffsetSnapshot;
 import io.hamstring.recovery.client.Position;
 import io.hamstring.recovery.client.UnreadableRecords;
 import io.hamstring.stage.Batch;
@@ -42,6 +43,7 @@ public final class PartitionState {
   public final BatchBisection batchBisection;
   public final CrashTracker crashTracker;
   public final FetchRetry fetchRetry = new FetchRetry();
+  public final StateCheckpoint checkpoint;
   private final RecordQueue queue = new RecordQueue();
   private Phase phase = Phase.ASSIGNED;
   private Position startPosition;
@@ -74,6 +76,12 @@ public final class PartitionState {
   /** Why this partition cannot continue, or null. */
   private PartitionWait wait;
 
+  /** Whether the start is known, but not the stage's state at that offset. */
+  private boolean awaitsState;
+
+  /** Why its state keeps this partition from continuing, or null. */
+  private PartitionWait stateWait;
+
   PartitionState(
       Partition partition,
       long epoch,
@@ -83,6 +91,7 @@ public final class PartitionState {
       CrashTracker crashTracker) {
     this.partition = partition;
     this.epoch = epoch;
+    this.checkpoint = new StateCheckpoint(partition);
     this.assignedAt = assignedAt;
     this.crashTracker = crashTracker;
     this.committedStageState = initialState;
@@ -98,7 +107,7 @@ public final class PartitionState {
     this.paused = paused;
   }
 
-  boolean isNew() {
+  public boolean isNew() {
     return phase == Phase.ASSIGNED;
   }
 
@@ -159,11 +168,14 @@ public final class PartitionState {
   }
 
   public PartitionWait waiting() {
-    return wait == null ? fetchRetry.waiting() : wait;
+    if (wait != null) {
+      return wait;
+    }
+    return stateWait == null ? fetchRetry.waiting() : stateWait;
   }
 
   public boolean isWaiting() {
-    return wait != null;
+    return wait != null || stateWait != null;
   }
 
   /** Stops this partition. The time of an earlier wait for the same reason is kept. */
@@ -203,13 +215,74 @@ public final class PartitionState {
     phase = Phase.READY;
   }
 
-  /** Replays the records from {@code from} to the committed offset, then continues there. */
-  void replayFrom(Position committedAt, Position from, OffsetMetadata offsetMetadata, long end) {
-    queue.clear();
-    committed = committedAt;
-    position = from;
-    crashTracker.continueFrom(offsetMetadata, committedAt.offset(), end);
+  /** Nothing is processed from now until {@link #stateRestored} or {@link #startReplay}. */
+  void awaitState(OffsetSnapshot snapshot) {
+    checkpoint.found(snapshot.committed().get(partition), snapshot);
+    awaitsState = true;
+  }
+
+  public boolean awaitsState() {
+    return awaitsState;
+  }
+
+  /** The offset to which the committed state belongs. */
+  public long stateOffset() {
+    return (phase == Phase.STARTING ? startPosition : committed).offset();
+  }
+
+  public Object committedStageState() {
+    return committedStageState;
+  }
+
+  /** Whether the stage's state is complete. */
+  public boolean hasState() {
+    return !awaitsState && (phase == Phase.READY || phase == Phase.STARTING);
+  }
+
+  public void stateRestored(Object state) {
+    committedStageState = state;
+    stageState = state;
+    awaitsState = false;
+  }
+
+  /** Stops this partition because of its state; null lets it continue. */
+  public void setStateWait(PartitionWait reason) {
+    stateWait = reason;
+  }
+
+  /** Replays the records up to the committed offset, then continues there. */
+  void startReplay() {
+    awaitsState = false;
     phase = Phase.REPLAYING;
+    dropRecordsThatWereGivenUp();
+  }
+
+  private void dropRecordsThatWereGivenUp() {
+    var givenUp = checkpoint.replayLimits().skipped().stream();
+    queue.drop(givenUp.filter(offset -> offset < committed.offset()).toList());
+  }
+
+  RecordQueue queue() {
+    return queue;
+  }
+
+  /** What the changelog lacks of the committed state, or null. */
+  public ChangelogUpdate changelogUpdate() {
+    return hasState() && stateWait == null ? checkpoint.updateTo(committedStageState) : null;
+  }
+
+  /** Adds the metadata of the committed state to an offset that is committed without a batch. */
+  public CommittedOffset withState(CommittedOffset offset) {
+    return checkpoint.describe(offset, hasState() ? committedStageState : null, -1);
+  }
+
+  /**
+   * Adds the metadata of the state after a batch.
+   *
+   * @param poisonOffset offset of the batch's only record if that is a poison record, otherwise -1
+   */
+  public CommittedOffset withState(CommittedOffset offset, Object state, long poisonOffset) {
+    return checkpoint.describe(offset, state, state == committedStageState ? poisonOffset : -1);
   }
 
   /** Starts from {@code chosen} after this position has been committed. */
@@ -223,6 +296,9 @@ public final class PartitionState {
 
   public void enqueue(List<InputRecord> records, long now) {
     queue.add(records, now);
+    if (phase == Phase.REPLAYING) {
+      dropRecordsThatWereGivenUp();
+    }
     awaitsFirstRecords = false;
   }
 
@@ -264,7 +340,7 @@ public final class PartitionState {
   }
 
   private boolean isActive() {
-    return wait == null && (phase == Phase.READY || phase == Phase.REPLAYING);
+    return !isWaiting() && !awaitsState && (phase == Phase.READY || phase == Phase.REPLAYING);
   }
 
   /** Whether the next record is processed only after the previous one was committed. */
@@ -358,7 +434,7 @@ public final class PartitionState {
   /** Whether the first batch after the assignment is running or about to start. */
   public boolean isProcessingFirstBatch() {
     return phase == Phase.READY
-        && wait == null
+        && isActive()
         && !hasCommittedBatch
         && uncommittedFirstRecords.isEmpty()
         && (runningBatch != null || !queue.isEmpty() || awaitsFirstRecords);
@@ -376,6 +452,7 @@ public final class PartitionState {
 
   public void offsetCommitted(CommittedOffset to) {
     committed = to.position();
+    checkpoint.offsetCommitted(to);
     startNotCommitted = false;
     refreshDue = false;
     crashTracker.committed(OffsetMetadata.parse(to.metadata()));
@@ -410,6 +487,9 @@ public final class PartitionState {
   }
 
   private Optional<CommittedOffset> changedOffset() {
+    if (awaitsState || stateWait != null) {
+      return Optional.empty();
+    }
     if (phase == Phase.STARTING) {
       return Optional.of(
           new CommittedOffset(startPosition, crashTracker.startMetadata().encoded()));
@@ -425,7 +505,7 @@ public final class PartitionState {
           .metadataToCommit()
           .map(offsetMetadata -> new CommittedOffset(committed, offsetMetadata.encoded()));
     }
-    return position.offset() != committed.offset()
+    return position.offset() != committed.offset() || changelogUpdate() != null
         ? Optional.of(
             new CommittedOffset(position, crashTracker.metadataAt(position.offset()).encoded()))
         : Optional.empty();
@@ -435,7 +515,7 @@ public final class PartitionState {
   public boolean awaitsOwnCommit() {
     return phase == Phase.STARTING
         || (phase == Phase.READY
-            && wait == null
+            && isActive()
             && hasRecords()
             && crashTracker.metadataToCommit().isPresent());
   }

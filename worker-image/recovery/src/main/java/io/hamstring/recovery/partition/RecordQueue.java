@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** The fetched records of a partition that are not in a batch yet. Used by the loop thread only. */
 final class RecordQueue {
@@ -88,6 +89,26 @@ final class RecordQueue {
     clear();
     putBack(List.of(first));
     return next;
+  }
+
+  void forEach(Consumer<InputRecord> action) {
+    records.forEach(action);
+  }
+
+  void dropBefore(long offset) {
+    while (!records.isEmpty() && peek().offset() < offset) {
+      bytes -= size(records.pollFirst());
+    }
+  }
+
+  void drop(List<Long> offsets) {
+    for (var queued = records.iterator(); !offsets.isEmpty() && queued.hasNext(); ) {
+      var record = queued.next();
+      if (offsets.contains(record.offset())) {
+        bytes -= size(record);
+        queued.remove();
+      }
+    }
   }
 
   private static long size(InputRecord record) {

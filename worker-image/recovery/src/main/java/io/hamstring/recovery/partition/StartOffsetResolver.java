@@ -56,7 +56,6 @@ public final class StartOffsetResolver {
   private final RecoveryTracker recoveryTracker;
   private final ConsumerHolder consumerHolder;
   private final OffsetReset reset;
-  private final int lookBack;
   private final Map<Partition, Long> outOfRange = new TreeMap<>();
 
   /** The first known ID of each topic. */
@@ -80,14 +79,12 @@ public final class StartOffsetResolver {
       LoopContext context,
       AssignedPartitions partitions,
       RecoveryTracker recoveryTracker,
-      ConsumerHolder consumerHolder,
-      int lookBack) {
+      ConsumerHolder consumerHolder) {
     this.context = context;
     this.partitions = partitions;
     this.recoveryTracker = recoveryTracker;
     this.consumerHolder = consumerHolder;
     this.reset = settings.kafka().offsetReset();
-    this.lookBack = lookBack;
     this.nextRequestAt = context.nanos();
     this.nextTopicCheckAt = context.nanos();
     this.lastUsedAt = context.nanos();
@@ -235,6 +232,7 @@ public final class StartOffsetResolver {
           var lostPosition = outOfRange.remove(partitionState.partition);
           if (isNew) {
             start(partitionState);
+            partitionState.awaitState(snapshot);
             partitionState.stopWaiting();
           } else if (lostPosition != null) {
             moveIntoRange(partitionState, lostPosition);
@@ -377,13 +375,6 @@ public final class StartOffsetResolver {
       if (position.offset() > range.highWatermark()) {
         startAt(partitionState, range.highWatermark(), metadata);
         reportLoss(partitionState, position.offset(), range.highWatermark());
-        return;
-      }
-      long from =
-          Math.max(Math.max(range.start(), metadata.lookBackFrom()), position.offset() - lookBack);
-      if (lookBack > 0 && from < position.offset()) {
-        consumer.seek(partitionState.partition, Position.at(from));
-        partitionState.replayFrom(position, Position.at(from), metadata, range.end());
         return;
       }
       if (partitionState.isWaiting()) {

@@ -15,15 +15,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The threads of a worker: a pool for batches, one thread that owns the producer, and one for other
- * requests to the brokers. All are daemon threads, so that a hanging batch cannot keep the process
- * alive. Only one loop can use them.
+ * The threads of a worker: a pool for batches, one thread that owns the producer, one that reads
+ * changelogs, and one for other requests to the brokers. All are daemon threads, so that a hanging
+ * batch cannot keep the process alive. Only one loop can use them.
  */
 public final class WorkerThreads implements LoopContext, AutoCloseable {
 
   private final BackOffPolicy backOff;
   private final ExecutorService processing;
   private final ExecutorService requests = Executors.newSingleThreadExecutor(named("requests"));
+  private final ExecutorService restores = Executors.newSingleThreadExecutor(named("restore"));
   private final ExecutorService transaction =
       Executors.newSingleThreadExecutor(named("transaction"));
   private final LinkedBlockingQueue<Runnable> events = new LinkedBlockingQueue<>();
@@ -57,6 +58,7 @@ public final class WorkerThreads implements LoopContext, AutoCloseable {
   public void close() {
     processing.shutdownNow();
     requests.shutdownNow();
+    restores.shutdownNow();
     transaction.shutdownNow();
   }
 
@@ -95,6 +97,11 @@ public final class WorkerThreads implements LoopContext, AutoCloseable {
   @Override
   public void submitRequest(Runnable request) {
     requests.execute(request);
+  }
+
+  @Override
+  public void submitRestore(Runnable restore) {
+    restores.execute(restore);
   }
 
   @Override

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.settings.BatchSettings.GroupCommit;
 import io.hamstring.contract.settings.WorkerSettings.Audit;
+import io.hamstring.recovery.client.ChangelogReader;
 import io.hamstring.recovery.client.ClientFactory;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.ConsumerClient;
@@ -132,6 +133,11 @@ class TransactionalWriterTest {
     @Override
     public ConsumerClient prepareConsumer() {
       throw new AssertionError("the writer needs no consumer");
+    }
+
+    @Override
+    public ChangelogReader changelogReader() {
+      throw new UnsupportedOperationException();
     }
 
     @Override

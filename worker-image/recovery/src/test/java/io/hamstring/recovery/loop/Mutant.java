@@ -77,6 +77,21 @@ enum Mutant {
           "partition/PartitionState",
           "new CommittedOffset(startPosition, crashTracker.startMetadata().encoded())",
           "new CommittedOffset(position, crashTracker.startMetadata().encoded())")),
+  THE_CHANGELOG_IS_NOT_WRITTEN(
+      StateRestoreTest.class,
+      "nextOwnerContinuesTheCounts",
+      new Edit(
+          "commit/TransactionalWriter",
+          "forEachRecord(producer::send)",
+          "forEachRecord(record -> {})")),
+  STATE_IS_NOT_KEPT(
+      LookBackTest.class,
+      "workerThatJoinsAgainKeepsItsState",
+      new Edit("state/KeptState", "offset == partition.stateOffset()", "offset < 0")),
+  A_REJECTED_RECORD_ENDS_THE_LOOK_BACK(
+      LookBackTest.class,
+      "rejectedRecordDoesNotCutItOff",
+      new Edit("state/PartitionRestorer", "partition.checkpoint.storeReplayLimits();", "")),
   MEMORY_IS_NOT_LIMITED(
       BackpressureTest.class,
       "memoryIsLimitedWhileCommitsWait",

@@ -48,6 +48,8 @@ final class SimulatedStage {
   private final SimulatedKafka kafka;
   private final StageProcessor<?> processor;
   private final boolean startsAsStandby;
+  private final MemoryBudget memoryBudget;
+  private final int maxAttempts;
   private final List<SimulatedWorker> workers = new ArrayList<>();
   private final List<Runnable> pendingRepairs = new ArrayList<>();
   private boolean stable;
@@ -57,6 +59,18 @@ final class SimulatedStage {
    * @param startsAsStandby whether workers wait for a role, which then changes at random
    */
   SimulatedStage(SimulatedKafka kafka, int size, StageProcessor<?> processor, boolean startsWarm) {
+    this(kafka, size, processor, startsWarm, SMALL_HEAP, 2);
+  }
+
+  SimulatedStage(
+      SimulatedKafka kafka,
+      int size,
+      StageProcessor<?> processor,
+      boolean startsWarm,
+      MemoryBudget memoryBudget,
+      int maxAttempts) {
+    this.memoryBudget = memoryBudget;
+    this.maxAttempts = maxAttempts;
     this.kafka = kafka;
     this.processor = processor;
     this.startsAsStandby = startsWarm;
@@ -68,7 +82,7 @@ final class SimulatedStage {
 
   private SimulatedWorker worker(String pod, long restart) {
     var incarnation = new Incarnation("ns", "pipe", "stage", pod, restart);
-    var worker = new SimulatedWorker(kafka, incarnation, settings(), processor, SMALL_HEAP);
+    var worker = new SimulatedWorker(kafka, incarnation, settings(), processor, memoryBudget);
     if (stable) {
       worker.client.stopFaults();
     }
@@ -88,7 +102,7 @@ final class SimulatedStage {
             List.of(),
             null,
             2,
-            new OnPoison(2, SimulatedKafka.DEAD_LETTERS, OnPoison.Then.STOP),
+            new OnPoison(maxAttempts, SimulatedKafka.DEAD_LETTERS, OnPoison.Then.STOP),
             Map.of(),
             startsAsStandby),
         new Kafka(
@@ -128,7 +142,7 @@ final class SimulatedStage {
 
   private void checkMemory() {
     for (var worker : workers) {
-      if (worker.processingLoop.usedMemory() > SMALL_HEAP.records() + LARGEST_POLL) {
+      if (worker.processingLoop.usedMemory() > memoryBudget.records() + LARGEST_POLL) {
         throw new AssertionError(
             worker.incarnation + " uses " + worker.processingLoop.usedMemory() + " bytes");
       }

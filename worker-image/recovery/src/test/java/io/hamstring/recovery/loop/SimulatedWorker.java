@@ -34,6 +34,9 @@ final class SimulatedWorker implements LoopContext {
   /** Whether the producer thread does nothing. */
   boolean commitsHang;
 
+  /** Whether changelogs are not read. */
+  boolean restoresHang;
+
   int interrupts;
 
   /** How far the wall clock was set forward; negative if it was set back. */
@@ -50,6 +53,7 @@ final class SimulatedWorker implements LoopContext {
   private final ArrayDeque<Runnable> transactions = new ArrayDeque<>();
   private final List<Runnable> batches = new ArrayList<>();
   private final ArrayDeque<Runnable> requests = new ArrayDeque<>();
+  private final ArrayDeque<Runnable> hangingRestores = new ArrayDeque<>();
   private boolean inLoop;
   private boolean inTransaction;
 
@@ -185,6 +189,18 @@ final class SimulatedWorker implements LoopContext {
   @Override
   public void submitRequest(Runnable request) {
     requests.addLast(request);
+  }
+
+  @Override
+  public void submitRestore(Runnable restore) {
+    (restoresHang ? hangingRestores : requests).addLast(restore);
+  }
+
+  /** Ends {@link #restoresHang}. */
+  void resumeRestores() {
+    restoresHang = false;
+    requests.addAll(hangingRestores);
+    hangingRestores.clear();
   }
 
   @Override

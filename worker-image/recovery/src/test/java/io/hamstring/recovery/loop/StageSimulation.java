@@ -124,14 +124,13 @@ public final class StageSimulation {
     void checkState(OutputRecord output) {
       var record = output.source();
       long previous = record.offset() - 1;
-      boolean gaveUp = false;
+
       while (previous >= 0 && !isGood(record, previous)) {
-        gaveUp |= !kafka.isGap(record.partition(), previous);
+
         previous--;
       }
       var state = new String(output.key(), StandardCharsets.UTF_8);
-      boolean fresh = previous < 0 || gaveUp || record.offset() - previous > LOOK_BACK;
-      if (!state.equals(String.valueOf(previous)) && !(state.equals(NONE) && fresh)) {
+      if (!state.equals(previous < 0 ? NONE : String.valueOf(previous))) {
         throw new SimulationError("state " + state + " at " + record.id());
       }
     }

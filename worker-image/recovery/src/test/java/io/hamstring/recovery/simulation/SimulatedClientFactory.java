@@ -2,6 +2,7 @@ package io.hamstring.recovery.simulation;
 
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.names.Incarnation;
+import io.hamstring.recovery.client.ChangelogReader;
 import io.hamstring.recovery.client.ClientFactory;
 import io.hamstring.recovery.client.ConsumerClient;
 import io.hamstring.recovery.client.KafkaCallException;
@@ -133,6 +134,11 @@ public final class SimulatedClientFactory implements ClientFactory {
   public ProducerClient openProducer() {
     call();
     return new SimulatedProducer(this, kafka.transactions.init(incarnation.transactionalId()));
+  }
+
+  @Override
+  public ChangelogReader changelogReader() {
+    return new SimulatedChangelogReader(this);
   }
 
   @Override

@@ -54,6 +54,7 @@ public final class SimulatedKafka {
   int maxFetchRecords = 20;
   int pauses;
   long writeQuota;
+  int changelogReads;
   private long now;
 
   private SimulatedKafka(
@@ -82,6 +83,12 @@ public final class SimulatedKafka {
   public static SimulatedKafka empty(long seed, RebalanceProtocol rebalanceProtocol) {
     return new SimulatedKafka(
         new Random(seed), rebalanceProtocol, CommitInvariants.NONE, Faults.NONE);
+  }
+
+  /** A cluster without topics and checks, but with random failures. */
+  public static SimulatedKafka faulty(
+      long seed, RebalanceProtocol rebalanceProtocol, Faults faults) {
+    return new SimulatedKafka(new Random(seed), rebalanceProtocol, CommitInvariants.NONE, faults);
   }
 
   /**
@@ -215,6 +222,7 @@ public final class SimulatedKafka {
 
   public void delete(String topic) {
     topics.delete(topic);
+    transactions.changelogs.removeIf(record -> record.topic().equals(topic));
   }
 
   public void write(Partition partition, List<String> values) {
@@ -284,6 +292,18 @@ public final class SimulatedKafka {
   /** The committed records of a topic, in order. */
   public List<OutputRecord> outputs(String topic) {
     return transactions.outputs().stream().filter(each -> each.topic().equals(topic)).toList();
+  }
+
+  /** The committed records of a changelog's partition, in order. */
+  public List<OutputRecord> changelog(Partition partition) {
+    return transactions.changelogs.stream()
+        .filter(each -> new Partition(each.topic(), each.partition()).equals(partition))
+        .toList();
+  }
+
+  /** How often a partition of a changelog was read. */
+  public int changelogReads() {
+    return changelogReads;
   }
 
   /** The committed offset of the group, if there is one. */

@@ -3,6 +3,7 @@ package io.hamstring.recovery.simulation;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.KafkaCallException;
+import io.hamstring.recovery.partition.ChangelogUpdate;
 import io.hamstring.stage.OutputRecord;
 import io.hamstring.stage.Partition;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ final class SimulatedTransactionCoordinator {
   private final Map<Partition, Long> committedAt = new TreeMap<>();
   private final Set<String> deadLettered = new HashSet<>();
   private final CommitInvariants commitInvariants;
+  final List<OutputRecord> changelogs = new ArrayList<>();
 
   SimulatedTransactionCoordinator(CommitInvariants commitInvariants) {
     this.commitInvariants = commitInvariants;
@@ -30,6 +32,7 @@ final class SimulatedTransactionCoordinator {
   private static final class OngoingTransaction {
     final List<OutputRecord> records = new ArrayList<>();
     final Map<Partition, CommittedOffset> offsets = new TreeMap<>();
+    final List<OutputRecord> changes = new ArrayList<>();
     long since;
   }
 
@@ -66,7 +69,9 @@ final class SimulatedTransactionCoordinator {
   }
 
   void send(String id, int epoch, OutputRecord record) {
-    ongoing(id, epoch).records.add(record);
+    var transaction = ongoing(id, epoch);
+    boolean isState = record.source() instanceof ChangelogUpdate.WholePartition;
+    (isState ? transaction.changes : transaction.records).add(record);
   }
 
   void offsets(String id, int epoch, Map<Partition, CommittedOffset> offsets) {
@@ -80,6 +85,7 @@ final class SimulatedTransactionCoordinator {
     offsets.putAll(done.offsets);
     done.offsets.keySet().forEach(partition -> committedAt.put(partition, done.since));
     outputs.addAll(done.records);
+    changelogs.addAll(done.changes);
     done.records.stream()
         .filter(record -> record.topic().equals(SimulatedKafka.DEAD_LETTERS))
         .forEach(record -> deadLettered.add(record.source().id()));

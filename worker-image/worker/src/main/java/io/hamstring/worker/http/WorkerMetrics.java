@@ -1,6 +1,7 @@
 package io.hamstring.worker.http;
 
 import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.report.StateReport;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
 import io.hamstring.contract.report.WorkerReport.WorkerState;
@@ -48,6 +49,7 @@ final class WorkerMetrics {
     registerCounters();
     registerGauges();
     registerPartitionGauges();
+    registerStateMetrics();
   }
 
   String scrape() {
@@ -134,6 +136,26 @@ final class WorkerMetrics {
           "state",
           state.name().toLowerCase(Locale.ROOT));
     }
+  }
+
+  private void registerStateMetrics() {
+    gauge("state.bytes", "Memory of the state stores", ofState(StateReport::bytes));
+    gauge("state.limit.bytes", "Memory that the state stores may use", ofState(StateReport::limit));
+    gauge("state.entries", "Keys in the state stores", ofState(StateReport::entries));
+    gauge(
+        "state.restore.seconds",
+        "How long the latest assignment waited for its state stores",
+        ofState(state -> state.restoreTime().toNanos() / 1e9));
+    counter(
+        "state.evictions",
+        "Keys dropped to keep a state store below its size",
+        ofState(StateReport::evictions));
+    counter(
+        "state.losses", "State stores that could not be restored", ofState(StateReport::losses));
+  }
+
+  private static ToDoubleFunction<WorkerReport> ofState(ToDoubleFunction<StateReport> value) {
+    return r -> r.diagnostics().state() == null ? 0 : value.applyAsDouble(r.diagnostics().state());
   }
 
   private void registerPartitionGauges() {

@@ -3,6 +3,7 @@ package io.hamstring.worker.runtime;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.names.Incarnation;
 import io.hamstring.contract.report.WorkerProblem;
+import io.hamstring.recovery.client.ChangelogReader;
 import io.hamstring.recovery.client.ClientFactory;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.ConsumerClient;
@@ -65,6 +66,11 @@ record StageClientFactory(
     } catch (KafkaCallException unknown) {
       return false;
     }
+  }
+
+  @Override
+  public ChangelogReader changelogReader() {
+    return clientFactory.changelogReader();
   }
 
   @Override

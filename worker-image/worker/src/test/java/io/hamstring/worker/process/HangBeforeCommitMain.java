@@ -1,6 +1,7 @@
 package io.hamstring.worker.process;
 
 import io.hamstring.contract.settings.WorkerSettings;
+import io.hamstring.recovery.client.ChangelogReader;
 import io.hamstring.recovery.client.ClientFactory;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.ConsumerClient;
@@ -59,6 +60,11 @@ public final class HangBeforeCommitMain {
     @Override
     public ConsumerClient prepareConsumer() {
       return real.prepareConsumer();
+    }
+
+    @Override
+    public ChangelogReader changelogReader() {
+      return real.changelogReader();
     }
 
     @Override

@@ -1,0 +1,32 @@
+package io.hamstring.recovery.client;
+
+import io.hamstring.stage.Partition;
+import io.hamstring.stage.StateSnapshot;
+import java.util.function.Predicate;
+
+/**
+ * Reads the changelogs of state stores. It connects when it is first used. Used by one thread,
+ * except for {@link #close}.
+ */
+public interface ChangelogReader {
+
+  /**
+   * Checks that the worker may read and write a partition of a changelog.
+   *
+   * @return the ID of the topic
+   * @throws KafkaCallException {@code TOPIC_MISSING} or {@code NOT_AUTHORIZED} with the remedy if
+   *     it may not; another kind if the brokers do not answer
+   */
+  String check(Partition changelog);
+
+  /**
+   * Passes the committed records to {@code receiver}, until that returns false. It reads up to the
+   * high watermark, because an open transaction can hide committed records behind it.
+   *
+   * @throws KafkaCallException if it makes no progress for some seconds
+   */
+  void read(Partition changelog, Predicate<StateSnapshot.Change> receiver);
+
+  /** Releases all resources. Safe to call from any thread. */
+  void close();
+}

@@ -1,0 +1,82 @@
+package io.hamstring.recovery.partition;
+
+import io.hamstring.recovery.client.ConsumerClient;
+import io.hamstring.recovery.client.Position;
+import java.util.ArrayDeque;
+
+/**
+ * Finds the last records before the committed offset, and starts their replay. Offsets do not count
+ * records: transaction markers, aborted and compacted records leave gaps. So it reads a range, and
+ * a longer one if that had too few. Used by the loop thread only.
+ */
+public final class LookBackSearch {
+
+  /** Enough if each record has its own transaction marker. */
+  private static final int FIRST_OFFSETS_PER_RECORD = 2;
+
+  private static final int GROWTH = 4;
+
+  private final PartitionState partition;
+  private final int wanted;
+  private final long floor;
+  private final long end;
+
+  /** The offsets of the last records that were read, in ascending order. */
+  private final ArrayDeque<Long> latest = new ArrayDeque<>();
+
+  private long from;
+
+  /** Moves the consumer to the first range. */
+  public LookBackSearch(PartitionState partition, int wanted, ConsumerClient consumer) {
+    this.partition = partition;
+    this.wanted = wanted;
+    this.floor = partition.checkpoint.replayLimits().floor();
+    this.end = partition.committed().offset();
+    readFrom(end - (long) FIRST_OFFSETS_PER_RECORD * wanted, consumer);
+  }
+
+  /** Looks at the fetched records. Returns whether the replay has started. */
+  public boolean advance(ConsumerClient consumer) {
+    if (from == floor && end - floor <= wanted) {
+      partition.startReplay();
+      return true;
+    }
+    var queue = partition.queue();
+    queue.forEach(record -> note(record.offset()));
+    long first = latest.isEmpty() ? end : latest.getFirst();
+    queue.dropBefore(first);
+    if (partition.position().offset() < end) {
+      if (partition.isPaused()) {
+        // They do not fit into the memory, so the replay fetches them again.
+        queue.clear();
+      }
+      return false;
+    }
+    if (latest.size() < wanted && from > floor) {
+      readFrom(end - GROWTH * (end - from), consumer);
+      return false;
+    }
+    if (queue.isEmpty() || queue.peek().offset() != first) {
+      readFrom(first, consumer);
+    }
+    partition.startReplay();
+    return true;
+  }
+
+  private void note(long offset) {
+    if (offset < end && (latest.isEmpty() || offset > latest.getLast())) {
+      latest.addLast(offset);
+      if (latest.size() > wanted) {
+        latest.removeFirst();
+      }
+    }
+  }
+
+  private void readFrom(long offset, ConsumerClient consumer) {
+    from = Math.max(floor, offset);
+    latest.clear();
+    consumer.seek(partition.partition, Position.at(from));
+    partition.dropFetched();
+    partition.moveTo(Position.at(from));
+  }
+}

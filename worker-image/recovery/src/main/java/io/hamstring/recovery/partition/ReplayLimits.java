@@ -1,0 +1,48 @@
+package io.hamstring.recovery.partition;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The records that a look-back must leave out, because they never changed the state and may crash
+ * the process. They are stored in the offset's metadata, beside the key {@code from} that older
+ * workers read.
+ *
+ * @param floor records before this offset are not replayed
+ * @param skipped offsets of the latest records that were given up, in ascending order
+ */
+public record ReplayLimits(long floor, List<Long> skipped) {
+
+  static final ReplayLimits NONE = new ReplayLimits(0, List.of());
+
+  /** Brokers accept 4,096 characters of metadata. */
+  private static final int MAX_SKIPPED = 32;
+
+  private static final Pattern FORMAT =
+      Pattern.compile("(?:^| )replay=(\\d{1,18}(?:,\\d{1,18}){0,64})(?: |$)");
+
+  /** Reads the limits. Without them, nothing before the last poison record is known to be safe. */
+  static ReplayLimits parse(String metadata, long afterLastPoisonRecord) {
+    var found = FORMAT.matcher(metadata);
+    if (afterLastPoisonRecord == 0 || !found.find()) {
+      return new ReplayLimits(afterLastPoisonRecord, List.of());
+    }
+    var numbers = Stream.of(found.group(1).split(",")).map(Long::valueOf).toList();
+    return new ReplayLimits(numbers.get(0), numbers.subList(1, numbers.size()));
+  }
+
+  ReplayLimits skipping(long offset) {
+    var all = new ArrayList<>(skipped);
+    all.add(offset);
+    long newFloor = all.size() > MAX_SKIPPED ? all.remove(0) + 1 : floor;
+    return new ReplayLimits(newFloor, List.copyOf(all));
+  }
+
+  String encoded() {
+    var text = new StringBuilder(" replay=").append(floor);
+    skipped.forEach(offset -> text.append(',').append(offset));
+    return text.toString();
+  }
+}

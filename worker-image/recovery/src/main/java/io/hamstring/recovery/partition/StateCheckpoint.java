@@ -1,0 +1,141 @@
+package io.hamstring.recovery.partition;
+
+import io.hamstring.recovery.client.CommittedOffset;
+import io.hamstring.recovery.client.OffsetSnapshot;
+import io.hamstring.stage.Partition;
+import io.hamstring.stage.StateSnapshot;
+import java.util.Optional;
+
+/**
+ * What Kafka holds of a partition's state, so that its next owner can restore it: the content of
+ * the changelog, and a part of the offset's metadata. Used by the loop thread only.
+ */
+public final class StateCheckpoint {
+
+  private final Partition partition;
+  private boolean hadOffset;
+  private StateMark foundMark;
+  private long logStart;
+  private ReplayLimits replayLimits = ReplayLimits.NONE;
+  private boolean storesReplayLimits;
+  private String changelogTopic;
+
+  /** The content of the changelog, or null while the worker does not write to it. */
+  private StateSnapshot logged;
+
+  private boolean writing;
+  private long committedWrites;
+
+  StateCheckpoint(Partition partition) {
+    this.partition = partition;
+  }
+
+  /** Takes over what the previous owner has committed; {@code committed} is null without one. */
+  void found(CommittedOffset committed, OffsetSnapshot snapshot) {
+    logStart = snapshot.ranges().get(partition).start();
+    if (committed == null) {
+      return;
+    }
+    var topic = snapshot.topic(partition.topic());
+    var metadata = OffsetMetadata.parse(committed.metadata());
+    if (!metadata.isOfAnotherTopic(snapshot.clusterId(), topic.id())) {
+      hadOffset = committed.position().offset() > 0;
+      foundMark = StateMark.of(committed).orElse(null);
+      long afterPoison =
+          metadata.inTopic(snapshot.clusterId(), topic.id(), topic.partitions()).lookBackFrom();
+      replayLimits = ReplayLimits.parse(committed.metadata(), afterPoison);
+    }
+  }
+
+  /** Whether the group had got past the beginning of the partition. */
+  public boolean hadOffset() {
+    return hadOffset;
+  }
+
+  /** The mark of the offset that the previous owner has committed. */
+  public Optional<StateMark> foundMark() {
+    return Optional.ofNullable(foundMark);
+  }
+
+  /** Which records exist and may be replayed. */
+  public ReplayLimits replayLimits() {
+    return new ReplayLimits(Math.max(logStart, replayLimits.floor()), replayLimits.skipped());
+  }
+
+  /** Stores the limits with each offset, for a stage with a look-back. */
+  public void storeReplayLimits() {
+    storesReplayLimits = true;
+  }
+
+  /** The content of the changelog; empty while the worker does not write to it. */
+  public Optional<StateSnapshot> logged() {
+    return Optional.ofNullable(logged);
+  }
+
+  /** Lets the next transactions update a changelog that has this content now. */
+  public void startLogging(String topic, StateSnapshot content) {
+    changelogTopic = topic;
+    logged = content;
+  }
+
+  public void stopLogging() {
+    logged = null;
+  }
+
+  /** Whether the open transaction writes to the changelog. */
+  public boolean isWriting() {
+    return writing;
+  }
+
+  /** The number of transactions that have updated the changelog. */
+  public long committedWrites() {
+    return committedWrites;
+  }
+
+  public void writeStarted() {
+    writing = true;
+  }
+
+  /** Reports the end of the transaction that contained {@code update}. */
+  public void writeEnded(ChangelogUpdate update, boolean committed) {
+    writing = false;
+    if (committed && logged == update.from()) {
+      logged = update.to();
+      committedWrites++;
+    }
+  }
+
+  /** What brings the changelog to {@code state}, or null if there is nothing to write. */
+  public ChangelogUpdate updateTo(Object state) {
+    return logged != null && logged != state && state instanceof StateSnapshot snapshot
+        ? new ChangelogUpdate(partition, changelogTopic, logged, snapshot)
+        : null;
+  }
+
+  /**
+   * Adds the metadata that belongs to {@code state}.
+   *
+   * @param state null while it is not restored; the previous owner's mark then stays
+   * @param givenUp offset of a record that is passed without changing the state, or -1
+   */
+  CommittedOffset describe(CommittedOffset offset, Object state, long givenUp) {
+    var mark = foundMark;
+    if (state instanceof StateSnapshot snapshot) {
+      mark = new StateMark(offset.position().offset(), snapshot.totals().checksum());
+    }
+    var text = mark == null || mark.offset() != offset.position().offset() ? "" : mark.encoded();
+    if (storesReplayLimits) {
+      text += (givenUp < 0 ? replayLimits : replayLimits.skipping(givenUp)).encoded();
+    }
+    return text.isEmpty()
+        ? offset
+        : new CommittedOffset(offset.position(), (offset.metadata() + text).strip());
+  }
+
+  public void offsetCommitted(CommittedOffset offset) {
+    if (storesReplayLimits) {
+      var text = offset.metadata();
+      replayLimits = ReplayLimits.parse(text, OffsetMetadata.parse(text).lookBackFrom());
+    }
+  }
+}

@@ -1,0 +1,19 @@
+package io.hamstring.recovery.state;
+
+import io.hamstring.recovery.partition.PartitionState;
+
+/**
+ * The committed state of a partition that was taken away. The worker continues with it if it gets
+ * the partition back at the same offset.
+ *
+ * @param changelogId ID of the changelog topic that has exactly this content, or null
+ * @param since monotonic time
+ */
+record KeptState(Object state, String topicId, long offset, String changelogId, long since) {
+
+  boolean belongsTo(PartitionState partition) {
+    return offset == partition.stateOffset()
+        && topicId.equals(partition.crashTracker.topicId())
+        && partition.checkpoint.foundMark().map(mark -> mark.matches(state)).orElse(true);
+  }
+}

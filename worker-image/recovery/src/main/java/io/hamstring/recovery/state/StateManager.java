@@ -1,0 +1,260 @@
+package io.hamstring.recovery.state;
+
+import io.hamstring.contract.names.ChangelogTopics;
+import io.hamstring.contract.report.StateReport;
+import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.WorkerReport.PartitionWait;
+import io.hamstring.contract.settings.WorkerSettings;
+import io.hamstring.recovery.client.ChangelogReader;
+import io.hamstring.recovery.client.ClientFactory;
+import io.hamstring.recovery.client.ConsumerClient;
+import io.hamstring.recovery.context.LoopContext;
+import io.hamstring.recovery.context.WorkerEvent;
+import io.hamstring.recovery.partition.AssignedPartitions;
+import io.hamstring.recovery.partition.PartitionState;
+import io.hamstring.stage.Partition;
+import io.hamstring.stage.StageProcessor;
+import io.hamstring.stage.StateSnapshot;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * Restores the state of assigned partitions and keeps all stores within their memory. Changelogs
+ * are read one at a time on another thread, while the other partitions continue. Used by the loop
+ * thread only.
+ */
+public final class StateManager {
+
+  /** How long a member of the group keeps the state of a partition that another one has. */
+  private static final Duration KEEP_TIME = Duration.ofMinutes(2);
+
+  private final WorkerSettings.Stage stage;
+  private final int lookBack;
+  private final LoopContext context;
+  private final AssignedPartitions partitions;
+  private final StateReporter reporter;
+
+  /** Null if the stage has no store. */
+  private final ChangelogReader reader;
+
+  private final Map<Partition, Assigned> assigned = new TreeMap<>();
+  private final Map<Partition, KeptState> kept = new TreeMap<>();
+  private long knownEpoch;
+  private boolean reading;
+
+  /** Creates the manager without connecting to Kafka. */
+  public StateManager(
+      WorkerSettings.Stage stage,
+      StageProcessor<?> processor,
+      LoopContext context,
+      ClientFactory clients,
+      AssignedPartitions partitions,
+      Consumer<WorkerEvent> events) {
+    this.stage = stage;
+    this.lookBack = processor.lookBack();
+    this.context = context;
+    this.partitions = partitions;
+    this.reporter = new StateReporter(context, events);
+    this.reader =
+        processor.initialState() instanceof StateSnapshot ? clients.changelogReader() : null;
+  }
+
+  private final class Assigned {
+    private final PartitionState partition;
+    private final PartitionRestorer restorer;
+    private final PartitionChangelog changelog;
+    private PartitionWait memoryWait;
+
+    /** The free memory with which it is tried again; 0 if it does not wait. */
+    private long neededBytes;
+
+    Assigned(PartitionState partition, long now) {
+      this.partition = partition;
+      this.restorer =
+          new PartitionRestorer(
+              partition, kept.remove(partition.partition), lookBack, reporter, now);
+      var topic = ChangelogTopics.name(stage.group(), partition.partition.topic());
+      this.changelog =
+          new PartitionChangelog(partition, topic, lookBack > 0, restorer, reporter, now);
+    }
+
+    void updateWait() {
+      var ofChangelog = changelog.stopsPartition() ? changelog.problem().orElse(null) : null;
+      partition.setStateWait(neededBytes > 0 ? memoryWait : ofChangelog);
+    }
+  }
+
+  /** Notes which partitions came and went. Must be called after each poll. */
+  public void followAssignment() {
+    if (knownEpoch == partitions.latestEpoch()) {
+      return;
+    }
+    knownEpoch = partitions.latestEpoch();
+    long now = context.nanos();
+    for (var gone : assigned.values().stream().filter(one -> !isCurrent(one)).toList()) {
+      assigned.remove(gone.partition.partition);
+      stateToKeep(gone, now).ifPresent(state -> kept.put(gone.partition.partition, state));
+    }
+    for (var partition : partitions.all()) {
+      assigned.computeIfAbsent(partition.partition, name -> new Assigned(partition, now));
+    }
+  }
+
+  private boolean isCurrent(Assigned one) {
+    return partitions.find(one.partition.partition, one.partition.epoch).isPresent();
+  }
+
+  private static Optional<KeptState> stateToKeep(Assigned gone, long now) {
+    var partition = gone.partition;
+    if (!partition.hasState()) {
+      return gone.restorer.kept();
+    }
+    return Optional.of(
+        new KeptState(
+            partition.committedStageState(),
+            partition.crashTracker.topicId(),
+            partition.stateOffset(),
+            gone.changelog.idIfUpToDate(),
+            now));
+  }
+
+  /** Continues all restores. Must be called before batches start. */
+  public void advance(ConsumerClient consumer) {
+    long now = context.nanos();
+    if (!assigned.isEmpty()) {
+      kept.values().removeIf(state -> now - state.since() > KEEP_TIME.toNanos());
+    }
+    for (var one : assigned.values()) {
+      if (reader == null && one.restorer.needsSource()) {
+        one.restorer.restoreWithoutStore();
+      }
+      one.restorer.advance(consumer);
+      if (one.neededBytes > 0) {
+        kept.clear();
+        one.neededBytes = freeBytes() >= one.neededBytes ? 0 : one.neededBytes;
+        one.updateWait();
+      }
+    }
+    if (reader != null && !reading) {
+      assigned.values().stream()
+          .filter(one -> one.neededBytes == 0 && one.changelog.isDue(now))
+          .min(Comparator.comparingLong(one -> one.changelog.nextRequestAt() - now))
+          .ifPresent(this::readChangelog);
+    }
+  }
+
+  private void readChangelog(Assigned one) {
+    reading = true;
+    long free = freeBytes();
+    var request =
+        one.changelog.request(one.changelog.loadsState() ? free : context.memoryBudget().state());
+    context.restore(
+        () -> request.send(reader),
+        (response, failure) -> {
+          reading = false;
+          if (!isCurrent(one)) {
+            return;
+          }
+          if (failure != null) {
+            one.changelog.failed(failure, context.nanos());
+          } else if (response.isTooLarge()) {
+            waitForMemory(one, free);
+          } else {
+            one.changelog.received(request, response, context.nanos());
+          }
+          one.updateWait();
+        });
+  }
+
+  /** The state for the partition's next batch. A store may grow by a share of the free memory. */
+  public Object stateForBatch(PartitionState partition) {
+    if (partition.stageState() instanceof StateSnapshot store) {
+      int parallelBatches = Math.max(1, Math.min(stage.concurrency(), assigned.size()));
+      return store.limitedTo(store.totals().bytes() + freeBytes() / parallelBatches);
+    }
+    return partition.stageState();
+  }
+
+  /** Stops a partition whose store cannot grow, until more memory is free. */
+  public void limitReached(PartitionState partition) {
+    var one = assigned.get(partition.partition);
+    waitForMemory(one, freeBytes());
+    one.updateWait();
+  }
+
+  private void waitForMemory(Assigned one, long tooFewBytes) {
+    if (!kept.isEmpty()) {
+      kept.clear();
+      return;
+    }
+    long limit = context.memoryBudget().state();
+    // Each attempt repeats the stage's calls, so a few more free bytes are not enough.
+    one.neededBytes = tooFewBytes + Math.max(1, limit / 64);
+    var detail =
+        "the state needs more than the %d MiB that this worker has for it, a quarter of its heap; give the worker more memory, or add workers"
+            .formatted(limit >> 20);
+    one.memoryWait =
+        reporter.problem(one.partition, WaitCause.STATE_MEMORY, detail, one.memoryWait);
+  }
+
+  /** Handles a changelog record that Kafka rejected. Returns whether the partition has to wait. */
+  boolean changelogRejected(PartitionState partition, String reason) {
+    var one = assigned.get(partition.partition);
+    if (one == null || one.partition != partition) {
+      return false;
+    }
+    one.changelog.rejected(reason, context.nanos());
+    one.updateWait();
+    return one.changelog.stopsPartition();
+  }
+
+  /** The memory of all stores, including those that are only kept. */
+  public long usedBytes() {
+    if (reader == null) {
+      return 0;
+    }
+    long used = 0;
+    for (var one : assigned.values()) {
+      used +=
+          totals(one.restorer.kept().map(KeptState::state).orElse(one.partition.stageState()))
+              .bytes();
+    }
+    for (var state : kept.values()) {
+      used += totals(state.state()).bytes();
+    }
+    return used;
+  }
+
+  private long freeBytes() {
+    return Math.max(0, context.memoryBudget().state() - usedBytes());
+  }
+
+  private static StateSnapshot.Totals totals(Object state) {
+    return (state instanceof StateSnapshot store ? store : StateSnapshot.EMPTY).totals();
+  }
+
+  /** Null if the stage has no store. */
+  public StateReport report() {
+    if (reader == null) {
+      return null;
+    }
+    long entries =
+        assigned.values().stream()
+            .mapToLong(one -> totals(one.partition.committedStageState()).entries())
+            .sum();
+    var problem =
+        assigned.values().stream().flatMap(one -> one.changelog.problem().stream()).findFirst();
+    return reporter.report(usedBytes(), entries, problem.map(PartitionWait::detail).orElse(null));
+  }
+
+  /** Closes the connections for reading changelogs. */
+  public void close() {
+    if (reader != null) {
+      reader.close();
+    }
+  }
+}

@@ -1,0 +1,66 @@
+package io.hamstring.recovery.state;
+
+import io.hamstring.contract.report.StateReport;
+import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.WorkerReport.PartitionWait;
+import io.hamstring.recovery.context.LoopContext;
+import io.hamstring.recovery.context.WorkerEvent;
+import io.hamstring.recovery.partition.PartitionState;
+import io.hamstring.stage.Partition;
+import java.time.Duration;
+import java.util.function.Consumer;
+
+/** Counts and logs what happens to the state stores of a worker. Used by the loop thread only. */
+final class StateReporter {
+
+  private final LoopContext context;
+  private final Consumer<WorkerEvent> events;
+  private long evictions;
+  private Duration restoreTime = Duration.ZERO;
+  private long losses;
+  private StateReport.Loss lastLoss;
+
+  StateReporter(LoopContext context, Consumer<WorkerEvent> events) {
+    this.context = context;
+    this.events = events;
+  }
+
+  void evicted(long keys) {
+    evictions += keys;
+  }
+
+  void restored(long assignedAt) {
+    restoreTime = Duration.ofNanos(context.nanos() - assignedAt);
+  }
+
+  void lost(Partition partition, boolean wasStored, String detail) {
+    losses++;
+    lastLoss =
+        new StateReport.Loss(
+            partition.topic(), partition.number(), wasStored, detail, context.now());
+    events.accept(new WorkerEvent.StateLost(lastLoss));
+  }
+
+  /** Logs a problem, unless it is the same as {@code previous}, which may be null. */
+  PartitionWait problem(
+      PartitionState partition, WaitCause cause, String detail, PartitionWait previous) {
+    if (previous != null && previous.detail().equals(detail)) {
+      return previous;
+    }
+    events.accept(new WorkerEvent.StateProblem(partition.partition, detail));
+    var since = previous == null ? context.now() : previous.since();
+    return PartitionWait.of(cause, partition.stateOffset(), detail, since);
+  }
+
+  StateReport report(long bytes, long entries, String changelogProblem) {
+    return new StateReport(
+        bytes,
+        context.memoryBudget().state(),
+        entries,
+        evictions,
+        restoreTime,
+        changelogProblem,
+        losses,
+        lastLoss);
+  }
+}

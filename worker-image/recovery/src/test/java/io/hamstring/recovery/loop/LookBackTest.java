@@ -1,0 +1,101 @@
+package io.hamstring.recovery.loop;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hamstring.recovery.client.CommittedOffset;
+import io.hamstring.recovery.client.Position;
+import io.hamstring.stage.Batch;
+import io.hamstring.stage.Result;
+import io.hamstring.stage.StageProcessor;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A stage without a store counts its records, and rebuilds the count from earlier ones. */
+class LookBackTest {
+
+  private record Counter(int lookBack) implements StageProcessor<Integer> {
+
+    @Override
+    public Integer initialState() {
+      return 0;
+    }
+
+    @Override
+    public Result<Integer> process(Batch batch, Integer state) {
+      var result = new Result.Builder();
+      var count = state;
+      for (var record : batch.records()) {
+        if ("reject".equals(record.text())) {
+          result.reject(record, "bad record");
+        } else {
+          count++;
+          result.output(Scenario.OUT, null, count.toString().getBytes(UTF_8), record);
+        }
+      }
+      return result.build(count);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {10, 1_200})
+  void countsRecordsAndNotMarkersOrAbortedRecords(int lookBack) {
+    var scenario = Scenario.of(new Counter(lookBack), "first");
+    var partition = Scenario.partition(0);
+    for (int i = 0; i < 3 * lookBack; i++) {
+      scenario.kafka.endWrite(
+          partition, scenario.kafka.beginWrite(partition, List.of("a")), i % 2 == 0);
+    }
+
+    assertThat(nextCountAfterRestart(scenario)).isEqualTo(lookBack + 1);
+  }
+
+  @Test
+  void rejectedRecordDoesNotCutItOff() {
+    var scenario = Scenario.of(new Counter(10), "a", "a", "a", "reject", "a");
+
+    assertThat(nextCountAfterRestart(scenario)).isEqualTo(5);
+  }
+
+  @Test
+  void stopsAtThePoisonRecordOfAnOlderWorker() {
+    var scenario = Scenario.of(new Counter(10), "a", "a", "crashed", "a");
+    scenario.kafka.setOffset(Scenario.partition(0), new CommittedOffset(Position.at(4), "from=3"));
+
+    assertThat(nextCountAfterRestart(scenario)).isEqualTo(2);
+  }
+
+  @Test
+  void workerThatJoinsAgainKeepsItsState() {
+    var scenario =
+        Scenario.of(new Counter(10), Collections.nCopies(100, "a").toArray(String[]::new));
+    var worker = scenario.start("pod");
+    scenario.runUntilNoLag();
+    scenario.runFor(Duration.ofSeconds(1));
+    long epoch = worker.processingLoop.report().assignmentEpoch();
+    worker.client.hasReleasedPartitions = true;
+    scenario.runUntil(() -> worker.processingLoop.report().assignmentEpoch() > epoch);
+    worker.client.hasReleasedPartitions = false;
+
+    assertThat(nextCount(scenario)).isEqualTo(101);
+  }
+
+  private static int nextCountAfterRestart(Scenario scenario) {
+    scenario.start("pod");
+    scenario.runUntilNoLag();
+    scenario.workers.clear();
+    scenario.start("pod", 2);
+    return nextCount(scenario);
+  }
+
+  private static int nextCount(Scenario scenario) {
+    scenario.write(0, "a");
+    scenario.runUntilNoLag();
+    var outputs = scenario.outputs();
+    return Integer.parseInt(outputs.get(outputs.size() - 1));
+  }
+}

@@ -1,0 +1,301 @@
+package io.hamstring.recovery.loop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hamstring.contract.report.StateReport;
+import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.WorkerReport.PartitionWait;
+import io.hamstring.recovery.client.CommittedOffset;
+import io.hamstring.recovery.client.MemoryBudget;
+import io.hamstring.recovery.client.Position;
+import io.hamstring.stage.Partition;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What becomes of a state store when its worker, its topics or its offsets change. */
+class StateRestoreTest {
+
+  private static final String CHANGELOG = "group-changelog-in";
+  private static final Partition FIRST = Scenario.partition(0);
+
+  private Scenario scenario;
+  private SimulatedWorker worker;
+
+  @Test
+  void nextOwnerContinuesTheCounts() {
+    start(0);
+    process("a", "b", "a", "-b", "throw", "reject");
+    restart();
+
+    assertThat(process("a", "b")).containsExactly("a=3", "b=1");
+    assertThat(report().losses()).isZero();
+    assertThat(report().entries()).isEqualTo(2);
+    assertThat(report().restoreTime()).isPositive();
+  }
+
+  @Test
+  void transactionWritesOnlyTheLastValueOfAKey() {
+    start(0);
+    process(Collections.nCopies(500, "a").toArray(String[]::new));
+
+    long writes =
+        scenario.kafka.changelog(new Partition(CHANGELOG, 0)).stream()
+            .filter(record -> record.key()[0] == 'k')
+            .count();
+    scenario.runFor(Duration.ofSeconds(1));
+    assertThat(writes).isBetween(1L, worker.processingLoop.report().counters().commits());
+  }
+
+  @Test
+  void workerThatGetsItsPartitionBackDoesNotReadTheChangelog() {
+    start(0);
+    process("a");
+    scenario.runFor(Duration.ofSeconds(1));
+    int reads = scenario.kafka.changelogReads();
+    scenario.kafka.removeStaticMember(worker.incarnation.instanceId());
+
+    assertThat(process("a")).containsExactly("a=2");
+    assertThat(scenario.kafka.changelogReads()).isEqualTo(reads);
+  }
+
+  @Test
+  void otherPartitionsContinueDuringARestore() {
+    start(0);
+    process("a");
+    worker.restoresHang = true;
+    scenario.kafka.addPartitions(CHANGELOG, 2);
+    scenario.kafka.addPartitions(Scenario.IN, 2);
+    scenario.write(1, "b");
+    scenario.runFor(Duration.ofSeconds(5));
+    scenario.write(0, "a");
+    scenario.runFor(Duration.ofSeconds(5));
+    assertThat(scenario.outputs()).containsExactly("a=1", "a=2");
+
+    worker.resumeRestores();
+    assertThat(process()).containsExactly("b=1");
+  }
+
+  @Test
+  void addedPartitionWaitsForItsPartOfTheChangelog() {
+    start(0);
+    scenario.kafka.addPartitions(Scenario.IN, 2);
+    scenario.write(0, "a");
+    scenario.write(1, "b");
+    awaitWait(1, WaitCause.STATE_CHANGELOG);
+    assertThat(scenario.outputs()).containsExactly("a=1");
+
+    scenario.kafka.addPartitions(CHANGELOG, 2);
+    assertThat(process()).containsExactly("b=1");
+    assertThat(report().changelogProblem()).isNull();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void offsetThatWasResetStartsEmptyAndClearsTheChangelog(boolean keepsMetadata) {
+    start(0);
+    process("old", "a", "a");
+    var metadata = keepsMetadata ? scenario.kafka.offset(FIRST).orElseThrow().metadata() : "";
+    scenario.kafka.setOffset(FIRST, new CommittedOffset(Position.at(1), metadata));
+    restart();
+    assertThat(process()).containsExactly("a=1", "a=2");
+    assertThat(report().lastLoss().wasStored()).isFalse();
+    assertThat(report().lastLoss().detail()).contains("starts empty at offset 1");
+
+    restart();
+    assertThat(process("a", "old")).containsExactly("a=3", "old=1");
+  }
+
+  @Test
+  void recreatedInputStartsEmpty() {
+    start(0);
+    process("a", "a");
+    scenario.kafka.recreateTopic(Scenario.IN);
+    scenario.runFor(Duration.ofMinutes(2));
+
+    assertThat(process("a")).containsExactly("a=1");
+    assertThat(report().losses()).isOne();
+  }
+
+  @Test
+  void runningWorkerWritesADeletedChangelogAgain() {
+    start(0);
+    process("a", "b");
+    recreateChangelog();
+    process("b");
+    scenario.runFor(Duration.ofMinutes(1));
+    restart();
+
+    assertThat(process("a", "b")).containsExactly("a=2", "b=3");
+  }
+
+  @Test
+  void stateSurvivesAWriteToAMissingChangelog() {
+    start(0);
+    process("a", "b");
+    scenario.kafka.delete(CHANGELOG);
+    scenario.write(0, "a");
+    awaitWait(0, WaitCause.STATE_CHANGELOG);
+    recreateChangelog();
+    assertThat(process()).containsExactly("a=2");
+
+    restart();
+    assertThat(process("b")).containsExactly("b=2");
+  }
+
+  @Test
+  void changelogThatLostItsContentIsReported() {
+    start(0);
+    process("a");
+    recreateChangelog();
+    restart();
+
+    assertThat(process("a")).containsExactly("a=1");
+    assertThat(report().lastLoss().wasStored()).isTrue();
+  }
+
+  @Test
+  void offsetOfAnOlderWorkerIsFilledByTheLookBack() {
+    start(2);
+    process("a");
+    scenario.write(0, "a", "a", "a");
+    scenario.kafka.setOffset(FIRST, new CommittedOffset(Position.at(4), "of=1"));
+    restart();
+    assertThat(process("a", "a")).containsExactly("a=3", "a=4");
+    assertThat(report().lastLoss().detail()).contains("from up to 2 earlier records");
+
+    restart();
+    assertThat(process("a")).containsExactly("a=5");
+  }
+
+  @Test
+  void stageWithALookBackRunsWithoutChangelogAndUsesItWhenItAppears() {
+    start(2);
+    scenario.kafka.delete(CHANGELOG);
+    process("a", "a", "a", "a");
+    assertThat(report().changelogProblem()).contains(CHANGELOG);
+    restart();
+    assertThat(process("a", "a")).containsExactly("a=3", "a=4");
+
+    recreateChangelog();
+    scenario.runFor(Duration.ofSeconds(10));
+    assertThat(report().changelogProblem()).isNull();
+    restart();
+    assertThat(process("a")).containsExactly("a=5");
+  }
+
+  @Test
+  void restoreWaitsForTheOpenTransactionOfADeadOwner() {
+    start(0);
+    process("a");
+    int reads = scenario.kafka.changelogReads();
+    scenario.kafka.beginOffsetCommit(FIRST);
+    restart();
+    scenario.runFor(Duration.ofSeconds(10));
+    assertThat(scenario.kafka.changelogReads()).isEqualTo(reads);
+
+    assertThat(process("a")).containsExactly("a=2");
+  }
+
+  @Test
+  void rejectedChangelogRecordIsNotTheFaultOfTheInput() {
+    start(0);
+    addSecondPartition();
+    scenario.write(0, "+20000", "a");
+    scenario.write(1, "b");
+    assertThat(awaitWait(0, WaitCause.STATE_CHANGELOG)).contains("max.message.bytes");
+    assertThat(scenario.outputs()).containsExactly("b=1");
+
+    scenario.kafka.rejectOutputs(record -> false);
+    assertThat(process()).containsExactly("a=1");
+    assertThat(scenario.texts(Scenario.DEAD)).isEmpty();
+    assertThat(report().changelogProblem()).isNull();
+  }
+
+  @Test
+  void storeAtTheLimitWaitsForMemory() {
+    start(0);
+    addSecondPartition();
+    restartWithHeap(80_000);
+    scenario.write(0, "a", "+6000", "+6000", "+6000", "+6000", "a");
+    assertThat(awaitWait(0, WaitCause.STATE_MEMORY)).contains("more memory");
+    scenario.write(1, "b");
+    scenario.runUntil(() -> scenario.outputs().contains("b=1"));
+    assertThat(report().bytes()).isBetween(1L, report().limit());
+
+    restartWithHeap(800_000);
+    assertThat(process()).containsExactly("a=2");
+    assertThat(scenario.texts(Scenario.DEAD)).isEmpty();
+  }
+
+  @Test
+  void storeThatDoesNotFitIsNotRestoredAndNotLost() {
+    start(0);
+    process("a", "+9000", "+9000", "+9000");
+    restartWithHeap(80_000);
+    awaitWait(0, WaitCause.STATE_MEMORY);
+    worker.processingLoop.stop();
+    scenario.runUntil(worker.processingLoop::isStopped);
+
+    restartWithHeap(800_000);
+    assertThat(process("a")).containsExactly("a=2");
+  }
+
+  @Test
+  void evictionsAreCounted() {
+    start(0);
+
+    assertThat(process("a", "~a", "~unknown", "a")).containsExactly("a=1", "a=1");
+    assertThat(report().evictions()).isOne();
+  }
+
+  private void start(int lookBack) {
+    scenario = Scenario.of(new CountingProcessor(lookBack, false), new String[0]);
+    recreateChangelog();
+    worker = scenario.start("pod");
+  }
+
+  private void recreateChangelog() {
+    scenario.kafka.delete(CHANGELOG);
+    scenario.kafka.create(CHANGELOG, 1, 10_000);
+  }
+
+  private void addSecondPartition() {
+    scenario.kafka.addPartitions(CHANGELOG, 2);
+    scenario.kafka.addPartitions(Scenario.IN, 2);
+  }
+
+  /** Kills the worker and starts the pod's next one. */
+  private void restart() {
+    scenario.workers.clear();
+    worker = scenario.start("pod", worker.client.incarnation().restart() + 1);
+  }
+
+  private void restartWithHeap(long bytes) {
+    scenario.memoryBudget = new MemoryBudget(bytes);
+    restart();
+  }
+
+  /** Writes to the first partition, and returns the new outputs. */
+  private List<String> process(String... values) {
+    int before = scenario.outputs().size();
+    scenario.write(0, values);
+    scenario.runUntilNoLag();
+    return scenario.outputs().stream().skip(before).toList();
+  }
+
+  private String awaitWait(int partition, WaitCause cause) {
+    scenario.runFor(Duration.ofSeconds(50));
+    var wait = worker.processingLoop.report().partitions().get(partition).waiting();
+    assertThat(wait).extracting(PartitionWait::cause).isEqualTo(cause);
+    return wait.detail();
+  }
+
+  private StateReport report() {
+    scenario.runFor(Duration.ofSeconds(1));
+    return worker.processingLoop.report().diagnostics().state();
+  }
+}
