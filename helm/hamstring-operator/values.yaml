@@ -28,6 +28,15 @@ worker:
     digest: ""
     # Default: Kubernetes decides.
     pullPolicy: ""
+  # Without restrictions, whoever may create a pipeline can run any container with any ServiceAccount and volume in its namespace.
+  restrictions:
+    # Refuses pipelines with host volumes or ports, weaker security settings, annotations of the ServiceAccount, or images and
+    # ServiceAccounts that are not listed here.
+    enabled: false
+    # Images that a pipeline may name. An entry that ends with * is a prefix: registry.example/team/*.
+    allowedImages: []
+    # ServiceAccounts that a pipeline may name: namespace/name, or a name for all namespaces.
+    allowedServiceAccounts: []
 
 # Secrets for pulling the images of the operator and the workers, as a list of {name}.
 # For the workers, they must exist in the namespace of each pipeline.
@@ -100,8 +109,11 @@ javaOptions: []
 
 kafka:
   # Addresses from which the operator may get access tokens: each spec.kafka.authentication.tokenEndpointUrl that pipelines
-  # use, or file:// and the path of a token in the operator's pod. Workers need no entry here.
+  # use. Workers need no entry here. Any pipeline can send a file:// entry to any address, so use tokenFiles for files.
   allowedTokenUrls: []
+  # Token files in the operator's pod, with the namespaces whose pipelines may use each, and the brokers that may receive it:
+  # [{path: /run/kafka/token, namespaces: [security], bootstrapServers: ["kafka.shared.svc:9093"]}]
+  tokenFiles: []
 
 resources:
   requests: {cpu: 100m, memory: 384Mi}

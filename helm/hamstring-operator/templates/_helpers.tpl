@@ -122,7 +122,7 @@ annotations:
 {{- /* JVM options that let the operator's Kafka clients get access tokens; Kafka 4 refuses all other URLs and files. */ -}}
 {{- define "hamstring.tokenOptions" -}}
 {{- $options := list }}
-{{- with .Values.kafka.allowedTokenUrls }}
+{{- with concat (default list .Values.kafka.allowedTokenUrls) (include "hamstring.boundTokenUrls" . | fromJsonArray) | uniq }}
 {{- $options = append $options (print "-Dorg.apache.kafka.sasl.oauthbearer.allowed.urls=" (join "," .)) }}
 {{- $files := list }}
 {{- range . }}
@@ -133,4 +133,10 @@ annotations:
 {{- end }}
 {{- end }}
 {{- toJson $options }}
+{{- end }}
+
+{{- define "hamstring.boundTokenUrls" -}}
+{{- $urls := list }}
+{{- range .Values.kafka.tokenFiles }}{{ $urls = append $urls (print "file://" .path) }}{{ end }}
+{{- toJson $urls }}
 {{- end }}

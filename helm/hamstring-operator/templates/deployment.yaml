@@ -1,4 +1,7 @@
 {{- $selector := include "hamstring.selector" . }}
+{{- $extraEnv := include "hamstring.extraEnv" . | fromJsonArray }}
+{{- $extraNames := list }}
+{{- range $extraEnv }}{{ $extraNames = append $extraNames .name }}{{ end }}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -78,7 +81,7 @@ spec:
               value: {{ uniq . | join "," | quote }}
             {{- end }}
             - name: HAMSTRING_POLL_INTERVAL
-              value: {{ .Values.pollInterval | quote }}
+              value: {{ include "hamstring.pollInterval" . | quote }}
             - name: HAMSTRING_HTTP_PORT
               value: {{ int .Values.httpPort | quote }}
             {{- if .Values.statusPage.enabled }}
@@ -99,10 +102,23 @@ spec:
             - name: HAMSTRING_WEBHOOK_CONFIGURATION
               value: {{ include "hamstring.clusterName" . }}-webhook
             {{- end }}
+            {{- with .Values.kafka.tokenFiles }}
+            - name: HAMSTRING_TOKEN_FILES
+              value: {{ toJson . | quote }}
+            {{- end }}
+            {{- if (.Values.worker.restrictions).enabled }}
+            - name: HAMSTRING_WORKER_RESTRICTIONS
+              value: {{ toJson .Values.worker.restrictions | quote }}
+            {{- end }}
+            {{- /* Server-side apply refuses two variables with the same name. */}}
+            {{- if not (has "HAMSTRING_LOG_LEVEL" $extraNames) }}
             - name: HAMSTRING_LOG_LEVEL
               value: {{ .Values.log.level }}
+            {{- end }}
+            {{- if not (has "HAMSTRING_LOG_FORMAT" $extraNames) }}
             - name: HAMSTRING_LOG_FORMAT
               value: {{ .Values.log.format }}
+            {{- end }}
             - name: HAMSTRING_POD_NAME
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
             - name: HAMSTRING_POD_NAMESPACE
@@ -111,7 +127,7 @@ spec:
             - name: JDK_JAVA_OPTIONS
               value: {{ join " " . | quote }}
             {{- end }}
-            {{- with .Values.extraEnv }}
+            {{- with $extraEnv }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
           ports:

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Renders the operator's chart with Helm 3. */
@@ -168,5 +169,28 @@ final class Chart {
     } catch (JsonProcessingException impossible) {
       throw new UncheckedIOException(impossible);
     }
+  }
+
+  /** The environment variables of the operator: each value, or the JSON of its source. */
+  static Map<String, String> variables(String rendered) {
+    return findOnly(rendered, "Deployment")
+        .at("/spec/template/spec/containers/0/env")
+        .valueStream()
+        .collect(
+            Collectors.toMap(
+                variable -> variable.get("name").asText(),
+                variable ->
+                    variable.has("value")
+                        ? variable.get("value").textValue()
+                        : variable.get("valueFrom").toString()));
+  }
+
+  /** Renders the notes that Helm prints after an installation. */
+  static String notes(String values) throws IOException {
+    var chart = copy((file, text) -> text);
+    Files.writeString(
+        chart.resolve("templates/notes.yaml"),
+        "kind: Notes\ntext: {{ include (print .Template.BasePath \"/NOTES.txt\") . | toJson }}");
+    return findOnly(render(chart, values), "Notes").get("text").asText();
   }
 }

@@ -289,9 +289,6 @@ class ChartTest {
 
   @Test
   void chartContainsTheGeneratedCrd() throws IOException {
-    if (Boolean.getBoolean("hamstring.renew")) {
-      Files.copy(CRD, CHART_CRD, java.nio.file.StandardCopyOption.REPLACE_EXISTING);
-    }
     assertThat(Files.readString(CHART_CRD))
         .as("the chart's copy of crds/; update it with -Dhamstring.renew=true")
         .isEqualTo(Files.readString(CRD));

@@ -118,10 +118,10 @@ abstract class CrdContract {
 
   @Test
   void statusIsWrittenOnlyThroughItsSubresource() {
-    create("");
+    var initial = create("").getStatus();
 
     edit("{\"status\":{\"observedGeneration\":7}}");
-    assertThat(pipeline().getStatus()).isNull();
+    assertThat(pipeline().getStatus()).usingRecursiveComparison().isEqualTo(initial);
 
     pipelines()
         .inNamespace(namespace)

@@ -3,8 +3,10 @@ package io.hamstring.e2e.chart;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.hamstring.localrun.apiserver.LocalApiServer;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 
 /** Runs the tests with the API server of the local run. */
+@Tag("slow")
 class LocalApiServerContractTest extends ApiServerContract {
 
   private final LocalApiServer server = LocalApiServer.start();
