@@ -5,11 +5,12 @@ conditions:
   - {condition: NotAuthorized, severity: critical, for: 1m, summary: the operator or the workers lack permissions in Kafka}
   - {condition: Misconfigured, severity: critical, for: 1m, summary: a Kafka client or broker rejects a setting}
   - {condition: TopicMissing, severity: critical, for: 1m, summary: a topic does not exist}
-  - {condition: IdentityConflict, severity: critical, for: 1m, summary: another pipeline or process uses the same names, groups, topics or member ids}
-  - {condition: DataLoss, severity: critical, for: 0m, summary: records were deleted before they were read}
+  - {condition: IdentityConflict, severity: critical, for: 1m, summary: "another pipeline or process uses the same names, groups, topics or member ids"}
+  - {condition: DataLoss, severity: critical, for: 0m, summary: offsets or unread records were deleted}
   - {condition: SinkUnavailable, severity: warning, for: 1m, summary: ClickHouse does not accept the monitoring rows}
-  - {condition: ProcessorUnavailable, severity: critical, for: 1m, summary: "a sidecar, webhook or file of a stage does not work"}
+  - {condition: ProcessorUnavailable, severity: critical, for: 1m, summary: a stage or something that it needs does not work}
   - {condition: WorkersNotReady, severity: warning, for: 1m, summary: workers do not start or do not work}
+  - {condition: WritesDelayed, severity: warning, for: 5m, summary: a quota or missing replicas delay the writes of workers}
   - {condition: InputWithoutOutput, severity: critical, for: 1m, summary: records wait and nothing is committed}
   - {condition: RepeatedMembershipLoss, severity: warning, for: 1m, summary: workers lose their group membership repeatedly}
   - {condition: MaxPollExceeded, severity: warning, for: 1m, summary: a worker did not poll Kafka within maxPollInterval}
@@ -18,6 +19,7 @@ conditions:
   - {condition: GhostMember, severity: warning, for: 1m, summary: a consumer group has a member that is no live worker}
   - {condition: BlockedByTransaction, severity: critical, for: 1m, summary: an open transaction blocks consumers}
   - {condition: DeadLetterUnavailable, severity: critical, for: 1m, summary: the dead-letter topic is missing or rejects records}
+  - {condition: RetentionRisk, severity: warning, for: 1m, summary: Kafka will soon delete offsets or unread records}
   - {condition: PoisonRecords, severity: warning, for: 1m, summary: records cannot be processed}
   - {condition: RecordsRejected, severity: warning, for: 1m, summary: a stage drops many records as invalid}
   - {condition: SlowBatches, severity: warning, for: 1m, summary: batches take almost as long as maxPollInterval}

@@ -95,6 +95,7 @@ public record PipelineConditions(
             || look.reconcileBlocker().isNone()
                 && look.specProblems().isEmpty()
                 && look.applyProblems().isEmpty()
+                && !look.isApplyPending()
                 && look.workers().stream().allMatch(StageWorkerStatus::isComplete);
     var reported = new LinkedHashMap<String, ReportedCondition>();
     SummaryConditions.of(look, symptoms, isRolledOut)
@@ -122,10 +123,18 @@ public record PipelineConditions(
       return ObservedCondition.alert(
           OWNED_BY_ANOTHER_PIPELINE, 1, look.reconcileBlocker().message());
     }
-    if (observed.isEmpty()) {
+    var all =
+        observed.values().stream()
+            .filter(stage -> stage.containsKey(type))
+            .map(stage -> stage.get(type).observed())
+            .filter(
+                one ->
+                    look.activity() == PipelineObservation.Activity.ACTIVE
+                        || one.status() == ConditionStatus.TRUE)
+            .toList();
+    if (all.isEmpty()) {
       return withoutStages(type, look);
     }
-    var all = observed.values().stream().map(stage -> stage.get(type).observed()).toList();
     var worst =
         all.stream()
             .min(
@@ -144,7 +153,7 @@ public record PipelineConditions(
 
   /**
    * Without stages to observe, the conditions stay as they are. A pipeline that should have no
-   * workers has no symptoms.
+   * workers has no other symptoms than those of its offsets and waiting records.
    */
   private ObservedCondition withoutStages(SymptomType type, PipelineObservation look) {
     if (look.activity() != PipelineObservation.Activity.ACTIVE) {

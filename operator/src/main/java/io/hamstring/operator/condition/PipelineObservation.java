@@ -10,7 +10,9 @@ import java.util.Map;
 /**
  * The current state of a pipeline, from which its conditions are computed.
  *
- * @param stageConditions observed symptoms by stage, for stages that should have workers
+ * @param stageConditions observed symptoms by stage; a stage without workers has only some
+ * @param isApplyPending whether a write of this generation has failed, even if it is too early to
+ *     report that as a problem
  */
 public record PipelineObservation(
     long generation,
@@ -20,7 +22,30 @@ public record PipelineObservation(
     List<String> applyProblems,
     ReconcileBlocker reconcileBlocker,
     List<StageWorkerStatus> workers,
-    Map<String, Map<SymptomType, ObservedCondition>> stageConditions) {
+    Map<String, Map<SymptomType, ObservedCondition>> stageConditions,
+    boolean isApplyPending) {
+
+  /** An observation in which only {@code applyProblems} have failed. */
+  public PipelineObservation(
+      long generation,
+      Activity activity,
+      List<String> specProblems,
+      List<String> specWarnings,
+      List<String> applyProblems,
+      ReconcileBlocker reconcileBlocker,
+      List<StageWorkerStatus> workers,
+      Map<String, Map<SymptomType, ObservedCondition>> stageConditions) {
+    this(
+        generation,
+        activity,
+        specProblems,
+        specWarnings,
+        applyProblems,
+        reconcileBlocker,
+        workers,
+        stageConditions,
+        !applyProblems.isEmpty());
+  }
 
   /** Whether the pipeline should have workers, and if not, why. */
   public enum Activity {

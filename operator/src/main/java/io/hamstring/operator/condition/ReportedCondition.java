@@ -41,7 +41,13 @@ public record ReportedCondition(
         isEnded
             ? Optional.of(debounceTimes.clearAfter())
             : debounceTimes.delayBefore(observed.status(), newer.status());
-    var isKept = newer.keepsEarlier() && observed.status() != ConditionStatus.UNKNOWN && !isEnded;
+    // A symptom that was seen to be over ends, even if later polls cannot tell.
+    var isEnding = pendingStatus == ConditionStatus.FALSE && newer.status() == pendingStatus;
+    var isKept =
+        newer.keepsEarlier()
+            && observed.status() != ConditionStatus.UNKNOWN
+            && !isEnded
+            && !isEnding;
     if (isKept || delay.isEmpty()) {
       return new ReportedCondition(observed, since);
     }

@@ -99,6 +99,9 @@ record SummaryConditions(
       return ObservedCondition.of(
           FALSE, isPaused ? PAUSED : SymptomType.IDENTITY_CONFLICT.id(), blocker.message());
     }
+    if (!isRolledOut && look.isApplyPending()) {
+      return applyPending(TRUE);
+    }
     var draining = describe(workers -> workers.rollout() == Rollout.DRAINING);
     if (!draining.isEmpty()) {
       return ObservedCondition.of(TRUE, DRAINING, draining);
@@ -111,6 +114,14 @@ record SummaryConditions(
     }
     var isHalted = look.workers().stream().anyMatch(stage -> stage.rollout() == Rollout.HALTED);
     return ObservedCondition.of(TRUE, isHalted ? "RolloutHalted" : "RolloutInProgress", changing);
+  }
+
+  private static ObservedCondition applyPending(ConditionStatus status) {
+    return ObservedCondition.of(
+        status,
+        "RolloutInProgress",
+        "the API server has not accepted all objects of the current spec yet; the operator"
+            + " tries again");
   }
 
   private ObservedCondition applyFailed() {
@@ -142,6 +153,9 @@ record SummaryConditions(
     }
     if (!isRolledOut && !look.applyProblems().isEmpty()) {
       return applyFailed();
+    }
+    if (!isRolledOut && look.isApplyPending()) {
+      return applyPending(FALSE);
     }
     if (look.activity() != Activity.ACTIVE) {
       return look.activity().conditionWith(TRUE);

@@ -1,6 +1,7 @@
 package io.hamstring.operator.symptom;
 
 import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.operator.telemetry.ClusterConnectivity;
 import io.hamstring.operator.telemetry.StageObservation;
 import io.hamstring.operator.telemetry.TopicProblem;
@@ -15,6 +16,8 @@ final class KafkaRules {
   private static final String FENCING_NOT_AUTHORIZED = "FencingNotAuthorized";
   private static final String CLIENT_SETTINGS_REJECTED = "ClientSettingsRejected";
   private static final String BROKERS_INCOMPATIBLE = "BrokersIncompatible";
+  private static final String EXPECTS_TLS = "ListenerExpectsTls";
+  private static final String NOT_KAFKA = "NotAKafkaListener";
   private static final String TOPIC_REJECTED = "TopicRejected";
   private static final String PARTITIONS_REJECTED = "PartitionsRejected";
   private static final String TOPIC_DOES_NOT_EXIST = "TopicDoesNotExist";
@@ -40,7 +43,11 @@ final class KafkaRules {
               + "; check spec.kafka.bootstrapServers, the brokers, and the network between them and"
               + " the operator");
     }
-    var condition = evidence.healthyIfAllReported(SymptomType.KAFKA_UNREACHABLE);
+    var condition =
+        evidence.untilNextCommit(
+            evidence.healthyIfAllReported(SymptomType.KAFKA_UNREACHABLE),
+            FailureKind.TRANSPORT_LOST,
+            FailureKind.COMMIT_IN_DOUBT);
     return cluster.isReachable() ? condition.withEndedReasons(OPERATOR_DISCONNECTED) : condition;
   }
 
@@ -86,11 +93,54 @@ final class KafkaRules {
         .orElseGet(
             () ->
                 evidence
-                    .healthyIfAllReported(SymptomType.NOT_AUTHORIZED)
+                    .untilNextCommit(
+                        evidence.healthyIfAllReported(SymptomType.NOT_AUTHORIZED),
+                        FailureKind.NOT_AUTHORIZED)
                     .withEndedReasons(OPERATOR_NOT_AUTHORIZED, FENCING_NOT_AUTHORIZED));
   }
 
+  static ObservedCondition writesDelayed(StageEvidence evidence) {
+    return evidence
+        .alertOfProblem(
+            WorkerProblem.Kind.TOO_FEW_IN_SYNC_REPLICAS,
+            "TooFewInSyncReplicas",
+            "stage %s: %s cannot write: %s; start the missing brokers, or compare the topic's"
+                + " min.insync.replicas with its replication factor")
+        .or(
+            () ->
+                evidence.alertOfProblem(
+                    WorkerProblem.Kind.THROTTLED,
+                    "Throttled",
+                    "stage %s: a quota delays the writes of %s: %s; if the lag grows, raise"
+                        + " producer_byte_rate of the workers' Kafka user"))
+        .orElseGet(() -> evidence.healthyIfAllReported(SymptomType.WRITES_DELAYED));
+  }
+
   static ObservedCondition misconfigured(StageEvidence evidence) {
+    var cluster = evidence.latest().cluster();
+    var rejected = rejectedSettings(evidence);
+    return switch (cluster.state()) {
+      case EXPECTS_TLS ->
+          ObservedCondition.alert(
+                  EXPECTS_TLS,
+                  1,
+                  "spec.kafka.bootstrapServers: "
+                      + cluster.detail()
+                      + "; set spec.kafka.tls, or use the port of a listener without TLS")
+              .stoppingStage(rejected.stopsStage());
+      case NOT_KAFKA ->
+          ObservedCondition.alert(
+                  NOT_KAFKA,
+                  1,
+                  "spec.kafka.bootstrapServers: "
+                      + cluster.detail()
+                      + "; correct the host and the port")
+              .stoppingStage(rejected.stopsStage());
+      default -> rejected;
+    };
+  }
+
+  private static ObservedCondition rejectedSettings(StageEvidence evidence) {
     var misconfigured =
         evidence.recoveringFrom(FailureKind.MISCONFIGURED, FailureKind.ASSIGNOR_REFUSED).stream()
             // At first, a worker whose assignor is refused offers others.
@@ -134,13 +184,22 @@ final class KafkaRules {
               + " or change the broker's policy",
           rejected.get());
     }
-    var condition = evidence.healthyIfReachableAndAllReported(SymptomType.MISCONFIGURED);
+    var condition =
+        evidence.untilNextCommit(
+            evidence.healthyIfReachableAndAllReported(SymptomType.MISCONFIGURED),
+            FailureKind.MISCONFIGURED);
     if (evidence.seesAllTopics()) {
       return condition.withEndedReasons(
-          CLIENT_SETTINGS_REJECTED, BROKERS_INCOMPATIBLE, TOPIC_REJECTED, PARTITIONS_REJECTED);
+          CLIENT_SETTINGS_REJECTED,
+          EXPECTS_TLS,
+          NOT_KAFKA,
+          BROKERS_INCOMPATIBLE,
+          TOPIC_REJECTED,
+          PARTITIONS_REJECTED);
     }
     return latest.cluster().isReachable()
-        ? condition.withEndedReasons(CLIENT_SETTINGS_REJECTED, BROKERS_INCOMPATIBLE)
+        ? condition.withEndedReasons(
+            CLIENT_SETTINGS_REJECTED, EXPECTS_TLS, NOT_KAFKA, BROKERS_INCOMPATIBLE)
         : condition;
   }
 
@@ -175,7 +234,10 @@ final class KafkaRules {
           "stage %s: %s waits for a topic: %s; create it, or grant the workers Describe. They then"
               + " continue without a restart");
     }
-    var condition = evidence.healthyIfReachableAndAllReported(SymptomType.TOPIC_MISSING);
+    var condition =
+        evidence.untilNextCommit(
+            evidence.healthyIfReachableAndAllReported(SymptomType.TOPIC_MISSING),
+            FailureKind.TOPIC_MISSING);
     return evidence.seesAllTopics() ? condition.withEndedReasons(TOPIC_DOES_NOT_EXIST) : condition;
   }
 }

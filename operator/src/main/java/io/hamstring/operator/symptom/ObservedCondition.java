@@ -11,10 +11,9 @@ import java.util.Set;
  *
  * @param reason a stable word in CamelCase
  * @param message says where the problem is, how large it is, and what to do
- * @param magnitude the number behind the message; the message is updated when this doubles or
- *     halves
+ * @param magnitude the number behind the message; the message is updated when this changes
  * @param endedReasons reasons of an active symptom that this poll disproves, although the status is
- *     unknown
+ *     unknown or an earlier one stays
  * @param keepsEarlier whether an earlier status stays, because the operator has not observed the
  *     stage for long enough to know better, or because no worker can report
  * @param stopsStage whether the stage processes nothing because of this symptom
@@ -65,9 +64,9 @@ public record ObservedCondition(
         status, reason, message, magnitude, endedReasons, keepsEarlier, stops);
   }
 
-  /** Whether this unknown status still ends {@code alert}. */
+  /** Whether this status ends {@code alert}, even if it is unknown or keeps an earlier one. */
   public boolean ends(ObservedCondition alert) {
-    return status == ConditionStatus.UNKNOWN
+    return status != ConditionStatus.TRUE
         && alert.reason != null
         && endedReasons.contains(alert.reason);
   }
@@ -77,8 +76,6 @@ public record ObservedCondition(
     return status != newer.status
         || !reason.equals(newer.reason)
         || stopsStage != newer.stopsStage
-        || magnitude == 0 && newer.magnitude > 0
-        || newer.magnitude >= 2 * Math.max(1, magnitude)
-        || newer.magnitude <= magnitude / 2 && magnitude > 0;
+        || magnitude != newer.magnitude;
   }
 }

@@ -1,15 +1,18 @@
 package io.hamstring.operator.symptom;
 
+import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.operator.telemetry.Partition;
 import io.hamstring.operator.telemetry.StageTransactions.BlockedPartition;
 import io.hamstring.operator.telemetry.StageTransactions.OpenTransaction;
 import io.hamstring.operator.telemetry.WorkerObservation;
+import io.hamstring.operator.telemetry.WorkerRecovery;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,18 +24,21 @@ final class ProgressRules {
 
   private static final Duration MAX_START_TIME = Duration.ofMinutes(5);
 
-  /** Fewer aborted transactions are normal. */
-  private static final int MIN_ABORTS = 3;
+  /** After these, a healthy worker begins its batch again. */
+  private static final Set<FailureKind> HARMLESS =
+      Set.of(FailureKind.STALE_BATCH, FailureKind.COMMIT_REFUSED, FailureKind.OFFSETS_LOST);
 
   /** Partitions that wait for these reasons have a condition of their own. */
   private static final Set<WaitReason> OTHER_SYMPTOMS =
-      Set.of(WaitReason.POISON_RECORD, WaitReason.DEAD_LETTER_TOPIC, WaitReason.UNSTABLE_OFFSET);
+      EnumSet.of(
+          WaitReason.POISON_RECORD, WaitReason.DEAD_LETTER_TOPIC, WaitReason.UNSTABLE_OFFSET);
 
   private ProgressRules() {}
 
   /**
    * Records are waiting, and nothing was committed for {@code alerts.outputSilence}. A running
    * batch may take {@code timeouts.maxPollInterval}, and workers that start may take some minutes.
+   * Neither ends the symptom: only a commit does, or the end of the waiting records.
    */
   static ObservedCondition inputWithoutOutput(StageEvidence evidence) {
     var latest = evidence.latest();
@@ -64,8 +70,12 @@ final class ProgressRules {
               causeOfSilence(evidence))
           .stoppingStage(true);
     }
+    var healthy = SymptomType.INPUT_WITHOUT_OUTPUT.healthy();
+    if (silence.compareTo(evidence.thresholds().alerts().outputSilence()) >= 0) {
+      healthy = healthy.keepingEarlier();
+    }
     return lag.isComplete()
-        ? SymptomType.INPUT_WITHOUT_OUTPUT.healthy()
+        ? healthy
         : evidence.unknown(
             "LagPartlyUnknown",
             "stage %s: lag of %s is unknown",
@@ -78,12 +88,25 @@ final class ProgressRules {
     if (evidence.latest().workers().stream().noneMatch(WorkerObservation::hasStarted)) {
       return Collections.max(List.of(allowed, MAX_START_TIME));
     }
-    var isProcessing =
-        evidence.freshReports().stream()
-            .filter(report -> report.recovery() == null)
-            .flatMap(report -> report.partitions().stream())
-            .anyMatch(partition -> partition.inWork() > 0 && partition.waiting() == null);
-    return isProcessing ? Collections.max(List.of(allowed, thresholds.maxPollInterval())) : allowed;
+    return evidence.isProcessing() && failureWithoutCommit(evidence).isEmpty()
+        ? Collections.max(List.of(allowed, thresholds.maxPollInterval()))
+        : allowed;
+  }
+
+  private static Optional<WorkerRecovery> failureWithoutCommit(StageEvidence evidence) {
+    return evidence
+        .recoveryWithoutCommit()
+        .filter(recovery -> !HARMLESS.contains(recovery.cause()));
+  }
+
+  private static String causeOfFailure(
+      StageEvidence evidence, String pod, FailureKind cause, String detail) {
+    return "%s reports: %s. The worker tries again; if this lasts, run %s; %s shows more"
+        .formatted(
+            pod,
+            detail == null ? cause : detail,
+            evidence.stage().restartCommand(),
+            evidence.stage().logsCommand(pod));
   }
 
   private static String causeOfSilence(StageEvidence evidence) {
@@ -96,16 +119,15 @@ final class ProgressRules {
     if (recovering.isPresent()) {
       var pod = recovering.get().pod();
       var recovery = recovering.get().recovery();
-      return "%s reports: %s. The worker tries again; if this lasts, run %s; %s shows more"
-          .formatted(
-              pod,
-              recovery.detail() == null ? recovery.cause() : recovery.detail(),
-              evidence.stage().restartCommand(),
-              evidence.stage().logsCommand(pod));
+      return causeOfFailure(evidence, pod, recovery.cause(), recovery.detail());
     }
     return evidence.waits().entrySet().stream()
         .findFirst()
         .map(wait -> causeOfWait(wait.getKey(), wait.getValue()))
+        .or(
+            () ->
+                failureWithoutCommit(evidence)
+                    .map(last -> causeOfFailure(evidence, last.pod(), last.cause(), last.detail())))
         .orElseGet(
             () ->
                 "the workers report no error; %s shows what they do"
@@ -113,16 +135,15 @@ final class ProgressRules {
   }
 
   private static String causeOfWait(Partition partition, PartitionWait wait) {
-    return switch (wait.reason()) {
-      case UNSTABLE_OFFSET ->
-          "a transaction blocks %s; the condition BlockedByTransaction says what to do"
-              .formatted(partition);
-      case LEADER -> "the leader of " + partition + " does not answer; check the brokers";
-      default ->
-          "a worker waits at offset %s of %s%s"
-              .formatted(
-                  wait.offset(), partition, wait.detail() == null ? "" : ": " + wait.detail());
-    };
+    if (wait.cause() == null && wait.reason() == WaitReason.UNSTABLE_OFFSET) {
+      return "a transaction blocks %s; the condition BlockedByTransaction says what to do"
+          .formatted(partition);
+    }
+    if (wait.cause() == null && wait.reason() == WaitReason.LEADER) {
+      return "the leader of " + partition + " does not answer; check the brokers";
+    }
+    return "a worker waits at offset %s of %s%s"
+        .formatted(wait.offset(), partition, wait.detail() == null ? "" : ": " + wait.detail());
   }
 
   static ObservedCondition partitionStalled(StageEvidence evidence) {
@@ -177,47 +198,6 @@ final class ProgressRules {
         evidence.latest().lagOf(partition),
         all > 1 ? ", nor in " + (all - 1) + " more" : "",
         cause);
-  }
-
-  static ObservedCondition abortsWhileLagGrows(StageEvidence evidence) {
-    var window = evidence.window();
-    var length = evidence.thresholds().alerts().lagGrowthWindow();
-    var healthy = evidence.healthyIfAllReported(SymptomType.ABORTS_WHILE_LAG_GROWS);
-    if (window.observedDuration().compareTo(length) < 0) {
-      return healthy.keepingEarlier();
-    }
-    var aborts = evidence.countersWithin(length).aborts();
-    if (aborts < MIN_ABORTS) {
-      return healthy;
-    }
-    var lag = evidence.latest().lag().total();
-    var lagBefore = window.sampleAt(evidence.now().minus(length)).lag();
-    if (!lag.isKnown() || !lagBefore.isKnown()) {
-      return evidence.unknown(
-          "LagUnknown",
-          "stage %s aborted %s transactions within %s; it is unknown whether its lag grows",
-          aborts,
-          StageEvidence.text(length));
-    }
-    if (lag.value() <= lagBefore.value()) {
-      return healthy;
-    }
-    return evidence.alert(
-        "LagGrowsWithAborts",
-        lag.value(),
-        "stage %s aborted %s transactions within %s while its lag grew from %s to %s; %s",
-        aborts,
-        StageEvidence.text(length),
-        lagBefore.value(),
-        lag.value(),
-        Optional.ofNullable(window.newestRecovery())
-            .map(
-                recovery ->
-                    "the latest cause, reported by %s, is %s"
-                        .formatted(
-                            recovery.pod(),
-                            recovery.detail() == null ? recovery.cause() : recovery.detail()))
-            .orElse("the logs of the workers name the causes"));
   }
 
   static ObservedCondition blockedByTransaction(StageEvidence evidence) {

@@ -2,6 +2,8 @@ package io.hamstring.operator.symptom;
 
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.SinkFailure;
+import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
@@ -28,7 +30,9 @@ final class RecordRules {
     var losses =
         evidence.recoveriesWithin(evidence.thresholds().recordWindow(), FailureKind.OFFSETS_LOST);
     if (losses.isEmpty()) {
-      return evidence.healthyIfAllReported(SymptomType.DATA_LOSS);
+      return OffsetRules.vanishedOffsets(evidence)
+          .or(() -> OffsetRules.deletedBeforeFirstRead(evidence))
+          .orElseGet(() -> evidence.healthyIfAllReported(SymptomType.DATA_LOSS));
     }
     var latest = losses.stream().max(Comparator.comparing(WorkerRecovery::startedAt)).orElseThrow();
     return evidence.alert(
@@ -64,15 +68,28 @@ final class RecordRules {
     }
     var window = evidence.thresholds().recordWindow();
     var poison = evidence.countersWithin(window).poisonRecords();
+    // The operator does not know when records failed before it began to observe the stage.
+    var mayBeMore =
+        evidence.window().observedDuration().compareTo(window) < 0
+            && evidence
+                    .latest()
+                    .reports()
+                    .mapToLong(
+                        report -> report.counters().deadLettered() + report.counters().skipped())
+                    .sum()
+                > poison;
     if (poison == 0) {
-      return evidence.healthyIfAllReported(SymptomType.POISON_RECORDS);
+      var healthy = evidence.healthyIfAllReported(SymptomType.POISON_RECORDS);
+      return mayBeMore && healthy.status() == ConditionStatus.FALSE
+          ? healthy.keepingEarlier().withEndedReasons("PartitionBlocked")
+          : healthy;
     }
     var topic = evidence.stage().deadLetterTopic();
     return evidence.alert(
         "RecordsSkipped",
         poison,
         "stage %s could not process %s within %s%s. %s",
-        poison + (poison == 1 ? " record" : " records"),
+        (mayBeMore ? "at least " : "") + poison + (poison == 1 ? " record" : " records"),
         StageEvidence.text(window),
         anyReported(evidence, WorkerReport::lastPoisonRecord)
             .map(
@@ -139,7 +156,12 @@ final class RecordRules {
             .filter(report -> sinkFailureOf(report).isEmpty())
             .toList();
     if (waiting.isEmpty()) {
-      return evidence.healthyIfAllReported(SymptomType.PROCESSOR_UNAVAILABLE);
+      return failingStage(evidence)
+          .orElseGet(
+              () ->
+                  evidence.untilNextCommit(
+                      evidence.healthyIfAllReported(SymptomType.PROCESSOR_UNAVAILABLE),
+                      FailureKind.PROCESSOR_UNAVAILABLE));
     }
     var detail = String.valueOf(waiting.get(0).recovery().detail());
     var remedy = "repair what the message names, such as a full or read-only volume";
@@ -156,6 +178,27 @@ final class RecordRules {
         "stage %s: %s cannot process records: %s; %s. The records wait in Kafka, and the workers"
             + " continue without a restart",
         remedy);
+  }
+
+  private static Optional<ObservedCondition> failingStage(StageEvidence evidence) {
+    return evidence
+        .alertOfWait(
+            WaitCause.STAGE_FAULT,
+            "StageCannotRun",
+            "stage %s cannot run in %s: %s; correct its code or image. The records wait in Kafka")
+        .or(
+            () ->
+                evidence.alertOfWait(
+                    WaitCause.UNREADABLE_RECORDS,
+                    "RecordsUnreadable",
+                    "stage %s cannot read the records of %s: %s. The records wait in Kafka"))
+        .or(
+            () ->
+                evidence.alertOfProblem(
+                    WorkerProblem.Kind.NO_RECORD_SUCCEEDS,
+                    "NoRecordSucceeds",
+                    "stage %s: every record fails in %s: %s; check the services that the stage"
+                        + " calls. The workers try each record for a while before onPoison applies"));
   }
 
   /** The rows stay in Kafka until they are older than the retention. */

@@ -2,6 +2,8 @@ package io.hamstring.operator.symptom;
 
 import io.hamstring.contract.DurationFormat;
 import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
@@ -10,6 +12,7 @@ import io.hamstring.operator.symptom.SymptomEvaluator.MonitoredStage;
 import io.hamstring.operator.telemetry.ObservationWindow;
 import io.hamstring.operator.telemetry.ObservationWindow.StageCounters;
 import io.hamstring.operator.telemetry.Partition;
+import io.hamstring.operator.telemetry.ReportedText;
 import io.hamstring.operator.telemetry.StageObservation;
 import io.hamstring.operator.telemetry.WorkerObservation;
 import io.hamstring.operator.telemetry.WorkerRecovery;
@@ -69,11 +72,86 @@ record StageEvidence(
   }
 
   List<PartitionReport> partitionsWaitingFor(WaitReason reason) {
-    return ownedPartitions().filter(partition -> partition.waitsFor(reason)).toList();
+    return ownedPartitions()
+        .filter(partition -> partition.waitsFor(reason) && partition.waiting().cause() == null)
+        .toList();
   }
 
   private Stream<PartitionReport> ownedPartitions() {
     return freshReports().stream().flatMap(report -> report.partitions().stream());
+  }
+
+  /** Whether a worker is processing a batch. */
+  boolean isProcessing() {
+    return freshReports().stream()
+        .filter(report -> report.recovery() == null)
+        .flatMap(report -> report.partitions().stream())
+        .anyMatch(partition -> partition.inWork() > 0 && partition.waiting() == null);
+  }
+
+  /** The newest recovery, if records wait and nothing was committed after it. */
+  Optional<WorkerRecovery> recoveryWithoutCommit() {
+    return window
+        .noCommitSince()
+        .flatMap(
+            since ->
+                Optional.ofNullable(window.newestRecovery())
+                    .filter(
+                        recovery ->
+                            !recovery
+                                .startedAt()
+                                .plus(
+                                    recovery.duration() == null
+                                        ? Duration.ZERO
+                                        : recovery.duration())
+                                .isBefore(since)));
+  }
+
+  /** A new attempt after one of {@code causes} does not end a symptom; its commit does. */
+  ObservedCondition untilNextCommit(ObservedCondition healthy, FailureKind... causes) {
+    var isRetrying =
+        isProcessing()
+            && recoveryWithoutCommit()
+                .filter(recovery -> List.of(causes).contains(recovery.cause()))
+                .isPresent();
+    return isRetrying ? healthy.keepingEarlier() : healthy;
+  }
+
+  /**
+   * Workers report this problem. The values of the message are the stage, the pods, and the detail
+   * of the first one.
+   */
+  Optional<ObservedCondition> alertOfProblem(
+      WorkerProblem.Kind kind, String reason, String message) {
+    var workers =
+        freshReports().stream()
+            .filter(report -> report.diagnostics().problem(kind).isPresent())
+            .toList();
+    return workers.stream()
+        .findFirst()
+        .map(
+            first ->
+                alert(
+                    reason,
+                    workers.size(),
+                    message,
+                    listed(workers.stream().map(WorkerReport::pod).toList()),
+                    first.diagnostics().problem(kind).orElseThrow().detail()));
+  }
+
+  /**
+   * Partitions wait for this cause. The values of the message are the stage, the partitions, and
+   * the detail of the first one.
+   */
+  Optional<ObservedCondition> alertOfWait(WaitCause cause, String reason, String message) {
+    var waiting = waits();
+    waiting.values().removeIf(wait -> wait.cause() != cause);
+    return waiting.values().stream()
+        .findFirst()
+        .map(
+            first ->
+                alert(reason, waiting.size(), message, listed(waiting.keySet()), first.detail())
+                    .stoppingStage(waiting.size() >= ownedPartitions().count()));
   }
 
   boolean hasLasted(Instant since, Duration duration) {
@@ -109,7 +187,9 @@ record StageEvidence(
 
   private String format(String message, Object... values) {
     return message.formatted(
-        Stream.concat(Stream.of(stage.name()), Arrays.stream(values)).toArray());
+        Stream.concat(Stream.of(stage.name()), Arrays.stream(values))
+            .map(value -> ReportedText.shortened(String.valueOf(value)))
+            .toArray());
   }
 
   ObservedCondition unknownLag() {

@@ -5,6 +5,7 @@ import static java.util.Map.entry;
 import io.hamstring.operator.telemetry.ObservationWindow;
 import java.time.Instant;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
@@ -24,7 +25,9 @@ public final class SymptomEvaluator {
           entry(SymptomType.GHOST_MEMBER, GroupRules::ghostMember),
           entry(SymptomType.INPUT_WITHOUT_OUTPUT, ProgressRules::inputWithoutOutput),
           entry(SymptomType.PARTITION_STALLED, ProgressRules::partitionStalled),
-          entry(SymptomType.ABORTS_WHILE_LAG_GROWS, ProgressRules::abortsWhileLagGrows),
+          entry(SymptomType.ABORTS_WHILE_LAG_GROWS, AbortRules::abortsWhileLagGrows),
+          entry(SymptomType.WRITES_DELAYED, KafkaRules::writesDelayed),
+          entry(SymptomType.RETENTION_RISK, RetentionRules::retentionRisk),
           entry(SymptomType.BLOCKED_BY_TRANSACTION, ProgressRules::blockedByTransaction),
           entry(SymptomType.DATA_LOSS, RecordRules::dataLoss),
           entry(SymptomType.DEAD_LETTER_UNAVAILABLE, RecordRules::deadLetterUnavailable),
@@ -40,6 +43,31 @@ public final class SymptomEvaluator {
     var evidence = new StageEvidence(stage, window, thresholds, now);
     var conditions = new EnumMap<SymptomType, ObservedCondition>(SymptomType.class);
     RULES.forEach((type, rule) -> conditions.put(type, rule.apply(evidence)));
+    return conditions;
+  }
+
+  /** The symptoms that a stage can have although it should have no workers. */
+  public static Map<SymptomType, ObservedCondition> evaluateWithoutWorkers(
+      MonitoredStage stage, ObservationWindow window, SymptomThresholds thresholds, Instant now) {
+    var evidence = new StageEvidence(stage, window, thresholds, now);
+    var conditions = notObservedWithoutWorkers();
+    if (window.latest().lag().isComplete()) {
+      conditions.replaceAll((type, unknown) -> type.healthy());
+    }
+    OffsetRules.vanishedOffsets(evidence)
+        .or(() -> OffsetRules.deletedWhileStopped(evidence))
+        .ifPresent(loss -> conditions.put(SymptomType.DATA_LOSS, loss));
+    RetentionRules.anyRisk(evidence)
+        .ifPresent(risk -> conditions.put(SymptomType.RETENTION_RISK, risk));
+    return conditions;
+  }
+
+  /** Keeps the symptoms of a stage without workers as they are. */
+  public static Map<SymptomType, ObservedCondition> notObservedWithoutWorkers() {
+    var conditions = new EnumMap<SymptomType, ObservedCondition>(SymptomType.class);
+    for (var type : List.of(SymptomType.DATA_LOSS, SymptomType.RETENTION_RISK)) {
+      conditions.put(type, type.healthy().keepingEarlier());
+    }
     return conditions;
   }
 

@@ -32,6 +32,8 @@ public enum SymptomType {
       "all sidecars, webhooks and files that the stages need work"),
   /** Workers do not start, or the new workers of a rollout do not work. */
   WORKERS_NOT_READY("WorkersNotReady", "AllWorkersReady", "all workers are ready"),
+  WRITES_DELAYED(
+      "WritesDelayed", "WritesAccepted", "no quota and no missing replica delays the workers"),
   INPUT_WITHOUT_OUTPUT(
       "InputWithoutOutput", "InputCommitted", "the stages process and commit their input"),
   REPEATED_MEMBERSHIP_LOSS(
@@ -52,6 +54,8 @@ public enum SymptomType {
       "DeadLetterUnavailable",
       "DeadLetterTopicAvailable",
       "no partition waits for its dead-letter topic"),
+  RETENTION_RISK(
+      "RetentionRisk", "NoRetentionRisk", "no offsets or unread records are known to expire soon"),
   POISON_RECORDS(
       "PoisonRecords", "NoPoisonRecords", "no record was skipped and no partition is blocked"),
   RECORDS_REJECTED(

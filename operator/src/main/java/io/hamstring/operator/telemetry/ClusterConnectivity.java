@@ -15,7 +15,11 @@ public record ClusterConnectivity(State state, String detail) {
     INCOMPATIBLE,
     UNREACHABLE,
     NOT_AUTHORIZED,
-    MISCONFIGURED
+    MISCONFIGURED,
+    /** The listener expects TLS, and the client does not use it. */
+    EXPECTS_TLS,
+    /** Something other than a broker answers. */
+    NOT_KAFKA
   }
 
   public boolean isReachable() {

@@ -55,8 +55,11 @@ record CommitProgress(
         .partitions()
         .forEach(
             (partition, offsets) -> {
-              if (offsets.committed().isKnown()) {
-                latest.put(partition, Math.max(0, offsets.committed().value()));
+              if (offsets.committed().toOptional().orElse(-1) >= 0) {
+                latest.put(partition, offsets.committed().value());
+              } else if (offsets.committed().isKnown()) {
+                // An offset that vanishes is no commit.
+                latest.putIfAbsent(partition, 0L);
               }
             });
     return latest;

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  *
  * @param latest the latest observation, with the last report of each worker that did not answer
  * @param earlierSamples evenly thinned samples, the oldest first
- * @param countersByRestart the last reported counters of each worker restart
+ * @param countersByProcess the last reported counters of each worker process
  * @param recoveries recoveries of all workers, including those that no longer exist
  * @param newestRecovery the newest recovery, however old, or null
  */
@@ -27,10 +27,11 @@ public record ObservationWindow(
     StageObservation latest,
     List<StageSample> earlierSamples,
     StageCounters counters,
-    Map<String, StageCounters> countersByRestart,
+    Map<String, StageCounters> countersByProcess,
     List<WorkerRecovery> recoveries,
     WorkerRecovery newestRecovery,
-    CommitProgress commits) {
+    CommitProgress commits,
+    OffsetHistory offsets) {
 
   static final int MAX_SAMPLES = 60;
   private static final int MAX_RECOVERIES = 200;
@@ -48,7 +49,8 @@ public record ObservationWindow(
             Map.of(),
             memory.losses().stream().flatMap(loss -> WorkerRecovery.ofLoss(loss).stream()).toList(),
             null,
-            CommitProgress.of(memory))
+            CommitProgress.of(memory),
+            OffsetHistory.of(memory))
         .plus(span, observation);
   }
 
@@ -70,8 +72,8 @@ public record ObservationWindow(
       var now = StageCounters.of(report);
       // What a worker counted before the history began does not count.
       var first = report.startedAt().isAfter(startedAt) ? StageCounters.ZERO : now;
-      sum = sum.plus(now.minus(countersByRestart.getOrDefault(report.instanceId(), first)));
-      reported.put(report.instanceId(), now);
+      sum = sum.plus(now.minus(countersByProcess.getOrDefault(report.processId(), first)));
+      reported.put(report.processId(), now);
     }
     var known = withRecoveriesOf(reports);
     var recent =
@@ -88,7 +90,8 @@ public record ObservationWindow(
         Stream.concat(Stream.ofNullable(newestRecovery), known.stream())
             .max(Comparator.comparing(WorkerRecovery::startedAt))
             .orElse(null),
-        commits.plus(observation));
+        commits.plus(observation),
+        offsets.plus(observation));
   }
 
   /** A newer report of a recovery replaces the earlier one, because its cause may have changed. */
@@ -126,10 +129,11 @@ public record ObservationWindow(
         latest,
         earlierSamples,
         counters,
-        countersByRestart,
+        countersByProcess,
         recoveries,
         newestRecovery,
-        commits.withoutWorkers());
+        commits.withoutWorkers(),
+        offsets);
   }
 
   public Duration observedDuration() {
@@ -178,7 +182,9 @@ public record ObservationWindow(
             .filter(recovery -> recovery.cause() == FailureKind.MEMBERSHIP_LOST)
             .map(loss -> loss.instanceId() + "@" + loss.startedAt())
             .toList(),
-        commits.committedSumToPersist());
+        commits.committedSumToPersist(),
+        offsets.unusedSince(),
+        offsets.unusedSince() == null ? null : offsets.id());
   }
 
   /**

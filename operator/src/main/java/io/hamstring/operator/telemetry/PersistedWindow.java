@@ -1,5 +1,6 @@
 package io.hamstring.operator.telemetry;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
 import java.util.List;
@@ -11,9 +12,16 @@ import java.util.List;
  * @param noCommitSince since when records have waited and nothing was committed, or null
  * @param losses lost memberships, the oldest first: the ids of the workers with the time
  * @param committedSum sum of the committed offsets while nothing is committed, or null
+ * @param unusedSince since when the group has had offsets but no members and no workers, or null
+ * @param offsetsId identifies the unused offsets, or null
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
-public record PersistedWindow(Instant noCommitSince, List<String> losses, Long committedSum) {
+public record PersistedWindow(
+    Instant noCommitSince,
+    List<String> losses,
+    Long committedSum,
+    Instant unusedSince,
+    String offsetsId) {
 
   public static final PersistedWindow EMPTY = new PersistedWindow(null, List.of(), null);
 
@@ -21,11 +29,23 @@ public record PersistedWindow(Instant noCommitSince, List<String> losses, Long c
     losses = losses == null ? List.of() : losses;
   }
 
+  public PersistedWindow(Instant noCommitSince, List<String> losses, Long committedSum) {
+    this(noCommitSince, losses, committedSum, null, null);
+  }
+
+  /** Whether there is nothing to remember. */
+  @JsonIgnore
+  public boolean isEmpty() {
+    return noCommitSince == null && losses.isEmpty() && unusedSince == null;
+  }
+
   /** The same with the latest losses only. */
   public PersistedWindow withLosses(int most) {
     return new PersistedWindow(
         noCommitSince,
         losses.subList(Math.max(0, losses.size() - most), losses.size()),
-        committedSum);
+        committedSum,
+        unusedSince,
+        offsetsId);
   }
 }

@@ -31,7 +31,34 @@ public record StageObservation(
     GroupMembers group,
     List<WorkerObservation> workers,
     StageTransactions transactions,
-    FencingStatus fencing) {
+    FencingStatus fencing,
+    StageRetention retention) {
+
+  /** An observation that does not know how long Kafka keeps offsets and records. */
+  public StageObservation(
+      Instant at,
+      ClusterConnectivity cluster,
+      OffsetReset offsetReset,
+      SortedMap<Partition, PartitionOffsets> partitions,
+      SortedMap<String, TopicProblem> topicProblems,
+      List<String> missingPermissions,
+      GroupMembers group,
+      List<WorkerObservation> workers,
+      StageTransactions transactions,
+      FencingStatus fencing) {
+    this(
+        at,
+        cluster,
+        offsetReset,
+        partitions,
+        topicProblems,
+        missingPermissions,
+        group,
+        workers,
+        transactions,
+        fencing,
+        StageRetention.UNKNOWN);
+  }
 
   StageObservation with(List<WorkerObservation> newWorkers, FencingStatus newFencing) {
     return new StageObservation(
@@ -44,7 +71,8 @@ public record StageObservation(
         group,
         newWorkers,
         transactions,
-        newFencing);
+        newFencing,
+        retention);
   }
 
   /** The last reports of all workers that have ever answered. */
@@ -81,7 +109,7 @@ public record StageObservation(
         unknown);
   }
 
-  StageSample toSample(StageCounters counters) {
+  public StageSample toSample(StageCounters counters) {
     return new StageSample(
         at,
         lag().total(),

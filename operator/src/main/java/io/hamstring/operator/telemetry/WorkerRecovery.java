@@ -25,6 +25,10 @@ public record WorkerRecovery(
     Duration duration,
     String detail) {
 
+  public WorkerRecovery {
+    detail = detail == null ? null : ReportedText.shortened(detail);
+  }
+
   static Stream<WorkerRecovery> in(WorkerReport report) {
     var id = report.instanceId();
     var pod = report.pod();
@@ -50,7 +54,8 @@ public record WorkerRecovery(
     }
   }
 
+  /** The instance ID says nothing here: it changes when a living worker is fenced. */
   boolean isSameRecoveryAs(WorkerRecovery other) {
-    return instanceId.equals(other.instanceId) && startedAt.equals(other.startedAt);
+    return pod.equals(other.pod) && startedAt.equals(other.startedAt);
   }
 }

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.operator.symptom.ConditionStatus;
 import io.hamstring.operator.symptom.ObservedCondition;
+import io.hamstring.operator.symptom.SymptomEvaluator;
 import io.hamstring.operator.symptom.SymptomType;
 import io.hamstring.operator.symptom.TimeScale;
 import java.time.Instant;
@@ -31,6 +32,8 @@ class PipelineConditionsTest {
   private List<String> refused = List.of();
   private ReconcileBlocker reconcileBlocker = ReconcileBlocker.NONE;
   private long generation = 1;
+  private boolean isApplyPending;
+  private PipelineObservation.Activity activity = PipelineObservation.Activity.ACTIVE;
 
   PipelineConditionsTest() {
     for (var stage : List.of("a", "b")) {
@@ -49,13 +52,14 @@ class PipelineConditionsTest {
   private PipelineObservation look() {
     return new PipelineObservation(
         generation,
-        PipelineObservation.Activity.ACTIVE,
+        activity,
         problems,
         List.of(),
         refused,
         reconcileBlocker,
         workers,
-        verdicts);
+        verdicts,
+        isApplyPending);
   }
 
   private void say(String stage, SymptomType type, ObservedCondition observedCondition) {
@@ -366,5 +370,31 @@ class PipelineConditionsTest {
         .isEqualTo(
             "a: 19/20 workers ready (rollout halted: the new worker w-1 is not in the group; the old"
                 + " workers continue; correct the spec)");
+  }
+
+  @Test
+  void newGenerationIsNotReadyWhileItsWritesFail() {
+    var first = PipelineConditions.notObserved().afterObservation(look(), TimeScale.REAL_TIME, T0);
+    generation = 2;
+    isApplyPending = true;
+    var failing = first.afterObservation(look(), TimeScale.REAL_TIME, T0.plusSeconds(5));
+    isApplyPending = false;
+    var applied = failing.afterObservation(look(), TimeScale.REAL_TIME, T0.plusSeconds(10));
+
+    assertThat(status(failing, "Ready")).isEqualTo(FALSE);
+    assertThat(status(failing, "Progressing")).isEqualTo(TRUE);
+    assertThat(status(failing, "Stalled")).isEqualTo(FALSE);
+    assertThat(status(applied, "Ready")).isEqualTo(TRUE);
+  }
+
+  @Test
+  void suspendedPipelineReportsTheLossOfItsOffsets() {
+    activity = PipelineObservation.Activity.SUSPENDED;
+    verdicts.replaceAll((stage, all) -> SymptomEvaluator.notObservedWithoutWorkers());
+    say("b", SymptomType.DATA_LOSS, ObservedCondition.alert("OffsetsMissing", 1, "b has none"));
+
+    assertThat(message("Healthy")).isEqualTo("b has none");
+    assertThat(List.of(message("Ready"), message("PoisonRecords"), message("RetentionRisk")))
+        .containsOnly("spec.suspend is true, so there are no workers");
   }
 }

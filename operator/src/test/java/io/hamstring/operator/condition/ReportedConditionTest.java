@@ -77,14 +77,14 @@ class ReportedConditionTest {
   }
 
   @Test
-  void messageChangesOnlyWhenItsNumberDoubles() {
+  void messageChangesWithItsNumber() {
     condition = new ReportedCondition(ObservedCondition.alert("Lag", 100, "100 wait"), T0);
 
     for (var weight : new int[] {150, 199, 60}) {
       condition =
           condition.afterObservation(
               ObservedCondition.alert("Lag", weight, weight + " wait"), HYSTERESIS, T0);
-      assertThat(condition.observed().message()).isEqualTo("100 wait");
+      assertThat(condition.observed().message()).isEqualTo(weight + " wait");
     }
     condition =
         condition.afterObservation(ObservedCondition.alert("Lag", 200, "200 wait"), HYSTERESIS, T0);

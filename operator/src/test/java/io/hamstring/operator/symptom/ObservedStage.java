@@ -30,6 +30,7 @@ final class ObservedStage {
   private final MonitoredStage stage;
   private ObservationWindow window;
   private long second;
+  private PersistedWindow memory = PersistedWindow.EMPTY;
 
   ObservedStage() {
     this(null);
@@ -52,8 +53,7 @@ final class ObservedStage {
     second = at;
     window =
         window == null
-            ? ObservationWindow.startingWith(
-                THRESHOLDS.longestWindow(), PersistedWindow.EMPTY, look.build())
+            ? ObservationWindow.startingWith(THRESHOLDS.longestWindow(), memory, look.build())
             : window.plus(THRESHOLDS.longestWindow(), look.build());
   }
 
@@ -67,5 +67,16 @@ final class ObservedStage {
 
   Map<SymptomType, ObservedCondition> verdicts(long at) {
     return SymptomEvaluator.evaluate(stage, window, THRESHOLDS, T0.plusSeconds(at));
+  }
+
+  ObservedCondition verdictWithoutWorkers(SymptomType type) {
+    return SymptomEvaluator.evaluateWithoutWorkers(
+            stage, window, THRESHOLDS, T0.plusSeconds(second))
+        .get(type);
+  }
+
+  void restartOperator() {
+    memory = window.toPersistedWindow();
+    window = null;
   }
 }

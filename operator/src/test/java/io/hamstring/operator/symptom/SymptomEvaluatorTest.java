@@ -241,7 +241,8 @@ class SymptomEvaluatorTest {
           2, 10, 99, 300, FALSE
           3, 10, 10, 300, FALSE
           9, 10,  0, 300, FALSE
-          9, 10, 99, 200, FALSE
+          9, 10, 99, 200, TRUE
+          9, 10, 99,  20, FALSE
           """)
   void abortsAreASymptomOnlyWhileTheLagGrows(
       long aborts, long lagThen, long lagNow, long seconds, ConditionStatus status) {
@@ -329,5 +330,26 @@ class SymptomEvaluatorTest {
         .contains("w-0 did not poll for 5m12s, maxPollInterval is 5m");
     assertThat(stage.verdict(SymptomType.SLOW_BATCHES).message())
         .contains("w-1 takes 2m31s", "(5m)");
+  }
+
+  @Test
+  void waitReasonOfANewerWorkerIsReportedWithItsDetail() {
+    stage.see(0, waiting(0, Report.of("w-0", 1).waiting(0, null)));
+    stage.see(50, waiting(50, Report.of("w-0", 1).waiting(0, null)));
+
+    assertThat(stage.verdict(SymptomType.INPUT_WITHOUT_OUTPUT).message())
+        .endsWith("IllegalArgumentException: bad");
+  }
+
+  @Test
+  void hugeErrorOfAWorkerLeavesRoomForTheRemedy() {
+    stage.see(
+        0,
+        caughtUp(
+            0, Report.of("w-0", 1).recovering(FailureKind.MISCONFIGURED, 0, "x".repeat(500_000))));
+
+    var message = stage.verdict(SymptomType.MISCONFIGURED).message();
+    assertThat(message.length()).isLessThan(2_000);
+    assertThat(message).endsWith("correct the spec");
   }
 }

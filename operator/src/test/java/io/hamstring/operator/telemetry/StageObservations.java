@@ -1,6 +1,8 @@
 package io.hamstring.operator.telemetry;
 
 import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.report.Diagnostics;
+import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.Counters;
 import io.hamstring.contract.report.WorkerReport.Latencies;
@@ -33,6 +35,7 @@ public final class StageObservations {
   private final List<String> refusals = new ArrayList<>();
   private final List<WorkerObservation> workers = new ArrayList<>();
   private final List<GroupMember> members = new ArrayList<>();
+  private StageRetention retention = StageRetention.UNKNOWN;
   private ClusterConnectivity cluster = ClusterConnectivity.REACHABLE;
   private StageTransactions transactions = StageTransactions.NONE;
   private FencingStatus fencing = FencingStatus.NOTHING_FOUND;
@@ -45,12 +48,26 @@ public final class StageObservations {
     return new StageObservations(T0.plusSeconds(second));
   }
 
+  public StageObservations retention(StageRetention known) {
+    retention = known;
+    return this;
+  }
+
+  public StageObservations cluster(ClusterConnectivity connectivity) {
+    cluster = connectivity;
+    return this;
+  }
+
   public StageObservations partition(int number, long committed, long end) {
+    return partition(number, committed, 0, end);
+  }
+
+  public StageObservations partition(int number, long committed, long start, long end) {
     partitions.put(
         new Partition("in", number),
         new PartitionOffsets(
             MaybeUnknownLong.of(committed),
-            MaybeUnknownLong.of(0),
+            MaybeUnknownLong.of(start),
             MaybeUnknownLong.of(end),
             MaybeUnknownLong.of(end)));
     return this;
@@ -126,7 +143,8 @@ public final class StageObservations {
         GroupMembers.of(members),
         workers,
         transactions,
-        fencing);
+        fencing,
+        retention);
   }
 
   /** Builds a worker's report for tests. */
@@ -136,6 +154,7 @@ public final class StageObservations {
     private final long restart;
     private Instant startedAt = T0.minusSeconds(3600);
     private long commits;
+    private Diagnostics diagnostics = Diagnostics.NONE;
     private long aborts;
     private long deadLettered;
     private long invalid;
@@ -211,6 +230,28 @@ public final class StageObservations {
               false,
               null,
               new PartitionWait(reason, 5, "IllegalArgumentException: bad", T0)));
+      return this;
+    }
+
+    public Report blocked(int partition, WaitCause cause, String detail) {
+      partitions.add(
+          new WorkerReport.PartitionReport(
+              "in",
+              partition,
+              1,
+              T0,
+              5,
+              5,
+              1,
+              0,
+              false,
+              T0,
+              PartitionWait.of(cause, 5, detail, T0)));
+      return this;
+    }
+
+    public Report diagnostics(Diagnostics noticed) {
+      diagnostics = noticed;
       return this;
     }
 
@@ -300,7 +341,8 @@ public final class StageObservations {
           deadLettered == 0
               ? null
               : new WorkerReport.PoisonRecord("in", 4, 17, "IllegalArgumentException: bad"),
-          invalid == 0 ? null : "domain_name: missing");
+          invalid == 0 ? null : "domain_name: missing",
+          diagnostics);
     }
   }
 }

@@ -79,6 +79,10 @@ public final class AdminErrorClassifier {
             || cause instanceof InvalidTopicException);
   }
 
+  static boolean isRefusedReplicationFactor(Throwable failure) {
+    return causeOf(failure) instanceof InvalidReplicationFactorException;
+  }
+
   static boolean isMissingTopic(Throwable failure) {
     return causeOf(failure) instanceof UnknownTopicOrPartitionException;
   }

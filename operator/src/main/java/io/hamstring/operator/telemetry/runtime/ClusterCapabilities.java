@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.FinalizedVersionRange;
 import org.apache.kafka.clients.admin.SupportedVersionRange;
 import org.apache.kafka.common.config.ConfigResource;
@@ -29,6 +29,8 @@ final class ClusterCapabilities {
   static final String GROUP_VERSION = "group.version";
 
   static final String MAX_TRANSACTION = "transaction.max.timeout.ms";
+
+  private static final String OFFSETS_RETENTION = "offsets.retention.minutes";
 
   /** The level of {@code 3.9-IV0}, the only metadata version of Kafka 3.9. */
   private static final long METADATA_VERSION_3_9 = 21;
@@ -51,10 +53,21 @@ final class ClusterCapabilities {
           .flatMap(
               broker ->
                   PartialResults.await(admin.describeConfigs(List.of(broker)).values().get(broker)))
-          .map(config -> config.get(MAX_TRANSACTION))
-          .map(ConfigEntry::value)
-          .ifPresent(limit -> update(MAX_TRANSACTION, Long.parseLong(limit)));
+          .ifPresent(this::readLimits);
     }
+  }
+
+  private void readLimits(Config broker) {
+    for (var name : List.of(MAX_TRANSACTION, OFFSETS_RETENTION)) {
+      TopicConfigs.number(broker, name).ifPresent(value -> update(name, value));
+    }
+  }
+
+  /** How long a group without members keeps its offsets; null if unknown. */
+  Duration offsetsRetention() {
+    return values.containsKey(OFFSETS_RETENTION)
+        ? Duration.ofMinutes(values.get(OFFSETS_RETENTION))
+        : null;
   }
 
   void update(

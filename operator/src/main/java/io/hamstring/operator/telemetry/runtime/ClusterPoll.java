@@ -50,20 +50,29 @@ final class ClusterPoll {
 
   private final Admin admin;
   private final BlockingTransactionFinder transactions;
+  private final RetentionPoller retentions;
+  private final ClusterCapabilities capabilities;
 
   ClusterConnectivity connectivity = ClusterConnectivity.REACHABLE;
   private PartialResults<String, TopicDescription> topics;
   private final Map<String, TopicFailure> topicFailures = new HashMap<>();
   List<PartitionIncrease> partitionIncreases = List.of();
+  final List<TopicWarning> topicWarnings = new ArrayList<>();
   private PartialResults<String, Map<TopicPartition, OffsetAndMetadata>> committed;
   private PartialResults<String, ConsumerGroupDescription> groups;
   private PartialResults<TopicPartition, ListOffsetsResultInfo> logStarts;
   private PartialResults<TopicPartition, ListOffsetsResultInfo> lastStableOffsets;
   private PartialResults<TopicPartition, ListOffsetsResultInfo> logEnds;
 
-  ClusterPoll(Admin admin, BlockingTransactionFinder transactions) {
+  ClusterPoll(
+      Admin admin,
+      BlockingTransactionFinder transactions,
+      RetentionPoller retentions,
+      ClusterCapabilities capabilities) {
     this.admin = admin;
     this.transactions = transactions;
+    this.retentions = retentions;
+    this.capabilities = capabilities;
   }
 
   /** Polls the cluster. If it does not answer, only {@link #connectivity} is valid. */
@@ -97,7 +106,7 @@ final class ClusterPoll {
             (topic, failure) ->
                 topicFailures.put(topic, new TopicFailure(Operation.DESCRIBE, failure)));
     partitionIncreases =
-        new TopicProvisioner(admin)
+        new TopicProvisioner(admin, topicWarnings::add)
             .provision(
                 managed, topics.succeeded(), topicFailures, nodes.succeeded().get("nodes").size());
     committed = PartialResults.awaitAll(groupIds, askedOffsets::partitionsToOffsetAndMetadata);
@@ -115,6 +124,27 @@ final class ClusterPoll {
     lastStableOffsets = PartialResults.awaitAll(partitions, askedStable::partitionResult);
     logEnds = PartialResults.awaitAll(partitions, askedEnds::partitionResult);
     transactions.poll(admin, lastStableOffsets.succeeded(), logEnds.succeeded(), now);
+    retentions.poll(admin, topics.succeeded().keySet(), laggingPartitions(stages), now);
+    capabilities.refresh(admin, now);
+  }
+
+  /** The partitions in which records wait for a stage, with their log ends. */
+  private Map<TopicPartition, Long> laggingPartitions(List<StagePollConfig> stages) {
+    var lagging = new HashMap<TopicPartition, Long>();
+    for (var stage : stages) {
+      stage.inputs().stream()
+          .flatMap(topic -> partitionsOf(topic).stream())
+          .forEach(
+              partition ->
+                  logEnds
+                      .of(partition)
+                      .filter(
+                          end ->
+                              end.offset()
+                                  > Math.max(0, committedOffset(stage.group(), partition).value()))
+                      .ifPresent(end -> lagging.put(partition, end.offset())));
+    }
+    return lagging;
   }
 
   private ListOffsetsResult offsets(
@@ -131,25 +161,28 @@ final class ClusterPoll {
         .toList();
   }
 
-  /**
-   * @param compatibility whether the cluster meets the pipeline's requirements
-   */
   StageObservation observationOf(
+      PipelinePollConfig pipeline,
       StagePollConfig stage,
-      ClusterConnectivity compatibility,
       List<WorkerObservation> workers,
       Instant now) {
+    var problem =
+        capabilities.incompatibilityWith(pipeline.groupProtocol(), pipeline.transactionTimeout());
+    var offsets = offsetsOf(stage);
     return new StageObservation(
         now,
-        compatibility,
+        problem.isEmpty()
+            ? ClusterConnectivity.REACHABLE
+            : new ClusterConnectivity(ClusterConnectivity.State.INCOMPATIBLE, problem),
         stage.offsetReset(),
-        offsetsOf(stage),
+        offsets,
         topicProblems(stage),
         missingPermissions(stage),
         membersOf(stage.group()),
         workers,
         transactions.transactionsOf(stage.key(), stage.inputs()),
-        FencingStatus.NOTHING_FOUND);
+        FencingStatus.NOTHING_FOUND,
+        retentions.of(pipeline, stage, offsets.keySet(), capabilities.offsetsRetention()));
   }
 
   /**

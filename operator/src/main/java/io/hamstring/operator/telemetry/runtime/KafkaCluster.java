@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.AdminWithResolver;
 import org.apache.kafka.common.utils.Utils;
 
 /**
@@ -43,10 +42,10 @@ public record KafkaCluster(
    *     server has an address
    */
   public Admin createClient(String clientId) {
-    return createClient(clientId, NamespaceHostResolver.of(namespace));
+    return createClient(clientId, NamespaceHostResolver.of(namespace), new ResponseSizeGuard());
   }
 
-  Admin createClient(String clientId, NamespaceHostResolver resolver) {
+  Admin createClient(String clientId, NamespaceHostResolver resolver, ResponseSizeGuard guard) {
     var settings = new HashMap<String, Object>(clientConfig);
     settings.put("bootstrap.servers", resolver.bootstrapServers(bootstrapServers));
     settings.put("client.id", clientId);
@@ -58,7 +57,7 @@ public record KafkaCluster(
     settings.put("default.api.timeout.ms", (int) CALL_TIMEOUT.toMillis() - 500);
     settings.put("enable.metrics.push", false);
     settings.put("metric.reporters", "");
-    return AdminWithResolver.create(settings, resolver);
+    return new AdminClientFactory(settings, resolver, guard).create();
   }
 
   @Override

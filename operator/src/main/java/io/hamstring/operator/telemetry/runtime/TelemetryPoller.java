@@ -9,10 +9,12 @@ import io.hamstring.operator.telemetry.StageKey;
 import io.hamstring.operator.telemetry.StageObservation;
 import io.hamstring.operator.telemetry.StageTransactions;
 import io.hamstring.operator.telemetry.TelemetryStore;
+import io.hamstring.operator.telemetry.WorkerObservation;
 import io.hamstring.operator.telemetry.WorkerPod;
 import io.hamstring.operator.telemetry.runtime.PipelinePollConfig.StagePollConfig;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,9 +22,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Polls Kafka and the workers of all watched pipelines and stores the results. It has one client
@@ -30,6 +33,8 @@ import org.apache.kafka.common.KafkaException;
  * last pipeline. Its methods return at once.
  */
 public final class TelemetryPoller implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(TelemetryPoller.class);
 
   /** Pipelines that change at almost the same time are polled together. */
   private static final Duration COALESCING_DELAY = Duration.ofMillis(200);
@@ -115,6 +120,9 @@ public final class TelemetryPoller implements AutoCloseable {
     private final BlockingTransactionFinder transactions = new BlockingTransactionFinder();
     private final ClusterCapabilities capabilities = new ClusterCapabilities();
     private final WorkerReportPoller reportPoller = new WorkerReportPoller(workerClient);
+    private final RetentionPoller retentions = new RetentionPoller();
+    private final ResponseSizeGuard sizeGuard = new ResponseSizeGuard();
+    private final TopicChangeNotifier topicChanges = new TopicChangeNotifier(listener);
     private boolean isPollRequested;
     // Another thread closes it if a poll takes too long at the end.
     private volatile Admin admin;
@@ -191,64 +199,77 @@ public final class TelemetryPoller implements AutoCloseable {
       var podsByStage = new HashMap<StagePollConfig, List<WorkerPod>>();
       for (var pipeline : polled.values()) {
         for (var stage : pipeline.stages()) {
-          podsByStage.put(
-              stage, pods.apply(stage.key()).stream().filter(pod -> !pod.terminating()).toList());
+          isolated(
+              stage.key(),
+              () ->
+                  podsByStage.put(
+                      stage,
+                      pods.apply(stage.key()).stream().filter(pod -> !pod.terminating()).toList()));
         }
       }
       var reports =
           reportPoller.pollAll(podsByStage.values().stream().flatMap(List::stream).toList());
-      var connectivity = openClient();
-      ClusterPoll clusterPoll = null;
-      if (connectivity.isReachable()) {
-        clusterPoll = new ClusterPoll(admin, transactions);
-        clusterPoll.run(polled.values(), clock.instant());
-        connectivity = clusterPoll.connectivity;
-        clusterPoll.partitionIncreases.forEach(
-            topic -> listener.onPartitionsAdded(pipelinesManaging(topic.topic()), topic));
-      }
+      var clusterPoll = pollCluster();
       var observedWorkers = reports.join();
       var now = clock.instant();
+      podsByStage.forEach(
+          (stage, ofStage) -> {
+            var workers = ofStage.stream().map(pod -> observedWorkers.get(pod).at(now)).toList();
+            isolated(stage.key(), () -> record(stage, clusterPoll, workers, now));
+          });
+    }
+
+    private ClusterPoll pollCluster() {
+      var connectivity = openClient();
+      var clusterPoll = new ClusterPoll(admin, transactions, retentions, capabilities);
+      clusterPoll.connectivity = connectivity;
       if (connectivity.isReachable()) {
-        capabilities.refresh(admin, now);
+        clusterPoll.run(polled.values(), clock.instant());
       }
-      for (var stage : podsByStage.keySet()) {
-        var workers =
-            podsByStage.get(stage).stream().map(pod -> observedWorkers.get(pod).at(now)).toList();
-        telemetryStore.record(
-            stage.key(),
-            stage.windowLength(),
-            connectivity.isReachable()
-                ? clusterPoll.observationOf(stage, compatibility(stage), workers, now)
-                : new StageObservation(
-                    now,
-                    connectivity,
-                    stage.offsetReset(),
-                    new TreeMap<>(),
-                    new TreeMap<>(),
-                    List.of(),
-                    GroupMembers.unknown(connectivity.detail()),
-                    workers,
-                    StageTransactions.NONE,
-                    FencingStatus.NOTHING_FOUND));
+      var refusal = sizeGuard.takeRefusal();
+      if (clusterPoll.connectivity.isReachable()) {
+        clusterPoll.partitionIncreases.forEach(
+            increase -> topicChanges.partitionsAdded(polled.values(), increase));
+        topicChanges.warn(polled.values(), clusterPoll.topicWarnings);
+      } else {
+        clusterPoll.connectivity = refusal.orElse(clusterPoll.connectivity);
       }
+      return clusterPoll;
     }
 
-    private Set<PipelineKey> pipelinesManaging(String topic) {
-      return polled.values().stream()
-          .filter(
-              pipeline ->
-                  pipeline.managedTopics().stream().anyMatch(kept -> kept.name().equals(topic)))
-          .map(PipelinePollConfig::key)
-          .collect(Collectors.toSet());
+    private void record(
+        StagePollConfig stage,
+        ClusterPoll clusterPoll,
+        List<WorkerObservation> workers,
+        Instant now) {
+      var connectivity = clusterPoll.connectivity;
+      telemetryStore.record(
+          stage.key(),
+          stage.windowLength(),
+          connectivity.isReachable()
+              ? clusterPoll.observationOf(polled.get(stage.key().pipeline()), stage, workers, now)
+              : new StageObservation(
+                  now,
+                  connectivity,
+                  stage.offsetReset(),
+                  new TreeMap<>(),
+                  new TreeMap<>(),
+                  List.of(),
+                  GroupMembers.unknown(connectivity.detail()),
+                  workers,
+                  StageTransactions.NONE,
+                  FencingStatus.NOTHING_FOUND));
     }
 
-    private ClusterConnectivity compatibility(StagePollConfig stage) {
-      var pipeline = polled.get(stage.key().pipeline());
-      var problem =
-          capabilities.incompatibilityWith(pipeline.groupProtocol(), pipeline.transactionTimeout());
-      return problem.isEmpty()
-          ? ClusterConnectivity.REACHABLE
-          : new ClusterConnectivity(ClusterConnectivity.State.INCOMPATIBLE, problem);
+    private void isolated(StageKey stage, Runnable step) {
+      try {
+        step.run();
+      } catch (RuntimeException bug) {
+        LOG.atError()
+            .addKeyValue("stage", stage)
+            .setCause(bug)
+            .log("an unexpected error interrupted the poll of a stage; all others continue");
+      }
     }
 
     /**
@@ -258,7 +279,11 @@ public final class TelemetryPoller implements AutoCloseable {
     private ClusterConnectivity openClient() {
       if (admin == null) {
         try {
-          admin = kafkaCluster.createClient("hamstring-operator");
+          admin =
+              kafkaCluster.createClient(
+                  "hamstring-operator",
+                  NamespaceHostResolver.of(kafkaCluster.namespace()),
+                  sizeGuard);
         } catch (KafkaException refused) {
           return AdminErrorClassifier.connectivityWithoutClient(refused);
         }
@@ -284,6 +309,9 @@ public final class TelemetryPoller implements AutoCloseable {
      * partition.
      */
     default void onPartitionsAdded(Set<PipelineKey> pipelines, PartitionIncrease topic) {}
+
+    /** Topics of a pipeline are usable, but not as its spec describes them. */
+    default void onTopicWarning(PipelineKey pipeline, String reason, String message) {}
 
     /**
      * @param from the earlier number of partitions

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -14,10 +15,16 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Creates missing topics and adds missing partitions. It never deletes anything. */
-record TopicProvisioner(Admin admin) {
+/**
+ * Creates missing topics, and adds partitions to those that may grow. It never deletes anything,
+ * and never changes the settings of an existing topic.
+ */
+record TopicProvisioner(Admin admin, Consumer<TopicWarning> warnings) {
 
   private static final Logger LOG = LoggerFactory.getLogger(TopicProvisioner.class);
+
+  /** Brokers that are down count for new topics, but Kafka does not list them. */
+  private static final int MAX_STOPPED_BROKERS = 4;
 
   /** A failed request for a topic, with the permission that the request needs. */
   record TopicFailure(Operation operation, Exception cause) {
@@ -50,21 +57,27 @@ record TopicProvisioner(Admin admin) {
       Map<String, TopicDescription> described,
       Map<String, TopicFailure> failures,
       int brokers) {
-    var missing = new ArrayList<NewTopic>();
+    var missing =
+        largestByName(managed).values().stream()
+            .filter(topic -> failures.containsKey(topic.name()))
+            .filter(
+                topic -> AdminErrorClassifier.isMissingTopic(failures.get(topic.name()).cause()))
+            .toList();
+    create(missing, failures, brokers);
     var growing = new HashMap<String, NewPartitions>();
-    for (var topic : largestByName(managed).values()) {
+    for (var topic : managed) {
       var existing = described.get(topic.name());
-      var failure = failures.get(topic.name());
-      if (existing != null && existing.partitions().size() < topic.partitions()) {
-        growing.put(topic.name(), NewPartitions.increaseTo(topic.partitions()));
-      } else if (failure != null && AdminErrorClassifier.isMissingTopic(failure.cause())) {
-        var replicas = (short) Math.max(1, Math.min(topic.replicationFactor(), brokers));
-        missing.add(
-            new NewTopic(topic.name(), topic.partitions(), replicas).configs(topic.config()));
+      if (existing == null || existing.partitions().size() >= topic.partitions()) {
+        continue;
       }
-    }
-    if (!missing.isEmpty()) {
-      create(missing, failures);
+      if (topic.mayGrow()) {
+        growing.merge(
+            topic.name(),
+            NewPartitions.increaseTo(topic.partitions()),
+            (a, b) -> a.totalCount() >= b.totalCount() ? a : b);
+      } else {
+        warnings.accept(TopicWarning.fewerPartitions(topic, existing.partitions().size()));
+      }
     }
     return growing.isEmpty() ? List.of() : addPartitions(growing, described, failures);
   }
@@ -78,22 +91,71 @@ record TopicProvisioner(Admin admin) {
     return byName;
   }
 
-  private void create(Collection<NewTopic> missing, Map<String, TopicFailure> failures) {
-    var results = PartialResults.awaitAll(admin.createTopics(missing).values());
-    for (var topic : missing) {
-      var log = LOG.atInfo().addKeyValue("topic", topic.name());
-      var failure = results.failed().get(topic.name());
-      if (failure == null || AdminErrorClassifier.isExistingTopic(failure)) {
-        failures.remove(topic.name());
-        log.addKeyValue("partitions", topic.numPartitions()).log("created topic");
-      } else if (AdminErrorClassifier.isRejectedRequest(failure)
-          || AdminErrorClassifier.isNotAuthorized(failure)) {
-        failures.put(topic.name(), new TopicFailure(TopicFailure.Operation.CREATE, failure));
-      } else {
-        log.log(
-            "cannot create the topic: {}; the operator tries again",
-            AdminErrorClassifier.messageOf(failure));
+  /**
+   * Asks for the stated replication factor, and for a lower one only after Kafka has refused it.
+   */
+  private void create(
+      List<RequiredTopic> missing, Map<String, TopicFailure> failures, int brokers) {
+    var retention = new RetentionInheritance(admin, missing);
+    var requests = new HashMap<RequiredTopic, NewTopic>();
+    missing.stream()
+        .filter(retention::isDecided)
+        .forEach(
+            topic -> requests.put(topic, request(topic, topic.replicationFactor(), retention)));
+    while (!requests.isEmpty()) {
+      var results =
+          PartialResults.awaitAll(admin.createTopics(List.copyOf(requests.values())).values());
+      for (var topic : List.copyOf(requests.keySet())) {
+        int replicas = requests.remove(topic).replicationFactor();
+        var failure = results.failed().get(topic.name());
+        if (failure == null) {
+          failures.remove(topic.name());
+          reportCreated(topic, replicas, retention);
+        } else if (AdminErrorClassifier.isRefusedReplicationFactor(failure)
+            && replicas > Math.max(1, brokers)) {
+          requests.put(
+              topic,
+              request(topic, Math.min(replicas - 1, brokers + MAX_STOPPED_BROKERS), retention));
+        } else {
+          recordFailure(topic.name(), failure, failures);
+        }
       }
+    }
+  }
+
+  private static NewTopic request(
+      RequiredTopic topic, int replicas, RetentionInheritance retention) {
+    return new NewTopic(topic.name(), topic.partitions(), (short) replicas)
+        .configs(retention.configOf(topic));
+  }
+
+  private void reportCreated(RequiredTopic topic, int replicas, RetentionInheritance retention) {
+    LOG.atInfo()
+        .addKeyValue("topic", topic.name())
+        .addKeyValue("partitions", topic.partitions())
+        .addKeyValue("replicas", replicas)
+        .log("created topic");
+    if (replicas < topic.replicationFactor()) {
+      warnings.accept(TopicWarning.fewerReplicas(topic, replicas));
+    }
+    if (retention.isDenied(topic)) {
+      warnings.accept(TopicWarning.defaultRetention(topic));
+    }
+  }
+
+  private static void recordFailure(
+      String topic, Exception failure, Map<String, TopicFailure> failures) {
+    if (AdminErrorClassifier.isExistingTopic(failure)) {
+      failures.remove(topic);
+    } else if (AdminErrorClassifier.isRejectedRequest(failure)
+        || AdminErrorClassifier.isNotAuthorized(failure)) {
+      failures.put(topic, new TopicFailure(TopicFailure.Operation.CREATE, failure));
+    } else {
+      LOG.atInfo()
+          .addKeyValue("topic", topic)
+          .log(
+              "cannot create the topic: {}; the operator tries again",
+              AdminErrorClassifier.messageOf(failure));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.hamstring.operator.telemetry.runtime;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -8,25 +9,21 @@ import io.hamstring.contract.names.WorkerPodConstants;
 import io.hamstring.contract.report.RoleRequest;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerRole;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodySubscriber;
-import java.net.http.HttpResponse.BodySubscribers;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Calls the HTTP endpoints of workers. An answer must be complete within a timeout. */
 public final class WorkerClient {
-
-  private static final int MAX_BYTES = 1 << 20;
 
   /** Ignores fields and values of newer worker versions. */
   private static final ObjectMapper JSON =
@@ -38,6 +35,7 @@ public final class WorkerClient {
 
   private final Duration timeout;
   private final HttpClient client;
+  private final Semaphore sharedBytes = new Semaphore(LimitedBody.SHARED_BYTES);
 
   public WorkerClient(Duration timeout) {
     this.timeout = timeout;
@@ -77,11 +75,13 @@ public final class WorkerClient {
   }
 
   private CompletableFuture<byte[]> send(HttpRequest.Builder request, int expectedStatus) {
-    var sent = client.sendAsync(request.timeout(timeout).build(), head -> limitedBody());
+    var body = new LimitedBody(sharedBytes);
+    var sent = client.sendAsync(request.timeout(timeout).build(), head -> body);
     // The timeout of the request ends with the headers; this one includes the body.
     return sent.copy()
         .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
         .whenComplete((response, failure) -> sent.cancel(true))
+        .whenComplete((response, failure) -> body.release())
         .thenApply(
             response -> {
               if (response.statusCode() != expectedStatus) {
@@ -91,22 +91,15 @@ public final class WorkerClient {
             });
   }
 
-  /** Does not keep more than {@link #MAX_BYTES}, so that no worker can fill the memory. */
-  private static BodySubscriber<byte[]> limitedBody() {
-    var body = new ByteArrayOutputStream();
-    return BodySubscribers.mapping(
-        BodySubscribers.ofByteArrayConsumer(
-            part ->
-                part.filter(bytes -> body.size() + bytes.length <= MAX_BYTES)
-                    .ifPresent(body::writeBytes)),
-        received -> body.toByteArray());
-  }
-
   private static WorkerReport parse(byte[] body) {
     try {
-      return JSON.readValue(body, WorkerReport.class);
-    } catch (IOException unreadable) {
+      var report = JSON.readValue(body, WorkerReport.class);
+      ReportValidator.validate(report);
+      return report;
+    } catch (JsonProcessingException unreadable) {
       throw failure("the worker's report is not readable");
+    } catch (IOException incomplete) {
+      throw new CompletionException(incomplete);
     }
   }
 

@@ -156,7 +156,7 @@ class NamespaceHostResolverTest {
       var kafkaCluster = KafkaCluster.seenFrom("security", arguments[0], settings);
       var resolver =
           new NamespaceHostResolver(List.of("security.svc.test"), new DefaultHostResolver());
-      try (var admin = kafkaCluster.createClient("test", resolver)) {
+      try (var admin = kafkaCluster.createClient("test", resolver, new ResponseSizeGuard())) {
         var nodes =
             await()
                 .atMost(Duration.ofMinutes(1))

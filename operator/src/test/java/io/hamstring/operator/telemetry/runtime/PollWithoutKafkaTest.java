@@ -107,4 +107,40 @@ class PollWithoutKafkaTest {
         .filteredOn(thread -> !before.contains(thread))
         .noneMatch(thread -> thread.getName().startsWith("kafka-admin-client-thread"));
   }
+
+  @Test
+  void errorInOneStageDoesNotAbortThePollOfOthers() {
+    var store = new TelemetryStore();
+    var good = pipeline("127.0.0.1:1", Map.of("security.protocol", "NONSENSE"));
+    var broken = new PipelineKey("other", "broken").stage("detector");
+    Function<StageKey, List<WorkerPod>> pods =
+        stage -> {
+          if (stage.equals(broken)) {
+            throw new IllegalStateException("a bug");
+          }
+          return List.of();
+        };
+    try (var poller =
+        new TelemetryPoller(
+            store, pods, pipelines -> {}, Clock.systemUTC(), Duration.ofSeconds(1))) {
+      poller.watch(
+          new PipelinePollConfig(
+              broken.pipeline(),
+              good.kafkaCluster(),
+              GroupProtocol.CLASSIC,
+              Duration.ZERO,
+              List.of(),
+              List.of(
+                  new StagePollConfig(
+                      broken,
+                      "h",
+                      OffsetReset.EARLIEST,
+                      List.of("in"),
+                      List.of(),
+                      Duration.ofMinutes(10)))));
+      poller.watch(good);
+
+      await().atMost(Duration.ofSeconds(20)).until(() -> store.of(STAGE).isPresent());
+    }
+  }
 }

@@ -33,13 +33,16 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterAll;
@@ -61,6 +64,7 @@ class TelemetryPollerTest {
   private static Admin admin;
 
   private final TelemetryStore telemetryStore = new TelemetryStore();
+  private final List<String> warnings = new CopyOnWriteArrayList<>();
   private final List<String> grown = new CopyOnWriteArrayList<>();
   private final TelemetryPoller telemetryPoller =
       new TelemetryPoller(
@@ -69,6 +73,11 @@ class TelemetryPollerTest {
           new PollListener() {
             @Override
             public void onPolled(Set<PipelineKey> pipelines) {}
+
+            @Override
+            public void onTopicWarning(PipelineKey pipeline, String reason, String message) {
+              warnings.add(pipeline.name() + " " + reason + " " + message);
+            }
 
             @Override
             public void onPartitionsAdded(
@@ -179,6 +188,11 @@ class TelemetryPollerTest {
     assertThat(seen.latest().partitions().keySet())
         .containsExactly(new Partition("made", 0), new Partition("made", 1));
     assertThat(describe("made").partitions().get(0).replicas()).hasSize(1);
+    assertThat(warnings)
+        .singleElement()
+        .asString()
+        .startsWith(
+            "made ReplicationFactorReduced topic made: created with replication factor 1 instead of 3");
 
     var larger = pipeline("made", cluster(), OffsetReset.EARLIEST, List.of(), List.of("made"));
     telemetryPoller.watch(
@@ -388,5 +402,116 @@ class TelemetryPollerTest {
     return Thread.getAllStackTraces().keySet().stream()
         .filter(thread -> thread.getName().startsWith("kafka-admin-client-thread | hamstring-"))
         .count();
+  }
+
+  private static PipelinePollConfig managing(String name, RequiredTopic... topics) {
+    var plain =
+        pipeline(
+            name,
+            cluster(),
+            OffsetReset.EARLIEST,
+            List.of(),
+            Stream.of(topics).map(RequiredTopic::name).toList());
+    return new PipelinePollConfig(
+        plain.key(),
+        cluster(),
+        GroupProtocol.CLASSIC,
+        Duration.ZERO,
+        List.of(topics),
+        plain.stages());
+  }
+
+  private static void create(String topic, Map<String, String> config) throws Exception {
+    admin.createTopics(List.of(new NewTopic(topic, 2, (short) 1).configs(config))).all().get();
+    await().atMost(PATIENCE).ignoreExceptions().until(() -> describe(topic) != null);
+  }
+
+  private static String setting(String topic, String name) throws Exception {
+    var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+    return admin.describeConfigs(List.of(resource)).all().get().get(resource).get(name).value();
+  }
+
+  @Test
+  void existingTopicOfOthersKeepsItsPartitions() throws Exception {
+    create("theirs", Map.of());
+
+    telemetryPoller.watch(
+        managing(
+            "guest",
+            new RequiredTopic("theirs", 6, (short) 1, Map.of(), false, List.of()),
+            new RequiredTopic("absent", 6, (short) 1, Map.of(), false, List.of())));
+    telemetryPoller.watch(managing("owner", new RequiredTopic("theirs", 2, (short) 1, Map.of())));
+
+    seen("guest", window -> window.latest().partitions().size() >= 8);
+    assertThat(describe("theirs").partitions()).hasSize(2);
+    assertThat(describe("absent").partitions()).hasSize(6);
+    assertThat(warnings)
+        .singleElement()
+        .asString()
+        .startsWith("guest PartitionsNotAdded topic theirs");
+  }
+
+  @Test
+  void newTopicKeepsRecordsAtLeastAsLongAsItsSources() throws Exception {
+    create("hour", Map.of("retention.ms", "3600000"));
+    create("month", Map.of("retention.ms", "2592000000"));
+    create("ever", Map.of("retention.ms", "-1"));
+
+    telemetryPoller.watch(
+        managing(
+            "heir",
+            new RequiredTopic("after-hour", 1, (short) 3, Map.of(), true, List.of("hour")),
+            new RequiredTopic(
+                "after-month",
+                1,
+                (short) 3,
+                Map.of(),
+                true,
+                List.of("after-hour", "hour", "month")),
+            new RequiredTopic("after-ever", 1, (short) 3, Map.of(), true, List.of("ever", "month")),
+            new RequiredTopic(
+                "stated", 1, (short) 3, Map.of("retention.ms", "60000"), true, List.of("month"))));
+
+    seen("heir", window -> window.latest().partitions().size() == 4);
+    assertThat(setting("after-month", "retention.ms")).isEqualTo("2592000000");
+    assertThat(setting("after-hour", "retention.ms"))
+        .as("the broker's default")
+        .isEqualTo("604800000");
+    assertThat(setting("after-ever", "retention.ms")).isEqualTo("-1");
+    assertThat(setting("stated", "retention.ms")).isEqualTo("60000");
+  }
+
+  @Test
+  void oldRecordsAndDeletedOffsetsAreFoundWithoutWorkers() throws Exception {
+    create("aged", Map.of("retention.ms", "36000000"));
+    try (var producer = producer("aged-1")) {
+      producer.beginTransaction();
+      for (int hours : new int[] {9, 9, 9, 7}) {
+        producer.send(
+            new ProducerRecord<>(
+                "aged",
+                0,
+                Instant.now().minus(Duration.ofHours(hours)).toEpochMilli(),
+                null,
+                new byte[1]));
+      }
+      producer.commitTransaction();
+    }
+    admin
+        .alterConsumerGroupOffsets(
+            "group-aged", Map.of(new TopicPartition("aged", 0), new OffsetAndMetadata(1)))
+        .all()
+        .get();
+    telemetryPoller.watch(
+        pipeline("aged", cluster(), OffsetReset.EARLIEST, List.of(), List.of("aged")));
+
+    var retention =
+        seen("aged", window -> window.offsets().unusedSince() != null).latest().retention();
+    assertThat(retention.offsets()).isEqualTo(Duration.ofDays(7));
+    assertThat(retention.inputs()).isEqualTo(Map.of("aged", Duration.ofHours(10)));
+    assertThat(retention.firstYoungOffsets()).isEqualTo(Map.of(new Partition("aged", 0), 3L));
+
+    admin.deleteConsumerGroups(List.of("group-aged")).all().get();
+    seen("aged", window -> window.offsets().vanished().equals(List.of(new Partition("aged", 0))));
   }
 }

@@ -35,7 +35,7 @@ class TopicProvisionerTest {
                 new Class<?>[] {Admin.class},
                 (proxy, method, arguments) -> new Created(Map.of("in", failed(failure))));
     var failures = new HashMap<>(Map.of("in", MISSING));
-    new TopicProvisioner(admin)
+    new TopicProvisioner(admin, warning -> {})
         .provision(List.of(new RequiredTopic("in", 1, (short) 1, Map.of())), Map.of(), failures, 1);
     return failures.get("in");
   }

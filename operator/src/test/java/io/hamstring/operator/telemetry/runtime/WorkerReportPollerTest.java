@@ -26,8 +26,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class WorkerReportPollerTest {
 
   private static final String REPORT =
@@ -167,7 +171,46 @@ class WorkerReportPollerTest {
     var endless = pod("w-0", "/streams");
 
     assertThat(scrape(List.of(endless)).get(endless).noReportReason())
-        .isEqualTo("no complete answer in time");
+        .isEqualTo("the worker's answer is larger than 1 MiB");
     await().atMost(Duration.ofSeconds(60)).untilTrue(isHungUp);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "pod",
+        "instanceId",
+        "at",
+        "startedAt",
+        "rebalances",
+        "latencies",
+        "batchP99",
+        "counters"
+      })
+  void incompleteReportCountsAsNoReport(String field) throws Exception {
+    server.createContext(
+        "/incomplete",
+        exchange -> answer(exchange, REPORT.replace("\"" + field + "\"", "\"other\"")));
+    var incomplete = pod("w-0", "/incomplete");
+
+    var answer = scrape(List.of(incomplete)).get(incomplete);
+
+    assertThat(answer.report()).isNull();
+    assertThat(answer.noReportReason()).isEqualTo("the worker's report has no " + field);
+  }
+
+  @Test
+  void manyOversizedReportsDoNotAffectOtherWorkers() throws Exception {
+    server.createContext("/large", exchange -> answer(exchange, " ".repeat(900_000) + REPORT));
+    var well = pod("well", "/well");
+    var pods = new ArrayList<>(List.of(well));
+    IntStream.range(0, 40).forEach(i -> pods.add(pod("w-" + i, "/streams")));
+
+    assertThat(scrape(pods).get(well).report()).isNotNull();
+
+    var large = pod("large", "/large");
+    assertThat(scrape(List.of(large)).get(large).report())
+        .as("the memory is free again")
+        .isNotNull();
   }
 }

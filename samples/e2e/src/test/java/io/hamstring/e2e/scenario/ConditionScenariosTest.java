@@ -292,7 +292,24 @@ class ConditionScenariosTest {
         .cluster()
         .kubelet()
         .signal(ScenarioPipeline.NAMESPACE, pod, ChildProcess::pause);
-    await().pollDelay(Duration.ofSeconds(18)).atMost(Duration.ofMinutes(1)).until(() -> true);
+    // The worker stays frozen for longer than maxPollInterval, and the kubelet does not replace it.
+    await()
+        .during(Duration.ofSeconds(18))
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> slow.podNames().contains(pod));
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .until(
+            () ->
+                scenarioCluster
+                    .admin()
+                    .describeConsumerGroups(List.of(slow.group()))
+                    .all()
+                    .get()
+                    .get(slow.group())
+                    .members()
+                    .stream()
+                    .noneMatch(member -> member.clientId().contains(pod)));
     scenarioCluster
         .cluster()
         .kubelet()

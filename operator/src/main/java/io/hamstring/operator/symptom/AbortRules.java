@@ -1,0 +1,133 @@
+package io.hamstring.operator.symptom;
+
+import io.hamstring.operator.telemetry.MaybeUnknownLong;
+import io.hamstring.operator.telemetry.ObservationWindow.StageSample;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The symptom of a stage that falls behind while it aborts transactions. Only the time since the
+ * stage last kept up counts, so earlier aborts and a noisy lag raise nothing.
+ */
+final class AbortRules {
+
+  /** Fewer aborted transactions are normal. */
+  private static final int MIN_ABORTS = 3;
+
+  /** A stage keeps up if it commits records at most this long after they arrived. */
+  private static final Duration MAX_DELAY = Duration.ofMinutes(1);
+
+  private AbortRules() {}
+
+  static ObservedCondition abortsWhileLagGrows(StageEvidence evidence) {
+    var length = evidence.thresholds().alerts().lagGrowthWindow();
+    var healthy = evidence.healthyIfAllReported(SymptomType.ABORTS_WHILE_LAG_GROWS);
+    if (!evidence.latest().lag().total().isKnown()) {
+      long aborts = evidence.countersWithin(length).aborts();
+      return aborts < MIN_ABORTS
+          ? healthy.keepingEarlier()
+          : evidence.unknown(
+              "LagUnknown",
+              "stage %s aborted %s transactions within %s; it is unknown whether its lag grows",
+              aborts,
+              StageEvidence.text(length));
+    }
+    var samples = samplesWithin(evidence, length);
+    int last = samples.size() - 1;
+    if (keepsUp(samples, last)) {
+      return healthy;
+    }
+    int first = last;
+    while (first > 0 && !keepsUp(samples, first)) {
+      first--;
+    }
+    var behind = samples.subList(first, samples.size());
+    if (isFallingBehind(evidence, behind, length)) {
+      return alert(evidence, samples.get(first), samples.get(last));
+    }
+    return isRecovering(evidence, length.dividedBy(2)) ? healthy : healthy.keepingEarlier();
+  }
+
+  private static List<StageSample> samplesWithin(StageEvidence evidence, Duration time) {
+    var start = evidence.window().sampleAt(evidence.now().minus(time)).at();
+    var samples = new ArrayList<>(evidence.window().earlierSamples());
+    samples.removeIf(
+        sample ->
+            sample.at().isBefore(start)
+                || !sample.at().isBefore(evidence.latest().at())
+                || !sample.lag().isKnown());
+    samples.add(evidence.latest().toSample(evidence.window().counters()));
+    return samples;
+  }
+
+  /** Whether the stage has committed as much as had arrived at the sample before. */
+  private static boolean keepsUp(List<StageSample> samples, int index) {
+    var sample = samples.get(index);
+    if (sample.lag().value() == 0 || index == 0) {
+      return sample.lag().value() == 0;
+    }
+    var before = samples.get(index - 1);
+    return sample.at().isBefore(before.at().plus(MAX_DELAY))
+        && before
+            .lastStableOffsetSum()
+            .distanceAbove(sample.positionSum())
+            .equals(MaybeUnknownLong.of(0));
+  }
+
+  /**
+   * The stage has been behind for a tenth of the window, still aborts, and its lag is at a high.
+   */
+  private static boolean isFallingBehind(
+      StageEvidence evidence, List<StageSample> behind, Duration window) {
+    var first = behind.get(0);
+    var last = behind.get(behind.size() - 1);
+    return abortsBetween(first, last) >= MIN_ABORTS
+        && evidence.hasLasted(first.at(), window.dividedBy(10))
+        && evidence.countersWithin(window.dividedBy(2)).aborts() > 0
+        && last.lag().value() > first.lag().value()
+        && behind.stream().allMatch(sample -> sample.lag().value() <= last.lag().value());
+  }
+
+  /**
+   * Whether the stage has committed within this time, and its aborts have ended or its lag shrinks.
+   */
+  private static boolean isRecovering(StageEvidence evidence, Duration time) {
+    var samples = samplesWithin(evidence, time);
+    var first = samples.get(0);
+    var last = samples.get(samples.size() - 1);
+    var commits =
+        evidence
+            .window()
+            .noCommitSince()
+            .filter(since -> evidence.hasLasted(since, time))
+            .isEmpty();
+    return commits
+        && evidence.hasLasted(first.at(), time)
+        && (abortsBetween(first, last) == 0 || last.lag().value() < first.lag().value());
+  }
+
+  private static long abortsBetween(StageSample first, StageSample last) {
+    return last.counters().minus(first.counters()).aborts();
+  }
+
+  private static ObservedCondition alert(
+      StageEvidence evidence, StageSample first, StageSample last) {
+    var recovery = evidence.window().newestRecovery();
+    long aborts = abortsBetween(first, last);
+    return evidence.alert(
+        "LagGrowsWithAborts",
+        last.lag().value() + aborts,
+        "stage %s aborted %s transactions within %s while its lag grew from %s to %s; %s",
+        aborts,
+        evidence.timeSince(first.at()),
+        first.lag(),
+        last.lag(),
+        recovery == null
+            ? "the logs of the workers name the causes"
+            : "the latest cause, reported by %s, is %s"
+                .formatted(
+                    recovery.pod(),
+                    recovery.detail() == null ? recovery.cause() : recovery.detail()));
+  }
+}

@@ -1,0 +1,125 @@
+package io.hamstring.operator.symptom;
+
+import io.hamstring.contract.report.OffsetJump;
+import io.hamstring.operator.telemetry.Partition;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Symptoms of offsets and records that Kafka has deleted too early. */
+final class OffsetRules {
+
+  /** By how much the clock of a worker may be ahead of the operator's. */
+  private static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(30);
+
+  private OffsetRules() {}
+
+  static Optional<ObservedCondition> vanishedOffsets(StageEvidence evidence) {
+    var jumps = recentJumps(evidence).filter(jump -> hadOffset(evidence, jump)).toList();
+    if (!jumps.isEmpty()) {
+      var jump =
+          jumps.stream()
+              .min(Comparator.comparing(one -> one.kind() == OffsetJump.Kind.OFFSET_VANISHED))
+              .orElseThrow();
+      return Optional.of(
+          evidence.alert(
+              "OffsetsVanished",
+              jumps.size(),
+              "stage %s: the committed offsets of %s expired or were deleted; a worker continued"
+                  + " %s at offset %s, %s",
+              listed(jumps),
+              partitionOf(jump),
+              jump.to(),
+              jump.kind() == OffsetJump.Kind.OFFSET_VANISHED
+                  ? "which it remembered; find out what removed the offsets"
+                  : "so records may be repeated or skipped; check the stage's output"));
+    }
+    var vanished = evidence.window().offsets().vanished();
+    return vanished.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            evidence.alert(
+                "OffsetsMissing",
+                vanished.size(),
+                "stage %s: the committed offsets of %s expired or were deleted, so new workers"
+                    + " repeat or skip records; set the offsets with kafka-consumer-groups.sh"
+                    + " --reset-offsets before workers start",
+                StageEvidence.listed(vanished)));
+  }
+
+  /** A new worker cannot know that its partition had an offset before, but the operator can. */
+  private static boolean hadOffset(StageEvidence evidence, OffsetJump jump) {
+    var known = evidence.window().offsets().known().get(partitionOf(jump));
+    return switch (jump.kind()) {
+      case OFFSET_VANISHED -> true;
+      case NO_COMMITTED_OFFSET, DELETED_BEFORE_FIRST_READ ->
+          known != null && known.since().plus(CLOCK_TOLERANCE).isBefore(jump.at());
+      default -> false;
+    };
+  }
+
+  /** For a new group on somebody else's topic, this is normal. */
+  static Optional<ObservedCondition> deletedBeforeFirstRead(StageEvidence evidence) {
+    var jumps =
+        recentJumps(evidence)
+            .filter(jump -> jump.kind() == OffsetJump.Kind.DELETED_BEFORE_FIRST_READ)
+            .filter(jump -> evidence.latest().retention().inputsFromStages().contains(jump.topic()))
+            .toList();
+    return deleted(evidence, jumps.stream().mapToLong(OffsetJump::to).sum(), listed(jumps));
+  }
+
+  /** Without workers, only the operator can see that a log begins after the committed offset. */
+  static Optional<ObservedCondition> deletedWhileStopped(StageEvidence evidence) {
+    var gaps = new TreeMap<Partition, Long>();
+    evidence
+        .latest()
+        .partitions()
+        .forEach(
+            (partition, offsets) -> {
+              long gap =
+                  offsets.logStart().distanceAbove(offsets.committed()).toOptional().orElse(0);
+              // A single offset may be a transaction marker. A worker reports it when it starts.
+              if (offsets.committed().value() >= 0 && gap > 1) {
+                gaps.put(partition, gap);
+              }
+            });
+    return deleted(
+        evidence,
+        gaps.values().stream().mapToLong(Long::longValue).sum(),
+        StageEvidence.listed(gaps.keySet()));
+  }
+
+  private static Optional<ObservedCondition> deleted(
+      StageEvidence evidence, long records, String partitions) {
+    return records == 0
+        ? Optional.empty()
+        : Optional.of(
+            evidence.alert(
+                "RecordsDeleted",
+                records,
+                "stage %s: Kafka deleted up to %s records of %s before the stage read them;"
+                    + " raise retention.ms of the topic",
+                records,
+                partitions));
+  }
+
+  private static Stream<OffsetJump> recentJumps(StageEvidence evidence) {
+    return evidence
+        .latest()
+        .reports()
+        .flatMap(report -> report.diagnostics().offsetJumps().stream())
+        .filter(jump -> !evidence.hasLasted(jump.at(), evidence.thresholds().recordWindow()));
+  }
+
+  private static String listed(List<OffsetJump> jumps) {
+    return StageEvidence.listed(
+        jumps.stream().map(OffsetRules::partitionOf).distinct().sorted().toList());
+  }
+
+  private static Partition partitionOf(OffsetJump jump) {
+    return new Partition(jump.topic(), jump.partition());
+  }
+}

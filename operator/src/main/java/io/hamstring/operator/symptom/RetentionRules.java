@@ -1,0 +1,119 @@
+package io.hamstring.operator.symptom;
+
+import io.hamstring.contract.names.MonitoringTopics;
+import io.hamstring.operator.telemetry.Partition;
+import io.hamstring.operator.telemetry.StageRetention;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Symptoms of offsets and records that Kafka will delete soon, although they are still needed. */
+final class RetentionRules {
+
+  /** Kafka's default of {@code offsets.retention.minutes}. */
+  private static final Duration DEFAULT_OFFSETS_RETENTION = Duration.ofDays(7);
+
+  private RetentionRules() {}
+
+  static ObservedCondition retentionRisk(StageEvidence evidence) {
+    return anyRisk(evidence)
+        .orElseGet(() -> evidence.healthyIfReachableAndAllReported(SymptomType.RETENTION_RISK));
+  }
+
+  static Optional<ObservedCondition> anyRisk(StageEvidence evidence) {
+    return oldInput(evidence).or(() -> oldOutput(evidence)).or(() -> unusedOffsets(evidence));
+  }
+
+  /** Warns at half of the time, because Kafka may count from the last commit, which was earlier. */
+  private static Optional<ObservedCondition> unusedOffsets(StageEvidence evidence) {
+    var history = evidence.window().offsets();
+    var stated = evidence.latest().retention().offsets();
+    var retention = stated == null ? DEFAULT_OFFSETS_RETENTION : stated;
+    var since = history.unusedSince();
+    if (since == null
+        || history.vanished().size() == history.known().size()
+        || !evidence.hasLasted(since, retention.dividedBy(2))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        evidence.alert(
+            "OffsetsExpireSoon",
+            1,
+            "stage %s has had no workers since %s, and Kafka deletes unused offsets after %s%s;"
+                + " the stage would then repeat or skip records. Run a worker for a minute, or"
+                + " raise offsets.retention.minutes of the brokers",
+            since.truncatedTo(ChronoUnit.SECONDS),
+            StageEvidence.text(retention),
+            stated == null ? " by default" : ""));
+  }
+
+  private static Optional<ObservedCondition> oldInput(StageEvidence evidence) {
+    var latest = evidence.latest();
+    var retentions = latest.retention().inputs();
+    var old = new TreeSet<Partition>();
+    latest
+        .retention()
+        .firstYoungOffsets()
+        .forEach(
+            (partition, young) -> {
+              long lag = latest.lagOf(partition).toOptional().orElse(0);
+              if (lag > 0
+                  && retentions.containsKey(partition.topic())
+                  && latest.partitions().get(partition).lastStable().value() - lag < young) {
+                old.add(partition);
+              }
+            });
+    evidence.freshReports().stream()
+        .flatMap(report -> report.partitions().stream())
+        .filter(one -> one.oldestRecordAt() != null && retentions.containsKey(one.topic()))
+        .filter(
+            one ->
+                isNear(
+                    Duration.between(one.oldestRecordAt(), evidence.now()),
+                    retentions.get(one.topic())))
+        .forEach(one -> old.add(Partition.of(one)));
+    return old.stream()
+        .findFirst()
+        .map(
+            first ->
+                evidence.alert(
+                    "InputExpiresSoon",
+                    old.size(),
+                    "stage %s: the age of the records that wait in %s nears the topic's"
+                        + " retention of %s; raise its retention.ms, or run more workers",
+                    StageEvidence.listed(old),
+                    StageEvidence.text(retentions.get(first.topic()))));
+  }
+
+  private static Optional<ObservedCondition> oldOutput(StageEvidence evidence) {
+    var age =
+        evidence.freshReports().stream()
+            .map(report -> report.diagnostics().recordAgeMax())
+            .max(Comparator.naturalOrder())
+            .orElse(Duration.ZERO);
+    return new TreeMap<>(evidence.latest().retention().outputs())
+        .entrySet().stream()
+            .filter(topic -> !topic.getKey().equals(evidence.stage().deadLetterTopic()))
+            .filter(topic -> MonitoringTopics.tableOf(topic.getKey()).isEmpty())
+            .filter(topic -> isNear(age, topic.getValue()))
+            .findFirst()
+            .map(
+                topic ->
+                    evidence.alert(
+                        "OutputExpiresSoon",
+                        age.toMinutes() + 1,
+                        "stage %s processes records that are %s old, and its results keep their"
+                            + " timestamps; topic %s deletes records after %s, so raise its"
+                            + " retention.ms",
+                        StageEvidence.text(age),
+                        topic.getKey(),
+                        StageEvidence.text(topic.getValue())));
+  }
+
+  private static boolean isNear(Duration age, Duration retention) {
+    return age.compareTo(StageRetention.warningAge(retention)) > 0;
+  }
+}

@@ -1,0 +1,34 @@
+package io.hamstring.operator.telemetry;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * How long Kafka keeps the offsets and records of a stage.
+ *
+ * @param offsetsId changes if the stage gets another cluster, group or input; null if unknown
+ * @param offsets how long a group without members keeps its offsets, or null if unknown
+ * @param inputs retention of the input topics that are known to delete old records
+ * @param outputs retention of the output topics that are known to delete records by the timestamps
+ *     that workers give them
+ * @param firstYoungOffsets in partitions with lag, the offset before which all records are
+ *     {@linkplain #warningAge old}
+ * @param inputsFromStages input topics that other stages of the pipeline write
+ */
+public record StageRetention(
+    String offsetsId,
+    Duration offsets,
+    Map<String, Duration> inputs,
+    Map<String, Duration> outputs,
+    Map<Partition, Long> firstYoungOffsets,
+    Set<String> inputsFromStages) {
+
+  public static final StageRetention UNKNOWN =
+      new StageRetention(null, null, Map.of(), Map.of(), Map.of(), Set.of());
+
+  /** The age from which a record is near this retention: four fifths of it. */
+  public static Duration warningAge(Duration retention) {
+    return retention.dividedBy(5).multipliedBy(4);
+  }
+}

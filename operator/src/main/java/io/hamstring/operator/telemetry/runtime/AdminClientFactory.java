@@ -1,0 +1,133 @@
+package io.hamstring.operator.telemetry.runtime;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import org.apache.kafka.clients.ApiVersions;
+import org.apache.kafka.clients.BootstrapConfiguration;
+import org.apache.kafka.clients.ClientUtils;
+import org.apache.kafka.clients.HostResolver;
+import org.apache.kafka.clients.MetadataRecoveryStrategy;
+import org.apache.kafka.clients.NetworkClient;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.clients.admin.AdminWithResolver;
+import org.apache.kafka.clients.admin.internals.AdminMetadataManager;
+import org.apache.kafka.common.Cluster;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.metrics.Metrics;
+import org.apache.kafka.common.network.ChannelBuilder;
+import org.apache.kafka.common.network.NetworkReceive;
+import org.apache.kafka.common.network.Selector;
+import org.apache.kafka.common.security.JaasContext;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
+import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.common.utils.internals.LogContext;
+
+/**
+ * Assembles admin clients from Kafka's parts, because no setting gives them a host resolver or
+ * limits the size of a response.
+ */
+final class AdminClientFactory {
+
+  /** The admin client gives each request a timeout of its own, so this one never applies. */
+  private static final int DEFAULT_REQUEST_TIMEOUT_MS = (int) Duration.ofHours(1).toMillis();
+
+  private final AdminClientConfig config;
+  private final HostResolver resolver;
+  private final ResponseSizeGuard guard;
+  private final LogContext logContext;
+
+  AdminClientFactory(Map<String, Object> settings, HostResolver resolver, ResponseSizeGuard guard) {
+    this.config = new AdminClientConfig(settings);
+    this.resolver = resolver;
+    this.guard = guard;
+    this.logContext = new LogContext("[" + config.getString("client.id") + "] ");
+  }
+
+  Admin create() {
+    ChannelBuilder channels = null;
+    Selector selector = null;
+    try {
+      var metadata = bootstrapMetadata();
+      channels = channelBuilder();
+      selector =
+          new Selector(
+              NetworkReceive.UNLIMITED,
+              config.getLong("connections.max.idle.ms"),
+              new Metrics(),
+              Time.SYSTEM,
+              "admin-client",
+              Map.of(),
+              false,
+              false,
+              channels,
+              guard,
+              logContext);
+      return AdminWithResolver.create(config, metadata, networkClient(metadata, selector));
+    } catch (RuntimeException refused) {
+      Utils.closeQuietly(selector == null ? channels : selector, "connections");
+      throw new KafkaException("cannot create the admin client", refused);
+    }
+  }
+
+  private AdminMetadataManager bootstrapMetadata() {
+    var addresses =
+        ClientUtils.parseAndValidateAddresses(
+            config.getList("bootstrap.servers"), config.getString("client.dns.lookup"));
+    var metadata =
+        new AdminMetadataManager(
+            logContext,
+            config.getLong("retry.backoff.ms"),
+            config.getLong("metadata.max.age.ms"),
+            false);
+    metadata.update(Cluster.bootstrap(addresses), Time.SYSTEM.milliseconds());
+    return metadata;
+  }
+
+  private ChannelBuilder channelBuilder() {
+    var protocol = SecurityProtocol.forName(config.getString("security.protocol"));
+    if (protocol == SecurityProtocol.PLAINTEXT || protocol == SecurityProtocol.SSL) {
+      return ClientUtils.createChannelBuilder(config, Time.SYSTEM, logContext);
+    }
+    var settings = new HashMap<>(config.originals());
+    settings.putAll(config.values());
+    var builder =
+        new GuardedSaslChannelBuilder(
+            protocol,
+            config.getString("sasl.mechanism"),
+            JaasContext.loadClientContext(settings),
+            logContext,
+            guard);
+    builder.configure(settings);
+    return builder;
+  }
+
+  private NetworkClient networkClient(AdminMetadataManager metadata, Selector selector) {
+    return new NetworkClient(
+        metadata.updater(),
+        null,
+        selector,
+        config.getString("client.id"),
+        1,
+        config.getLong("reconnect.backoff.ms"),
+        config.getLong("reconnect.backoff.max.ms"),
+        config.getInt("send.buffer.bytes"),
+        config.getInt("receive.buffer.bytes"),
+        DEFAULT_REQUEST_TIMEOUT_MS,
+        config.getLong("socket.connection.setup.timeout.ms"),
+        config.getLong("socket.connection.setup.timeout.max.ms"),
+        Time.SYSTEM,
+        true,
+        new ApiVersions(),
+        null,
+        logContext,
+        resolver,
+        null,
+        config.getLong("metadata.recovery.rebootstrap.trigger.ms"),
+        MetadataRecoveryStrategy.forName(config.getString("metadata.recovery.strategy")),
+        BootstrapConfiguration.DISABLED,
+        config.getBoolean("metadata.cluster.check.enable"));
+  }
+}

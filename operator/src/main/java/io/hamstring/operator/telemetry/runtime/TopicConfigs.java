@@ -1,0 +1,50 @@
+package io.hamstring.operator.telemetry.runtime;
+
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.common.config.ConfigResource;
+
+/** Reads the settings of topics. */
+final class TopicConfigs {
+
+  static final String RETENTION = "retention.ms";
+
+  /** The retention of a topic that keeps records for ever. */
+  static final long UNLIMITED = Long.MAX_VALUE;
+
+  private TopicConfigs() {}
+
+  static PartialResults<String, Config> describe(Admin admin, Collection<String> topics) {
+    if (topics.isEmpty()) {
+      return new PartialResults<>(Map.of(), Map.of());
+    }
+    var asked =
+        admin.describeConfigs(topics.stream().map(TopicConfigs::resource).toList()).values();
+    return PartialResults.awaitAll(topics, topic -> asked.get(resource(topic)));
+  }
+
+  private static ConfigResource resource(String topic) {
+    return new ConfigResource(ConfigResource.Type.TOPIC, topic);
+  }
+
+  static Optional<Long> retentionMillis(Config config) {
+    return number(config, RETENTION).map(millis -> millis < 0 ? UNLIMITED : millis);
+  }
+
+  /** Empty if the broker sent no number. */
+  static Optional<Long> number(Config config, String name) {
+    try {
+      return Optional.of(Long.parseLong(text(config, name)));
+    } catch (NumberFormatException missing) {
+      return Optional.empty();
+    }
+  }
+
+  static String text(Config config, String name) {
+    return Optional.ofNullable(config.get(name)).map(ConfigEntry::value).orElse("");
+  }
+}

@@ -1,0 +1,39 @@
+package io.hamstring.operator.telemetry.runtime;
+
+import io.hamstring.operator.spec.RequiredTopic;
+
+/**
+ * A topic is usable, but not as the spec describes it.
+ *
+ * @param text what follows the names of the topics in the message
+ */
+record TopicWarning(RequiredTopic topic, String reason, String text) {
+
+  static TopicWarning fewerReplicas(RequiredTopic topic, int replicas) {
+    return new TopicWarning(
+        topic,
+        "ReplicationFactorReduced",
+        ("created with replication factor %s instead of %s, because Kafka has too few brokers;"
+                + " add brokers and reassign the partitions, or lower"
+                + " spec.kafka.topics.replicationFactor")
+            .formatted(replicas, topic.replicationFactor()));
+  }
+
+  static TopicWarning fewerPartitions(RequiredTopic topic, int partitions) {
+    return new TopicWarning(
+        topic,
+        "PartitionsNotAdded",
+        ("the number of partitions stays %s instead of %s, because others may use the topic;"
+                + " to add partitions, set spec.kafka.topics.growExisting")
+            .formatted(partitions, topic.partitions()));
+  }
+
+  static TopicWarning defaultRetention(RequiredTopic topic) {
+    return new TopicWarning(
+        topic,
+        "RetentionNotInherited",
+        "created with the brokers' default retention, because the operator lacks"
+            + " DescribeConfigs on the input topics; if those keep records for longer,"
+            + " raise retention.ms with kafka-configs.sh");
+  }
+}

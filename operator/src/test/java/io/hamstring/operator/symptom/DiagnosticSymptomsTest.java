@@ -1,0 +1,69 @@
+package io.hamstring.operator.symptom;
+
+import static io.hamstring.operator.telemetry.StageObservations.T0;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hamstring.contract.report.Diagnostics;
+import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.WorkerProblem;
+import io.hamstring.operator.telemetry.ClusterConnectivity;
+import io.hamstring.operator.telemetry.StageObservations;
+import io.hamstring.operator.telemetry.StageObservations.Report;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Each cause that a worker or the operator's client can name has exactly one condition. */
+class DiagnosticSymptomsTest {
+
+  private static final String DETAIL = "100 %s of its own words";
+
+  private static List<String> alertsOf(StageObservations look) {
+    var stage = new ObservedStage();
+    stage.see(0, look);
+    return stage.verdicts(0).values().stream()
+        .filter(one -> one.status() == ConditionStatus.TRUE)
+        .map(one -> one.reason() + ": " + one.message())
+        .toList();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void problemOfWorkerIsReported(WorkerProblem.Kind kind) {
+    var report =
+        Report.of("w-0", 1)
+            .diagnostics(
+                new Diagnostics(
+                    List.of(new WorkerProblem(kind, DETAIL, T0)), List.of(), Duration.ZERO));
+
+    assertThat(alertsOf(ObservedStage.caughtUp(0, report)))
+        .singleElement()
+        .asString()
+        .contains("stage detector", "w-0", DETAIL);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void waitingPartitionIsNotBlamedOnItsRecord(WaitCause cause) {
+    assertThat(alertsOf(ObservedStage.caughtUp(0, Report.of("w-0", 1).blocked(0, cause, DETAIL))))
+        .singleElement()
+        .asString()
+        .contains("in-0", DETAIL)
+        .doesNotContain("deadLetterTopic");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "EXPECTS_TLS, ListenerExpectsTls, set spec.kafka.tls",
+    "NOT_KAFKA, NotAKafkaListener, correct the host"
+  })
+  void wrongListenerIsReportedWithItsRemedy(
+      ClusterConnectivity.State state, String reason, String remedy) {
+    assertThat(alertsOf(StageObservations.at(0).cluster(new ClusterConnectivity(state, DETAIL))))
+        .singleElement()
+        .asString()
+        .contains(reason, DETAIL, remedy);
+  }
+}
