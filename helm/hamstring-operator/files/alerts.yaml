@@ -10,6 +10,7 @@ conditions:
   - {condition: SinkUnavailable, severity: warning, for: 1m, summary: ClickHouse does not accept the monitoring rows}
   - {condition: ProcessorUnavailable, severity: critical, for: 1m, summary: a stage or something that it needs does not work}
   - {condition: WorkersNotReady, severity: warning, for: 1m, summary: workers do not start or do not work}
+  - {condition: StateDegraded, severity: warning, for: 1m, summary: "the state of a stage is too large, not stored, or lost"}
   - {condition: WritesDelayed, severity: warning, for: 5m, summary: a quota or missing replicas delay the writes of workers}
   - {condition: InputWithoutOutput, severity: critical, for: 1m, summary: records wait and nothing is committed}
   - {condition: RepeatedMembershipLoss, severity: warning, for: 1m, summary: workers lose their group membership repeatedly}

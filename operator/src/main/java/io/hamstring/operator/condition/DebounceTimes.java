@@ -32,6 +32,7 @@ public record DebounceTimes(Duration raiseAfter, Duration clearAfter, Duration u
       case PARTITION_STALLED -> ofSeconds(20, 10, timeScale);
       case GHOST_MEMBER -> ofSeconds(10, 10, timeScale);
       case RECORDS_REJECTED -> ofSeconds(15, 60, timeScale);
+      case STATE_DEGRADED -> ofSeconds(40, 20, timeScale);
       case WRITES_DELAYED -> ofSeconds(15, 60, timeScale);
       case SLOW_BATCHES, RETENTION_RISK -> ofSeconds(30, 120, timeScale);
     };

@@ -155,7 +155,10 @@ final class ProgressRules {
     waiting
         .keySet()
         .removeIf(
-            one -> waits.containsKey(one) && OTHER_SYMPTOMS.contains(waits.get(one).reason()));
+            one ->
+                waits.containsKey(one)
+                    && (waits.get(one).cause() != null
+                        || OTHER_SYMPTOMS.contains(waits.get(one).reason())));
     var limit = evidence.thresholds().partitionStall();
     var stalled =
         waiting.entrySet().stream()

@@ -26,6 +26,7 @@ public final class SymptomEvaluator {
           entry(SymptomType.INPUT_WITHOUT_OUTPUT, ProgressRules::inputWithoutOutput),
           entry(SymptomType.PARTITION_STALLED, ProgressRules::partitionStalled),
           entry(SymptomType.ABORTS_WHILE_LAG_GROWS, AbortRules::abortsWhileLagGrows),
+          entry(SymptomType.STATE_DEGRADED, StateRules::stateDegraded),
           entry(SymptomType.WRITES_DELAYED, KafkaRules::writesDelayed),
           entry(SymptomType.RETENTION_RISK, RetentionRules::retentionRisk),
           entry(SymptomType.BLOCKED_BY_TRANSACTION, ProgressRules::blockedByTransaction),

@@ -32,6 +32,8 @@ public enum SymptomType {
       "all sidecars, webhooks and files that the stages need work"),
   /** Workers do not start, or the new workers of a rollout do not work. */
   WORKERS_NOT_READY("WorkersNotReady", "AllWorkersReady", "all workers are ready"),
+  STATE_DEGRADED(
+      "StateDegraded", "StateIntact", "all state stores fit into memory and are stored in Kafka"),
   WRITES_DELAYED(
       "WritesDelayed", "WritesAccepted", "no quota and no missing replica delays the workers"),
   INPUT_WITHOUT_OUTPUT(

@@ -1,9 +1,11 @@
 package io.hamstring.operator.telemetry;
 
+import io.hamstring.contract.report.StateReport;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
 import io.hamstring.operator.telemetry.ObservationWindow.StageCounters;
 import io.hamstring.operator.telemetry.ObservationWindow.StageSample;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +34,8 @@ public record StageObservation(
     List<WorkerObservation> workers,
     StageTransactions transactions,
     FencingStatus fencing,
-    StageRetention retention) {
+    StageRetention retention,
+    StageChangelogs changelogs) {
 
   /** An observation that does not know how long Kafka keeps offsets and records. */
   public StageObservation(
@@ -57,7 +60,8 @@ public record StageObservation(
         workers,
         transactions,
         fencing,
-        StageRetention.UNKNOWN);
+        StageRetention.UNKNOWN,
+        StageChangelogs.NOTHING_FOUND);
   }
 
   StageObservation with(List<WorkerObservation> newWorkers, FencingStatus newFencing) {
@@ -72,12 +76,21 @@ public record StageObservation(
         newWorkers,
         transactions,
         newFencing,
-        retention);
+        retention,
+        changelogs);
   }
 
   /** The last reports of all workers that have ever answered. */
   public Stream<WorkerReport> reports() {
     return workers.stream().map(WorkerObservation::report).filter(Objects::nonNull);
+  }
+
+  /** The latest store of each worker that could not be restored within this time. */
+  public Stream<StateReport.Loss> stateLossesWithin(Duration time) {
+    return reports()
+        .flatMap(report -> Stream.ofNullable(report.diagnostics().state()))
+        .map(StateReport::lastLoss)
+        .filter(loss -> loss != null && loss.at() != null && loss.at().isAfter(at.minus(time)));
   }
 
   public StageLag lag() {

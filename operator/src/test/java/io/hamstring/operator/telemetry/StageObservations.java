@@ -2,6 +2,7 @@ package io.hamstring.operator.telemetry;
 
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.Diagnostics;
+import io.hamstring.contract.report.StateReport;
 import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.Counters;
@@ -35,6 +36,7 @@ public final class StageObservations {
   private final List<String> refusals = new ArrayList<>();
   private final List<WorkerObservation> workers = new ArrayList<>();
   private final List<GroupMember> members = new ArrayList<>();
+  private StageChangelogs changelogs = StageChangelogs.NOTHING_FOUND;
   private StageRetention retention = StageRetention.UNKNOWN;
   private ClusterConnectivity cluster = ClusterConnectivity.REACHABLE;
   private StageTransactions transactions = StageTransactions.NONE;
@@ -50,6 +52,11 @@ public final class StageObservations {
 
   public StageObservations retention(StageRetention known) {
     retention = known;
+    return this;
+  }
+
+  public StageObservations changelogs(StageChangelogs found) {
+    changelogs = found;
     return this;
   }
 
@@ -144,7 +151,8 @@ public final class StageObservations {
         workers,
         transactions,
         fencing,
-        retention);
+        retention,
+        changelogs);
   }
 
   /** Builds a worker's report for tests. */
@@ -248,6 +256,16 @@ public final class StageObservations {
               T0,
               PartitionWait.of(cause, 5, detail, T0)));
       return this;
+    }
+
+    public Report state(String changelogProblem, StateReport.Loss loss) {
+      return diagnostics(
+          new Diagnostics(
+              List.of(),
+              List.of(),
+              Duration.ZERO,
+              new StateReport(
+                  1, 100, 1, 0, Duration.ZERO, changelogProblem, loss == null ? 0 : 1, loss)));
     }
 
     public Report diagnostics(Diagnostics noticed) {

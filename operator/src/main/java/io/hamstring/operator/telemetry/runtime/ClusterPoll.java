@@ -52,6 +52,7 @@ final class ClusterPoll {
   private final BlockingTransactionFinder transactions;
   private final RetentionPoller retentions;
   private final ClusterCapabilities capabilities;
+  private final ChangelogProvisioner changelogs;
 
   ClusterConnectivity connectivity = ClusterConnectivity.REACHABLE;
   private PartialResults<String, TopicDescription> topics;
@@ -68,11 +69,13 @@ final class ClusterPoll {
       Admin admin,
       BlockingTransactionFinder transactions,
       RetentionPoller retentions,
-      ClusterCapabilities capabilities) {
+      ClusterCapabilities capabilities,
+      ChangelogProvisioner changelogs) {
     this.admin = admin;
     this.transactions = transactions;
     this.retentions = retentions;
     this.capabilities = capabilities;
+    this.changelogs = changelogs;
   }
 
   /** Polls the cluster. If it does not answer, only {@link #connectivity} is valid. */
@@ -82,7 +85,7 @@ final class ClusterPoll {
     var groupIds = stages.stream().map(StagePollConfig::group).collect(Collectors.toSet());
     var topicNames =
         Stream.concat(
-                managed.stream().map(RequiredTopic::name),
+                Stream.concat(managed.stream().map(RequiredTopic::name), changelogs.names()),
                 stages.stream().flatMap(stage -> stage.topics().stream()))
             .collect(Collectors.toSet());
     // All requests are sent before the first answer is awaited.
@@ -105,10 +108,10 @@ final class ClusterPoll {
         .forEach(
             (topic, failure) ->
                 topicFailures.put(topic, new TopicFailure(Operation.DESCRIBE, failure)));
-    partitionIncreases =
-        new TopicProvisioner(admin, topicWarnings::add)
-            .provision(
-                managed, topics.succeeded(), topicFailures, nodes.succeeded().get("nodes").size());
+    var provisioner = new TopicProvisioner(admin, topicWarnings::add);
+    int brokers = nodes.succeeded().get("nodes").size();
+    partitionIncreases = provisioner.provision(managed, topics.succeeded(), topicFailures, brokers);
+    changelogs.provision(provisioner, topics.succeeded(), topicFailures, brokers);
     committed = PartialResults.awaitAll(groupIds, askedOffsets::partitionsToOffsetAndMetadata);
     groups = PartialResults.awaitAll(askedGroups);
 
@@ -182,7 +185,8 @@ final class ClusterPoll {
         workers,
         transactions.transactionsOf(stage.key(), stage.inputs()),
         FencingStatus.NOTHING_FOUND,
-        retentions.of(pipeline, stage, offsets.keySet(), capabilities.offsetsRetention()));
+        retentions.of(pipeline, stage, offsets.keySet(), capabilities.offsetsRetention()),
+        changelogs.problemsOf(stage.key(), topicFailures, retentions));
   }
 
   /**

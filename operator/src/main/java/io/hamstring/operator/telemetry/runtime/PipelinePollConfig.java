@@ -34,6 +34,7 @@ public record PipelinePollConfig(
    *
    * @param outputs output topics, including the dead-letter and audit topics
    * @param windowLength how long the stage's history must be
+   * @param stateful whether the stage is known to have a state store before its workers report one
    */
   public record StagePollConfig(
       StageKey key,
@@ -41,7 +42,19 @@ public record PipelinePollConfig(
       OffsetReset offsetReset,
       List<String> inputs,
       List<String> outputs,
-      Duration windowLength) {
+      Duration windowLength,
+      boolean stateful) {
+
+    /** A stage that is not known to have a state store. */
+    public StagePollConfig(
+        StageKey key,
+        String group,
+        OffsetReset offsetReset,
+        List<String> inputs,
+        List<String> outputs,
+        Duration windowLength) {
+      this(key, group, offsetReset, inputs, outputs, windowLength, false);
+    }
 
     Set<String> topics() {
       return Stream.concat(inputs.stream(), outputs.stream())

@@ -31,6 +31,7 @@ final class RetentionPoller {
 
   private final Map<String, Instant> askedAt = new HashMap<>();
   private final Map<String, TopicRetention> retentions = new HashMap<>();
+  private final Map<String, String> cleanupPolicies = new HashMap<>();
   private final Map<TopicPartition, Long> firstYoungOffsets = new HashMap<>();
 
   /**
@@ -41,6 +42,7 @@ final class RetentionPoller {
   void poll(Admin admin, Set<String> topics, Map<TopicPartition, Long> lagging, Instant now) {
     askedAt.keySet().retainAll(topics);
     retentions.keySet().retainAll(topics);
+    cleanupPolicies.keySet().retainAll(topics);
     firstYoungOffsets.keySet().retainAll(lagging.keySet());
     topics.forEach(topic -> askedAt.putIfAbsent(topic, Instant.EPOCH));
     var due =
@@ -71,9 +73,10 @@ final class RetentionPoller {
   }
 
   private void update(String topic, Config config) {
+    var policy = TopicConfigs.text(config, "cleanup.policy");
+    cleanupPolicies.put(topic, policy);
     long millis = TopicConfigs.retentionMillis(config).orElse(TopicConfigs.UNLIMITED);
-    if (millis == TopicConfigs.UNLIMITED
-        || !TopicConfigs.text(config, "cleanup.policy").contains("delete")) {
+    if (millis == TopicConfigs.UNLIMITED || !policy.contains("delete")) {
       retentions.remove(topic);
     } else {
       retentions.put(
@@ -82,6 +85,11 @@ final class RetentionPoller {
               Duration.ofMillis(millis),
               TopicConfigs.text(config, "message.timestamp.type").equals("LogAppendTime")));
     }
+  }
+
+  /** Whether the topic is known to have another cleanup policy than {@code compact}. */
+  boolean isNotOnlyCompacted(String topic) {
+    return !cleanupPolicies.getOrDefault(topic, "compact").equals("compact");
   }
 
   StageRetention of(

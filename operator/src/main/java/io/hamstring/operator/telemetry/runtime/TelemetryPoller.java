@@ -122,7 +122,8 @@ public final class TelemetryPoller implements AutoCloseable {
     private final WorkerReportPoller reportPoller = new WorkerReportPoller(workerClient);
     private final RetentionPoller retentions = new RetentionPoller();
     private final ResponseSizeGuard sizeGuard = new ResponseSizeGuard();
-    private final TopicChangeNotifier topicChanges = new TopicChangeNotifier(listener);
+    private final TopicChangeNotifier topicChanges =
+        new TopicChangeNotifier(listener, telemetryStore);
     private boolean isPollRequested;
     // Another thread closes it if a poll takes too long at the end.
     private volatile Admin admin;
@@ -221,7 +222,8 @@ public final class TelemetryPoller implements AutoCloseable {
 
     private ClusterPoll pollCluster() {
       var connectivity = openClient();
-      var clusterPoll = new ClusterPoll(admin, transactions, retentions, capabilities);
+      var changelogs = new ChangelogProvisioner(polled.values(), telemetryStore);
+      var clusterPoll = new ClusterPoll(admin, transactions, retentions, capabilities, changelogs);
       clusterPoll.connectivity = connectivity;
       if (connectivity.isReachable()) {
         clusterPoll.run(polled.values(), clock.instant());
@@ -230,7 +232,7 @@ public final class TelemetryPoller implements AutoCloseable {
       if (clusterPoll.connectivity.isReachable()) {
         clusterPoll.partitionIncreases.forEach(
             increase -> topicChanges.partitionsAdded(polled.values(), increase));
-        topicChanges.warn(polled.values(), clusterPoll.topicWarnings);
+        topicChanges.warn(polled.values(), clusterPoll.topicWarnings, changelogs);
       } else {
         clusterPoll.connectivity = refusal.orElse(clusterPoll.connectivity);
       }
@@ -310,7 +312,10 @@ public final class TelemetryPoller implements AutoCloseable {
      */
     default void onPartitionsAdded(Set<PipelineKey> pipelines, PartitionIncrease topic) {}
 
-    /** Topics of a pipeline are usable, but not as its spec describes them. */
+    /**
+     * Topics of a pipeline are usable, but not as its spec describes them, or a changelog has no
+     * state for a partition.
+     */
     default void onTopicWarning(PipelineKey pipeline, String reason, String message) {}
 
     /**

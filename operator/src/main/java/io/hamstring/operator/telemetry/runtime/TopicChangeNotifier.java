@@ -1,13 +1,17 @@
 package io.hamstring.operator.telemetry.runtime;
 
 import io.hamstring.operator.telemetry.PipelineKey;
+import io.hamstring.operator.telemetry.StageKey;
+import io.hamstring.operator.telemetry.TelemetryStore;
 import io.hamstring.operator.telemetry.runtime.TelemetryPoller.PollListener;
 import io.hamstring.operator.telemetry.runtime.TelemetryPoller.PollListener.PartitionIncrease;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Notifies each pipeline of what happened to its topics. Used by the cluster's polling thread only.
@@ -16,13 +20,18 @@ final class TopicChangeNotifier {
 
   private static final int MAX_NAMES = 3;
 
+  /** A restarted operator does not repeat older news. */
+  private static final Duration RECENT = Duration.ofMinutes(10);
+
   private record Notification(PipelineKey pipeline, String reason, String message) {}
 
   private final PollListener listener;
+  private final TelemetryStore store;
   private Set<Notification> previous = Set.of();
 
-  TopicChangeNotifier(PollListener listener) {
+  TopicChangeNotifier(PollListener listener, TelemetryStore store) {
     this.listener = listener;
+    this.store = store;
   }
 
   void partitionsAdded(Collection<PipelinePollConfig> pipelines, PartitionIncrease increase) {
@@ -38,12 +47,23 @@ final class TopicChangeNotifier {
   }
 
   /** Combines equal warnings of a pipeline, and leaves out those of the previous poll. */
-  void warn(Collection<PipelinePollConfig> pipelines, List<TopicWarning> warnings) {
-    var byTopic = warnings.stream().distinct().collect(Collectors.groupingBy(TopicWarning::topic));
+  void warn(
+      Collection<PipelinePollConfig> pipelines,
+      List<TopicWarning> warnings,
+      ChangelogProvisioner changelogs) {
     var current = new HashSet<Notification>();
     for (var pipeline : pipelines) {
-      pipeline.managedTopics().stream()
-          .flatMap(topic -> byTopic.getOrDefault(topic, List.of()).stream())
+      pipeline.stageKeys().stream().flatMap(this::emptyStores).forEach(current::add);
+      var ownChangelogs =
+          pipeline.stageKeys().stream()
+              .flatMap(stage -> changelogs.namesOf(stage).stream())
+              .toList();
+      warnings.stream()
+          .filter(
+              one ->
+                  pipeline.managedTopics().contains(one.topic())
+                      || ownChangelogs.contains(one.topic().name()))
+          .distinct()
           .collect(Collectors.groupingBy(TopicWarning::text))
           .forEach(
               (text, equal) ->
@@ -55,6 +75,25 @@ final class TopicChangeNotifier {
         .filter(one -> !previous.contains(one))
         .forEach(one -> listener.onTopicWarning(one.pipeline(), one.reason(), one.message()));
     previous = current;
+  }
+
+  /** A store that was never written is expected to be empty, so it has no condition. */
+  private Stream<Notification> emptyStores(StageKey stage) {
+    return store.of(stage).stream()
+        .flatMap(window -> window.latest().stateLossesWithin(RECENT))
+        .filter(loss -> !loss.wasStored())
+        .map(
+            loss ->
+                new Notification(
+                    stage.pipeline(),
+                    "StateStartedEmpty",
+                    "stage %s: %s-%s started without stored state at %s: %s"
+                        .formatted(
+                            stage.stage(),
+                            loss.topic(),
+                            loss.partition(),
+                            loss.at(),
+                            loss.detail())));
   }
 
   private static String names(List<TopicWarning> warnings) {

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.hamstring.broker.BrokerOptions;
 import io.hamstring.broker.BrokerProcess;
+import io.hamstring.contract.names.ChangelogTopics;
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
 import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
 import io.hamstring.operator.spec.RequiredTopic;
@@ -35,6 +36,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -513,5 +515,49 @@ class TelemetryPollerTest {
 
     admin.deleteConsumerGroups(List.of("group-aged")).all().get();
     seen("aged", window -> window.offsets().vanished().equals(List.of(new Partition("aged", 0))));
+  }
+
+  @Test
+  void changelogFollowsItsInputAndIsCreatedAgain() throws Exception {
+    create("orders", Map.of());
+    create("refunds", Map.of());
+    create("g-changelog-refunds", Map.of("cleanup.policy", "compact,delete"));
+    var stage = new PipelineKey("security", "stateful").stage("detector");
+    telemetryPoller.watch(
+        new PipelinePollConfig(
+            stage.pipeline(),
+            cluster(),
+            GroupProtocol.CLASSIC,
+            Duration.ZERO,
+            List.of(
+                new RequiredTopic(
+                    "orders", 6, (short) 3, Map.of("cleanup.policy", "delete"), false, List.of())),
+            List.of(
+                new StagePollConfig(
+                    stage,
+                    "g",
+                    OffsetReset.EARLIEST,
+                    List.of("orders", "refunds"),
+                    List.of(),
+                    Duration.ofMinutes(10),
+                    true))));
+    var changelog = "g-changelog-orders";
+    var patiently = await().atMost(PATIENCE).ignoreExceptions();
+
+    patiently.until(() -> describe(changelog).partitions().size() == 2);
+    for (var wanted : ChangelogTopics.CONFIG.entrySet()) {
+      assertThat(setting(changelog, wanted.getKey())).isEqualTo(wanted.getValue());
+    }
+    seen(
+        "stateful",
+        window ->
+            window.latest().changelogs().notCompacted().equals(List.of("g-changelog-refunds")));
+
+    admin.createPartitions(Map.of("orders", NewPartitions.increaseTo(3))).all().get();
+    patiently.until(() -> describe(changelog).partitions().size() == 3);
+
+    var deleted = describe(changelog).topicId();
+    admin.deleteTopics(List.of(changelog)).all().get();
+    patiently.until(() -> !describe(changelog).topicId().equals(deleted));
   }
 }

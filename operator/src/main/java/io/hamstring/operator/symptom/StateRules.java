@@ -1,0 +1,93 @@
+package io.hamstring.operator.symptom;
+
+import io.hamstring.contract.report.StateReport;
+import io.hamstring.contract.report.WaitCause;
+import java.util.Comparator;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Symptoms of state stores and their changelogs. */
+final class StateRules {
+
+  private StateRules() {}
+
+  static ObservedCondition stateDegraded(StageEvidence evidence) {
+    return evidence
+        .alertOfWait(
+            WaitCause.STATE_MEMORY,
+            "StateMemoryFull",
+            "stage %s waits in %s: %s. To add memory, raise the stage's"
+                + " template.resources.limits.memory or its replicas")
+        .or(() -> unusableChangelog(evidence).map(alert -> withFailuresOfOperator(evidence, alert)))
+        .or(() -> uncompactedChangelog(evidence))
+        .or(() -> lostState(evidence))
+        .orElseGet(() -> evidence.healthyIfAllReported(SymptomType.STATE_DEGRADED));
+  }
+
+  private static Optional<ObservedCondition> unusableChangelog(StageEvidence evidence) {
+    return evidence
+        .alertOfWait(
+            WaitCause.STATE_CHANGELOG,
+            "WaitingForChangelog",
+            "stage %s waits in %s for its changelog: %s")
+        .or(
+            () ->
+                evidence.freshReports().stream()
+                    .flatMap(report -> Stream.ofNullable(report.diagnostics().state()))
+                    .map(StateReport::changelogProblem)
+                    .filter(Objects::nonNull)
+                    .findFirst()
+                    .map(
+                        problem ->
+                            evidence.alert(
+                                "ChangelogUnavailable",
+                                1,
+                                "stage %s cannot store its state, so a restart can change its results: %s",
+                                problem)));
+  }
+
+  private static ObservedCondition withFailuresOfOperator(
+      StageEvidence evidence, ObservedCondition alert) {
+    var failures = evidence.latest().changelogs().failures();
+    return failures.isEmpty()
+        ? alert
+        : ObservedCondition.alert(
+                alert.reason(),
+                alert.magnitude() + failures.size(),
+                alert.message() + "; " + StageEvidence.listed(failures))
+            .stoppingStage(alert.stopsStage());
+  }
+
+  private static Optional<ObservedCondition> uncompactedChangelog(StageEvidence evidence) {
+    var topics = evidence.latest().changelogs().notCompacted();
+    return topics.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            evidence.alert(
+                "ChangelogNotCompacted",
+                topics.size(),
+                "stage %s: Kafka may delete state from topic %s; set its cleanup.policy to compact"
+                    + " with kafka-configs.sh",
+                StageEvidence.listed(topics)));
+  }
+
+  private static Optional<ObservedCondition> lostState(StageEvidence evidence) {
+    return evidence
+        .latest()
+        .stateLossesWithin(evidence.thresholds().recordWindow())
+        .filter(StateReport.Loss::wasStored)
+        .max(Comparator.comparing(StateReport.Loss::at))
+        .map(
+            loss ->
+                evidence.alert(
+                    "StateLost",
+                    loss.at().getEpochSecond(),
+                    "stage %s: the state of %s-%s started empty at %s: %s; check the results since"
+                        + " then, and find out what changed the changelog topic",
+                    loss.topic(),
+                    loss.partition(),
+                    loss.at(),
+                    loss.detail()));
+  }
+}

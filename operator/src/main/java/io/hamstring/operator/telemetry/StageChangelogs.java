@@ -1,0 +1,14 @@
+package io.hamstring.operator.telemetry;
+
+import java.util.List;
+
+/**
+ * What the operator has found wrong with the changelog topics of a stage.
+ *
+ * @param failures why it cannot create or enlarge them; workers may be able to use them anyway
+ * @param notCompacted changelogs from which Kafka deletes old records, or that it does not compact
+ */
+public record StageChangelogs(List<String> failures, List<String> notCompacted) {
+
+  public static final StageChangelogs NOTHING_FOUND = new StageChangelogs(List.of(), List.of());
+}

@@ -1,0 +1,131 @@
+package io.hamstring.operator.telemetry.runtime;
+
+import io.hamstring.contract.names.ChangelogTopics;
+import io.hamstring.operator.spec.RequiredTopic;
+import io.hamstring.operator.telemetry.StageChangelogs;
+import io.hamstring.operator.telemetry.StageKey;
+import io.hamstring.operator.telemetry.TelemetryStore;
+import io.hamstring.operator.telemetry.runtime.TopicProvisioner.TopicFailure;
+import io.hamstring.operator.telemetry.runtime.TopicProvisioner.TopicFailure.Operation;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.TopicDescription;
+
+/**
+ * Gives each stage with a state store one changelog per input topic, with as many partitions as
+ * that topic has. Used for one poll.
+ */
+final class ChangelogProvisioner {
+
+  /** For brokers that reject the segment settings. */
+  private static final Map<String, String> MINIMAL_CONFIG = Map.of("cleanup.policy", "compact");
+
+  private record Changelog(String name, String input, PipelinePollConfig pipeline) {}
+
+  private final Map<StageKey, List<Changelog>> byStage = new HashMap<>();
+
+  ChangelogProvisioner(Collection<PipelinePollConfig> pipelines, TelemetryStore store) {
+    for (var pipeline : pipelines) {
+      for (var stage : pipeline.stages()) {
+        if (stage.stateful() || reportsState(store, stage.key())) {
+          byStage.put(
+              stage.key(),
+              stage.inputs().stream()
+                  .map(
+                      input ->
+                          new Changelog(
+                              ChangelogTopics.name(stage.group(), input), input, pipeline))
+                  .toList());
+        }
+      }
+    }
+  }
+
+  private static boolean reportsState(TelemetryStore store, StageKey stage) {
+    return store.of(stage).stream()
+        .flatMap(window -> window.latest().reports())
+        .anyMatch(report -> report.diagnostics().state() != null);
+  }
+
+  Stream<String> names() {
+    return byStage.values().stream().flatMap(List::stream).map(Changelog::name);
+  }
+
+  /** Creates and enlarges the changelogs of the pipelines that let the operator create topics. */
+  void provision(
+      TopicProvisioner provisioner,
+      Map<String, TopicDescription> described,
+      Map<String, TopicFailure> failures,
+      int brokers) {
+    var before = new HashMap<>(failures);
+    provisioner.provision(
+        required(described, failures, ChangelogTopics.CONFIG).toList(),
+        described,
+        failures,
+        brokers);
+    var rejected =
+        required(described, failures, MINIMAL_CONFIG)
+            .filter(topic -> isRejectedCreation(failures.get(topic.name())))
+            .toList();
+    rejected.forEach(topic -> failures.put(topic.name(), before.get(topic.name())));
+    provisioner.provision(rejected, described, failures, brokers);
+  }
+
+  private static boolean isRejectedCreation(TopicFailure failure) {
+    return failure != null && failure.operation() == Operation.CREATE && !failure.isNotAuthorized();
+  }
+
+  /** An input without a description and without a failure was created in this poll. */
+  private Stream<RequiredTopic> required(
+      Map<String, TopicDescription> described,
+      Map<String, TopicFailure> failures,
+      Map<String, String> config) {
+    var required = Stream.<RequiredTopic>builder();
+    for (var changelog : byStage.values().stream().flatMap(List::stream).toList()) {
+      var existing = described.get(changelog.input());
+      changelog.pipeline().managedTopics().stream()
+          .filter(input -> input.name().equals(changelog.input()))
+          .filter(input -> existing != null || !failures.containsKey(input.name()))
+          .map(
+              input ->
+                  new RequiredTopic(
+                      changelog.name(),
+                      existing == null ? input.partitions() : existing.partitions().size(),
+                      input.replicationFactor(),
+                      config))
+          .forEach(required);
+    }
+    return required.build();
+  }
+
+  /** The names of the changelogs of a stage; none if it has no state store. */
+  List<String> namesOf(StageKey stage) {
+    return byStage.getOrDefault(stage, List.of()).stream().map(Changelog::name).toList();
+  }
+
+  StageChangelogs problemsOf(
+      StageKey stage, Map<String, TopicFailure> failures, RetentionPoller retentions) {
+    var names = namesOf(stage);
+    return new StageChangelogs(
+        names.stream()
+            .filter(failures::containsKey)
+            .map(name -> explain(name, failures.get(name)))
+            .toList(),
+        names.stream().filter(retentions::isNotOnlyCompacted).toList());
+  }
+
+  private static String explain(String topic, TopicFailure failure) {
+    if (failure.isNotAuthorized()) {
+      return "allow the operator Describe, Create and Alter on topic " + topic;
+    }
+    return AdminErrorClassifier.isMissingTopic(failure.cause())
+        ? "the operator creates topic " + topic + " only with spec.kafka.topics.create"
+        : "the operator cannot prepare topic "
+            + topic
+            + ": "
+            + AdminErrorClassifier.messageOf(failure.cause());
+  }
+}
