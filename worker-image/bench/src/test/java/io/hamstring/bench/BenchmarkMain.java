@@ -33,6 +33,7 @@ import picocli.CommandLine.Option;
  */
 @Command(
     name = "run.sh",
+    subcommands = StateTakeoverMain.class,
     sortOptions = false,
     usageHelpAutoWidth = true,
     showDefaultValues = true,
@@ -205,7 +206,7 @@ public final class BenchmarkMain implements Callable<Integer> {
     out.printf(Locale.ROOT, format + "%n", values);
   }
 
-  private static void deleteAll(Path folder) throws IOException {
+  static void deleteAll(Path folder) throws IOException {
     try (var files = Files.walk(folder)) {
       for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
         Files.deleteIfExists(file);

@@ -1,0 +1,133 @@
+package io.hamstring.bench;
+
+import static org.awaitility.Awaitility.await;
+
+import io.hamstring.kafka.ExactlyOnceProcessor;
+import io.hamstring.kafka.TestKafka;
+import io.hamstring.stage.InputRecord;
+import io.hamstring.stage.RecordOutput;
+import io.hamstring.stage.StateStore;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/**
+ * Measures how long a new member needs until it has committed a record of each partition, with and
+ * without state to restore. Each round checks the restored counts.
+ */
+@Command(
+    name = "takeover",
+    description = "Measures the takeover of partitions with state.",
+    showDefaultValues = true,
+    mixinStandardHelpOptions = true)
+final class StateTakeoverMain implements Callable<Integer> {
+
+  private static final int PARTITIONS = 6;
+  private static final int KEYS_PER_RECORD = 100;
+  private static final int VALUE_BYTES = 200;
+
+  @Option(names = "--state", description = "Size of all values in MiB.")
+  private int mebibytes = 20;
+
+  @Option(names = "--versions", description = "How often each key is in the changelog.")
+  private int versions = 2;
+
+  @Option(names = "--rounds", description = "Number of takeovers.")
+  private int rounds = 5;
+
+  private Path folder;
+  private TestKafka kafka;
+
+  @Override
+  public Integer call() throws IOException {
+    folder = Files.createTempDirectory("hamstring-takeover");
+    try (var started =
+        TestKafka.start(
+            TestKafka.brokerOptions(folder.resolve("broker"))
+                .with("group.initial.rebalance.delay.ms", "0"))) {
+      kafka = started;
+      kafka.createTopicNamed("in", PARTITIONS);
+      kafka.createTopicNamed("stateless", 1);
+      kafka.createTopicNamed("stateful", 1);
+      measure();
+    } finally {
+      BenchmarkMain.deleteAll(folder);
+    }
+    return 0;
+  }
+
+  private void measure() throws IOException {
+    int records =
+        (int)
+            Math.ceil(
+                mebibytes * (double) (1 << 20) / (PARTITIONS * KEYS_PER_RECORD * VALUE_BYTES));
+    var expected = new ArrayList<String>();
+    for (int round = 1; round <= versions + rounds; round++) {
+      int each = round <= versions ? records : 1;
+      var values = IntStream.range(0, each).mapToObj(String::valueOf).toArray(String[]::new);
+      IntStream.range(0, PARTITIONS).forEach(number -> kafka.writeBatch("in", number, values));
+      expected.addAll(Collections.nCopies(each * PARTITIONS, String.valueOf(round)));
+      long end = expected.size() / PARTITIONS;
+      double without = secondsUntil(end, false);
+      double with = secondsUntil(end, true);
+      if (!kafka.values("stateful").equals(expected)) {
+        throw new IllegalStateException("the counts of round " + round + " are wrong");
+      }
+      if (round > versions) {
+        System.out.printf(
+            Locale.ROOT,
+            "takeover: %.2f s with %d MiB of state, %.2f s without state%n",
+            with,
+            mebibytes,
+            without);
+      }
+    }
+  }
+
+  private double secondsUntil(long offset, boolean withState) throws IOException {
+    var group = withState ? "stateful" : "stateless";
+    var builder =
+        ExactlyOnceProcessor.builder(kafka.broker().bootstrapServers(), group)
+            .from("in")
+            .to(group)
+            .stateFolder(folder.resolve(group));
+    long start = System.nanoTime();
+    var member =
+        withState
+            ? builder.startWithState(StateTakeoverMain::count)
+            : builder.start((record, output) -> output.send(null, record.text()));
+    try (member) {
+      await()
+          .atMost(Duration.ofMinutes(2))
+          .pollInterval(Duration.ofMillis(20))
+          .until(
+              () ->
+                  kafka.committedOffsets(group, "in").values().stream()
+                          .filter(committed -> committed.offset() == offset)
+                          .count()
+                      == PARTITIONS);
+      return (System.nanoTime() - start) / 1e9;
+    }
+  }
+
+  private static void count(InputRecord record, StateStore store, RecordOutput output) {
+    int lowest = Integer.MAX_VALUE;
+    for (int i = 0; i < KEYS_PER_RECORD; i++) {
+      var key = i + "/" + record.text();
+      var known = store.get(key);
+      int count = known == null ? 1 : ByteBuffer.wrap(known).getInt() + 1;
+      store.put(key, ByteBuffer.allocate(VALUE_BYTES).putInt(count).array());
+      lowest = Math.min(lowest, count);
+    }
+    output.send(null, String.valueOf(lowest));
+  }
+}
