@@ -54,7 +54,6 @@ class SlowWritesTest {
     try (var worker = RunningWorker.copying(settings, folder)) {
       worker.awaitRecordsIn(5_000);
       var report = worker.awaitRecordsIn(12_000);
-      System.out.println(
 
       assertThat(report.counters().aborts()).isZero();
       assertThat(report.diagnostics().problem(Kind.THROTTLED)).isPresent();
