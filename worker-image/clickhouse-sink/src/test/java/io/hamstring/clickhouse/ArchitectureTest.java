@@ -16,10 +16,10 @@ import io.hamstring.architecture.ScannedClasses;
     importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
 
-  @ArchTest static final ArchTests commonRules = ArchTests.in(CommonRules.class);
+  @ArchTest static final ArchTests COMMON_RULES = ArchTests.in(CommonRules.class);
 
   @ArchTest
-  static final ArchRule stagesKnowNeitherKafkaNorTheWorker =
+  static final ArchRule STAGES_KNOW_NEITHER_KAFKA_NOR_THE_WORKER =
       noClasses()
           .should()
           .dependOnClassesThat()

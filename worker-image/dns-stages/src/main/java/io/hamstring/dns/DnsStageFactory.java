@@ -26,6 +26,7 @@ import io.hamstring.dns.format.OutputLimits;
 import io.hamstring.dns.inspector.InspectorProcessor;
 import io.hamstring.dns.logserver.LogserverProcessor;
 import io.hamstring.dns.prefilter.PrefilterProcessor;
+import io.hamstring.dns.state.StateLimit;
 import io.hamstring.stage.StageProcessor;
 import io.hamstring.support.StageEnvironment;
 import java.util.ArrayList;
@@ -106,19 +107,20 @@ final class DnsStageFactory {
     double threshold = config.decimal("threshold", 0.5, 0, 1);
     var file = config.has("model") ? ModelFile.of(config.section("model")) : null;
     if (name.equals(DGA)) {
+      var limit = StateLimit.ofBytes(config.bytes("maxStateBytes", StateLimit.DEFAULT_BYTES));
       requireNoProblems();
       var builtIn = NameModel.load();
       var scorer = file == null ? builtIn : NameScorer.of(file.load(NameScorer.FEATURES));
-      return new DgaDetectorProcessor(scorer, builtIn, threshold, outputs);
+      return new DgaDetectorProcessor(scorer, builtIn, threshold, limit, outputs);
     }
     var ignoredDomains = TunnelDetectorProcessor.ignoredDomains(config);
-    int maxWindows = config.integer("maxWindows", 1_000, 1, 100_000);
+    var limit = TunnelDetectorProcessor.limit(config);
     requireNoProblems();
     var scorer =
         file == null
             ? new TunnelScorer.EncodedCharacters(NameModel.load())
             : new TunnelScorer.Similarities(file.load(TunnelScorer.SIMILARITIES));
-    return new TunnelDetectorProcessor(scorer, threshold, ignoredDomains, maxWindows, outputs);
+    return new TunnelDetectorProcessor(scorer, threshold, ignoredDomains, limit, outputs);
   }
 
   private StageProcessor<?> alerter() {
@@ -129,7 +131,7 @@ final class DnsStageFactory {
             "outputs: an alerter needs an output topic, config.logToFile: true or"
                 + " config.webhook");
       }
-      return new AlerterProcessor(settings, topics);
+      return AlerterProcessor.of(settings, topics);
     }
     if (!topics.isEmpty()) {
       problems.add(

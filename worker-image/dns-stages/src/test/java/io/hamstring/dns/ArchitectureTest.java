@@ -15,10 +15,10 @@ import io.hamstring.architecture.ScannedClasses;
 @AnalyzeClasses(packages = "io.hamstring.dns", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
 
-  @ArchTest static final ArchTests commonRules = ArchTests.in(CommonRules.class);
+  @ArchTest static final ArchTests COMMON_RULES = ArchTests.in(CommonRules.class);
 
   @ArchTest
-  static final ArchRule stagesKnowNeitherKafkaNorTheWorker =
+  static final ArchRule STAGES_KNOW_NEITHER_KAFKA_NOR_THE_WORKER =
       noClasses()
           .should()
           .dependOnClassesThat()
@@ -29,16 +29,17 @@ class ArchitectureTest {
               "io.hamstring.worker..");
 
   @ArchTest
-  static final ArchRule directions =
+  static final ArchRule DIRECTIONS =
       PackageDependencies.in("io.hamstring.dns")
           .allow("format")
+          .allow("state")
           .allow("rules", "format")
           .allow("logserver", "format", "rules")
           .allow("collector", "format", "rules")
           .allow("prefilter", "format", "rules")
-          .allow("inspector", "format")
-          .allow("detector", "format")
-          .allow("alerter", "detector", "format")
+          .allow("inspector", "format", "state")
+          .allow("detector", "format", "state")
+          .allow("alerter", "detector", "format", "state")
           .allow("monitoring", "format")
           .ruleForListedPackages();
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.settings.WorkerSettings.Output;
+import io.hamstring.dns.alerter.AlerterProcessor;
 import io.hamstring.stage.Batch;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.RecordHeader;
@@ -82,6 +83,9 @@ class ReleasedRecordsTest {
         record.headers().stream()
             .map(header -> header.name() + "=" + TestRecords.text(header.value()))
             .toList();
-    return TestRecords.text(record.key()) + " " + headers + " " + record.text();
+    var text = record.keyText() + " " + headers + " " + record.text();
+    // Readers treat an alert's id as opaque; it must only be the same in header and value.
+    var alertId = TestRecords.text(record.header(AlerterProcessor.ID_HEADER));
+    return alertId == null ? text : text.replace(alertId, "ID");
   }
 }

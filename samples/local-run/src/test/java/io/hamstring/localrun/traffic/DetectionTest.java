@@ -13,6 +13,7 @@ import io.hamstring.dns.detector.TunnelDetectorProcessor;
 import io.hamstring.dns.detector.TunnelScorer;
 import io.hamstring.dns.format.OutputLimits;
 import io.hamstring.dns.inspector.InspectorProcessor;
+import io.hamstring.dns.state.StateLimit;
 import io.hamstring.localrun.audit.AuditReport.DetectionQuality;
 import io.hamstring.stage.Batch;
 import io.hamstring.stage.InputRecord;
@@ -81,14 +82,19 @@ class DetectionTest {
         new DetectorOutputWriter(
             "detector", new OutputLimits(900_000, 10_000), List.of("out"), List.of());
     var alerts =
-        new ArrayList<>(run(new DgaDetectorProcessor(MODEL, MODEL, 0.5, outputs), clients, 10));
+        new ArrayList<>(
+            run(
+                new DgaDetectorProcessor(
+                    MODEL, MODEL, 0.5, StateLimit.ofBytes(StateLimit.DEFAULT_BYTES), outputs),
+                clients,
+                10));
     alerts.addAll(
         run(
             new TunnelDetectorProcessor(
                 new TunnelScorer.EncodedCharacters(MODEL),
                 0.5,
                 TunnelDetectorProcessor.lookupDomains(),
-                1_000,
+                new StateLimit(2_000, StateLimit.DEFAULT_BYTES),
                 outputs),
             clients,
             10));

@@ -14,6 +14,7 @@ import io.hamstring.dns.detector.TunnelDetectorProcessor;
 import io.hamstring.dns.detector.TunnelScorer;
 import io.hamstring.dns.format.LogLine;
 import io.hamstring.dns.format.OutputLimits;
+import io.hamstring.dns.state.StateLimit;
 import io.hamstring.stage.Batch;
 import io.hamstring.stage.OutputRecord;
 import io.hamstring.stage.StageProcessor;
@@ -121,13 +122,15 @@ final class DetectionMeasurement {
             "detector", new OutputLimits(900_000, 10_000), List.of("out"), List.of());
     var detectors =
         List.<Step<?>>of(
-            new Step<>(new DgaDetectorProcessor(model, model, 0.5, outputs)),
+            new Step<>(
+                new DgaDetectorProcessor(
+                    model, model, 0.5, StateLimit.ofBytes(StateLimit.DEFAULT_BYTES), outputs)),
             new Step<>(
                 new TunnelDetectorProcessor(
                     new TunnelScorer.EncodedCharacters(model),
                     0.5,
                     TunnelDetectorProcessor.lookupDomains(),
-                    1_000,
+                    new StateLimit(2_000, StateLimit.DEFAULT_BYTES),
                     outputs)));
     var collector = step(StageType.COLLECTOR, StageType.INSPECTOR);
     var inspector = step(StageType.INSPECTOR, StageType.DETECTOR);

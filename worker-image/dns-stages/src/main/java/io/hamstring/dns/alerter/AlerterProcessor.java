@@ -1,40 +1,48 @@
 package io.hamstring.dns.alerter;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.hamstring.dns.detector.Finding;
-import io.hamstring.dns.detector.PartitionState;
 import io.hamstring.dns.format.DeterministicId;
+import io.hamstring.dns.state.BoundedStore;
+import io.hamstring.dns.state.StateLimit;
+import io.hamstring.dns.state.StateValue;
+import io.hamstring.dns.state.ValueReader;
+import io.hamstring.dns.state.ValueWriter;
 import io.hamstring.stage.Batch;
 import io.hamstring.stage.InputRecord;
-import io.hamstring.stage.RecordHeader;
 import io.hamstring.stage.RecordOutcome;
 import io.hamstring.stage.Result;
 import io.hamstring.stage.StageProcessor;
+import io.hamstring.stage.StateStore;
+import io.hamstring.stage.StatefulStageProcessor;
 import io.hamstring.support.Json;
 import io.hamstring.support.Timestamps;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * The alerter stage: turns the findings of detectors into one alert for each client and detector.
  * While the behavior goes on, it writes the alert again from time to time, under the same id.
  * Alerts that other programs wrote are forwarded unchanged.
  */
-public record AlerterProcessor(AlerterSettings settings, List<String> topics)
-    implements StageProcessor<PartitionState<AlerterProcessor.OngoingAlert>> {
+public record AlerterProcessor(AlerterSettings settings, AlertForwardingProcessor forwarder)
+    implements StatefulStageProcessor {
 
   /** The header with the alert's id, a UUID as text. */
   public static final String ID_HEADER = "hamstring-alert-id";
 
   /**
-   * How many records rebuild the state of a partition. A client that is infected causes a finding
-   * every few seconds, so this is usually more than the last ten minutes.
+   * How many records fill a store that cannot be restored. A client that is infected causes a
+   * finding every few seconds, so this is usually more than the last ten minutes.
    */
   static final int LOOK_BACK = 1_000;
+
+  public static StageProcessor<?> of(AlerterSettings settings, List<String> topics) {
+    var forwarder = new AlertForwardingProcessor(topics);
+    return settings.format() == AlertFormat.HAMSTRING
+        ? forwarder
+        : new AlerterProcessor(settings, forwarder);
+  }
 
   @Override
   public boolean isNonBlocking() {
@@ -42,68 +50,42 @@ public record AlerterProcessor(AlerterSettings settings, List<String> topics)
   }
 
   @Override
-  public Result<PartitionState<OngoingAlert>> process(
-      Batch batch, PartitionState<OngoingAlert> before) {
+  public Result<Void> process(Batch batch, StateStore store) {
     var result = new Result.Builder();
-    var updated = new HashMap<String, OngoingAlert>();
+    var ongoing = new BoundedStore(store, StateLimit.ofEntries(settings.maxOngoingAlerts()));
     for (var record : batch.records()) {
-      var alert = record.value() == null ? null : Json.line(record.value()).orElse(null);
-      if (alert == null) {
-        result.reject(record, "not an alert: the record's value is not a JSON object");
-        continue;
-      }
-      var finding =
-          settings.format() == AlertFormat.HAMSTRING ? null : Finding.of(alert).orElse(null);
-      if (finding == null) {
-        write(record, record.value(), DeterministicId.of(record.id(), "alert"), result);
-      } else {
-        write(record, finding, before, updated, result);
-      }
+      AlertForwardingProcessor.parse(record)
+          .flatMap(Finding::of)
+          .ifPresentOrElse(
+              finding -> write(record, finding, ongoing, result),
+              () -> forwarder.forward(record, result));
     }
-    return result.build(before.with(updated, settings.maxOngoingAlerts()));
+    return result.build();
   }
 
-  private void write(
-      InputRecord record,
-      Finding all,
-      PartitionState<OngoingAlert> before,
-      Map<String, OngoingAlert> updated,
-      Result.Builder result) {
+  private void write(InputRecord record, Finding all, BoundedStore ongoing, Result.Builder result) {
     var finding = settings.allowList().withoutAllowed(all).orElse(null);
     if (finding == null) {
       result.withoutOutput(record, RecordOutcome.FILTERED, "on the allow-list");
       return;
     }
-    var key = finding.client() + ' ' + finding.detector();
-    var known = updated.getOrDefault(key, before.get(key));
+    var key = "alert " + finding.client() + ' ' + finding.detector();
+    var known = ongoing.get(key, StoredAlert::read).orElse(null);
     boolean isNew = known == null || known.isOver(finding, settings.quietPeriod());
     boolean isWritten = isNew || known.mustBeWritten(finding, settings.updateInterval());
-    var alert =
-        isNew
-            ? OngoingAlert.start(DeterministicId.of(record.id(), "alert"), finding)
-            : known.with(finding, isWritten);
-    updated.put(key, alert);
+    var alert = isNew ? OngoingAlert.start(finding) : known.with(finding, isWritten);
+    ongoing.put(key, new StoredAlert(alert, settings.quietPeriod()));
     if (!isWritten) {
       result.withoutOutput(record, RecordOutcome.FILTERED, "part of an ongoing alert");
       return;
     }
     var summary = AlertFormat.simple(finding, alert);
-    write(record, Json.bytes(settings.format().of(summary)), alert.id(), result);
-  }
-
-  private void write(InputRecord record, byte[] alert, String id, Result.Builder result) {
-    var headers = List.of(new RecordHeader(ID_HEADER, id.getBytes(UTF_8)));
-    topics.forEach(topic -> result.output(topic, record.key(), alert, headers, record));
-  }
-
-  @Override
-  public PartitionState<OngoingAlert> initialState() {
-    return new PartitionState<>();
+    forwarder.write(record, Json.bytes(settings.format().of(summary)), alert.id(), result);
   }
 
   @Override
   public int lookBack() {
-    return settings.format() == AlertFormat.HAMSTRING ? 0 : LOOK_BACK;
+    return LOOK_BACK;
   }
 
   /**
@@ -123,8 +105,7 @@ public record AlerterProcessor(AlerterSettings settings, List<String> topics)
       Instant lastQuery,
       Severity severity,
       Instant writtenAt,
-      int updates)
-      implements PartitionState.Entry {
+      int updates) {
 
     private static final int MANY_NAMES = 20;
 
@@ -140,7 +121,10 @@ public record AlerterProcessor(AlerterSettings settings, List<String> topics)
       return finding.nameCount() >= MANY_NAMES ? Severity.HIGH : Severity.MEDIUM;
     }
 
-    static OngoingAlert start(String id, Finding finding) {
+    /** The id names the incident, so it does not depend on the offset of a record. */
+    static OngoingAlert start(Finding finding) {
+      var incident = finding.client() + ' ' + finding.detector() + ' ' + finding.firstQuery();
+      var id = DeterministicId.of(incident, "alert");
       var last = finding.lastQuery();
       return new OngoingAlert(id, finding.firstQuery(), last, severity(finding), last, 0);
     }
@@ -161,15 +145,30 @@ public record AlerterProcessor(AlerterSettings settings, List<String> topics)
           ? new OngoingAlert(id, firstQuery, last, severity(next), last, updates + 1)
           : new OngoingAlert(id, firstQuery, last, severity, writtenAt, updates);
     }
+  }
+
+  /** An ongoing alert in the state store. Its retention is the quiet period. */
+  private record StoredAlert(OngoingAlert alert, Duration retention) implements StateValue {
+
+    static OngoingAlert read(ValueReader in) {
+      return new OngoingAlert(
+          in.getText(),
+          in.getInstant(),
+          in.getInstant(),
+          OngoingAlert.Severity.valueOf(in.getText()),
+          in.getInstant(),
+          in.getInt());
+    }
 
     @Override
-    public int size() {
-      return 1;
+    public void writeTo(ValueWriter out) {
+      out.putText(alert.id).putInstant(alert.firstQuery).putInstant(alert.lastQuery);
+      out.putText(alert.severity.name()).putInstant(alert.writtenAt).putInt(alert.updates);
     }
 
     @Override
     public long latest() {
-      return Timestamps.of(lastQuery);
+      return Timestamps.of(alert.lastQuery);
     }
   }
 }

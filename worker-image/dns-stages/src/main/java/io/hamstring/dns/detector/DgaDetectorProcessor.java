@@ -4,11 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.hamstring.dns.detector.DetectorOutputWriter.Detection;
 import io.hamstring.dns.format.LogLineBatch;
 import io.hamstring.dns.format.LogLineBatch.MalformedBatchException;
+import io.hamstring.dns.state.BoundedStore;
+import io.hamstring.dns.state.StateLimit;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.Result;
+import io.hamstring.stage.StateStore;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -19,27 +21,26 @@ import java.util.Map;
  * @param sites knows real sites, which do not count when they cannot be reached
  */
 public record DgaDetectorProcessor(
-    NameScorer scorer, NameModel sites, double threshold, DetectorOutputWriter outputs)
-    implements LogLineBatch.Processor<PartitionState<MissingDomains>> {
+    NameScorer scorer,
+    NameModel sites,
+    double threshold,
+    StateLimit limit,
+    DetectorOutputWriter outputs)
+    implements LogLineBatch.StatefulProcessor {
 
-  /** How many batches rebuild the state of a partition. */
+  /** How many batches fill a store that cannot be restored. */
   static final int LOOK_BACK = 1_000;
 
-  /** How much memory the state of a partition may use, in bytes. */
-  static final int MAX_STATE = 8 << 20;
-
   @Override
-  public PartitionState<MissingDomains> process(
-      InputRecord record,
-      LogLineBatch document,
-      PartitionState<MissingDomains> state,
-      Result.Builder result)
+  public void process(
+      InputRecord record, LogLineBatch document, StateStore store, Result.Builder result)
       throws MalformedBatchException {
-    var updated = new HashMap<String, MissingDomains>();
+    var clients = new BoundedStore(store, limit);
     var detections = new ArrayList<Detection>();
     for (var client : document.linesByClient().entrySet()) {
-      var known = state.get(client.getKey());
-      var domains = known == null ? new MissingDomains() : known.copy();
+      var key = "missing " + client.getKey();
+      var known = clients.get(key, MissingDomains::read);
+      var domains = known.orElseGet(MissingDomains::new);
       double probability = 0;
       var suspicious = domains;
       for (var line : client.getValue()) {
@@ -49,8 +50,10 @@ public record DgaDetectorProcessor(
           suspicious = domains.copy();
         }
       }
-      if (known != null || !domains.domains().isEmpty()) {
-        updated.put(client.getKey(), domains);
+      if (!domains.domains().isEmpty()) {
+        clients.put(key, domains);
+      } else if (known.isPresent()) {
+        clients.delete(key);
       }
       if (probability > threshold) {
         // A batch can cover more than the five minutes after which domains are forgotten.
@@ -59,7 +62,6 @@ public record DgaDetectorProcessor(
       }
     }
     outputs.write(record, document, detections, scorer.checksum(), result);
-    return state.with(updated, MAX_STATE);
   }
 
   private Detection detection(
@@ -90,11 +92,6 @@ public record DgaDetectorProcessor(
     return RegisteredDomain.of(DnsQuery.of(line).name())
         .filter(domain -> domains.stream().anyMatch(each -> each.domain().equals(domain)))
         .isPresent();
-  }
-
-  @Override
-  public PartitionState<MissingDomains> initialState() {
-    return new PartitionState<>();
   }
 
   @Override

@@ -16,10 +16,11 @@ import java.util.Set;
 public record DnsQuery(String name, String recordType, Response response, long time, String uid) {
 
   /** DNS names have at most 255 bytes, and Zeek writes some bytes as four characters. */
-  private static final int MAX_NAME_LENGTH = 1_020;
+  static final int MAX_NAME_LENGTH = 1_020;
 
   private static final Set<String> ADDRESS_TYPES = Set.of("", "A", "AAAA", "HTTPS");
 
+  /** The state store contains the ordinals, so new constants belong at the end. */
   public enum Response {
     /** The name exists. */
     EXISTS,
@@ -47,7 +48,7 @@ public record DnsQuery(String name, String recordType, Response response, long t
         Json.text(line, "record_type").orElse(""),
         Response.of(Json.text(line, "status_code").orElse("")),
         Json.text(line, "ts").map(Timestamps::ofIso).map(time -> time.orElse(0)).orElse(0L),
-        Json.text(line, "uid").orElse(""));
+        Json.text(line, "uid").filter(uid -> uid.length() <= MAX_NAME_LENGTH).orElse(""));
   }
 
   public static Instant instant(long micros) {

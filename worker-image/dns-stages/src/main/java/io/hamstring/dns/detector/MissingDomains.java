@@ -1,6 +1,10 @@
 package io.hamstring.dns.detector;
 
 import io.hamstring.dns.detector.DnsQuery.Response;
+import io.hamstring.dns.state.StateValue;
+import io.hamstring.dns.state.ValueReader;
+import io.hamstring.dns.state.ValueWriter;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -9,16 +13,14 @@ import java.util.List;
  * and how many domains existed in the meantime. The time is that of the log, so the result does not
  * depend on batches.
  */
-public final class MissingDomains implements PartitionState.Entry {
+public final class MissingDomains implements StateValue {
 
   /** The maximum number of missing domains that are remembered per client. */
   static final int MAX_DOMAINS = 100;
 
   static final long WINDOW = 300_000_000L;
 
-  private static final int BYTES_PER_CLIENT = 300;
-  private static final int BYTES_PER_DOMAIN = 400;
-  private static final int BYTES_PER_SITE = 28;
+  private static final List<Response> RESPONSES = List.of(Response.values());
 
   /** One name proves little, so its log-odds count only up to this value. */
   private static final double MAX_LOG_ODDS = 3;
@@ -76,6 +78,15 @@ public final class MissingDomains implements PartitionState.Entry {
     this.latest = latest;
   }
 
+  static MissingDomains read(ValueReader in) {
+    return new MissingDomains(in.getList(Domain::read), in.getList(Site::read), in.getLong());
+  }
+
+  @Override
+  public void writeTo(ValueWriter out) {
+    out.putList(missing, Domain::writeTo).putList(sites, Site::writeTo).putLong(latest);
+  }
+
   MissingDomains copy() {
     return new MissingDomains(missing, sites, latest);
   }
@@ -85,7 +96,16 @@ public final class MissingDomains implements PartitionState.Entry {
    * @param second the time of the last query, in seconds since 1970
    * @param failed whether the server failed or did not respond
    */
-  private record Site(int hash, int second, boolean failed) {}
+  private record Site(int hash, int second, boolean failed) {
+
+    static Site read(ValueReader in) {
+      return new Site(in.getInt(), in.getInt(), in.getByte() != 0);
+    }
+
+    void writeTo(ValueWriter out) {
+      out.putInt(hash).putInt(second).putByte(failed ? 1 : 0);
+    }
+  }
 
   /**
    * @param name the first queried name in the domain
@@ -99,6 +119,22 @@ public final class MissingDomains implements PartitionState.Entry {
       long first,
       long last,
       String uid) {
+
+    private static Domain read(ValueReader in) {
+      return new Domain(
+          new RegisteredDomain(in.getText(), in.getText()),
+          in.getText(),
+          in.getDouble(),
+          RESPONSES.get(in.getByte()),
+          in.getLong(),
+          in.getLong(),
+          in.getText());
+    }
+
+    private void writeTo(ValueWriter out) {
+      out.putText(domain.label()).putText(domain.suffix()).putText(name).putDouble(logOdds);
+      out.putByte(response.ordinal()).putLong(first).putLong(last).putText(uid);
+    }
 
     private Domain again(DnsQuery query) {
       return new Domain(
@@ -149,7 +185,8 @@ public final class MissingDomains implements PartitionState.Entry {
   private void addSite(RegisteredDomain domain, DnsQuery query) {
     moveTo(query.time());
     missing.removeIf(each -> each.domain.equals(domain));
-    int hash = domain.hashCode();
+    // The hash is stored, and that of a record may differ between Java versions.
+    int hash = 31 * domain.label().hashCode() + domain.suffix().hashCode();
     sites.removeIf(site -> site.hash == hash);
     if (sites.size() == MAX_SITES) {
       sites.remove(0);
@@ -252,12 +289,18 @@ public final class MissingDomains implements PartitionState.Entry {
     return missing;
   }
 
-  /** Estimates the memory that this object uses, in bytes. */
   @Override
-  public int size() {
-    return missing.isEmpty()
-        ? 0
-        : BYTES_PER_CLIENT + BYTES_PER_DOMAIN * missing.size() + BYTES_PER_SITE * sites.size();
+  public Duration retention() {
+    return Duration.ofNanos(WINDOW * 1_000);
+  }
+
+  @Override
+  public double priority() {
+    double evidence = 0;
+    for (var domain : missing) {
+      evidence += LOG_ODDS_PER_SURPLUS + Math.max(0, Math.min(MAX_LOG_ODDS, domain.logOdds));
+    }
+    return evidence;
   }
 
   @Override

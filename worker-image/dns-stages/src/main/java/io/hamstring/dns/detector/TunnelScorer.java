@@ -1,6 +1,5 @@
 package io.hamstring.dns.detector;
 
-import io.hamstring.dns.detector.TunnelDetectorProcessor.EncodedNames;
 import java.util.List;
 import java.util.Locale;
 
@@ -13,7 +12,7 @@ public interface TunnelScorer {
   boolean counts(String prefix);
 
   /** Returns a probability from 0 to 1. */
-  double probability(EncodedNames names, RegisteredDomain domain, int clients);
+  double probability(NameWindow names, RegisteredDomain domain, int clients);
 
   /** The SHA-256 of the model, in lower-case hexadecimal. */
   String checksum();
@@ -59,14 +58,14 @@ public interface TunnelScorer {
     }
 
     @Override
-    public double probability(EncodedNames names, RegisteredDomain domain, int clients) {
+    public double probability(NameWindow names, RegisteredDomain domain, int clients) {
       double popularity = Math.max(1, clients / FEW_CLIENTS);
       double usual =
           CHARACTERS
               * popularity
               * popularity
               * (model.isKnownSite(domain) ? FACTOR_OF_KNOWN_SITE : 1);
-      return names.characters / (names.characters + usual);
+      return names.characters() / (names.characters() + usual);
     }
 
     @Override
@@ -86,9 +85,9 @@ public interface TunnelScorer {
     }
 
     @Override
-    public double probability(EncodedNames names, RegisteredDomain domain, int clients) {
+    public double probability(NameWindow names, RegisteredDomain domain, int clients) {
       var prefixes =
-          names.newest.stream().map(line -> domain.prefixOf(DnsQuery.of(line).name())).toList();
+          names.newest().stream().map(line -> domain.prefixOf(DnsQuery.of(line).name())).toList();
       return prefixes.size() < MIN_NAMES
           ? 0
           : model.probability(StringSimilarity.meanOfPairs(prefixes));

@@ -5,6 +5,8 @@ import io.hamstring.stage.Batch;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.Result;
 import io.hamstring.stage.StageProcessor;
+import io.hamstring.stage.StateStore;
+import io.hamstring.stage.StatefulStageProcessor;
 import io.hamstring.support.Json;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -154,24 +156,37 @@ public record LogLineBatch(
   }
 
   /** A stage that reads batches of log lines. It rejects records that are not such a batch. */
-  public interface Processor<S> extends StageProcessor<S> {
+  public interface Processor extends StageProcessor<Void> {
 
-    /** Processes one record and returns the next state. */
-    S process(InputRecord record, LogLineBatch document, S state, Result.Builder result)
+    /** Processes one record. */
+    void process(InputRecord record, LogLineBatch document, Result.Builder result)
         throws MalformedBatchException;
 
     @Override
-    default Result<S> process(Batch batch, S before) {
+    default Result<Void> process(Batch batch, Void state) {
       var result = new Result.Builder();
-      var state = before;
       for (var record : batch.records()) {
         try {
-          state = process(record, parse(record.value()), state, result);
+          process(record, parse(record.value()), result);
         } catch (MalformedBatchException malformed) {
           result.reject(record, malformed.getMessage());
         }
       }
-      return result.build(state);
+      return result.build();
+    }
+  }
+
+  /** A {@link Processor} with a state store. */
+  public interface StatefulProcessor extends StatefulStageProcessor {
+
+    /** Processes one record. It must check the record before it changes the store. */
+    void process(InputRecord record, LogLineBatch document, StateStore store, Result.Builder result)
+        throws MalformedBatchException;
+
+    @Override
+    default Result<Void> process(Batch batch, StateStore store) {
+      Processor withStore = (record, document, result) -> process(record, document, store, result);
+      return withStore.process(batch, null);
     }
   }
 

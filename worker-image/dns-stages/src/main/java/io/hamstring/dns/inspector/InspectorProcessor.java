@@ -8,58 +8,48 @@ import io.hamstring.dns.format.DeterministicId;
 import io.hamstring.dns.format.LogLineBatch;
 import io.hamstring.dns.format.LogLineBatch.MalformedBatchException;
 import io.hamstring.dns.format.OutputLimits;
-import io.hamstring.dns.inspector.TimeSeriesInspector.CountWindow;
-import io.hamstring.dns.inspector.TimeSeriesInspector.Finding;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.RecordOutcome;
 import io.hamstring.stage.Result;
+import io.hamstring.stage.StageProcessor;
 import io.hamstring.support.Json;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
- * The inspector stage: forwards suspicious batches, split by client. Each client's lines get a new
- * batch id.
- *
- * @param inspector decides which batches are suspicious; if it is empty, all are
+ * The inspector stage: forwards batches, split by client. Each client's lines get a new batch id.
  */
-public record InspectorProcessor(
-    Optional<TimeSeriesInspector> inspector, OutputLimits limits, List<String> topics)
-    implements LogLineBatch.Processor<Map<String, CountWindow>> {
+public record InspectorProcessor(OutputLimits limits, List<String> topics)
+    implements LogLineBatch.Processor {
 
   // HAMSTRING's names.
   private static final String ALL = "NoInspector";
   private static final String TIME_SERIES = "StreamADInspector";
 
-  public static InspectorProcessor of(ConfigSection config, List<String> topics) {
+  public static StageProcessor<?> of(ConfigSection config, List<String> topics) {
     var name = config.choice("inspectorClassName", List.of(ALL, TIME_SERIES), each -> each, ALL);
-    return new InspectorProcessor(
-        name.equals(ALL) ? Optional.empty() : Optional.of(TimeSeriesInspector.of(config)),
-        OutputLimits.of(config),
-        topics);
+    var all = new InspectorProcessor(OutputLimits.of(config), topics);
+    return name.equals(ALL)
+        ? all
+        : new TimeSeriesInspectorProcessor(TimeSeriesInspector.of(config), all);
   }
 
   @Override
-  public Map<String, CountWindow> process(
+  public void process(InputRecord record, LogLineBatch document, Result.Builder result)
+      throws MalformedBatchException {
+    forward(record, document, document.linesByClient(), result);
+  }
+
+  void forward(
       InputRecord record,
       LogLineBatch document,
-      Map<String, CountWindow> before,
-      Result.Builder result)
-      throws MalformedBatchException {
-    var byClient = document.linesByClient();
-    var finding = new Finding(true, before);
-    if (inspector.isPresent()) {
-      var subnet = record.key() == null ? "" : new String(record.key(), UTF_8);
-      finding = inspector.get().inspect(subnet, document, before);
-    }
-    if (finding.suspicious() && !byClient.isEmpty()) {
+      Map<String, List<JsonNode>> byClient,
+      Result.Builder result) {
+    if (!byClient.isEmpty()) {
       byClient.forEach((client, lines) -> write(record, document, client, lines, result));
     } else {
-      var rule = byClient.isEmpty() ? "no lines" : "not suspicious";
-      result.withoutOutput(record, RecordOutcome.FILTERED, rule);
+      result.withoutOutput(record, RecordOutcome.FILTERED, "no lines");
     }
-    return finding.state();
   }
 
   private void write(
@@ -84,16 +74,5 @@ public record InspectorProcessor(
       }
       part++;
     }
-  }
-
-  @Override
-  public Map<String, CountWindow> initialState() {
-    return Map.of();
-  }
-
-  /** This many batches rebuild the windows of all remembered subnets. */
-  @Override
-  public int lookBack() {
-    return inspector.isPresent() ? TimeSeriesInspector.MAX_SUBNETS : 0;
   }
 }

@@ -4,11 +4,17 @@ import io.hamstring.contract.settings.ConfigSection;
 import io.hamstring.dns.format.LogLine;
 import io.hamstring.dns.format.LogLineBatch;
 import io.hamstring.dns.format.LogLineBatch.MalformedBatchException;
+import io.hamstring.dns.state.BoundedStore;
+import io.hamstring.dns.state.StateLimit;
+import io.hamstring.dns.state.StateValue;
+import io.hamstring.dns.state.ValueReader;
+import io.hamstring.dns.state.ValueWriter;
+import io.hamstring.stage.StateStore;
 import io.hamstring.support.Json;
 import io.hamstring.support.Timestamps;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -30,7 +36,7 @@ record TimeSeriesInspector(
     double anomalyThreshold,
     long binMicros) {
 
-  /** The number of subnets that a state holds. It needs about 60 kB with windows of 50 counts. */
+  /** The number of subnets that a state holds. It needs about 100 kB with windows of 50 counts. */
   static final int MAX_SUBNETS = 256;
 
   private static final int WINDOW = 50;
@@ -69,15 +75,13 @@ record TimeSeriesInspector(
         UNITS.get(unit) * config.integer("timeRange", 20, 1, 1_000_000));
   }
 
-  /** Whether a batch is suspicious, and the state after it. */
-  record Finding(boolean suspicious, Map<String, CountWindow> state) {}
-
   /**
+   * Returns whether a batch is suspicious, and stores the counts of its subnet.
+   *
    * @param subnet the record's key; empty if it has none
-   * @param state the windows by subnet after the previous batch, the least recently updated first
    * @throws MalformedBatchException if the batch cannot be inspected, with the reason
    */
-  Finding inspect(String subnet, LogLineBatch batch, Map<String, CountWindow> state)
+  boolean inspect(String subnet, LogLineBatch batch, StateStore store)
       throws MalformedBatchException {
     long begin = time("begin_timestamp", batch.begin());
     long end = time("end_timestamp", batch.end());
@@ -85,8 +89,14 @@ record TimeSeriesInspector(
       throw new MalformedBatchException("invalid batch: it ends before it begins: " + batch.end());
     }
     long bins = (end - begin) / binMicros + 1;
-    var known = state.get(subnet);
-    var window = known == null ? new CountWindow(new int[windowLength]) : known.copy();
+    var windows = new BoundedStore(store, StateLimit.ofEntries(MAX_SUBNETS));
+    var key = "subnet " + subnet;
+    // A window starts again if its length was changed in the settings.
+    var window =
+        windows
+            .get(key, CountWindow::read)
+            .filter(known -> known.counts.length == windowLength)
+            .orElseGet(() -> new CountWindow(new int[windowLength]));
     long anomalies = 0;
     long next = 0;
     var binsOfLines = binsOfLines(batch, begin, end);
@@ -101,14 +111,9 @@ record TimeSeriesInspector(
       next = bin + 1;
     }
     anomalies += addZeros(bins - next, window);
-    var newState = new LinkedHashMap<>(state);
-    newState.remove(subnet);
-    if (newState.size() == MAX_SUBNETS) {
-      newState.remove(newState.keySet().iterator().next());
-    }
-    newState.put(subnet, window);
-    return new Finding(
-        (double) anomalies / bins > anomalyThreshold, Collections.unmodifiableMap(newState));
+    window.latest = end;
+    windows.put(key, window);
+    return (double) anomalies / bins > anomalyThreshold;
   }
 
   /** Returns 1 if the count is an anomaly, otherwise 0. */
@@ -146,27 +151,43 @@ record TimeSeriesInspector(
                 new MalformedBatchException("invalid batch: " + field + " is not a time: " + text));
   }
 
-  /**
-   * The newest counts of a subnet in a ring buffer. Change only a copy of a window that belongs to
-   * a state.
-   */
-  static final class CountWindow {
+  /** The newest counts of a subnet in a ring buffer. */
+  static final class CountWindow implements StateValue {
 
     final int[] counts;
     int size;
     private int next;
     private int nonZero;
+    private long latest;
 
     private CountWindow(int[] counts) {
       this.counts = counts;
     }
 
-    private CountWindow copy() {
-      var copy = new CountWindow(counts.clone());
-      copy.size = size;
-      copy.next = next;
-      copy.nonZero = nonZero;
-      return copy;
+    static CountWindow read(ValueReader in) {
+      var window = new CountWindow(new int[in.getInt()]);
+      window.size = in.getInt();
+      window.next = in.getInt();
+      Arrays.setAll(window.counts, i -> in.getInt());
+      window.nonZero = (int) Arrays.stream(window.counts).filter(count -> count != 0).count();
+      return window;
+    }
+
+    @Override
+    public void writeTo(ValueWriter out) {
+      out.putInt(counts.length).putInt(size).putInt(next);
+      Arrays.stream(counts).forEach(out::putInt);
+    }
+
+    @Override
+    public long latest() {
+      return latest;
+    }
+
+    /** Counts are compared however old they are. */
+    @Override
+    public Duration retention() {
+      return ChronoUnit.FOREVER.getDuration();
     }
 
     /** Whether a further zero scores 0 and changes nothing. */

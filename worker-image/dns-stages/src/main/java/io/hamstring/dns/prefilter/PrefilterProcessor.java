@@ -19,7 +19,7 @@ import java.util.Locale;
  */
 public record PrefilterProcessor(
     RelevanceMethod relevanceMethod, LogLineRules rules, List<String> topics)
-    implements LogLineBatch.Processor<Void> {
+    implements LogLineBatch.Processor {
 
   public static PrefilterProcessor of(ConfigSection config, List<String> topics) {
     return new PrefilterProcessor(
@@ -47,18 +47,16 @@ public record PrefilterProcessor(
   }
 
   @Override
-  public Void process(
-      InputRecord record, LogLineBatch document, Void state, Result.Builder result) {
+  public void process(InputRecord record, LogLineBatch document, Result.Builder result) {
     var relevant = document.data().stream().filter(this::isRelevant).toList();
     if (relevant.isEmpty()) {
       var rule = relevanceMethod.name().toLowerCase(Locale.ROOT);
       result.withoutOutput(record, RecordOutcome.FILTERED, rule);
-      return null;
+      return;
     }
     var value = document.encodedWith(DeterministicId.batchRow(record.id(), "prefilter"), relevant);
     for (var topic : topics) {
       result.output(topic, record.key(), value, record);
     }
-    return null;
   }
 }

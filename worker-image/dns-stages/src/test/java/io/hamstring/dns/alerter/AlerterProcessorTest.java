@@ -9,13 +9,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.settings.WorkerSettings.Output;
-import io.hamstring.dns.detector.PartitionState;
 import io.hamstring.dns.format.DeterministicId;
 import io.hamstring.stage.Batch;
 import io.hamstring.stage.OutputRecord;
 import io.hamstring.stage.RecordWithoutOutput;
 import io.hamstring.stage.RejectedRecord;
 import io.hamstring.stage.StageProcessor;
+import io.hamstring.stage.StateSnapshot;
 import io.hamstring.support.Json;
 import io.hamstring.support.TestStageSettings;
 import java.time.Instant;
@@ -34,7 +34,7 @@ class AlerterProcessorTest {
   private static final Output ALERTS = new Output("hamstring_alerts", StageType.CUSTOM);
   private static final Output SIEM = new Output("siem", StageType.CUSTOM);
   private static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
-  private static final String FIRST = DeterministicId.of("in-3-100", "alert");
+  private static final String FIRST = DeterministicId.of("10.0.0.1 dga " + NOON, "alert");
 
   @Test
   void aFindingBecomesAnAlertThatPeopleUnderstand() throws Exception {
@@ -162,6 +162,19 @@ class AlerterProcessorTest {
   }
 
   @Test
+  void theIdDoesNotDependOnTheRecordThatStartedTheAlert() throws Exception {
+    var fromLaterFinding =
+        written(alerter(Map.of()), batchAt(777, generated("10.0.0.1", 0, 90, 9)));
+
+    assertThat(fromLaterFinding).singleElement().asString().contains(FIRST);
+  }
+
+  @Test
+  void anAlerterThatOnlyForwardsNeedsNoStateStore() {
+    assertThat(alerter(Map.of("format", "hamstring")).initialState()).isNull();
+  }
+
+  @Test
   void theNumberOfRememberedAlertsIsLimited() throws Exception {
     var alerter = alerter(Map.of("maxOngoingAlerts", 100));
     var findings =
@@ -172,7 +185,9 @@ class AlerterProcessorTest {
     var result = alerter.process(batch(findings), alerter.initialState());
 
     assertThat(result.outputs()).hasSize(2 * 5_000);
-    assertThat(((PartitionState<?>) result.state()).count()).isEqualTo(100);
+    var totals = ((StateSnapshot) result.state()).totals();
+    assertThat(totals.entries()).isBetween(90, 100);
+    assertThat(totals.evictions()).isEqualTo(5_000 - totals.entries());
   }
 
   @Test

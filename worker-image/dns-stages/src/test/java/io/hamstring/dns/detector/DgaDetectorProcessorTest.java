@@ -7,10 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.dns.TestBatchJson;
 import io.hamstring.dns.format.OutputLimits;
+import io.hamstring.dns.state.BoundedStore;
+import io.hamstring.dns.state.StateLimit;
 import io.hamstring.stage.OutputRecord;
 import io.hamstring.stage.RecordWithoutOutput;
 import io.hamstring.stage.RejectedRecord;
 import io.hamstring.stage.Result;
+import io.hamstring.stage.StateSnapshot;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -20,7 +23,8 @@ import org.junit.jupiter.api.Test;
 class DgaDetectorProcessorTest {
 
   private static final OutputLimits LIMITS = new OutputLimits(900_000, 10_000);
-  private static final PartitionState<MissingDomains> NONE = new PartitionState<>();
+  private static final StateSnapshot NONE = StateSnapshot.EMPTY;
+  private static final StateLimit LIMIT = StateLimit.ofBytes(StateLimit.DEFAULT_BYTES);
 
   @Test
   void anAlertHasHamstringsFormatAndAFinding() throws Exception {
@@ -139,7 +143,7 @@ class DgaDetectorProcessorTest {
     assertThat(result.recordsWithoutOutput())
         .extracting(RecordWithoutOutput::rule)
         .containsExactly("below threshold");
-    assertThat(result.state().size()).isZero();
+    assertThat(result.state().totals().bytes()).isZero();
   }
 
   @Test
@@ -148,8 +152,13 @@ class DgaDetectorProcessorTest {
 
     var state = detected(List.of("a"), List.of(), NONE, lines).state();
 
-    assertThat(state.get("10.0.0.1").domains()).hasSize(MissingDomains.MAX_DOMAINS);
-    assertThat(state.size()).as("bytes").isLessThan(50_000);
+    assertThat(
+            new BoundedStore(state.open(), LIMIT)
+                .get("missing 10.0.0.1", MissingDomains::read)
+                .orElseThrow()
+                .domains())
+        .hasSize(MissingDomains.MAX_DOMAINS);
+    assertThat(state.totals().bytes()).as("bytes").isLessThan(50_000);
   }
 
   /** HAMSTRING writes a single record, which exceeds Kafka's limit of 1 MiB. */
@@ -169,7 +178,7 @@ class DgaDetectorProcessorTest {
     var outputs = new DetectorOutputWriter("d", LIMITS, List.of("a"), List.of());
 
     var result =
-        new DgaDetectorProcessor(new FixedScorer(), NameModel.load(), 0.5, outputs)
+        new DgaDetectorProcessor(new FixedScorer(), NameModel.load(), 0.5, LIMIT, outputs)
             .process(batch("{}", TestBatchJson.objects("b", bad(1), bad(2))), NONE);
 
     assertThat(result.rejectedRecords())
@@ -191,14 +200,11 @@ class DgaDetectorProcessorTest {
         .replace("}", ",\"logline_id\":\"l\",\"server_message_id\":\"m\"}");
   }
 
-  private static Result<PartitionState<MissingDomains>> detected(
-      List<String> alerters,
-      List<String> detectors,
-      PartitionState<MissingDomains> before,
-      String... lines)
+  private static Result<StateSnapshot> detected(
+      List<String> alerters, List<String> detectors, StateSnapshot before, String... lines)
       throws Exception {
     var outputs = new DetectorOutputWriter("RF-dga_detector", LIMITS, alerters, detectors);
-    return new DgaDetectorProcessor(new FixedScorer(), NameModel.load(), 0.5, outputs)
+    return new DgaDetectorProcessor(new FixedScorer(), NameModel.load(), 0.5, LIMIT, outputs)
         .process(batch(TestBatchJson.objects("b", lines)), before);
   }
 

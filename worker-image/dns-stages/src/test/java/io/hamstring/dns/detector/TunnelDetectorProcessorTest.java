@@ -3,22 +3,27 @@ package io.hamstring.dns.detector;
 import static io.hamstring.dns.TestLogLines.line;
 import static io.hamstring.support.TestRecords.batch;
 import static io.hamstring.support.TestRecords.text;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.dns.TestBatchJson;
-import io.hamstring.dns.detector.TunnelDetectorProcessor.TunnelState;
 import io.hamstring.dns.format.OutputLimits;
+import io.hamstring.dns.state.StateLimit;
 import io.hamstring.stage.OutputRecord;
 import io.hamstring.stage.Result;
+import io.hamstring.stage.StateSnapshot;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class TunnelDetectorProcessorTest {
 
-  private static final TunnelState NONE = new TunnelState();
+  private static final StateSnapshot NONE = StateSnapshot.EMPTY;
 
   /** Each name carries 60 characters. */
   private static final String[] TUNNEL =
@@ -93,7 +98,7 @@ class TunnelDetectorProcessorTest {
             TUNNEL[2]);
 
     assertThat(british.outputs()).isEmpty();
-    assertThat(british.state().names().count()).isEqualTo(5);
+    assertThat(keys(british.state(), "names").size()).isEqualTo(5);
   }
 
   @Test
@@ -111,10 +116,11 @@ class TunnelDetectorProcessorTest {
       state = detected(always(), state, line("10.0.0.1", i, "h.d" + i + ".com", "NOERROR")).state();
     }
 
-    assertThat(state.names().count()).isEqualTo(8);
-    assertThat(state.clients().count()).isEqualTo(8);
-    assertThat(state.names().get("10.0.0.1 d31.com")).isNull();
-    assertThat(state.names().get("10.0.0.1 d32.com")).isNotNull();
+    assertThat(state.totals().entries()).isEqualTo(16);
+    assertThat(state.totals().evictions()).isEqualTo(2 * 40 - 16);
+    assertThat(keys(state, "names"))
+        .contains("names 10.0.0.1 d39.com")
+        .doesNotContain("names 10.0.0.1 d31.com");
   }
 
   @Test
@@ -127,7 +133,7 @@ class TunnelDetectorProcessorTest {
             line("10.0.0.1", 1, "safe.com", "NOERROR"),
             line("10.0.0.1", 1, "other.com", "NOERROR"));
 
-    assertThat(result.state().names().count()).isZero();
+    assertThat(keys(result.state(), "names").size()).isZero();
   }
 
   @Test
@@ -137,7 +143,61 @@ class TunnelDetectorProcessorTest {
     var result = processor(always()).process(batch("{}"), before);
 
     assertThat(result.rejectedRecords()).hasSize(1);
-    assertThat(result.state().names().count()).isEqualTo(1);
+    assertThat(keys(result.state(), "names").size()).isEqualTo(1);
+  }
+
+  @Test
+  void aSlowTunnelIsFoundInAnyOrderOfItsLines() throws Exception {
+    for (int seed = 0; seed < 20; seed++) {
+      assertThat(findingsInRandomOrder(20, seed)).as("seed %d", seed).isPositive();
+      assertThat(findingsInRandomOrder(30, seed)).as("too slow, seed %d", seed).isZero();
+    }
+  }
+
+  /** Sends the names of 15 minutes one by one. */
+  private static int findingsInRandomOrder(int secondsApart, int seed) throws Exception {
+    var lines = new ArrayList<String>();
+    for (int second = 0; second < 900; second += secondsApart) {
+      lines.add(TestBatchJson.objects("b", name(second, "t.evil-tools.com")));
+    }
+    Collections.shuffle(lines, new Random(seed));
+    return processor(builtIn()).process(batch(lines.toArray(String[]::new)), NONE).outputs().size();
+  }
+
+  @Test
+  void oneLineFromTheFutureErasesNothing() throws Exception {
+    var lines = Arrays.copyOf(TUNNEL, 16);
+    lines[8] = lines[8].replace("2025-", "2095-");
+
+    assertThat(detected(builtIn(), NONE, lines).outputs().get(0).text())
+        .contains("\"name_count\":15");
+  }
+
+  @Test
+  void aFullStoreKeepsTheSuspiciousClient() throws Exception {
+    var state = detected(builtIn(), NONE, Arrays.copyOf(TUNNEL, 12)).state();
+    for (int i = 20; i < 70; i++) {
+      state = detected(builtIn(), state, name(i, "other" + i + ".com")).state();
+    }
+
+    assertThat(state.totals().evictions()).isPositive();
+    assertThat(detected(builtIn(), state, TUNNEL[70], TUNNEL[71]).outputs()).isNotEmpty();
+  }
+
+  @Test
+  void hugeLinesDoNotMakeTheStateTooLargeForKafka() throws Exception {
+    var lines = Arrays.stream(TUNNEL, 0, 16).map(line -> line.replace("C1", "C".repeat(200_000)));
+
+    var result = detected(builtIn(), NONE, lines.toArray(String[]::new));
+
+    assertThat(result.outputs()).hasSize(2);
+    assertThat(result.state().totals().bytes()).isLessThan(10_000);
+  }
+
+  private static List<String> keys(StateSnapshot state, String prefix) {
+    var keys = new ArrayList<String>();
+    state.open().forEach(prefix.getBytes(UTF_8), (key, value) -> keys.add(text(key)));
+    return keys;
   }
 
   private static String name(int number, String domain) {
@@ -148,8 +208,8 @@ class TunnelDetectorProcessorTest {
     return line("10.0.0.1", number, data.substring(0, 60) + "." + domain, "NOERROR");
   }
 
-  private static Result<TunnelState> detected(
-      TunnelScorer scorer, TunnelState before, String... lines) throws Exception {
+  private static Result<StateSnapshot> detected(
+      TunnelScorer scorer, StateSnapshot before, String... lines) throws Exception {
     return processor(scorer).process(batch(TestBatchJson.objects("b", lines)), before);
   }
 
@@ -157,7 +217,8 @@ class TunnelDetectorProcessorTest {
     var outputs =
         new DetectorOutputWriter(
             "domainator", new OutputLimits(900_000, 10_000), List.of("alerts"), List.of("next"));
-    return new TunnelDetectorProcessor(scorer, 0.5, Set.of("safe.com", "mcafee.com"), 8, outputs);
+    return new TunnelDetectorProcessor(
+        scorer, 0.5, Set.of("safe.com", "mcafee.com"), StateLimit.ofEntries(16), outputs);
   }
 
   private static TunnelScorer builtIn() {

@@ -12,6 +12,9 @@ import io.hamstring.dns.format.LogLineBatch;
 import io.hamstring.dns.format.LogLineBatch.MalformedBatchException;
 import io.hamstring.dns.inspector.TimeSeriesInspector.AnomalyScorer;
 import io.hamstring.dns.inspector.TimeSeriesInspector.CountWindow;
+import io.hamstring.dns.state.BoundedStore;
+import io.hamstring.dns.state.StateLimit;
+import io.hamstring.stage.StateSnapshot;
 import io.hamstring.support.TestStageSettings;
 import io.hamstring.support.Timestamps;
 import java.util.ArrayList;
@@ -72,21 +75,29 @@ class TimeSeriesInspectorTest {
   @Test
   void allLinesOfABinAreCounted() throws Exception {
     var state =
-        inspect(settings(AnomalyScorer.Z_SCORE), Map.of(), "s", 40_000, 0, 1, 19_999, 20_000)
+        inspect(
+                settings(AnomalyScorer.Z_SCORE),
+                StateSnapshot.EMPTY,
+                "s",
+                40_000,
+                0,
+                1,
+                19_999,
+                20_000)
             .state();
 
-    assertThat(state.get("s").counts).startsWith(3, 1, 0);
+    assertThat(window(state, "s").counts).startsWith(3, 1, 0);
   }
 
   @Test
   void theFirstFiftyCountsHaveNoScore() throws Exception {
     var strict = new TimeSeriesInspector(AnomalyScorer.Z_SCORE, 50, 0.000001, 0, 20_000);
 
-    var fifty = inspect(strict, Map.of(), "s", 49 * 20_000, 0, 40_000);
+    var fifty = inspect(strict, StateSnapshot.EMPTY, "s", 49 * 20_000, 0, 40_000);
     var next = inspect(strict, fifty.state(), "s", 1, 0);
 
     assertThat(fifty.suspicious()).isFalse();
-    assertThat(fifty.state().get("s").size).isEqualTo(50);
+    assertThat(window(fifty.state(), "s").size).isEqualTo(50);
     assertThat(next.suspicious()).isTrue();
   }
 
@@ -96,8 +107,10 @@ class TimeSeriesInspectorTest {
     var steady = LongStream.range(0, 120).map(i -> i * SECOND).toArray();
     var pulsating = LongStream.range(0, 120).filter(i -> i % 5 == 0).map(i -> i * SECOND).toArray();
 
-    assertThat(inspect(settings, Map.of(), "s", 119 * SECOND, steady).suspicious()).isFalse();
-    assertThat(inspect(settings, Map.of(), "s", 119 * SECOND, pulsating).suspicious()).isTrue();
+    assertThat(inspect(settings, StateSnapshot.EMPTY, "s", 119 * SECOND, steady).suspicious())
+        .isFalse();
+    assertThat(inspect(settings, StateSnapshot.EMPTY, "s", 119 * SECOND, pulsating).suspicious())
+        .isTrue();
   }
 
   @ParameterizedTest
@@ -107,7 +120,7 @@ class TimeSeriesInspectorTest {
       var random = new Random(seed);
       double threshold = random.nextInt(4) == 0 ? 0 : random.nextDouble() * 2;
       var settings = new TimeSeriesInspector(model, 5 + random.nextInt(46), threshold, 0.1, 20_000);
-      var state = Map.<String, CountWindow>of();
+      var state = StateSnapshot.EMPTY;
       var dense = new ArrayList<Integer>();
       for (int batch = 0; batch < 5; batch++) {
         long span = random.nextInt(40) * SECOND;
@@ -118,7 +131,7 @@ class TimeSeriesInspectorTest {
 
         assertThat(finding.suspicious()).as("seed %d", seed).isEqualTo(share > 0.1);
         state = finding.state();
-        assertThat(sorted(state.get("s").counts))
+        assertThat(sorted(window(state, "s").counts))
             .as("seed %d", seed)
             .isEqualTo(sorted(newest(dense, settings.windowLength())));
       }
@@ -130,7 +143,7 @@ class TimeSeriesInspectorTest {
   void aBatchThatSpansYearsIsProcessedQuickly(AnomalyScorer model) throws Exception {
     var times = LongStream.range(0, 1_000).map(i -> i * DAY).toArray();
 
-    var finding = inspect(settings(model), Map.of(), "s", 1_000 * DAY, times);
+    var finding = inspect(settings(model), StateSnapshot.EMPTY, "s", 1_000 * DAY, times);
 
     assertThat(finding.suspicious()).isFalse();
   }
@@ -138,34 +151,45 @@ class TimeSeriesInspectorTest {
   @Test
   void eachSubnetHasItsOwnWindowAndTheOldestIsForgotten() throws Exception {
     var settings = settings(AnomalyScorer.Z_SCORE);
-    var state = inspect(settings, Map.of(), "first", 1, 0).state();
+    var state = inspect(settings, StateSnapshot.EMPTY, "first", 1, 0).state();
     for (int i = 1; i < TimeSeriesInspector.MAX_SUBNETS; i++) {
       state = inspect(settings, state, "s" + i, 1, 0, 0).state();
     }
-    var full = inspect(settings, state, "first", 1, 0).state();
+    var full = inspect(settings, state, "first", 2, 0).state();
 
-    var evicted = inspect(settings, full, "new", 1, 0).state();
+    var evicted = inspect(settings, full, "new", 3, 0).state();
 
-    assertThat(evicted).hasSize(TimeSeriesInspector.MAX_SUBNETS);
-    assertThat(evicted).doesNotContainKey("s1");
-    assertThat(evicted.get("first").size).isEqualTo(2);
-    assertThat(full).as("the previous state is unchanged").containsKey("s1");
+    assertThat(full.totals().entries()).isEqualTo(TimeSeriesInspector.MAX_SUBNETS);
+    assertThat(evicted.totals().entries()).as("a tenth is free again").isEqualTo(231);
+    assertThat(window(evicted, "s1")).isNull();
+    assertThat(window(evicted, "first").size).isEqualTo(2);
+    assertThat(window(full, "s1")).as("the previous state is unchanged").isNotNull();
+  }
+
+  @Test
+  void aStoredWindowOfAnotherLengthStartsAgain() throws Exception {
+    var stored = inspect(settings(AnomalyScorer.Z_SCORE), StateSnapshot.EMPTY, "s", 1, 0).state();
+    var shorter = new TimeSeriesInspector(AnomalyScorer.Z_SCORE, 3, 0.5, 0.1, 20_000);
+
+    assertThat(window(inspect(shorter, stored, "s", 1, 0, 0).state(), "s").counts)
+        .containsExactly(2, 0, 0);
   }
 
   @Test
   void theStateIsImmutableAndCanBeRebuiltFromTheLastBatches() throws Exception {
     var settings = settings(AnomalyScorer.Z_SCORE);
-    var states = new ArrayList<Map<String, CountWindow>>(List.of(Map.of()));
+    var states = new ArrayList<StateSnapshot>(List.of(StateSnapshot.EMPTY));
     for (int i = 0; i < 10; i++) {
       states.add(inspect(settings, states.get(i), "s", 2 * SECOND, i, 50_000L * i).state());
     }
-    var before = states.get(9).get("s").counts.clone();
+    var before = window(states.get(9), "s").counts.clone();
 
     inspect(settings, states.get(9), "s", 2 * SECOND, 0, 1, 2);
-    var rebuilt = inspect(settings, Map.of(), "s", 2 * SECOND, 9, 50_000L * 9).state();
+    var rebuilt = inspect(settings, StateSnapshot.EMPTY, "s", 2 * SECOND, 9, 50_000L * 9).state();
 
-    assertThat(states.get(9).get("s").counts).isEqualTo(before);
-    assertThat(sorted(rebuilt.get("s").counts)).isEqualTo(sorted(states.get(10).get("s").counts));
+    assertThat(window(states.get(9), "s").counts).isEqualTo(before);
+    assertThat(sorted(window(rebuilt, "s").counts))
+        .isEqualTo(sorted(window(states.get(10), "s").counts));
   }
 
   @ParameterizedTest
@@ -173,7 +197,8 @@ class TimeSeriesInspectorTest {
   void aBatchWithInvalidTimesIsRejected(String end) {
     var batch = new LogLineBatch("r", "b", "2025-06-01T12:00:00", end, List.of());
 
-    assertThatThrownBy(() -> settings(AnomalyScorer.Z_SCORE).inspect("s", batch, Map.of()))
+    assertThatThrownBy(
+            () -> settings(AnomalyScorer.Z_SCORE).inspect("s", batch, StateSnapshot.EMPTY.open()))
         .isInstanceOf(MalformedBatchException.class);
   }
 
@@ -218,12 +243,16 @@ class TimeSeriesInspectorTest {
     return new TimeSeriesInspector(model, 50, 0.5, 0.1, 20_000);
   }
 
-  private static TimeSeriesInspector.Finding inspect(
-      TimeSeriesInspector settings,
-      Map<String, CountWindow> state,
-      String subnet,
-      long span,
-      long... times)
+  private record Finding(boolean suspicious, StateSnapshot state) {}
+
+  private static CountWindow window(StateSnapshot state, String subnet) {
+    return new BoundedStore(state.open(), StateLimit.ofEntries(1))
+        .get("subnet " + subnet, CountWindow::read)
+        .orElse(null);
+  }
+
+  private static Finding inspect(
+      TimeSeriesInspector settings, StateSnapshot state, String subnet, long span, long... times)
       throws MalformedBatchException {
     var lines =
         Arrays.stream(times)
@@ -232,7 +261,10 @@ class TimeSeriesInspectorTest {
     var text =
         "{\"batch_tree_row_id\":\"r\",\"batch_id\":\"b\",\"begin_timestamp\":\"%s\",\"end_timestamp\":\"%s\",\"data\":[%s]}"
             .formatted(Timestamps.text(START), Timestamps.text(START + span), lines);
-    return settings.inspect(subnet, LogLineBatch.parse(text.getBytes(UTF_8)), state);
+    var store = state.open();
+    return new Finding(
+        settings.inspect(subnet, LogLineBatch.parse(text.getBytes(UTF_8)), store),
+        store.snapshot());
   }
 
   /** The share of anomalies, computed by visiting every bin. */

@@ -7,6 +7,8 @@ import io.hamstring.contract.settings.WorkerSettings.Stage;
 import io.hamstring.stage.RecordProcessor;
 import io.hamstring.stage.StageContext;
 import io.hamstring.stage.StageProcessor;
+import io.hamstring.stage.StatefulRecordProcessor;
+import io.hamstring.stage.StatefulStageProcessor;
 import io.hamstring.support.BuiltInStageProvider;
 import io.hamstring.support.StageEnvironment;
 import io.hamstring.support.WritableMonitoringTopics;
@@ -61,18 +63,7 @@ public record StageProcessorFactory(ClassLoader classLoader, Clock clock, Path s
   private StageProcessor<?> customProcessor(WorkerSettings settings) {
     var stage = settings.stage();
     var instance = DeprecatedProcessors.adapt(newInstance(stage.className()), settings);
-    if (!(instance instanceof StageProcessor) && !(instance instanceof RecordProcessor)) {
-      throw invalidClassName(
-          "%s must implement %s or %s"
-              .formatted(
-                  stage.className(),
-                  RecordProcessor.class.getName(),
-                  StageProcessor.class.getName()));
-    }
-    var processor =
-        instance instanceof RecordProcessor each
-            ? StageProcessor.of(each)
-            : (StageProcessor<?>) instance;
+    var processor = asStageProcessor(instance, stage.className());
     try {
       processor.init(
           new StageContext(stage.name(), stage.outputTopics(reader -> true), stage.config()));
@@ -80,6 +71,25 @@ public record StageProcessorFactory(ClassLoader classLoader, Clock clock, Path s
     } catch (IllegalArgumentException invalid) {
       throw new InvalidSettingsException("config: " + invalid.getMessage());
     }
+  }
+
+  private static StageProcessor<?> asStageProcessor(Object instance, String className) {
+    if (instance instanceof RecordProcessor each) {
+      return StageProcessor.of(each);
+    }
+    if (instance instanceof StatefulRecordProcessor each) {
+      return StatefulStageProcessor.of(each);
+    }
+    if (instance instanceof StageProcessor<?> processor) {
+      return processor;
+    }
+    throw invalidClassName(
+        "%s must implement %s or %s, or with state %s"
+            .formatted(
+                className,
+                RecordProcessor.class.getName(),
+                StageProcessor.class.getName(),
+                StatefulRecordProcessor.class.getName()));
   }
 
   private Object newInstance(String className) {

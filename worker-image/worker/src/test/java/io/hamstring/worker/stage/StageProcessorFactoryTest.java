@@ -13,10 +13,14 @@ import io.hamstring.stage.RecordProcessor;
 import io.hamstring.stage.Result;
 import io.hamstring.stage.StageContext;
 import io.hamstring.stage.StageProcessor;
+import io.hamstring.stage.StageTestDriver;
+import io.hamstring.stage.StateStore;
+import io.hamstring.stage.StatefulRecordProcessor;
 import io.hamstring.support.TestRecords;
 import io.hamstring.support.TestStageSettings;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -209,6 +213,23 @@ class StageProcessorFactoryTest {
 
     public Failing() {
       throw new IllegalStateException("no model");
+    }
+  }
+
+  @Test
+  void aRecordProcessorCanKeepState() throws Exception {
+    var settings = TestStageSettings.of(StageType.CUSTOM, Joining.class.getName(), Map.of(), OUT);
+
+    var driver = StageTestDriver.ofBatches(TestProcessors.factory().create(settings));
+
+    assertThat(driver.process("a", "b").outputs().get(1).text()).isEqualTo("ab");
+  }
+
+  public static final class Joining implements StatefulRecordProcessor {
+    @Override
+    public void process(InputRecord record, StateStore store, RecordOutput output) {
+      store.putText("all", Objects.toString(store.getText("all"), "") + record.text());
+      output.send(record.key(), store.get("all"));
     }
   }
 }

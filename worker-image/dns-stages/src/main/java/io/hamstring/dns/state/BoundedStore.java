@@ -1,0 +1,104 @@
+package io.hamstring.dns.state;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.hamstring.stage.StateStore;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+
+/**
+ * The state of a DNS stage for one partition, which stays within a limit. What it evicts depends
+ * only on its content, so it is the same after a restart.
+ *
+ * <p>Each value begins with the format version and a {@link ValueHeader}.
+ */
+public record BoundedStore(StateStore store, StateLimit limit) {
+
+  static final byte VERSION = 1;
+
+  private static final int MAX_KEY_BYTES = 512;
+
+  /**
+   * Reads a value. A value in the format of a later release is evicted, so that a pipeline keeps
+   * running after a rollback.
+   */
+  public <V> Optional<V> get(String key, Function<ValueReader, V> reader) {
+    var value = store.get(bytes(key));
+    if (value == null) {
+      return Optional.empty();
+    }
+    var in = new ValueReader(value);
+    if (readHeader(in).isEmpty()) {
+      store.evict(bytes(key));
+      return Optional.empty();
+    }
+    return Optional.of(reader.apply(in));
+  }
+
+  /** Writes a value, and evicts others if the store is full. */
+  public void put(String key, StateValue value) {
+    var out = new ValueWriter().putByte(VERSION);
+    ValueHeader.of(value).writeTo(out);
+    value.writeTo(out);
+    store.put(bytes(key), out.toBytes());
+    if (limit.isExceededBy(store)) {
+      evict(value.latest());
+    }
+  }
+
+  public void delete(String key) {
+    store.delete(bytes(key));
+  }
+
+  /**
+   * Removes outdated values first, which is no loss and is not counted. Next are the values of the
+   * older half with the lowest priority. The newer half is last, so that new evidence has time to
+   * grow.
+   */
+  private void evict(long now) {
+    var oldestFirst = new ArrayList<Candidate>(store.size());
+    store.forEach(
+        new byte[0],
+        (key, value) ->
+            readHeader(new ValueReader(value))
+                .ifPresentOrElse(
+                    header -> oldestFirst.add(new Candidate(key, header)), () -> store.evict(key)));
+    oldestFirst.sort(Comparator.comparingLong(each -> each.header.latest()));
+    // The time of the current line alone could come from a wrong clock.
+    long recent = oldestFirst.get((oldestFirst.size() - 1) * 9 / 10).header.latest();
+    var target = limit.afterEviction();
+    var useful = new ArrayList<Candidate>();
+    for (var each : oldestFirst) {
+      if (each.header.mattersAt(now) || each.header.mattersAt(recent)) {
+        useful.add(each);
+      } else if (target.isExceededBy(store)) {
+        store.delete(each.key);
+      }
+    }
+    useful
+        .subList(0, useful.size() / 2)
+        .sort(Comparator.comparingDouble(each -> each.header.priority()));
+    for (var each : useful) {
+      if (target.isExceededBy(store)) {
+        store.evict(each.key);
+      }
+    }
+  }
+
+  private static Optional<ValueHeader> readHeader(ValueReader in) {
+    return in.getByte() == VERSION ? Optional.of(ValueHeader.read(in)) : Optional.empty();
+  }
+
+  /** Keys contain text from records, which must not make a changelog record too large. */
+  private static byte[] bytes(String key) {
+    var bytes = key.getBytes(UTF_8);
+    return bytes.length <= MAX_KEY_BYTES
+        ? bytes
+        : UUID.nameUUIDFromBytes(bytes).toString().getBytes(UTF_8);
+  }
+
+  private record Candidate(byte[] key, ValueHeader header) {}
+}

@@ -1,0 +1,28 @@
+package io.hamstring.dns.state;
+
+import io.hamstring.stage.StateStore;
+
+/** How large the state of one partition may become. */
+public record StateLimit(int entries, long bytes) {
+
+  /** A worker in a pod of the default size has room for about 15 full partitions of this size. */
+  public static final int DEFAULT_BYTES = 4 << 20;
+
+  /** A limit for values that all have about the same size. */
+  public static StateLimit ofEntries(int entries) {
+    return new StateLimit(entries, Long.MAX_VALUE);
+  }
+
+  public static StateLimit ofBytes(long bytes) {
+    return new StateLimit(Integer.MAX_VALUE, bytes);
+  }
+
+  boolean isExceededBy(StateStore store) {
+    return store.size() > entries || store.bytes() > bytes;
+  }
+
+  /** The size after an eviction. It leaves room, because each eviction reads the whole store. */
+  StateLimit afterEviction() {
+    return new StateLimit(entries - entries / 10, bytes - bytes / 10);
+  }
+}
