@@ -9,6 +9,7 @@ public final class DeadLetterHeaders {
   public static final String TOPIC = PREFIX + "topic";
   public static final String PARTITION = PREFIX + "partition";
   public static final String OFFSET = PREFIX + "offset";
+  public static final String STACK_TRACE = PREFIX + "stack-trace";
 
   private DeadLetterHeaders() {}
 }

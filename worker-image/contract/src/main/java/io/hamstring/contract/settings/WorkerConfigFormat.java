@@ -80,9 +80,14 @@ public final class WorkerConfigFormat {
             "concurrency", stage.concurrency(),
             "on_poison",
                 ordered(
-                    "max_attempts", stage.onPoison().maxAttempts(),
-                    "dead_letter_topic", stage.onPoison().deadLetterTopic(),
-                    "then", lower(stage.onPoison().then())),
+                    "max_attempts",
+                    stage.onPoison().maxAttempts(),
+                    "dead_letter_topic",
+                    stage.onPoison().deadLetterTopic(),
+                    "then",
+                    lower(stage.onPoison().then()),
+                    "retry",
+                    retry(stage.onPoison().retry())),
             "config", sorted(stage.config()),
             "starts_warm", stage.startsAsStandby() ? true : null);
     var pipeline =
@@ -232,9 +237,28 @@ public final class WorkerConfigFormat {
         new OnPoison(
             onPoison.integer("max_attempts", 3, 1, 1000),
             onPoison.text("dead_letter_topic", null),
-            onPoison.choice("then", OnPoison.Then.class, OnPoison.Then.STOP)),
+            onPoison.choice("then", OnPoison.Then.class, OnPoison.Then.STOP),
+            retry(onPoison.section("retry"))),
         config(stage.section("config").asMap(), overrides),
         stage.flag("starts_warm", false));
+  }
+
+  private static OnPoison.Retry retry(ConfigSection retry) {
+    var defaults = OnPoison.Retry.DEFAULT;
+    return new OnPoison.Retry(
+        retry.amount("delay_ms", MILLI, defaults.delay(), 1),
+        retry.amount("max_delay_ms", MILLI, defaults.maxDelay(), 1),
+        retry.amount("outage_tolerance_ms", MILLI, defaults.outageTolerance(), 0));
+  }
+
+  /** The default is left out, so that the files of existing pipelines do not change. */
+  private static Map<String, Object> retry(OnPoison.Retry retry) {
+    return retry.equals(OnPoison.Retry.DEFAULT)
+        ? null
+        : ordered(
+            "delay_ms", retry.delay().toMillis(),
+            "max_delay_ms", retry.maxDelay().toMillis(),
+            "outage_tolerance_ms", retry.outageTolerance().toMillis());
   }
 
   /** If several pods share a loopback address, each sidecar gets its own port. */

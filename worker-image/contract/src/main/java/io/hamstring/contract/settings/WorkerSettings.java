@@ -182,9 +182,25 @@ public record WorkerSettings(
    * @param deadLetterTopic topic for such records, or null
    * @param then what happens without a dead-letter topic
    */
-  public record OnPoison(int maxAttempts, String deadLetterTopic, Then then) {
+  public record OnPoison(int maxAttempts, String deadLetterTopic, Then then, Retry retry) {
 
     public static final OnPoison DEFAULT = new OnPoison(3, null, Then.STOP);
+
+    public OnPoison(int maxAttempts, String deadLetterTopic, Then then) {
+      this(maxAttempts, deadLetterTopic, then, Retry.DEFAULT);
+    }
+
+    /**
+     * When a record that failed is tried again.
+     *
+     * @param delay after the first failure; it doubles up to {@code maxDelay}
+     * @param outageTolerance how long a record is tried while no other record succeeds
+     */
+    public record Retry(Duration delay, Duration maxDelay, Duration outageTolerance) {
+
+      public static final Retry DEFAULT =
+          new Retry(Duration.ofMillis(100), Duration.ofSeconds(5), Duration.ofMinutes(2));
+    }
 
     public enum Then {
       /** Its partition is blocked and reported until a person decides. */

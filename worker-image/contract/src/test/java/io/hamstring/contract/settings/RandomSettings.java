@@ -87,7 +87,14 @@ final class RandomSettings {
         listOf(0, () -> new Output(name(), pick(StageType.values()))),
         maybe(this::name),
         random.nextInt(1, 1025),
-        new OnPoison(random.nextInt(1, 1001), maybe(this::name), pick(OnPoison.Then.values())),
+        new OnPoison(
+            random.nextInt(1, 1001),
+            maybe(this::name),
+            pick(OnPoison.Then.values()),
+            new OnPoison.Retry(
+                Duration.ofMillis(random.nextInt(1, 1000)),
+                Duration.ofSeconds(random.nextInt(1, 60)),
+                Duration.ofMinutes(random.nextInt(3)))),
         mapOf(this::userValue),
         random.nextBoolean());
   }
