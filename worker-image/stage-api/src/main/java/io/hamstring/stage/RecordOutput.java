@@ -1,9 +1,17 @@
 package io.hamstring.stage;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 
-/** Takes what a {@link RecordProcessor} makes of a record. Not thread-safe. */
+/**
+ * Takes what a {@link RecordProcessor} makes of a record. Not thread-safe.
+ *
+ * <p>Headers, timestamp and partition apply to the next {@code send}, as in {@code
+ * output.header("type", "invoice").send(key, value)}. Each output gets the {@link TraceHeaders} of
+ * the input record. A null value is a tombstone.
+ */
 public final class RecordOutput {
 
   private final List<String> topics;
@@ -11,11 +19,46 @@ public final class RecordOutput {
   private final Result.Builder result;
   private boolean used;
   private boolean rejected;
+  private List<RecordHeader> headers = List.of();
+  private Instant timestamp;
+  private int partition = OutputRecord.ANY_PARTITION;
 
   private RecordOutput(List<String> topics, InputRecord source, Result.Builder result) {
     this.topics = topics;
     this.source = source;
     this.result = result;
+  }
+
+  /** Sets a header of the next record. It replaces others of this name. */
+  public RecordOutput header(String name, byte[] value) {
+    headers = new ArrayList<>(headers);
+    headers.removeIf(header -> header.name().equals(name));
+    headers.add(new RecordHeader(name, value));
+    return this;
+  }
+
+  /** Sets a header of the next record to a UTF-8 text. */
+  public RecordOutput header(String name, String value) {
+    return header(name, utf8(value));
+  }
+
+  /** Adds headers to the next record, for example {@link InputRecord#headers()}. */
+  public RecordOutput headers(List<RecordHeader> more) {
+    headers = new ArrayList<>(headers);
+    headers.addAll(more);
+    return this;
+  }
+
+  /** Sets the timestamp of the next record. The default is that of the input record. */
+  public RecordOutput timestamp(Instant time) {
+    timestamp = time;
+    return this;
+  }
+
+  /** Sets the partition of the next record. By default its key decides. */
+  public RecordOutput partition(int number) {
+    partition = number;
+    return this;
   }
 
   /** Writes a record to each output topic of the stage. */
@@ -24,18 +67,45 @@ public final class RecordOutput {
       throw new IllegalStateException(
           "the stage has no output topic; set outputs.topics in the pipeline");
     }
-    topics.forEach(topic -> send(topic, key, value));
+    topics.forEach(topic -> write(topic, key, value));
+    sent();
   }
 
   /** Writes a record with a UTF-8 text to each output topic of the stage. */
   public void send(byte[] key, String value) {
-    send(key, value.getBytes(StandardCharsets.UTF_8));
+    send(key, utf8(value));
   }
 
   /** Writes a record to one topic. */
   public void send(String topic, byte[] key, byte[] value) {
+    write(topic, key, value);
+    sent();
+  }
+
+  /** Writes a record with a UTF-8 text to one topic. */
+  public void sendText(String topic, byte[] key, String value) {
+    send(topic, key, utf8(value));
+  }
+
+  private void write(String topic, byte[] key, byte[] value) {
+    result.output(topic, key, value, TraceHeaders.passOn(source, headers), source);
+    if (timestamp != null) {
+      result.timestamp(timestamp.toEpochMilli());
+    }
+    if (partition != OutputRecord.ANY_PARTITION) {
+      result.partition(partition);
+    }
+  }
+
+  private void sent() {
     used = true;
-    result.output(topic, key, value, source);
+    headers = List.of();
+    timestamp = null;
+    partition = OutputRecord.ANY_PARTITION;
+  }
+
+  private static byte[] utf8(String text) {
+    return text == null ? null : text.getBytes(StandardCharsets.UTF_8);
   }
 
   /** Sends the input record to the dead-letter topic, because it can never be processed. */
@@ -49,17 +119,24 @@ public final class RecordOutput {
     return rejected;
   }
 
-  static Result<Void> processEach(Batch batch, List<String> outputTopics, RecordProcessor processor)
-      throws Exception {
+  static PartialResult<Void> processEach(
+      Batch batch, List<String> outputTopics, RecordProcessor processor) {
     var result = new Result.Builder();
+    int processed = 0;
     for (var record : batch.records()) {
       var output = new RecordOutput(outputTopics, record, result);
-      processor.process(record, output);
+      try {
+        processor.process(record, output);
+      } catch (Exception failure) {
+        result.discard(record);
+        return new PartialResult<>(result.build(), processed, failure);
+      }
+      processed++;
       if (!output.used) {
         result.withoutOutput(record, RecordOutcome.FILTERED, "no output");
       }
     }
-    return result.build();
+    return new PartialResult<>(result.build(), processed, null);
   }
 
   /** Processes a batch record by record. */
@@ -80,6 +157,11 @@ public final class RecordOutput {
 
     @Override
     public Result<Void> process(Batch batch, Void state) throws Exception {
+      return processUntilFailure(batch, state).orThrow();
+    }
+
+    @Override
+    public PartialResult<Void> processUntilFailure(Batch batch, Void state) {
       return processEach(batch, outputTopics, processor);
     }
 

@@ -108,6 +108,12 @@ public record Result<S>(
       return this;
     }
 
+    /** Removes what was added for the latest input record. Nothing may be added afterwards. */
+    void discard(InputRecord record) {
+      outputs.removeIf(output -> output.source() == record);
+      rejectedRecords.removeIf(rejected -> rejected.record() == record);
+    }
+
     /** The result of a stage that keeps no state. */
     public Result<Void> build() {
       return build(null);

@@ -38,6 +38,14 @@ public interface StageProcessor<S> extends AutoCloseable {
    */
   Result<S> process(Batch batch, S state) throws Exception;
 
+  /**
+   * Processes a batch up to its first failing record, so that the worker need not repeat the others
+   * to find it. Only a stage that knows which record failed overrides this.
+   */
+  default PartialResult<S> processUntilFailure(Batch batch, S state) throws Exception {
+    return new PartialResult<>(process(batch, state), batch.size(), null);
+  }
+
   /** The state of a partition that has not been processed before. */
   default S initialState() {
     return null;

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  */
 public final class StageTestDriver<S> {
 
-  /** The only output topic of the stage. */
+  /** The output topic of the stage, unless a {@link StageContext} names others. */
   public static final String OUTPUT_TOPIC = "output";
 
   private static final Partition INPUT = new Partition("input", 0);
@@ -32,10 +32,11 @@ public final class StageTestDriver<S> {
   private final List<InputRecord> processed = new ArrayList<>();
   private long nextOffset;
   private S state;
+  private boolean checksRepetition = true;
 
-  private StageTestDriver(StageProcessor<S> processor, Map<String, Object> config) {
+  private StageTestDriver(StageProcessor<S> processor, StageContext context) {
     this.processor = processor;
-    processor.init(new StageContext("test", List.of(OUTPUT_TOPIC), config));
+    processor.init(context);
     state = processor.initialState();
   }
 
@@ -68,7 +69,22 @@ public final class StageTestDriver<S> {
   /** Starts a stage that processes batches, with its {@code config}. */
   public static <S> StageTestDriver<S> ofBatches(
       StageProcessor<S> processor, Map<String, Object> config) {
-    return new StageTestDriver<>(processor, config);
+    return inContext(processor, new StageContext("test", List.of(OUTPUT_TOPIC), config));
+  }
+
+  /**
+   * Starts a stage with its own name, output topics and configuration. {@link StageProcessor#of}
+   * and {@link StatefulStageProcessor#of} convert a processor of single records.
+   */
+  public static <S> StageTestDriver<S> inContext(
+      StageProcessor<S> processor, StageContext context) {
+    return new StageTestDriver<>(processor, context);
+  }
+
+  /** Processes each batch only once, for a stage whose calls to a service the test counts. */
+  public StageTestDriver<S> withoutRepetition() {
+    checksRepetition = false;
+    return this;
   }
 
   /** Creates the next record of the input partition. Key and value may be null. */
@@ -78,7 +94,13 @@ public final class StageTestDriver<S> {
 
   /** Creates the next record with a timestamp, which decides about the expiry of state. */
   public InputRecord record(String key, String value, Instant timestamp) {
-    return new Record(nextOffset++, timestamp.toEpochMilli(), bytes(key), bytes(value));
+    return record(key, value, timestamp, List.of());
+  }
+
+  /** Creates the next record with a timestamp and headers. */
+  public InputRecord record(
+      String key, String value, Instant timestamp, List<RecordHeader> headers) {
+    return new Record(nextOffset++, timestamp.toEpochMilli(), bytes(key), bytes(value), headers);
   }
 
   /** A copy of the stage's state store, to look at its content. */
@@ -131,15 +153,38 @@ public final class StageTestDriver<S> {
 
   private Result<S> processPart(List<InputRecord> records, S before) throws Exception {
     var batch = new Batch(INPUT, records);
-    Result<S> result;
+    PartialResult<S> partial;
     try {
-      result = processor.process(batch, before);
+      partial = processor.processUntilFailure(batch, before);
     } catch (ProcessorUnavailableException | InterruptedException unavailable) {
       throw unavailable;
     } catch (Exception failure) {
       return withoutFailingRecord(records, before, failure);
     }
-    requireAllRecords(records, result);
+    var result = partial.result();
+    int done = partial.records();
+    if (done > 0) {
+      check(new Batch(INPUT, records.subList(0, done)), before, result);
+    }
+    var failure = partial.failure();
+    if (failure == null) {
+      return result;
+    }
+    if (failure instanceof ProcessorUnavailableException
+        || failure instanceof InterruptedException) {
+      throw failure;
+    }
+    result =
+        joined(result, withoutFailingRecord(List.of(records.get(done)), result.state(), failure));
+    var rest = records.subList(done + 1, records.size());
+    return rest.isEmpty() ? result : joined(result, inHalves(rest, result.state()));
+  }
+
+  private void check(Batch batch, S before, Result<S> result) throws Exception {
+    requireAllRecords(List.copyOf(batch.records()), result);
+    if (!checksRepetition) {
+      return;
+    }
     var first = describe(result);
     var second = describe(processor.process(batch, before));
     if (!first.equals(second)) {
@@ -147,7 +192,6 @@ public final class StageTestDriver<S> {
           "processing the same batch again gives another result; first: %s, then: %s"
               .formatted(first, second));
     }
-    return result;
   }
 
   private Result<S> withoutFailingRecord(List<InputRecord> records, S before, Exception failure)
@@ -155,9 +199,20 @@ public final class StageTestDriver<S> {
     if (records.size() == 1) {
       return new Result.Builder().reject(records.get(0), failure.toString()).build(before);
     }
+    return inHalves(records, before);
+  }
+
+  private Result<S> inHalves(List<InputRecord> records, S before) throws Exception {
+    if (records.size() == 1) {
+      return processPart(records, before);
+    }
     int half = records.size() / 2;
     var first = processPart(records.subList(0, half), before);
     var second = processPart(records.subList(half, records.size()), first.state());
+    return joined(first, second);
+  }
+
+  private Result<S> joined(Result<S> first, Result<S> second) {
     return new Result<>(
         joined(first.outputs(), second.outputs()),
         joined(first.recordsWithoutOutput(), second.recordsWithoutOutput()),
@@ -210,7 +265,8 @@ public final class StageTestDriver<S> {
     return bytes == null ? "null" : new String(bytes, StandardCharsets.UTF_8);
   }
 
-  private record Record(long offset, long timestamp, byte[] key, byte[] value)
+  private record Record(
+      long offset, long timestamp, byte[] key, byte[] value, List<RecordHeader> headers)
       implements InputRecord {
 
     @Override

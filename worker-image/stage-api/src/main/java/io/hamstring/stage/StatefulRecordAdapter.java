@@ -20,13 +20,36 @@ final class StatefulRecordAdapter implements StatefulStageProcessor {
 
   @Override
   public Result<Void> process(Batch batch, StateStore store) throws Exception {
+    return processEach(batch, store).orThrow();
+  }
+
+  @Override
+  public PartialResult<StateSnapshot> processUntilFailure(Batch batch, StateSnapshot state) {
+    var store = state.open();
+    var partial = processEach(batch, store);
+    var done = partial.result();
+    return new PartialResult<>(
+        new Result<>(
+            done.outputs(), done.recordsWithoutOutput(), done.rejectedRecords(), store.snapshot()),
+        partial.records(),
+        partial.failure());
+  }
+
+  private PartialResult<Void> processEach(Batch batch, StateStore store) {
     return RecordOutput.processEach(
         batch,
         outputTopics,
         (record, output) -> {
           var before = store.snapshot();
           store.advanceTo(record);
-          processor.process(record, store, output);
+          try {
+            processor.process(record, store, output);
+          } catch (Exception failure) {
+            // The stage may have wrapped the store's exception.
+            store.requireRoom();
+            store.rollBackTo(before);
+            throw failure;
+          }
           if (output.isRejected()) {
             store.rollBackTo(before);
           }
