@@ -55,4 +55,9 @@ public final class PollDispatcher implements PollListener {
     users.forEach(
         key -> pipelines.get(key).ifPresent(pipeline -> events.partitionsAdded(pipeline, topic)));
   }
+
+  @Override
+  public void onTopicWarning(PipelineKey key, String reason, String message) {
+    pipelines.get(key).ifPresent(pipeline -> events.topicWarning(pipeline, reason, message));
+  }
 }

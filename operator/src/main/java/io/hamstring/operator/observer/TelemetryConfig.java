@@ -1,5 +1,6 @@
 package io.hamstring.operator.observer;
 
+import io.hamstring.contract.StageType;
 import io.hamstring.operator.fencing.StageFencingConfig;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineStage;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -31,6 +33,9 @@ public record TelemetryConfig(Duration pollInterval, TimeScale timeScale) {
 
   // transaction.abort.timed.out.transaction.cleanup.interval.ms plus the time for a rebalance.
   private static final Duration ABORT_DELAY = Duration.ofSeconds(20);
+
+  private static final Set<StageType> STATEFUL =
+      Set.of(StageType.INSPECTOR, StageType.DETECTOR, StageType.ALERTER);
 
   public static PipelineKey keyOf(Pipeline pipeline) {
     return new PipelineKey(pipeline.namespace(), pipeline.name());
@@ -96,7 +101,8 @@ public record TelemetryConfig(Duration pollInterval, TimeScale timeScale) {
         pipeline.kafka().offsetReset(),
         stage.inputTopics(),
         outputs(stage),
-        thresholds(pipeline).longestWindow());
+        thresholds(pipeline).longestWindow(),
+        STATEFUL.contains(stage.type()));
   }
 
   private static List<String> outputs(PipelineStage stage) {

@@ -129,6 +129,10 @@ public record EventRecorder(KubernetesClient client, Clock clock) {
         PipelineAnnotations.PAUSE);
   }
 
+  public void topicWarning(HamstringPipeline pipeline, String reason, String message) {
+    warn(pipeline, message, reason, "%s", message);
+  }
+
   public void crdOutdated(HamstringPipeline pipeline, String message) {
     warn(pipeline, message, "CrdOutdated", "%s", message);
   }

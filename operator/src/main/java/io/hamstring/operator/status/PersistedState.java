@@ -79,7 +79,7 @@ final class PersistedState {
           .persistedWindowOf(TelemetryConfig.keyOf(pipeline).stage(stage.name()))
           // More lost memberships than the threshold do not change the condition.
           .map(window -> window.withLosses(pipeline.alerts().membershipLosses()))
-          .filter(window -> window.noCommitSince() != null || !window.losses().isEmpty())
+          .filter(window -> !window.isEmpty())
           .ifPresent(window -> stages.put(stage.name(), window));
     }
     var scaling = new TreeMap<>(state.scalingPlan().scaling());

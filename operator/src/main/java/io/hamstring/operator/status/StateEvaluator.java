@@ -14,6 +14,7 @@ import io.hamstring.operator.resources.WorkerPodCache;
 import io.hamstring.operator.rollout.RolloutPlanner;
 import io.hamstring.operator.runtime.ErrorBoundary;
 import io.hamstring.operator.spec.Pipeline;
+import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.status.PipelineState.ReconcileOutcome;
 import io.hamstring.operator.status.PipelineState.WrittenStatus;
 import io.hamstring.operator.symptom.ObservedCondition;
@@ -164,7 +165,8 @@ public final class StateEvaluator {
                 outcome.applyProblems(now),
                 outcome.reconcileBlocker(),
                 workers,
-                symptoms(pipeline, workers, now)),
+                symptoms(pipeline, workers, now),
+                !outcome.applyResult().isSuccess()),
             telemetryConfig.timeScale(),
             now);
     return new PipelineState(outcome, workers, scalingPlan, conditions, written);
@@ -193,27 +195,40 @@ public final class StateEvaluator {
     var symptoms = new TreeMap<String, Map<SymptomType, ObservedCondition>>();
     for (int i = 0; i < workers.size(); i++) {
       var stage = pipeline.stages().get(i);
-      if (workers.get(i).wanted() > 0) {
-        var monitored =
-            new MonitoredStage(
-                pipeline.namespace(),
-                stage.name(),
-                stage.objectName(),
-                stage.settings().stage().onPoison().deadLetterTopic());
-        var thresholds = telemetryConfig.thresholds(pipeline);
-        var ofStage =
-            telemetryStore
-                .of(TelemetryConfig.keyOf(pipeline).stage(stage.name()))
-                .flatMap(
-                    window ->
-                        ErrorBoundary.attempt(
-                            TelemetryConfig.keyOf(pipeline),
-                            () -> SymptomEvaluator.evaluate(monitored, window, thresholds, now)))
-                .orElseGet(() -> SymptomEvaluator.notObserved(stage.name()));
-        ofStage.put(SymptomType.WORKERS_NOT_READY, workers.get(i).symptom(now));
-        symptoms.put(stage.name(), ofStage);
-      }
+      symptoms.put(stage.name(), symptoms(pipeline, stage, workers.get(i), now));
     }
+    return symptoms;
+  }
+
+  /** If a rule fails, the symptoms of the stage are unknown. */
+  private Map<SymptomType, ObservedCondition> symptoms(
+      Pipeline pipeline, PipelineStage stage, StageWorkerStatus workers, Instant now) {
+    var key = TelemetryConfig.keyOf(pipeline);
+    var monitored =
+        new MonitoredStage(
+            pipeline.namespace(),
+            stage.name(),
+            stage.objectName(),
+            stage.settings().stage().onPoison().deadLetterTopic());
+    var thresholds = telemetryConfig.thresholds(pipeline);
+    var hasWorkers = workers.wanted() > 0;
+    var evaluated =
+        telemetryStore
+            .of(key.stage(stage.name()))
+            .flatMap(
+                window ->
+                    ErrorBoundary.attempt(
+                        key,
+                        () ->
+                            hasWorkers
+                                ? SymptomEvaluator.evaluate(monitored, window, thresholds, now)
+                                : SymptomEvaluator.evaluateWithoutWorkers(
+                                    monitored, window, thresholds, now)));
+    if (!hasWorkers) {
+      return evaluated.orElseGet(SymptomEvaluator::notObservedWithoutWorkers);
+    }
+    var symptoms = evaluated.orElseGet(() -> SymptomEvaluator.notObserved(stage.name()));
+    symptoms.put(SymptomType.WORKERS_NOT_READY, workers.symptom(now));
     return symptoms;
   }
 }

@@ -13,6 +13,7 @@ import io.fabric8.mockwebserver.http.WebSocket;
 import io.fabric8.mockwebserver.http.WebSocketListener;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.UnaryOperator;
@@ -165,13 +166,14 @@ final class ServerSideApplyDispatcher extends KubernetesCrudDispatcher {
 
     @Override
     public void onClosed(WebSocket socket, int code, String reason) {
-      watch.onClosed(socket, code, reason);
+      // The mock waits here for events that only the calling thread can send.
+      CompletableFuture.runAsync(() -> watch.onClosed(socket, code, reason));
     }
 
     @Override
     public void onFailure(WebSocket socket, Throwable failure, Response response) {
       open.remove(path);
-      watch.onFailure(socket, failure, response);
+      CompletableFuture.runAsync(() -> watch.onFailure(socket, failure, response));
     }
   }
 

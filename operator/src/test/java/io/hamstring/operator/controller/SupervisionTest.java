@@ -157,12 +157,12 @@ class SupervisionTest {
   @Test
   void haltedRolloutStaysHaltedAfterARestart() {
     startBadRollout(() -> {});
-    var halted = api.deployment("p-a").getMetadata().getGeneration();
+    var halted = api.deployment("p-a");
 
     restart(() -> {});
     awaitPolls();
 
-    assertThat(api.deployment("p-a").getMetadata().getGeneration()).isEqualTo(halted);
+    assertThat(api.deployment("p-a")).isEqualTo(halted);
     assertThat(api.condition("p", "Progressing")).isEqualTo("True RolloutHalted");
   }
 
@@ -284,6 +284,21 @@ class SupervisionTest {
     awaitCondition("p", "Stalled", "True ApplyFailed");
     assertThat(api.full("p", "Stalled").message).contains("unexpected", "log");
     awaitPolls();
+  }
+
+  @Test
+  void reducedReplicationFactorIsAnEvent() {
+    apply("p", "replicas: 1");
+    api.edit(
+        "p",
+        """
+        {"spec": {"kafka": {"topics": {"replicationFactor": 3}}, "audit": {"topic": "audit"}}}
+        """);
+
+    eventually(
+        () ->
+            assertThat(events("ReplicationFactorReduced"))
+                .anyMatch(text -> text.contains("audit")));
   }
 
   @Test
