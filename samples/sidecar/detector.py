@@ -1,5 +1,5 @@
 """A stage in Python: finds DNS queries for names with many digits, which malware often uses."""
-import json, os, time
+import json, os, signal, sys, time
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 SECONDS_PER_RECORD = float(os.environ.get("SECONDS_PER_RECORD", "0"))  # as if it asked a slow service
@@ -37,4 +37,5 @@ class Detector(BaseHTTPRequestHandler):
     def log_request(self, *_):
         pass  # the worker reports failures
 
+signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))  # the first process of a container would ignore it
 ThreadingHTTPServer(("127.0.0.1", int(os.environ["HAMSTRING_SIDECAR_PORT"])), Detector).serve_forever()

@@ -37,8 +37,8 @@ import org.slf4j.LoggerFactory;
  * scheduler and kubelet of a cluster with one node. Pods are managed on the thread {@code kubelet}.
  * The processes end when this JVM ends.
  *
- * <p>Not supported: init containers, probes other than HTTP, volumes other than ConfigMap, Secret,
- * projected and emptyDir, and updates of a ConfigMap in a running container.
+ * <p>Not supported: init containers other than sidecars, probes other than HTTP, volumes other than
+ * ConfigMap, Secret, projected and emptyDir, and updates of a ConfigMap in a running container.
  */
 public final class LocalKubelet implements AutoCloseable, ContainerLogSource {
 
@@ -205,7 +205,7 @@ public final class LocalKubelet implements AutoCloseable, ContainerLogSource {
         syncWithApi(Instant.now());
       }
       var now = Instant.now();
-      podsByUid.values().forEach(pod -> pod.containers.forEach(one -> one.update(now)));
+      podsByUid.values().forEach(pod -> pod.update(now));
       // Afterwards, because a failed report ends this pass.
       podsByUid.values().forEach(pod -> reportStatus(pod, now));
     } catch (KubernetesClientException failed) {
@@ -257,7 +257,7 @@ public final class LocalKubelet implements AutoCloseable, ContainerLogSource {
   /** Returns a loopback address on which all ports of the pod are free. */
   private String freeAddress(Pod pod) {
     var ports =
-        pod.getSpec().getContainers().stream()
+        PodRuntime.containersOf(pod)
             .flatMap(container -> container.getPorts().stream())
             .map(ContainerPort::getContainerPort)
             .toList();

@@ -54,7 +54,7 @@ record PodEnvironment(JsonNode pod, KubernetesClient client, int sidecarPort) {
               : valueOf(variable.getValueFrom());
       value.ifPresent(text -> variables.put(variable.getName(), expandReferences(text, variables)));
     }
-    if (pod.at("/spec/containers")
+    if (pod.at("/spec")
         .findValuesAsText("name")
         .contains(WorkerPodConstants.SIDECAR_PORT_VARIABLE)) {
       variables.put(WorkerPodConstants.SIDECAR_PORT_VARIABLE, Integer.toString(sidecarPort));

@@ -1,5 +1,6 @@
 package io.hamstring.localrun.kubelet;
 
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
@@ -12,6 +13,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /** Runs the containers of one pod, and creates its status. Any thread may read the containers. */
 final class PodRuntime {
@@ -38,7 +40,10 @@ final class PodRuntime {
   PodStatus reportedStatus = new PodStatus();
 
   private final String startTime = timestamp(Instant.now());
-  private boolean isStopping;
+  private final int firstSidecar;
+
+  /** The end of the grace period; null until the pod is stopped. */
+  private Instant killAt;
 
   PodRuntime(
       Pod pod,
@@ -55,9 +60,16 @@ final class PodRuntime {
     this.http = http;
     this.wake = wake;
     this.containers =
-        pod.getSpec().getContainers().stream()
-            .map(container -> new ContainerRuntime(container, this))
-            .toList();
+        containersOf(pod).map(container -> new ContainerRuntime(container, this)).toList();
+    this.firstSidecar = pod.getSpec().getContainers().size();
+  }
+
+  /** The containers, followed by the native sidecars: init containers that keep running. */
+  static Stream<Container> containersOf(Pod pod) {
+    return Stream.concat(
+        pod.getSpec().getContainers().stream(),
+        pod.getSpec().getInitContainers().stream()
+            .filter(container -> "Always".equals(container.getRestartPolicy())));
   }
 
   /** Time between SIGTERM and SIGKILL. */
@@ -68,13 +80,33 @@ final class PodRuntime {
 
   /** Stops all containers. Their processes are killed after {@code grace}. */
   void stop(Instant now, Duration grace) {
-    isStopping = true;
-    containers.forEach(container -> container.stop(now, grace));
+    if (killAt == null || now.plus(grace).isBefore(killAt)) {
+      killAt = now.plus(grace);
+    }
+    containers.subList(0, firstSidecar).forEach(container -> container.stop(now, grace));
+    stopSidecarsIfDue(now);
+  }
+
+  void update(Instant now) {
+    containers.forEach(container -> container.update(now));
+    if (killAt != null) {
+      stopSidecarsIfDue(now);
+    }
+  }
+
+  /** Native sidecars stop after the other containers. */
+  private void stopSidecarsIfDue(Instant now) {
+    if (!now.isBefore(killAt)
+        || containers.stream().limit(firstSidecar).allMatch(ContainerRuntime::hasEnded)) {
+      containers.stream()
+          .skip(firstSidecar)
+          .forEach(sidecar -> sidecar.stop(now, Duration.between(now, killAt)));
+    }
   }
 
   /** Whether the pod was stopped and all of its processes have ended. */
   boolean hasEnded() {
-    return isStopping && containers.stream().allMatch(ContainerRuntime::hasEnded);
+    return killAt != null && containers.stream().allMatch(ContainerRuntime::hasEnded);
   }
 
   PodStatus status(Instant now) {
@@ -87,10 +119,11 @@ final class PodRuntime {
             .findFirst()
             .orElse(timestamp(now));
     return new PodStatusBuilder()
-        .withPhase(phase(statuses))
+        .withPhase(phase(statuses.subList(0, firstSidecar)))
         .withPodIP(podIp)
         .withStartTime(startTime)
-        .withContainerStatuses(statuses)
+        .withContainerStatuses(statuses.subList(0, firstSidecar))
+        .withInitContainerStatuses(statuses.subList(firstSidecar, statuses.size()))
         .addNewCondition()
         .withType("Ready")
         .withStatus(ready)

@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
@@ -113,6 +114,28 @@ class LocalKubeletTest {
     assertThat(last.getExitCode()).isEqualTo(137);
     assertThat(last.getSignal()).isEqualTo(9);
     assertThat(last.getMessage()).isEqualTo("start 1");
+  }
+
+  @Test
+  void aNativeSidecarRunsAndEndsWithItsPod() {
+    var deployment = TestDeployment.of(1);
+    var sidecar =
+        new ContainerBuilder()
+            .withName("sidecar")
+            .withImage("any")
+            .withCommand("sleep", "600")
+            .withRestartPolicy("Always");
+    deployment.getSpec().getTemplate().getSpec().setInitContainers(List.of(sidecar.build()));
+
+    client.resource(deployment).create();
+    eventually().until(() -> readyReplicas() == 1);
+
+    assertThat(onlyPod().getStatus().getContainerStatuses()).hasSize(1);
+    assertThat(onlyPod().getStatus().getInitContainerStatuses())
+        .singleElement()
+        .matches(status -> status.getState().getRunning() != null);
+    client.apps().deployments().delete();
+    eventually().until(() -> kubelet.pods().isEmpty());
   }
 
   @Test
