@@ -39,8 +39,7 @@ public final class LocalCluster implements AutoCloseable {
   // The name does not matter: the kubelet runs the worker's command for any image.
   private static final WorkerImage IMAGE = WorkerImage.of("hamstring-worker:local");
 
-  private static final String CRD_RESOURCE =
-      "/io/hamstring/api/hamstringpipelines.hamstring.io-v1.yml";
+  static final String CRD_RESOURCE = "/io/hamstring/api/hamstringpipelines.hamstring.io-v1.yml";
 
   private final Path folder;
   private final long startedAt = System.nanoTime();

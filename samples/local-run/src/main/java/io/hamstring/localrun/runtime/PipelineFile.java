@@ -1,25 +1,24 @@
 package io.hamstring.localrun.runtime;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import io.hamstring.broker.ClickHouseServer;
+import io.hamstring.localrun.apiserver.ResourceValidator;
+import io.hamstring.localrun.manifest.YamlDocument;
+import io.hamstring.localrun.manifest.YamlReader;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineIdentity;
+import io.hamstring.operator.spec.SpecResolution;
 import io.hamstring.operator.spec.SpecResolver;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Collectors;
 
-/**
- * A HamstringPipeline read from a YAML file, with the changes that the local run needs.
- *
- * @param object the complete resource
- */
-public record PipelineFile(ObjectNode object) {
+/** A HamstringPipeline read from a YAML file, with the changes that the local run needs. */
+public record PipelineFile(Path path, YamlDocument document) {
 
   /** The topic with the ids of records that ended without an output. */
   public static final String AUDIT_TOPIC = "hamstring-audit";
@@ -30,8 +29,6 @@ public record PipelineFile(ObjectNode object) {
 
   static final String CLICKHOUSE_SECRET = "local-clickhouse";
 
-  private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
-
   /**
    * Reads a file that contains exactly one HamstringPipeline.
    *
@@ -41,44 +38,74 @@ public record PipelineFile(ObjectNode object) {
     if (!Files.isRegularFile(path)) {
       throw new IOException(path + " is not a readable file");
     }
-    var found = new ArrayList<ObjectNode>();
-    try (var documents = YAML.readerFor(JsonNode.class).<JsonNode>readValues(path.toFile())) {
-      while (documents.hasNext()) {
-        if (documents.next() instanceof ObjectNode object
-            && object.path("kind").asText().equals(KIND)) {
-          found.add(object);
-        }
-      }
-    } catch (IOException | RuntimeException e) {
-      throw new IOException(
-          path + " is not valid YAML: " + String.valueOf(e.getMessage()).split("\n")[0], e);
-    }
+    var found =
+        YamlReader.read(path).stream()
+            .filter(document -> document.content().path("kind").asText().equals(KIND))
+            .toList();
     if (found.size() != 1) {
       throw new IOException(
           "%s contains %d objects of kind %s, but must contain one"
               .formatted(path, found.size(), KIND));
     }
-    return new PipelineFile(found.get(0)).validated(path);
+    return new PipelineFile(path, found.get(0)).validated();
+  }
+
+  /** The complete resource. */
+  public ObjectNode object() {
+    return (ObjectNode) document.content();
+  }
+
+  /**
+   * Checks the pipeline as the API server and the operator will.
+   *
+   * @throws IOException if it is invalid; the message has the line and the field of each problem
+   */
+  void check() throws IOException {
+    List<String> problems;
+    try (var crd = PipelineFile.class.getResourceAsStream(LocalCluster.CRD_RESOURCE)) {
+      problems = new ResourceValidator(crd).problems(object());
+    }
+    // The CRD's rules for the whole spec name no field, but the operator's checks do.
+    if (problems.stream().allMatch(problem -> problem.startsWith("spec: "))) {
+      var ofOperator = resolution().problems();
+      problems = ofOperator.isEmpty() ? problems : ofOperator;
+    }
+    if (!problems.isEmpty()) {
+      throw new IOException(
+          problems.stream()
+              .sorted(Comparator.comparingInt(this::lineOf))
+              .map(problem -> "%n  %s:%d: %s".formatted(path, lineOf(problem), problem))
+              .collect(Collectors.joining("", "the pipeline is not valid", "")));
+    }
+  }
+
+  private SpecResolution resolution() {
+    return SpecResolver.resolve(
+        object().path("spec"), new PipelineIdentity(namespace(), name(), ""));
+  }
+
+  private int lineOf(String problem) {
+    return document.lineOf(problem.split("[: ]", 2)[0]);
   }
 
   public String name() {
-    return object.path("metadata").path("name").asText();
+    return object().path("metadata").path("name").asText();
   }
 
   public String namespace() {
-    return object.path("metadata").path("namespace").asText("default");
+    return object().path("metadata").path("namespace").asText("default");
   }
 
   public List<String> stages() {
     var names = new ArrayList<String>();
-    object.path("spec").path("stages").forEach(stage -> names.add(stage.path("name").asText()));
+    object().path("spec").path("stages").forEach(stage -> names.add(stage.path("name").asText()));
     return names;
   }
 
   /** The stages, and the one that the operator adds to write monitoring rows if there is none. */
   List<String> stagesWithMonitoring() {
     var names = stages();
-    if (!object.at("/spec/stages").findValuesAsText("type").contains("monitoring")) {
+    if (!object().at("/spec/stages").findValuesAsText("type").contains("monitoring")) {
       names.add(names.contains("monitoring") ? "monitoring-sink" : "monitoring");
     }
     return names;
@@ -86,7 +113,7 @@ public record PipelineFile(ObjectNode object) {
 
   /** Whether a built-in stage reads DNS logs. */
   boolean readsDnsLogs() {
-    for (var stage : object.path("spec").path("stages")) {
+    for (var stage : object().path("spec").path("stages")) {
       if (stage.path("type").asText().equals("collector") && !stage.has("processor")) {
         return true;
       }
@@ -95,7 +122,7 @@ public record PipelineFile(ObjectNode object) {
   }
 
   boolean writesMonitoringRows() {
-    return object.at("/spec/monitoring/clickhouse").isObject();
+    return object().at("/spec/monitoring/clickhouse").isObject();
   }
 
   /**
@@ -104,8 +131,7 @@ public record PipelineFile(ObjectNode object) {
    * @throws IOException if the spec is invalid; the message lists all problems
    */
   Pipeline resolve() throws IOException {
-    var resolution =
-        SpecResolver.resolve(object.path("spec"), new PipelineIdentity(namespace(), name(), ""));
+    var resolution = resolution();
     return resolution
         .pipeline()
         .orElseThrow(
@@ -135,11 +161,11 @@ public record PipelineFile(ObjectNode object) {
     }
   }
 
-  private PipelineFile validated(Path path) throws IOException {
-    if (name().isEmpty() || !object.path("spec").isObject()) {
+  private PipelineFile validated() throws IOException {
+    if (name().isEmpty() || !object().path("spec").isObject()) {
       throw new IOException(path + " needs metadata.name and spec");
     }
-    if (object.at("/spec/kafka/authentication/type").asText().equals("oauthbearer")) {
+    if (object().at("/spec/kafka/authentication/type").asText().equals("oauthbearer")) {
       throw new IOException(
           path
               + " uses OAuth, which the local run does not support."
