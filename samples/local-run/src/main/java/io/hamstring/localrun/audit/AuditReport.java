@@ -40,6 +40,10 @@ public record AuditReport(
     List<StageResult> stages,
     @JsonInclude(JsonInclude.Include.NON_NULL) MonitoringRows sink) {
 
+  // The reasons of rejected poison records begin with these texts.
+  static final String DEAD_LETTERED = "dead-lettered: ";
+  static final String SKIPPED = "skipped: ";
+
   /**
    * Compares the monitoring tables with the monitoring topics.
    *
@@ -192,14 +196,26 @@ public record AuditReport(
     lines.add(
         String.format(
             Locale.ROOT,
-            "%d records in %.1f s%s: %s",
+            "%d records in %.1f s%s: %s%s%s",
             records,
             seconds,
             hasDetector ? ", " + alerts + " alerts" : "",
             lost() + doubled() == 0
                 ? "no record is lost or duplicated"
-                : lost() + " lost, " + doubled() + " duplicated"));
+                : lost() + " lost, " + doubled() + " duplicated",
+            poisonRecords(DEAD_LETTERED, "went to a dead-letter topic"),
+            poisonRecords(SKIPPED, "failed and got skipped")));
     return lines;
+  }
+
+  private String poisonRecords(String reason, String outcome) {
+    long count =
+        stages.stream()
+            .flatMap(stage -> stage.rejected().entrySet().stream())
+            .filter(each -> each.getKey().startsWith(reason))
+            .mapToLong(Map.Entry::getValue)
+            .sum();
+    return count == 0 ? "" : "; " + count + " " + outcome;
   }
 
   private static long sum(Map<String, Long> counts) {

@@ -101,8 +101,8 @@ final class StageAudit {
   private static String reason(AuditRecord auditRecord) {
     var rule = auditRecord.rule() == null ? "no rule named" : auditRecord.rule();
     return switch (auditRecord.outcome()) {
-      case DEAD_LETTERED -> "dead-lettered: " + rule;
-      case SKIPPED -> "skipped: " + rule;
+      case DEAD_LETTERED -> AuditReport.DEAD_LETTERED + rule;
+      case SKIPPED -> AuditReport.SKIPPED + rule;
       case FILTERED, INVALID, DELIVERED -> rule;
     };
   }

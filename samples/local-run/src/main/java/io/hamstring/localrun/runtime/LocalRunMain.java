@@ -8,6 +8,7 @@ import io.hamstring.localrun.kubelet.KubeletSettings;
 import io.hamstring.localrun.traffic.DnsTraffic;
 import io.hamstring.localrun.traffic.LogFile;
 import io.hamstring.localrun.view.ProgressDisplay;
+import io.hamstring.localrun.watch.PipelineSettings;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -77,6 +79,11 @@ public final class LocalRunMain implements Callable<Integer> {
   public Integer call() throws RunFailedException, InterruptedException {
     options.validate();
     var file = options.pipelineFile();
+    try {
+      file.check();
+    } catch (IOException e) {
+      throw new RunFailedException(ExitStatus.USAGE, e.getMessage());
+    }
     long total = options.recordsToFeed(options.countInputLines());
     try (var folder = RunFolder.create("runs")) {
       folder.requireSpace();
@@ -131,15 +138,11 @@ public final class LocalRunMain implements Callable<Integer> {
                 total == Long.MAX_VALUE ? "records" : total + " records",
                 topic,
                 options.once ? "" : " at a low rate; Ctrl-C ends the run"));
-    var lines =
-        options.input == null
-            ? new DnsTraffic(options.seed).lines(!settings.has(StageType.LOGSERVER))
-            : LogFile.lines(options.input);
-    var records = lines.limit(total).map(line -> new ProducerRecord<byte[], byte[]>(topic, line));
+    var records = input(settings).limit(total);
     try (var feed =
         new RecordFeed(
             cluster.bootstrapServers(), records, options.feedRate(run.workerKiller(), total))) {
-      var duration = run.awaitCompletion(feed);
+      var duration = run.awaitCompletion(feed, total);
       progressDisplay.print("all input is processed; reading every topic for the audit …");
       var report =
           Audit.report(
@@ -155,6 +158,19 @@ public final class LocalRunMain implements Callable<Integer> {
     }
   }
 
+  private Stream<ProducerRecord<byte[], byte[]>> input(PipelineSettings settings)
+      throws IOException {
+    var topic = settings.inputTopic();
+    if (options.inputFormat == RunOptions.InputFormat.RECORDS) {
+      return LogFile.records(options.input, topic);
+    }
+    var lines =
+        options.input == null
+            ? new DnsTraffic(options.seed).lines(!settings.has(StageType.LOGSERVER))
+            : LogFile.lines(options.input);
+    return lines.map(line -> new ProducerRecord<>(topic, line));
+  }
+
   private ExitStatus write(AuditReport report, Path folder, PipelineRun run) throws IOException {
     var lines = report.lines();
     lines.forEach(out::println);
@@ -163,6 +179,9 @@ public final class LocalRunMain implements Callable<Integer> {
         report.writeTo(file);
         out.println("report: " + file);
       }
+    }
+    if (options.output != null) {
+      out.println("output: " + options.output);
     }
     out.println("page:   " + run.writePage(lines));
     return report.exactlyOnce() ? ExitStatus.OK : ExitStatus.FAILED;

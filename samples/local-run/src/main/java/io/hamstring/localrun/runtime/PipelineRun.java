@@ -8,12 +8,15 @@ import io.hamstring.contract.settings.WorkerSettings.Stage;
 import io.hamstring.localrun.audit.Audit;
 import io.hamstring.localrun.view.ProgressDisplay;
 import io.hamstring.localrun.view.RunPage;
+import io.hamstring.localrun.view.Takeovers;
 import io.hamstring.localrun.watch.BrokerMonitor;
 import io.hamstring.localrun.watch.CompletionDetector;
+import io.hamstring.localrun.watch.OutputFiles;
 import io.hamstring.localrun.watch.OutputPrinter;
 import io.hamstring.localrun.watch.PipelineMonitor;
 import io.hamstring.localrun.watch.PipelineProgressSnapshot;
 import io.hamstring.localrun.watch.PipelineSettings;
+import io.hamstring.localrun.watch.ProgressEstimate;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -59,6 +62,7 @@ final class PipelineRun implements AutoCloseable {
   private final BrokerMonitor brokerMonitor;
   private final WorkerKiller workerKiller;
   private final RunPage page = new RunPage();
+  private final Takeovers takeovers = new Takeovers(page);
   private PipelineSettings settings;
   private int failedPolls;
 
@@ -103,7 +107,7 @@ final class PipelineRun implements AutoCloseable {
       failIf("SpecValid", "False");
       failIf("WorkersNotReady", "True");
       failIfTimedOut(() -> "the workers are not ready");
-      progressDisplay.show(
+      progressDisplay.showStart(
           cluster.age(), "workers " + pipelineMonitor.workers(), pipelineMonitor.conditions());
       Thread.sleep(POLL_INTERVAL.toMillis());
     }
@@ -116,11 +120,16 @@ final class PipelineRun implements AutoCloseable {
    *
    * @return the time since the start of the feed
    */
-  Duration awaitCompletion(RecordFeed feed)
+  Duration awaitCompletion(RecordFeed feed, long total)
       throws RunFailedException, InterruptedException, IOException {
     var stages = settings.stages();
     var completionDetector = new CompletionDetector(stages, STALL_TIMEOUT);
-    try (var outputs = new OutputPrinter(cluster.bootstrapServers(), settings, options.alerts)) {
+    try (var outputs = new OutputPrinter(cluster.bootstrapServers(), settings, options.alerts);
+        var files =
+            options.output == null
+                ? null
+                : new OutputFiles(
+                    cluster.bootstrapServers(), settings.writtenTopics(), options.output)) {
       for (int polls = 0; ; polls++) {
         failIfBrokerEnded();
         if (feed.failure().isPresent()) {
@@ -130,12 +139,16 @@ final class PipelineRun implements AutoCloseable {
           var snapshot = brokerMonitor.poll(stages, Set.of(settings.auditTopic()));
           brokerMonitor.addAssignments(stages, page, seconds(feed));
           failedPolls = 0;
+          takeovers.poll().forEach(progressDisplay::print);
           killDueWorker(feed, snapshot);
           boolean complete = isComplete(completionDetector, snapshot, feed);
+          if (files != null) {
+            files.update();
+          }
           outputs.poll().forEach(progressDisplay::print);
           progressDisplay.show(
               cluster.age(),
-              figures(feed, outputs, snapshot, stages),
+              figures(feed, outputs, snapshot, stages) + timeLeft(feed, snapshot, total),
               pipelineMonitor.conditions());
           if (complete) {
             return feed.elapsed();
@@ -196,6 +209,7 @@ final class PipelineRun implements AutoCloseable {
               try {
                 cluster.kubelet().signal(pod.namespace(), pod.name(), ChildProcess::kill);
                 page.addEvent(pod.stage(), seconds(feed), "SIGKILL");
+                takeovers.killed(pod.stage(), pod.name());
                 progressDisplay.print("killed " + pod.name());
               } catch (IllegalArgumentException gone) {
                 progressDisplay.print(pod.name() + " ended before it was killed");
@@ -220,6 +234,14 @@ final class PipelineRun implements AutoCloseable {
         + (settings.has(StageType.DETECTOR) ? ", alerts " + outputs.alerts() : "")
         + (sink == null ? "" : ", monitoring rows " + Audit.countRows(sink))
         + (lags.isEmpty() ? ", no lag" : ", lag: " + lags);
+  }
+
+  private String timeLeft(RecordFeed feed, PipelineProgressSnapshot snapshot, long total) {
+    return ProgressEstimate.of(snapshot, settings.stages(), (double) feed.acknowledged() / total)
+        .describe(feed.elapsed())
+        .filter(text -> options.once)
+        .map(text -> "; " + text)
+        .orElse("");
   }
 
   private void failIfBrokerEnded() throws RunFailedException {

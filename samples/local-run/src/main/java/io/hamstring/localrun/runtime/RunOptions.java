@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.ITypeConverter;
@@ -27,6 +28,12 @@ public final class RunOptions {
 
   @Option(names = "--input")
   Path input;
+
+  @Option(names = "--input-format")
+  InputFormat inputFormat = InputFormat.LINES;
+
+  @Option(names = "--output")
+  Path output;
 
   @Option(names = "--records")
   Long records;
@@ -54,6 +61,14 @@ public final class RunOptions {
 
   @Option(names = "--timeout", converter = DurationConverter.class)
   Duration timeout = Duration.ofMinutes(30);
+
+  /** What a line of the input file is. */
+  enum InputFormat {
+    /** The value of a record. */
+    LINES,
+    /** A record in JSON, with key, value and headers. */
+    RECORDS
+  }
 
   /** Parses a duration such as {@code 90s}. */
   public static final class DurationConverter implements ITypeConverter<Duration> {
@@ -91,14 +106,45 @@ public final class RunOptions {
       throw usage("--report must be a file, but is a folder: " + report);
     }
     for (var path : classPath) {
-      if (!Files.exists(path)) {
+      // Java replaces the name * by all jars of the folder.
+      if (!Files.exists(path.endsWith("*") ? path.getParent() : path)) {
         throw usage("--classpath: " + path + " does not exist; compile your stage first");
       }
     }
     if (alerts != null && !Files.isWritable(existing(alerts))) {
       throw usage("--alerts: this user cannot write " + alerts);
     }
+    if (input == null && inputFormat != InputFormat.LINES) {
+      throw usage("--input-format needs --input");
+    }
     countInputLines();
+    try {
+      validateOutputs();
+    } catch (IOException e) {
+      throw usage("cannot write " + e.getMessage());
+    }
+  }
+
+  /** A result must never replace a file that the run reads. */
+  private void validateOutputs() throws IOException, RunFailedException {
+    for (var result : Arrays.asList(alerts, report)) {
+      if (isSame(result, input) || isSame(result, pipeline)) {
+        throw usage("the run reads " + result + "; name another file for --alerts and --report");
+      }
+    }
+    if (output == null) {
+      return;
+    }
+    if (Files.isRegularFile(output) || !Files.isWritable(Files.createDirectories(output))) {
+      throw usage("--output must be a folder that this user can write: " + output);
+    }
+    if (input != null && isSame(output, input.toRealPath().getParent())) {
+      throw usage("--output could replace the input file; name another folder than " + output);
+    }
+  }
+
+  private static boolean isSame(Path result, Path read) throws IOException {
+    return result != null && read != null && Files.exists(result) && Files.isSameFile(result, read);
   }
 
   /** Whether the run starts a ClickHouse server: on request, or because the pipeline uses one. */
@@ -124,7 +170,10 @@ public final class RunOptions {
       return Optional.empty();
     }
     try {
-      return Optional.of(LogFile.count(input, pipelineFile().readsDnsLogs()));
+      return Optional.of(
+          inputFormat == InputFormat.RECORDS
+              ? LogFile.countRecords(input)
+              : LogFile.count(input, pipelineFile().readsDnsLogs()));
     } catch (IOException e) {
       throw usage("--input: " + e.getMessage());
     }

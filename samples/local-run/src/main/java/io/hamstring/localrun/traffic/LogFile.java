@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
+import org.apache.kafka.clients.producer.ProducerRecord;
 
 /**
  * Reads the lines of a plain or gzipped log file as bytes. Skips empty lines. Lines of a Zeek log
@@ -28,6 +29,8 @@ public final class LogFile {
 
   private static final int BUFFER = 1 << 16;
   private static final int GZIP = 0x1f8b;
+  private static final int UTF_8_MARK = 0xefbbbf;
+  private static final Set<Integer> UTF_16_MARKS = Set.of(0xfeff, 0xfffe);
   private static final String ZEEK_LOG = "#separator";
 
   /** The first bytes of packet captures, in both byte orders, and of the newer pcapng format. */
@@ -52,6 +55,47 @@ public final class LogFile {
    * @throws IOException if the file cannot be read; the message contains its path and the reason
    */
   public static Stream<byte[]> lines(Path path) throws IOException {
+    return open(path).stream();
+  }
+
+  /**
+   * Returns the records of a file whose lines are {@link RecordJson}. It fails as {@link #lines}
+   * does.
+   */
+  public static Stream<ProducerRecord<byte[], byte[]>> records(Path path, String topic)
+      throws IOException {
+    var file = open(path);
+    return file.stream()
+        .filter(line -> !new String(line, StandardCharsets.UTF_8).isBlank())
+        .map(line -> file.record(topic, line));
+  }
+
+  private ProducerRecord<byte[], byte[]> record(String topic, byte[] line) {
+    try {
+      return RecordJson.parse(topic, line);
+    } catch (IllegalArgumentException e) {
+      throw failure(": line " + number + ": " + e.getMessage());
+    }
+  }
+
+  /** Reads a whole file of records, so that errors are found before anything is fed. */
+  public static long countRecords(Path path) throws IOException {
+    try (var records = records(path, "unused")) {
+      long count = records.count();
+      if (count == 0) {
+        throw new IOException(path + " is empty");
+      }
+      return count;
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+  }
+
+  private Stream<byte[]> stream() {
+    return Stream.generate(this::next).takeWhile(line -> line.length > 0).onClose(this::close);
+  }
+
+  private static LogFile open(Path path) throws IOException {
     if (!Files.exists(path)) {
       throw new IOException(path + " does not exist");
     }
@@ -67,6 +111,7 @@ public final class LogFile {
       if (start(bytes, 2) == GZIP) {
         bytes = new BufferedInputStream(new GZIPInputStream(bytes, BUFFER), BUFFER);
       }
+      bytes = withoutByteOrderMark(bytes);
       isPacketCapture = PACKET_CAPTURES.contains(start(bytes, 4));
     } catch (IOException e) {
       bytes.close();
@@ -78,8 +123,19 @@ public final class LogFile {
           "%s is a packet capture; run 'zeek -r %s' and use the dns.log that it writes"
               .formatted(path, path));
     }
-    var file = new LogFile(path, bytes);
-    return Stream.generate(file::next).takeWhile(line -> line.length > 0).onClose(file::close);
+    return new LogFile(path, bytes);
+  }
+
+  /** Programs on Windows begin a text with this mark, and some write UTF-16. */
+  private static BufferedInputStream withoutByteOrderMark(BufferedInputStream bytes)
+      throws IOException {
+    if (UTF_16_MARKS.contains(start(bytes, 2))) {
+      return new BufferedInputStream(new Utf16Input(bytes), BUFFER);
+    }
+    if (start(bytes, 3) == UTF_8_MARK) {
+      bytes.skipNBytes(3);
+    }
+    return bytes;
   }
 
   /** Returns the first bytes as a number, without consuming them. */

@@ -10,6 +10,7 @@ public final class ProgressDisplay {
 
   private static final Duration INTERVAL = Duration.ofSeconds(5);
   private static final Duration UNCHANGED_INTERVAL = Duration.ofSeconds(30);
+  private static final Duration NORMAL_START = Duration.ofMinutes(3);
 
   private final PrintStream out;
   private Duration lastTime = INTERVAL.negated();
@@ -43,6 +44,13 @@ public final class ProgressDisplay {
     lastTime = time;
     lastFigures = figures;
     lastProblems = problems;
+  }
+
+  /** Like {@link #show} while the workers start, when it is normal that they are not ready. */
+  public void showStart(Duration time, String figures, List<PipelineCondition> conditions) {
+    boolean isLate = time.compareTo(NORMAL_START) > 0;
+    show(
+        time, figures, conditions.stream().filter(c -> isLate || !c.type.equals("Ready")).toList());
   }
 
   public void print(String line) {

@@ -54,6 +54,21 @@ public final class RunPage {
         .computeIfAbsent(partition.partition(), unknown -> new ArrayList<>());
   }
 
+  /** The worker that last had each partition of a stage. */
+  public Map<TopicPartition, String> owners(String stage) {
+    var owners = new HashMap<TopicPartition, String>();
+    for (var topic : periods.getOrDefault(stage, Map.of()).entrySet()) {
+      topic
+          .getValue()
+          .forEach(
+              (number, held) ->
+                  owners.put(
+                      new TopicPartition(topic.getKey(), number),
+                      held.get(held.size() - 1).worker()));
+    }
+    return owners;
+  }
+
   /** Notes something that happened to a worker of a stage, such as a signal. */
   public void addEvent(String stage, double second, String name) {
     events.computeIfAbsent(stage, unknown -> new ArrayList<>()).add(new Event(second, name));

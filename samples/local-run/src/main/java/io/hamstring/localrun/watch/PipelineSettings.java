@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -64,6 +65,16 @@ public record PipelineSettings(List<WorkerSettings> workers) {
             () ->
                 new IllegalStateException(
                     "every input of the pipeline is written by one of its own stages"));
+  }
+
+  /** The output topics and the dead-letter topics of all stages. */
+  public Set<String> writtenTopics() {
+    var topics = topics(stage -> true);
+    stages().stream()
+        .map(stage -> stage.onPoison().deadLetterTopic())
+        .filter(Objects::nonNull)
+        .forEach(topics::add);
+    return topics;
   }
 
   /** Topics that a stage writes and no stage reads. */

@@ -70,14 +70,30 @@ class AuditReportTest {
     assertThat(DetectionQuality.of(Map.of("10.0.0.1", "hex"), Set.of()).recall()).isZero();
   }
 
+  @Test
+  void theLastLineNamesDeadLetters() {
+    var rejected =
+        Map.of("dead-lettered: a", 2L, "dead-lettered: b", 3L, "skipped: c", 1L, "a rule", 4L);
+
+    assertThat(report(0, 0, 0, rejected).lines())
+        .last()
+        .asString()
+        .endsWith("duplicated; 5 went to a dead-letter topic; 1 failed and got skipped");
+  }
+
   private static AuditReport report(long lost, long doubled, long missing) {
+    return report(lost, doubled, missing, Map.of("ts: Timestamp", 3L));
+  }
+
+  private static AuditReport report(
+      long lost, long doubled, long missing, Map<String, Long> rejected) {
     var stage =
         new StageResult(
             "filter",
             "prefilter",
             100,
             90,
-            Map.of("ts: Timestamp", 3L),
+            rejected,
             Map.of(),
             Map.of(),
             0,

@@ -43,6 +43,8 @@ class LocalRunMainTest {
         "--input absent.json",
         "--alerts absent/alerts.json",
         "--timeout soon",
+        "--input-format records",
+        "--output pom.xml",
         "--unknown",
         "one.yaml two.yaml"
       })
@@ -59,5 +61,6 @@ class LocalRunMainTest {
             .execute(all.toArray(String[]::new));
 
     assertThat(code).isEqualTo(USAGE);
+    assertThat(errors.toString()).contains(arguments.startsWith("--") ? all.get(0) : all.get(1));
   }
 }

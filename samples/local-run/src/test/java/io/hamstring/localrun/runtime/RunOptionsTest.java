@@ -1,11 +1,13 @@
 package io.hamstring.localrun.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hamstring.localrun.runtime.WorkerKiller.KillRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,6 +73,27 @@ class RunOptionsTest {
     assertThat(options("--once").recordsToFeed(Optional.empty())).isEqualTo(20_000);
     assertThat(options("--records=99").recordsToFeed(Optional.empty())).isEqualTo(99);
     assertThat(options().recordsToFeed(Optional.empty())).isEqualTo(Long.MAX_VALUE);
+  }
+
+  @Test
+  void theClassPathMayNameAllJarsOfAFolder(@TempDir Path folder) throws Exception {
+    var options = options("--classpath", folder + "/*");
+
+    options.validate();
+
+    assertThat(options.classPath).containsExactly(folder.resolve("*"));
+    assertThatThrownBy(options("--classpath", folder + "/absent/*")::validate)
+        .hasMessageContaining("does not exist");
+  }
+
+  @Test
+  void noResultReplacesTheInput(@TempDir Path folder) throws Exception {
+    var input = Files.writeString(folder.resolve("out.jsonl"), "{\"value\": 1}");
+
+    for (var result : List.of("--output=" + folder, "--alerts=" + input, "--report=" + input)) {
+      assertThatThrownBy(options("--input=" + input, "--input-format=RECORDS", result)::validate)
+          .hasMessageContaining("name another");
+    }
   }
 
   private static RunOptions options(String... arguments) {

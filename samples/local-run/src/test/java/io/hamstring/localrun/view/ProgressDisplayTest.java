@@ -42,6 +42,17 @@ class ProgressDisplayTest {
         .containsExactly("0:00 fed 1", "0:30 fed 1", "1:00 fed 1");
   }
 
+  @Test
+  void workersThatAreNotReadyAreAProblemOnlyAfterALongStart() {
+    var conditions = List.of(condition("Ready", "False", "starting"));
+
+    progressDisplay.showStart(Duration.ofSeconds(10), "workers 0/1", conditions);
+    progressDisplay.showStart(Duration.ofMinutes(4), "workers 0/1", conditions);
+
+    assertThat(bytes.toString(StandardCharsets.UTF_8).lines())
+        .containsExactly("0:10 workers 0/1", "4:00 workers 0/1", "Ready=False: starting");
+  }
+
   private void show(int second, String figures) {
     progressDisplay.show(
         Duration.ofSeconds(second),
