@@ -24,8 +24,15 @@
     </dependency>
     <dependency>
       <groupId>io.hamstring</groupId>
-      <artifactId>hamstring-dns-traffic</artifactId>
+      <artifactId>hamstring-recovery</artifactId>
       <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.hamstring</groupId>
+      <artifactId>hamstring-recovery</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -2,6 +2,7 @@ package io.hamstring.bench.throughput;
 
 import static org.awaitility.Awaitility.await;
 
+import io.hamstring.contract.names.ChangelogTopics;
 import io.hamstring.kafka.TestKafka;
 import io.hamstring.worker.process.TestWorkerProcess;
 import java.io.IOException;
@@ -9,8 +10,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 
 /** A chain of stages with one real worker process each, and the topics between them. */
 final class StageChain implements AutoCloseable {
@@ -47,6 +51,7 @@ final class StageChain implements AutoCloseable {
       for (var chainStage : steps) {
         var in = stageChain.lastTopic();
         stageChain.topics.add(kafka.createTopic(PARTITIONS));
+        createChangelog(servers, in);
         var settings = chainStage.settings(servers, in, stageChain.lastTopic(), batchTimeout);
         var pod = chainStage.id() + "-" + in;
         stageChain.workers.add(
@@ -59,6 +64,16 @@ final class StageChain implements AutoCloseable {
       throw failure;
     }
     return stageChain;
+  }
+
+  /** Without this topic, a stage would run without writing its state. */
+  private static void createChangelog(String servers, String input) {
+    var topic =
+        new NewTopic(ChangelogTopics.name(ChainStage.group(input), input), PARTITIONS, (short) 1)
+            .configs(ChangelogTopics.CONFIG);
+    try (var admin = Admin.create(Map.<String, Object>of("bootstrap.servers", servers))) {
+      admin.createTopics(List.of(topic)).all().toCompletionStage().toCompletableFuture().join();
+    }
   }
 
   String firstTopic() {
