@@ -482,6 +482,9 @@
                     <arg>/opt/java/bin/java</arg>
                     <arg>@java.args</arg>
                   </entrypoint>
+                  <environment>
+                    <LANG>C.UTF-8</LANG>
+                  </environment>
                   <ports>
                     <port>8080</port>
                   </ports>

@@ -36,6 +36,16 @@ modules=$modules,jdk.crypto.ec,jdk.httpserver,jdk.jfr,jdk.management,jdk.naming.
 # create every provider there. BouncyCastle's took the operator two seconds.
 absent='XMLDSig SunPCSC SunPKCS11'
 
+# A worker runs its users' code and agents, so it gets every module of the JDK except development tools and previews.
+if [[ $main == io.hamstring.worker.* ]]; then
+  tools='compiler|editpad|graal|hotspot|incubator|internal|jartool|javadoc|jconsole|jdeps|jdi|jlink|jpackage|jshell|jstatd'
+  modules=$("$java_home/bin/java" --list-modules | cut -d@ -f1 | grep -vE "^jdk\.($tools)(\.|$)" | paste -sd,)
+  absent=''
+fi
+
+# Native code in jars, such as zstd, Snappy and ONNX Runtime, needs these libraries even where the JVM does not.
+native_libraries='libdl.so.2 libgcc_s.so.1 libm.so.6 libpthread.so.0 libresolv.so.2 librt.so.1 libstdc++.so.6 libutil.so.1 libz.so.1'
+
 providers() {
   awk -v absent=" $absent " -F= '
     !/^security\.provider\.[0-9]+=/ { print; next }
@@ -45,7 +55,7 @@ providers() {
 runtime() {
   rm -rf "$root"
   mkdir -p "$root/opt" "$root$jars" "$root/tmp" "$root/etc/hamstring" "$root/var/lib/hamstring"
-  "$java_home/bin/jlink" --add-modules "$modules" --no-header-files --no-man-pages --compress=0 --output "$java"
+  "$java_home/bin/jlink" --add-modules "$modules" --no-header-files --no-man-pages --output "$java"
   providers "$java/conf/security/java.security" >"$target/image/java.security"
   mv "$target/image/java.security" "$java/conf/security/java.security"
   # On Debian the JDK's list of trusted certificates is only a link to this file.
@@ -56,6 +66,8 @@ runtime() {
 library() {
   local wanted from to
   for wanted in "$java/bin/java" "$java"/lib/*.so "$java/lib/server/libjvm.so"; do
+    # A container has no display and no sound.
+    case ${wanted##*/} in libawt_xawt.so | libjawt.so | libsplashscreen.so | libjsound.so) continue ;; esac
     LD_LIBRARY_PATH=$java/lib:$java/lib/server ldd "$wanted"
   done | grep -oE '/[^ ]+' | grep -v "^$java" | sort -u | while read -r from; do
     case $from in *:) continue ;; esac
@@ -65,6 +77,30 @@ library() {
   printf 'root:x:0:0:root:/:/sbin/nologin\nhamstring:x:10001:0:hamstring:/tmp:/sbin/nologin\n' >"$root/etc/passwd"
   printf 'root:x:0:\n' >"$root/etc/group"
   printf 'hosts: files dns\n' >"$root/etc/nsswitch.conf"
+}
+
+# Copies the libraries for native code to the folder of the C library.
+libraries_for_jars() {
+  local folder name from
+  folder=$(dirname "$(ldd "$java/bin/java" | awk '$1 == "libc.so.6" { print $3 }')")
+  for name in $native_libraries; do
+    from=$folder/$name
+    [ -e "$from" ] || from=/usr$folder/$name
+    [ -e "$from" ] || fail "$folder has no $name; install it, or set hamstring.image.base to an image that has it"
+    cp -L "$from" "$root$folder/$name"
+  done
+}
+
+# The image sets LANG to this locale. Without its files, Java falls back to ASCII for text and for file names.
+utf8_locale() {
+  local from
+  for from in /usr/lib/locale/C.utf8 /usr/lib/locale/C.UTF-8; do
+    [ -d "$from" ] || continue
+    mkdir -p "$root/usr/lib/locale"
+    cp -RL "$from" "$root$from"
+    return
+  done
+  fail "/usr/lib/locale has no locale C.UTF-8; install it, or set hamstring.image.base to an image that has it"
 }
 
 # The paths are relative because the class path must be identical when the archive is created and when it is used.
@@ -100,7 +136,11 @@ archive() {
 }
 
 runtime
-[ "$base" != scratch ] || library
+if [ "$base" = scratch ]; then
+  library
+  libraries_for_jars
+  utf8_locale
+fi
 arguments "$@"
 rm -f "$app/classes.jsa"
 [ "$archive" != true ] || archive

@@ -4,30 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import ai.onnxruntime.OrtEnvironment;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hamstring.broker.BrokerOptions;
 import io.hamstring.broker.BrokerProcess;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
-import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.awaitility.core.ConditionTimeoutException;
+import org.awaitility.core.TerminalFailureException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the worker's image in a container with the restrictions of a hardened cluster. */
 @Tag("slow")
@@ -39,21 +34,20 @@ class ImageTest {
       Path.of("../../worker-image/worker/target/image/app/bom.json");
   private static final Path CLASS_ARCHIVE =
       Path.of("../../worker-image/worker/target/image/app/classes.jsa");
-  private static final TopicPartition IN = new TopicPartition("in", 0);
-  private static final TopicPartition OUT = new TopicPartition("out", 0);
-  private static final String GROUP = "hamstring_default_boxed_alerter";
   private static final int RECORDS = 20_000;
 
   @TempDir static Path folder;
 
   private static Podman podman;
   private static String image;
+  private static BrokerProcess broker;
 
   @BeforeAll
   static void load() throws Exception {
     Podman.assumeImageAndPodman(IMAGE);
     podman = new Podman(Files.createDirectory(folder.resolve("podman")));
     image = podman.load(IMAGE);
+    broker = BrokerProcess.start(BrokerOptions.forTests(folder.resolve("broker")));
   }
 
   @AfterAll
@@ -61,34 +55,69 @@ class ImageTest {
     if (podman != null) {
       podman.close();
     }
+    if (broker != null) {
+      broker.close();
+    }
   }
 
   @Test
   void stoppedWorkerCommitsItsOutputsAndExitsWithZero() throws Exception {
-    try (var broker = BrokerProcess.start(BrokerOptions.forTests(folder.resolve("broker")));
-        var admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()))) {
-      admin
-          .createTopics(
-              List.of(new NewTopic("in", 1, (short) 1), new NewTopic("out", 1, (short) 1)))
-          .all()
-          .get();
-      sendRecords(broker.bootstrapServers());
-      var container = podman.start(containerOptions(broker.bootstrapServers()), image);
-      await()
-          .atMost(Duration.ofMinutes(2))
-          .failFast("the worker ended", () -> !isRunning(container))
-          .until(() -> committedOffset(admin) > 0);
+    try (var stage =
+        new ContainerStage(broker.bootstrapServers(), folder.resolve("stopped"), "none")) {
+      stage.send(RECORDS);
+      var container = runUntil(stage, 1);
 
       podman.podman("stop", "-t", "60", container);
 
       assertThat(podman.podman("inspect", "-f", "{{.State.ExitCode}}", container).output().strip())
           .as(podman.podman("logs", container).output())
           .isEqualTo("0");
-      assertThat(committedOffset(admin)).isBetween(1L, (long) RECORDS);
-      assertThat(countOutputs(broker.bootstrapServers())).isEqualTo(committedOffset(admin));
-      assertThat(Files.readString(folder.resolve("state/termination")))
+      assertThat(stage.committedOffset()).isBetween(1L, (long) RECORDS);
+      assertThat((long) stage.outputIds().size()).isEqualTo(stage.committedOffset());
+      assertThat(Files.readString(folder.resolve("stopped/state/termination")))
           .contains("hamstring_default_boxed-0_1");
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"none, 0", "gzip, 1", "snappy, 2", "lz4, 3", "zstd, 4"})
+  void workerReadsAndWritesCompressedRecords(String compression, int codec) throws Exception {
+    try (var stage =
+        new ContainerStage(broker.bootstrapServers(), folder.resolve(compression), compression)) {
+      var ids = stage.send(1_000);
+
+      podman.podman("stop", "-t", "60", runUntil(stage, ids.size()));
+
+      assertThat(stage.outputIds()).isEqualTo(ids);
+      assertThat(storedCodec(stage.input())).isEqualTo(codec);
+      assertThat(storedCodec(stage.output())).isEqualTo(codec);
+    }
+  }
+
+  @Test
+  void usersCodeHasACompleteJavaRuntime() throws Exception {
+    var agent = RuntimeProbe.writeAgent(folder.resolve("probe.jar"));
+    var onnx =
+        Path.of(OrtEnvironment.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+    var options =
+        List.of(
+            "--volume=" + agent + ":/opt/hamstring/jars/probe.jar:ro",
+            "--volume=" + onnx + ":/opt/hamstring/jars/onnxruntime.jar:ro",
+            "--env=JDK_JAVA_OPTIONS=-javaagent:/opt/hamstring/jars/probe.jar");
+
+    var result = podman.run(options, image, "--version");
+
+    assertThat(result.exitCode()).as(result.output()).isZero();
+    assertThat(result.output().lines())
+        .contains(
+            "charset: UTF-8",
+            "file name: bücher",
+            "EBCDIC: A",
+            "German: März 1.234,5",
+            "bean property: class",
+            "PNG written: true",
+            "Java SE: true",
+            "ONNX Runtime uses the CPU: true");
   }
 
   @Test
@@ -102,6 +131,9 @@ class ImageTest {
   /** The kubelet reports this as OOMKilled. */
   @Test
   void containerAboveItsMemoryLimitIsKilled() throws Exception {
+    assumeTrue(
+        "root".equals(System.getProperty("user.name")),
+        "only root can always limit the memory of a container");
     var options =
         List.of(
             "--memory=96m",
@@ -110,8 +142,6 @@ class ImageTest {
 
     var result = podman.run(options, image, "--version");
 
-    assumeTrue(
-        result.exitCode() != 0, "this kernel does not enforce the memory limits of containers");
     assertThat(result.exitCode()).as(result.output()).isEqualTo(137);
   }
 
@@ -129,6 +159,7 @@ class ImageTest {
   }
 
   @Test
+  @Tag("nightly")
   void classArchiveIsUsed() throws Exception {
     assumeTrue(Files.exists(CLASS_ARCHIVE), "the image was built without a class archive");
 
@@ -158,6 +189,13 @@ class ImageTest {
     assertThat(bill.path("components").findValuesAsText("name")).contains("kafka-clients");
   }
 
+  /** The codec of the first batch in the broker's log: the lowest three bits of its attributes. */
+  private static int storedCodec(TopicPartition partition) throws IOException {
+    var segment =
+        broker.dataFolder().resolve(partition.toString()).resolve("00000000000000000000.log");
+    return Files.readAllBytes(segment)[22] & 0b111;
+  }
+
   private static boolean isRunning(String container) throws IOException, InterruptedException {
     return podman
         .podman("inspect", "-f", "{{.State.Status}}", container)
@@ -165,69 +203,17 @@ class ImageTest {
         .contains("running");
   }
 
-  private static List<String> containerOptions(String brokers) throws IOException {
-    var everybody = PosixFilePermissions.fromString("rwxrwxrwx");
-    var state = Files.createDirectory(folder.resolve("state"));
-    Files.setPosixFilePermissions(state, everybody);
-    var config =
-        Files.writeString(
-            folder.resolve("config.yaml"),
-            """
-            environment: {kafka_bootstrap_servers: "%s"}
-            pipeline:
-              namespace: default
-              name: boxed
-              stage:
-                name: alerter
-                type: alerter
-                group: %s
-                inputs: [in]
-                outputs: [{topic: out, to: alerter}]
-            """
-                .formatted(brokers, GROUP));
-    return List.of(
-        "--volume=" + state + ":/var/lib/hamstring",
-        "--volume=" + config + ":/etc/hamstring/config.yaml:ro",
-        "--env=HAMSTRING_TERMINATION_LOG=/var/lib/hamstring/termination",
-        "--env=HAMSTRING_HTTP_PORT=0",
-        "--env=HAMSTRING_POD_NAME=boxed-0");
-  }
-
-  private static void sendRecords(String brokers) {
-    try (var producer =
-        new KafkaProducer<>(
-            Map.<String, Object>of("bootstrap.servers", brokers, "linger.ms", "50"),
-            new ByteArraySerializer(),
-            new ByteArraySerializer())) {
-      for (var n = 0; n < RECORDS; n++) {
-        var alert = "{\"alert_id\":\"%d\",\"src_ip\":\"192.0.2.1\"}".formatted(n);
-        producer.send(new ProducerRecord<>("in", alert.getBytes(StandardCharsets.UTF_8)));
-      }
+  /** Starts a worker, and waits until it has committed this offset. */
+  private static String runUntil(ContainerStage stage, long offset) throws Exception {
+    var container = podman.start(stage.containerOptions(), image);
+    try {
+      await()
+          .atMost(Duration.ofMinutes(2))
+          .failFast("the worker ended", () -> !isRunning(container))
+          .until(() -> stage.committedOffset() >= offset);
+    } catch (ConditionTimeoutException | TerminalFailureException e) {
+      throw new AssertionError(podman.podman("logs", container).output(), e);
     }
-  }
-
-  private static long committedOffset(Admin admin) throws Exception {
-    var offset =
-        admin.listConsumerGroupOffsets(GROUP).partitionsToOffsetAndMetadata().get().get(IN);
-    return offset == null ? 0 : offset.offset();
-  }
-
-  /** Number of committed records in the output topic. */
-  private static long countOutputs(String brokers) {
-    try (var consumer =
-        new KafkaConsumer<>(
-            Map.<String, Object>of(
-                "bootstrap.servers", brokers, "isolation.level", "read_committed"),
-            new ByteArrayDeserializer(),
-            new ByteArrayDeserializer())) {
-      consumer.assign(List.of(OUT));
-      consumer.seekToBeginning(List.of(OUT));
-      var end = consumer.endOffsets(List.of(OUT)).get(OUT);
-      var seen = 0L;
-      while (consumer.position(OUT) < end) {
-        seen += consumer.poll(Duration.ofMillis(200)).count();
-      }
-      return seen;
-    }
+    return container;
   }
 }
