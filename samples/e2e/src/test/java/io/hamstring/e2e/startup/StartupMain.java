@@ -135,7 +135,13 @@ public final class StartupMain {
       var reconciled =
           client
               .resource(pipeline)
-              .informOnCondition(there -> there.stream().anyMatch(one -> one.getStatus() != null));
+              .informOnCondition(
+                  there ->
+                      there.stream()
+                          .anyMatch(
+                              one ->
+                                  one.getStatus() != null
+                                      && one.getStatus().observedGeneration > 0));
       var environment =
           Map.of(
               "KUBERNETES_MASTER",
