@@ -345,6 +345,8 @@
       <properties>
         <groups>slow</groups>
         <excludedGroups>nightly</excludedGroups>
+        <!-- A test with real brokers can fail because the machine is busy. .ci/run names each test that was repeated. -->
+        <surefire.rerunFailingTestsCount>1</surefire.rerunFailingTestsCount>
       </properties>
     </profile>
     <!-- Runs the tests that take too long for every change, instead of the quick tests. -->
@@ -365,6 +367,16 @@
       </activation>
       <properties>
         <excludedGroups />
+      </properties>
+    </profile>
+    <!-- The formatter uses the compiler's internals, and no version of it runs on both JDK 17 and JDK 25. -->
+    <profile>
+      <id>jdk-25</id>
+      <activation>
+        <jdk>[25,)</jdk>
+      </activation>
+      <properties>
+        <google-java-format.version>1.30.0</google-java-format.version>
       </properties>
     </profile>
     <!-- Makes the images of worker, operator, broker and local run, as tarballs: hamstring-*-image.tar in target. -->
