@@ -19,6 +19,10 @@ creates two namespaces, and removes everything that it created, even if it fails
   --build                Builds the images and pushes them to REGISTRY first.
   --bootstrap HOST:PORT  Uses this Kafka (4.0 or newer, without encryption or passwords) instead of a broker in the cluster.
                          All pods must be able to reach HOST. At the end, the test deletes the topics that it used.
+  --input FILE           Sends this DNS log, plain or gzipped, to the DNS pipeline instead of generated records. The input
+                         topic then exists before the pipeline, with 2 partitions, and must keep them.
+  --upgrade-from FOLDER  Starts with the chart and the pipelines of an earlier release, whose sources are in FOLDER. The step
+                         upgrade then installs this release, and does not roll back. The images of both must be available.
   --set NAME=VALUE       Adds a value to "helm install". Can be repeated.
   --skip STEP            Skips dns-pipeline, operations, kill-worker, delete-pod, restart-operator, upgrade or uninstall.
                          Can be repeated.
@@ -35,11 +39,13 @@ refuse() {
 }
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
-registry=docker.io/library build=false bootstrap='' settings=() skipped=' ' patience=1
+registry=docker.io/library build=false bootstrap='' settings=() skipped=' ' patience=1 input='' previous=''
 
 while [ $# -gt 0 ]; do
   case $1 in
-    --registry | --bootstrap | --set | --skip | --patience) [ $# -gt 1 ] || refuse "$1 needs a value; see --help" ;;
+    --registry | --bootstrap | --set | --skip | --patience | --input | --upgrade-from)
+      [ $# -gt 1 ] || refuse "$1 needs a value; see --help"
+      ;;
   esac
   case $1 in
     --registry) registry=$2 && shift ;;
@@ -56,6 +62,15 @@ while [ $# -gt 0 ]; do
       [[ $2 =~ ^[1-9][0-9]?$ ]] || refuse "--patience must be a number from 1 to 99, was '$2'"
       patience=$2 && shift
       ;;
+    --input)
+      [ -f "$2" ] && [ -r "$2" ] || refuse "--input: $2 is not a readable file"
+      input=$2 && shift
+      ;;
+    --upgrade-from)
+      [ -f "$2/helm/hamstring-operator/Chart.yaml" ] ||
+        refuse "--upgrade-from: $2 has no helm/hamstring-operator; name the root folder of a release"
+      previous=$2 && shift
+      ;;
     --build) build=true ;;
     -h | --help) usage && exit ;;
     *) refuse "unknown option '$1'; see --help" ;;
@@ -64,6 +79,15 @@ while [ $# -gt 0 ]; do
 done
 
 takes_part() { [[ $skipped != *" $1 "* ]]; }
+version_in() { sed -n 's/^appVersion: *//p' "$1/helm/hamstring-operator/Chart.yaml" | tr -d '"'; }
+version=$(version_in "$root")
+
+[ -z "$input" ] || takes_part dns-pipeline || refuse "--input needs the step dns-pipeline; do not skip it"
+if [ -n "$previous" ]; then
+  takes_part upgrade || refuse "--upgrade-from needs the step upgrade; do not skip it"
+  [ "$(version_in "$previous")" != "$version" ] ||
+    refuse "--upgrade-from: both charts have the appVersion $version, so no image would change"
+fi
 
 # --- What the test needs -------------------------------------------------------------------------------------------------
 
@@ -176,14 +200,14 @@ done
 # They run in a copy of the files that they name. Its pipelines are changed as a user would change them: for another Kafka, for
 # the current namespace, and with record ids, by which the test accounts for the records.
 mkdir "$work/samples" "$work/bin"
-cp -R "$root/helm" "$work"
+cp -R "${previous:-$root}/helm" "$work"
 cp "$root/samples/kafka.yaml" "$work/samples"
 for pipeline in minimal dns; do
   awk -v bootstrap="${bootstrap:-kafka-bootstrap:9092}" -v audit="hamstring-audit-$pipeline" '
     /^  namespace:/ { next }
     { sub(/kafka-bootstrap:9092/, bootstrap); print }
     /^spec:/ { print "  audit: {recordIds: true, topic: " audit "}" }' \
-    "$root/samples/$pipeline-pipeline.yaml" >"$work/samples/$pipeline-pipeline.yaml"
+    "${previous:-$root}/samples/$pipeline-pipeline.yaml" >"$work/samples/$pipeline-pipeline.yaml"
 done
 
 # On its way, "helm install" gets the options --set and the namespace of this test. The last --namespace counts.
@@ -241,7 +265,7 @@ give_up() {
 
 # The command of operator/docs/runbook.md for a CRD that is older than the operator.
 apply_crd() {
-  helm template hamstring "$work/helm/hamstring-operator" --show-only templates/crd.yaml |
+  helm template hamstring "$root/helm/hamstring-operator" --show-only templates/crd.yaml |
     kubectl apply --server-side -f -
 }
 
@@ -268,8 +292,6 @@ wait_until() {
 }
 
 # --- Programs of the samples' image in pods ------------------------------------------------------------------------------
-
-version=$(sed -n 's/^appVersion: *//p' "$root/helm/hamstring-operator/Chart.yaml" | tr -d '"')
 
 # run_program POD PIPELINE ARGUMENT...: starts a program that can read the configuration of the pipeline's workers, if a
 # pipeline is named.
@@ -332,6 +354,7 @@ has_fed() { [ -n "$(feed_lines "$1")" ]; }
 # The pipeline whose records are watched while things break, one of its stages with several workers, and one with a single one.
 watched=dns several=dga-detector single=dga-filter pipelines='minimal dns'
 if ! takes_part dns-pipeline; then watched=minimal several=alerter single=alerter pipelines=minimal; fi
+[ -z "$input" ] || single=logserver
 
 # The number of the latest line of its feed.
 feed_line() { feed_lines $watched | wc -l; }
@@ -400,6 +423,9 @@ no_problems() { ! problems; }
 
 has_events() { [ -n "$(kubectl get events --field-selector involvedObject.kind=HamstringPipeline -o name)" ]; }
 
+source "$root/samples/cluster-test/log-file.sh"
+source "$root/samples/cluster-test/release-upgrade.sh"
+
 # --- The test ------------------------------------------------------------------------------------------------------------
 
 if $build; then
@@ -424,7 +450,7 @@ began=$SECONDS
 readme_step 2 "$work" || give_up "the operator is installed (README.md, step 2)"
 check_time "the operator is installed and ready (README.md, step 2)" $((SECONDS - began)) 120
 check "helm test" helm test hamstring --namespace "$operator_namespace"
-check "the CRD can be applied again" apply_crd
+[ -n "$previous" ] || check "the CRD can be applied again" apply_crd
 check "the status page answers" status_page_answers
 steady=$(operator_state)
 
@@ -443,14 +469,22 @@ if takes_part operations; then
 fi
 
 if takes_part dns-pipeline; then
+  [ -z "$input" ] || input_topic create-topic >>"$log" 2>&1 || give_up "the input topic is created"
   began=$SECONDS
   kubectl apply -f "$work/samples/dns-pipeline.yaml" >>"$log"
   is_ready dns 240 >>"$log" 2>&1 || give_up "the DNS pipeline is Ready"
   check_time "the DNS pipeline is Ready" $((SECONDS - began)) 180
 fi
 
+# The first release's image cannot read zstd.
+compression=zstd
+[ -z "$previous" ] || compression=gzip
 for pipeline in $pipelines; do
-  run_program "feed-$pipeline" "$pipeline" feed --rate=50
+  if [ -n "$input" ] && [ "$pipeline" = dns ]; then
+    feed_log_file "$input" $compression $((60 + 30 * patience)) >>"$log" 2>&1 || give_up "$input is copied to the cluster"
+  else
+    run_program "feed-$pipeline" "$pipeline" feed --rate=50 --compression=$compression
+  fi
   wait_until 90 has_fed "$pipeline" || give_up "records arrive at the pipeline $pipeline"
 done
 check_waits "records wait at a stage while nothing happens" 0 10
@@ -459,6 +493,7 @@ if takes_part kill-worker; then
   pod=$(worker_of $several) restarts=$(restarts_of "$pod") line=$(feed_line)
   kill_worker_process "$pod"
   check "the process of a worker is killed" wait_until 60 has_restarted "$pod" "$restarts"
+  [ -z "$input" ] || check "the log file was still being sent" log_file_is_being_sent
   check_waits "records wait after a worker was killed" "$line" 30
 fi
 
@@ -479,8 +514,10 @@ if takes_part restart-operator; then
   check_waits "records wait while the operator restarts" "$line" 10
 fi
 
-# A pull secret that nobody needs changes the pods of operator and workers, as new images would.
-if takes_part upgrade; then
+if [ -n "$previous" ]; then
+  upgrade_release "$root/helm/hamstring-operator" "$version" "$operator_namespace" "$patience"
+elif takes_part upgrade; then
+  # A pull secret that nobody needs changes the pods of operator and workers, as new images would.
   for space in "$operator_namespace" "$namespace"; do
     kubectl -n "$space" create secret docker-registry cluster-test --docker-server=registry.invalid --docker-username=none \
       --docker-password=none >>"$log"
@@ -502,6 +539,11 @@ if takes_part upgrade; then
   check_waits "records wait during the rollback" "$line" 30
 fi
 
+if [ -n "$input" ]; then
+  check "the whole log file is sent" wait_until 300 log_file_is_sent
+  check "the input topic still has 2 partitions" input_topic check-topic
+fi
+
 check "no condition reports a problem" wait_until 120 no_problems
 for pipeline in $pipelines; do check "the pipeline $pipeline is Ready" is_ready "$pipeline" 60; done
 check "the operator has written Events" has_events
@@ -518,6 +560,7 @@ for pipeline in $pipelines; do
   kubectl delete pod "feed-$pipeline" >>"$log"
   run_program "audit-$pipeline" "$pipeline" audit "--fed=$fed"
   check "$fed records of the pipeline $pipeline: none lost, none duplicated" finish_program "audit-$pipeline" 180
+  kubectl logs "audit-$pipeline" | sed 's/^/    /' || true
 done
 
 check_time "the whole test" $((SECONDS - test_began)) 900

@@ -8,6 +8,7 @@ import io.hamstring.localrun.runtime.ExitStatus;
 import io.hamstring.localrun.runtime.RecordFeed;
 import io.hamstring.localrun.runtime.RecordFeed.FeedRate;
 import io.hamstring.localrun.traffic.DnsTraffic;
+import io.hamstring.localrun.traffic.LogFile;
 import io.hamstring.localrun.watch.BrokerMonitor;
 import io.hamstring.localrun.watch.PipelineSettings;
 import io.hamstring.localrun.watch.StageWaits;
@@ -19,12 +20,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
@@ -54,6 +57,9 @@ public final class ClusterTestMain {
   /** Contains a file for each stage, with the content of the operator's ConfigMap. */
   private static final Path CONFIG = Path.of("/etc/pipeline");
 
+  /** Where {@link #receive} stores a log file for {@link #feed}. */
+  private static final Path LOG_FILE = Path.of(System.getProperty("java.io.tmpdir"), "input.log");
+
   public static void main(String[] arguments) {
     System.exit(new CommandLine(new ClusterTestMain()).execute(arguments));
   }
@@ -62,11 +68,15 @@ public final class ClusterTestMain {
    * Feeds generated DNS traffic until this process is stopped. First prints the pipeline's topics
    * and groups. Then prints each second how many records Kafka has acknowledged, and how many
    * seconds records waited at each stage.
+   *
+   * @param fileSeconds if set, sends the received log file instead, spread over this time
    */
   @Command
   int feed(
       @Option(names = "--rate", defaultValue = "50") double rate,
-      @Option(names = "--seed", defaultValue = "1") long seed)
+      @Option(names = "--seed", defaultValue = "1") long seed,
+      @Option(names = "--compression", defaultValue = "none") String compression,
+      @Option(names = "--file-seconds") Double fileSeconds)
       throws IOException, InterruptedException {
     var settings = settings();
     var stages = settings.stages();
@@ -80,13 +90,15 @@ public final class ClusterTestMain {
     System.out.println(
         "topics=" + String.join(",", topics) + " groups=" + String.join(",", groups));
     var input = settings.inputTopic();
-    var records =
-        new DnsTraffic(seed)
-            .lines(!settings.has(StageType.LOGSERVER))
-            .map(line -> new ProducerRecord<byte[], byte[]>(input, line));
+    var feedRate = FeedRate.steady(fileSeconds == null ? rate : awaitLogFile() / fileSeconds);
+    var lines =
+        fileSeconds == null
+            ? new DnsTraffic(seed).lines(!settings.has(StageType.LOGSERVER))
+            : LogFile.lines(LOG_FILE);
+    var records = lines.map(line -> new ProducerRecord<byte[], byte[]>(input, line));
     var waits = new StageWaits(stages);
     try (var broker = new BrokerMonitor(settings.bootstrapServers());
-        var feed = new RecordFeed(settings.bootstrapServers(), records, FeedRate.steady(rate))) {
+        var feed = new RecordFeed(settings.bootstrapServers(), records, feedRate, compression)) {
       while (feed.failure().isEmpty()) {
         for (int poll = 0; poll < POLLS_PER_LINE; poll++) {
           try {
@@ -99,6 +111,34 @@ public final class ClusterTestMain {
         System.out.println("fed=" + feed.acknowledged() + " " + format(waits.takeLongest()));
       }
       System.out.println("the feed failed: " + feed.failure().get());
+      return ExitStatus.FAILED.code();
+    }
+  }
+
+  /** Waits for the log file. Prints and returns its number of lines. */
+  private static long awaitLogFile() throws IOException, InterruptedException {
+    while (!Files.exists(LOG_FILE)) {
+      Thread.sleep(POLL_MILLIS);
+    }
+    long lines = LogFile.count(LOG_FILE, true);
+    System.out.println("lines=" + lines);
+    return lines;
+  }
+
+  /** Stores the standard input as the log file. The image has no tar, which kubectl cp needs. */
+  @Command
+  int receive(@Option(names = "--bytes", required = true) long bytes) {
+    var upload = LOG_FILE.resolveSibling("upload");
+    try {
+      long received = Files.copy(System.in, upload);
+      if (received != bytes) {
+        throw new IOException("received " + received + " of " + bytes + " bytes");
+      }
+      LogFile.count(upload, true);
+      Files.move(upload, LOG_FILE);
+      return ExitStatus.OK.code();
+    } catch (IOException e) {
+      System.out.println(e.getMessage());
       return ExitStatus.FAILED.code();
     }
   }
@@ -116,10 +156,11 @@ public final class ClusterTestMain {
    * Waits until all input is processed, and checks that no record is missing or duplicated.
    *
    * @param fed minimum number of records that were written
+   * @param seed if set, also compares the alerts with the infected clients of this generated
+   *     traffic
    */
   @Command
-  int audit(
-      @Option(names = "--fed") long fed, @Option(names = "--seed", defaultValue = "1") long seed)
+  int audit(@Option(names = "--fed") long fed, @Option(names = "--seed") Long seed)
       throws IOException, InterruptedException {
     var settings = settings();
     try (var broker = new BrokerMonitor(settings.bootstrapServers())) {
@@ -161,6 +202,35 @@ public final class ClusterTestMain {
       System.out.println(
           taken.isEmpty() ? "none of the samples' topics exists" : "topics exist: " + taken);
       return (taken.isEmpty() ? ExitStatus.OK : ExitStatus.FAILED).code();
+    }
+  }
+
+  @Command(name = "create-topic")
+  void createTopic(
+      @Option(names = "--bootstrap", required = true) String bootstrapServers,
+      @Option(names = "--topic", required = true) String topic,
+      @Option(names = "--partitions", required = true) int partitions)
+      throws InterruptedException, ExecutionException {
+    try (var admin = Admin.create(Map.of("bootstrap.servers", bootstrapServers))) {
+      admin
+          .createTopics(List.of(new NewTopic(topic, Optional.of(partitions), Optional.empty())))
+          .all()
+          .get();
+    }
+  }
+
+  /** Fails if the topic has another number of partitions. */
+  @Command(name = "check-topic")
+  int checkTopic(
+      @Option(names = "--bootstrap", required = true) String bootstrapServers,
+      @Option(names = "--topic", required = true) String topic,
+      @Option(names = "--partitions", required = true) int partitions)
+      throws InterruptedException, ExecutionException {
+    try (var admin = Admin.create(Map.of("bootstrap.servers", bootstrapServers))) {
+      int actual =
+          admin.describeTopics(List.of(topic)).allTopicNames().get().get(topic).partitions().size();
+      System.out.println(topic + " has " + actual + " partitions");
+      return (actual == partitions ? ExitStatus.OK : ExitStatus.FAILED).code();
     }
   }
 

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,11 +21,21 @@ class ClusterTestScriptTest {
   @TempDir private Path folder;
 
   @Test
+  @Tag("slow")
   void invalidArgumentsAndAnUnreachableClusterAreReported() throws Exception {
     assumeTrue(Files.isDirectory(PROGRAMS), PROGRAMS + " is missing; .ci/tools installs it");
 
     assertThat(refusal("--skip", "breakfast")).contains("no step 'breakfast'");
     assertThat(refusal()).contains("the cluster does not answer");
+  }
+
+  @Test
+  void unusableLogFilesAndReleasesAreReported() throws Exception {
+    assertThat(refusal("--input", "absent.log")).contains("absent.log is not a readable file");
+    assertThat(refusal("--input", "pom.xml", "--skip", "dns-pipeline"))
+        .contains("needs the step dns-pipeline");
+    assertThat(refusal("--upgrade-from", ".")).contains("name the root folder of a release");
+    assertThat(refusal("--upgrade-from", "../..")).contains("no image would change");
   }
 
   private String refusal(String... options) throws Exception {
