@@ -10,6 +10,8 @@ jobs:
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v4
+        # The last release is built from the history.
+        with: {fetch-depth: 0}
       - uses: actions/setup-java@v4
         with: {distribution: temurin, java-version: 17, cache: maven}
       - uses: mamba-org/setup-micromamba@v2
@@ -19,3 +21,11 @@ jobs:
       - uses: actions/upload-artifact@v4
         if: failure()
         with: {name: logs, path: target/ci}
+  newest-jdk:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with: {distribution: temurin, java-version: 25, cache: maven}
+      - run: ./mvnw -B verify

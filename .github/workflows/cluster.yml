@@ -2,7 +2,7 @@ name: cluster
 on:
   schedule: [{cron: "47 3 * * *"}]
   workflow_dispatch:
-  pull_request: {paths: ["helm/**", "samples/cluster-test.sh", ".github/workflows/cluster.yml"]}
+  pull_request: {paths: ["helm/**", "samples/cluster-test.sh", "samples/cluster-test/**", ".github/workflows/cluster.yml"]}
 permissions: {contents: read}
 jobs:
   run:
