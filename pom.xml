@@ -389,6 +389,8 @@
         <hamstring.image.archive>true</hamstring.image.archive>
         <!-- Runs the program of the image once, to find the classes for the archive. -->
         <hamstring.image.training>none</hamstring.image.training>
+        <!-- A module with an image names its main class. -->
+        <hamstring.image.main>none</hamstring.image.main>
         <hamstring.image.tag>${project.version}</hamstring.image.tag>
         <hamstring.image.architecture>amd64</hamstring.image.architecture>
         <hamstring.image.revision>unknown</hamstring.image.revision>

@@ -9,6 +9,8 @@
 set -euo pipefail
 
 target=$1 main=$2 base=$3 archive=$4 training=$5 training_path=$6
+# Maven calls this script for every module that uses the exec plugin, also for those without an image.
+[ "$main" != none ] || exit 0
 java_home=${JAVA_HOME:-$(dirname "$(dirname "$(readlink -f "$(command -v javac)")")")}
 app=$target/image/app root=$target/image/root java=$target/image/root/opt/java
 jars=/opt/hamstring/jars
