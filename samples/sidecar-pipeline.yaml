@@ -18,6 +18,8 @@ spec:
         container:
           image: registry.example/team/odd-names:1
           command: [python3, /app/detector.py]
+          # The container stops only after the worker has finished. On Kubernetes 1.28, remove this line.
+          restartPolicy: Always
           resources:
             requests: {cpu: 100m, memory: 64Mi}
             limits: {memory: 128Mi}

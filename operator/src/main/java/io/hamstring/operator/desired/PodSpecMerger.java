@@ -3,6 +3,7 @@ package io.hamstring.operator.desired;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.SecurityContextBuilder;
 import io.hamstring.operator.spec.WorkerPodOverrides;
 import java.util.ArrayList;
@@ -17,15 +18,17 @@ final class PodSpecMerger {
   /** The complete pod. It has the sidecar only if the spec has one. */
   static PodSpec merge(WorkerPodOverrides own, PodSpec pod, Container worker, Container sidecar) {
     var containers = new ArrayList<Container>();
+    var initContainers = new ArrayList<>(own.pod().getInitContainers());
     containers.add(worker(worker, own.worker()));
     if (own.sidecar() != null) {
-      containers.add(overlay(sidecar, own.sidecar(), Container.class));
+      // Kubernetes keeps such an init container running, and stops it after the worker has ended.
+      var list = "Always".equals(own.sidecar().getRestartPolicy()) ? initContainers : containers;
+      list.add(overlay(sidecar, own.sidecar(), Container.class));
     }
     containers.addAll(own.pod().getContainers());
     var merged = overlay(pod, own.pod(), PodSpec.class);
     merged.setContainers(containers.stream().map(PodSpecMerger::restricted).toList());
-    merged.setInitContainers(
-        own.pod().getInitContainers().stream().map(PodSpecMerger::restricted).toList());
+    merged.setInitContainers(initContainers.stream().map(PodSpecMerger::restricted).toList());
     if (!own.pod().getImagePullSecrets().isEmpty()) {
       merged.setImagePullSecrets(own.pod().getImagePullSecrets());
     }
@@ -35,9 +38,28 @@ final class PodSpecMerger {
   private static Container worker(Container defaults, Container own) {
     var merged = overlay(defaults, own, Container.class);
     if (own.getResources() != null) {
-      merged.setResources(own.getResources());
+      merged.setResources(resources(defaults.getResources(), own.getResources()));
     }
     return merged;
+  }
+
+  /**
+   * The spec replaces the request and the limit of a resource together, because a default request
+   * could exceed its limit. An empty object removes all defaults, so that a LimitRange can apply.
+   */
+  private static ResourceRequirements resources(
+      ResourceRequirements defaults, ResourceRequirements own) {
+    if (own.equals(new ResourceRequirements())) {
+      return own;
+    }
+    return defaults
+        .edit()
+        .removeFromRequests(own.getLimits())
+        .removeFromLimits(own.getRequests())
+        .addToRequests(own.getRequests())
+        .addToLimits(own.getLimits())
+        .withClaims(own.getClaims())
+        .build();
   }
 
   /**
