@@ -5,7 +5,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.hamstring.operator.runtime.DaemonThreads;
+import io.hamstring.operator.runtime.RequestThreads;
 import io.hamstring.operator.runtime.TaskThread;
 import io.hamstring.operator.webhook.AdmissionReviewHandler;
 import io.hamstring.operator.webhook.WebhookCertificate;
@@ -19,8 +19,6 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.KeyStoreBuilderParameters;
@@ -53,8 +51,7 @@ public final class ValidatingWebhook implements AutoCloseable {
   private final CertificateRotator certificateRotator;
   private final Clock clock;
   private final HttpsServer server;
-  private final ExecutorService threads =
-      Executors.newFixedThreadPool(4, new DaemonThreads("webhook"));
+  private final RequestThreads threads = new RequestThreads("webhook");
   private final TaskThread certificateThread = new TaskThread("webhook-certificate");
 
   private volatile KeyStore keyStore = keyStore();
@@ -188,6 +185,6 @@ public final class ValidatingWebhook implements AutoCloseable {
   public void close() {
     certificateThread.close();
     server.stop(0);
-    threads.shutdownNow();
+    threads.close();
   }
 }
