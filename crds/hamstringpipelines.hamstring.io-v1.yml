@@ -64,7 +64,7 @@ spec:
                       rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('10s') && duration(self) <= duration('24h')"
                   lagGrowthWindow:
                     default: 5m
-                    description: How long the lag may grow while transactions are aborted before the condition AbortsWhileLagGrows becomes true.
+                    description: Period in which aborted transactions and the growth of the lag are counted for the condition AbortsWhileLagGrows.
                     maxLength: 24
                     minLength: 2
                     type: string
@@ -166,7 +166,7 @@ spec:
                           minimum: 1
                           type: integer
                         timeout:
-                          description: How long a batch that is not full waits for more records.
+                          description: "How long a batch that is not full waits for more records. With groupCommit, the value 50ms makes no batch wait; any other value does."
                           maxLength: 24
                           minLength: 2
                           type: string
@@ -184,7 +184,7 @@ spec:
                     type: object
                   timeout:
                     default: 50ms
-                    description: How long a batch that is not full waits for more records.
+                    description: "How long a batch that is not full waits for more records. With groupCommit, the value 50ms makes no batch wait; any other value does."
                     maxLength: 24
                     minLength: 2
                     type: string
@@ -200,7 +200,7 @@ spec:
                           minimum: 1
                           type: integer
                         timeout:
-                          description: How long a batch that is not full waits for more records.
+                          description: "How long a batch that is not full waits for more records. With groupCommit, the value 50ms makes no batch wait; any other value does."
                           maxLength: 24
                           minLength: 2
                           type: string
@@ -1088,7 +1088,7 @@ spec:
                           minimum: 1
                           type: integer
                         timeout:
-                          description: How long a batch that is not full waits for more records.
+                          description: "How long a batch that is not full waits for more records. With groupCommit, the value 50ms makes no batch wait; any other value does."
                           maxLength: 24
                           minLength: 2
                           type: string
@@ -1158,6 +1158,33 @@ spec:
                           maximum: 1000
                           minimum: 1
                           type: integer
+                        maxRetryDelay:
+                          default: 5s
+                          description: Delay at which retryDelay stops doubling.
+                          maxLength: 24
+                          minLength: 2
+                          type: string
+                          x-kubernetes-validations:
+                          - message: "use a number and a unit from 1ms to 1h, for example 30s"
+                            rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('1ms') && duration(self) <= duration('1h')"
+                        outageTolerance:
+                          default: 2m
+                          description: "How long a worker keeps trying a failing record while no other record succeeds, as in the outage of a database. With 0s, it gives up after maxAttempts."
+                          maxLength: 24
+                          minLength: 2
+                          type: string
+                          x-kubernetes-validations:
+                          - message: "use a number and a unit from 0s to 24h, for example 30s"
+                            rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('0s') && duration(self) <= duration('24h')"
+                        retryDelay:
+                          default: 100ms
+                          description: Delay after the first failed attempt. It doubles after each further one.
+                          maxLength: 24
+                          minLength: 2
+                          type: string
+                          x-kubernetes-validations:
+                          - message: "use a number and a unit from 1ms to 1h, for example 30s"
+                            rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('1ms') && duration(self) <= duration('1h')"
                         then:
                           default: stop
                           description: "What happens without a dead-letter topic: stop blocks the partition until you decide what to do with the record, skip logs and counts the record and continues."
@@ -1206,7 +1233,7 @@ spec:
                           pattern: "^[A-Za-z_$][A-Za-z0-9_$]*(\\.[A-Za-z_$][A-Za-z0-9_$]*)*$"
                           type: string
                         container:
-                          description: "Container that processes batches in any language. It runs beside the worker, which sends it each batch over HTTP. The format is that of a container in a Pod; only image is required."
+                          description: "Container that processes batches in any language. It runs beside the worker, which sends it each batch over HTTP. The format is that of a container in a Pod; only image is required. On Kubernetes 1.29 or newer, set restartPolicy to Always: the container then stops only after the worker has finished its last batch."
                           x-kubernetes-preserve-unknown-fields: true
                           type: object
                       type: object
@@ -1329,7 +1356,7 @@ spec:
                           pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                           type: string
                         resources:
-                          description: "CPU and memory of the worker container, as in a Pod: {requests: {cpu, memory}, limits: {memory}}."
+                          description: "CPU and memory of the worker container, as in a Pod: {requests: {cpu, memory}, limits: {memory}}. If it does not name cpu, the request is 100m. If it does not name memory, request and limit are 384Mi. An empty object removes these defaults."
                           x-kubernetes-preserve-unknown-fields: true
                           type: object
                         runtimeClassName:
@@ -1530,7 +1557,7 @@ spec:
                     pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                     type: string
                   resources:
-                    description: "CPU and memory of the worker container, as in a Pod: {requests: {cpu, memory}, limits: {memory}}."
+                    description: "CPU and memory of the worker container, as in a Pod: {requests: {cpu, memory}, limits: {memory}}. If it does not name cpu, the request is 100m. If it does not name memory, request and limit are 384Mi. An empty object removes these defaults."
                     x-kubernetes-preserve-unknown-fields: true
                     type: object
                   runtimeClassName:
@@ -1589,7 +1616,7 @@ spec:
                 properties:
                   commitRetry:
                     default: 30s
-                    description: How long a worker retries a commit outside a transaction. HAMSTRING calls it commit_retry_timeout_seconds.
+                    description: "How long a monitoring stage retries its commit after transient errors of the coordinator, but at least for a second. HAMSTRING calls it commit_retry_timeout_seconds."
                     maxLength: 24
                     minLength: 2
                     type: string

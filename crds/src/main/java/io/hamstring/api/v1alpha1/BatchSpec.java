@@ -18,7 +18,9 @@ public class BatchSpec extends ApiObject {
   @Max(100000)
   public Integer size;
 
-  @JsonPropertyDescription("How long a batch that is not full waits for more records.")
+  @JsonPropertyDescription(
+      "How long a batch that is not full waits for more records. With groupCommit, the "
+          + "value 50ms makes no batch wait; any other value does.")
   @Default("50ms")
   @ValidationRule("duration from 0s to 1h")
   public String timeout;
@@ -49,7 +51,9 @@ public class BatchSpec extends ApiObject {
     @Max(100000)
     public Integer size;
 
-    @JsonPropertyDescription("How long a batch that is not full waits for more records.")
+    @JsonPropertyDescription(
+        "How long a batch that is not full waits for more records. With groupCommit, the "
+            + "value 50ms makes no batch wait; any other value does.")
     @ValidationRule("duration from 0s to 1h")
     public String timeout;
   }

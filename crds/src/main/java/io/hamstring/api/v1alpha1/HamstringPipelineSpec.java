@@ -144,8 +144,8 @@ public class HamstringPipelineSpec extends ApiObject {
     public String outputSilence;
 
     @JsonPropertyDescription(
-        "How long the lag may grow while transactions are aborted before the condition "
-            + "AbortsWhileLagGrows becomes true.")
+        "Period in which aborted transactions and the growth of the lag are counted for the "
+            + "condition AbortsWhileLagGrows.")
     @ValidationRule("duration from 10s to 24h")
     @Default("5m")
     public String lagGrowthWindow;
@@ -216,7 +216,8 @@ public class HamstringPipelineSpec extends ApiObject {
     public String message;
 
     @JsonPropertyDescription(
-        "How long a worker retries a commit outside a transaction. HAMSTRING calls it "
+        "How long a monitoring stage retries its commit after transient errors of the "
+            + "coordinator, but at least for a second. HAMSTRING calls it "
             + "commit_retry_timeout_seconds.")
     @ValidationRule("duration from 0s to 1h")
     @Default("30s")

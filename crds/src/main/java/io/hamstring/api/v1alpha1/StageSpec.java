@@ -184,7 +184,8 @@ public class StageSpec extends ApiObject {
     @JsonPropertyDescription(
         "Container that processes batches in any language. It runs beside the worker, which "
             + "sends it each batch over HTTP. The format is that of a container in a Pod; only "
-            + "image is required.")
+            + "image is required. On Kubernetes 1.29 or newer, set restartPolicy to Always: the "
+            + "container then stops only after the worker has finished its last batch.")
     public JsonNode container;
   }
 
@@ -198,6 +199,24 @@ public class StageSpec extends ApiObject {
     @Min(1)
     @Max(1000)
     public Integer maxAttempts;
+
+    @JsonPropertyDescription(
+        "Delay after the first failed attempt. It doubles after each further one.")
+    @ValidationRule("duration from 1ms to 1h")
+    @Default("100ms")
+    public String retryDelay;
+
+    @JsonPropertyDescription("Delay at which retryDelay stops doubling.")
+    @ValidationRule("duration from 1ms to 1h")
+    @Default("5s")
+    public String maxRetryDelay;
+
+    @JsonPropertyDescription(
+        "How long a worker keeps trying a failing record while no other record succeeds, as in "
+            + "the outage of a database. With 0s, it gives up after maxAttempts.")
+    @ValidationRule("duration from 0s to 24h")
+    @Default("2m")
+    public String outageTolerance;
 
     @JsonPropertyDescription(
         "Topic for records that failed maxAttempts times. The stage then continues with the "

@@ -31,7 +31,8 @@ public class WorkerTemplate extends ApiObject {
 
   @JsonPropertyDescription(
       "CPU and memory of the worker container, as in a Pod: {requests: {cpu, memory}, "
-          + "limits: {memory}}.")
+          + "limits: {memory}}. If it does not name cpu, the request is 100m. If it does not name "
+          + "memory, request and limit are 384Mi. An empty object removes these defaults.")
   public JsonNode resources;
 
   @JsonPropertyDescription(

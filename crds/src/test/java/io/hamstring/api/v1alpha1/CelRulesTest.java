@@ -47,6 +47,8 @@ class CelRulesTest {
       timeouts/transaction              | 15m1ms                                     | use a number and a unit from 1s to 15m
       timeouts/transactionApi           | 99ms                                       | use a number and a unit from 100ms to 15m
       timeouts/shutdown                 | 1h1s                                       | use a number and a unit from 1s to 1h
+      stages/onPoison/retryDelay        | 0s                                         | use a number and a unit from 1ms to 1h
+      stages/onPoison/outageTolerance   | 25h                                        | use a number and a unit from 0s to 24h
       batch/timeout                     | 2h                                         | use a number and a unit from 0s to 1h
       batch/groupCommit/maxDelay        | 2m                                         | use a number and a unit from 0s to 1m
       alerts/outputSilence              | 1s                                         | use a number and a unit from 10s to 24h

@@ -138,6 +138,7 @@ public final class HamstringConfigConverter {
     var topics = environment.at("kafka_topics");
     var given = kafka.putObject("topics");
     given.put("create", true).put("partitions", partitions(topics));
+    growth(topics.at("auto_expand_partitions"));
     int replicas = topics.at("replication_factor").number().orElse(Math.max(1, brokers.size()));
     given.put("replicationFactor", Math.min(replicas, Math.max(1, brokers.size())));
     topics
@@ -149,6 +150,24 @@ public final class HamstringConfigConverter {
               var texts = given.putObject("config");
               config.properties().forEach(e -> texts.put(e.getKey(), e.getValue().asText()));
             });
+  }
+
+  /**
+   * HAMSTRING ships this setting turned on, so it is no consent to change other people's topics.
+   */
+  private void growth(ConfigNode expands) {
+    var path = "environment.kafka_topics.auto_expand_partitions";
+    if (!expands.flag(true)) {
+      result.decision(
+          path
+              + ": is false, but the operator adds missing partitions to the topics between stages;"
+              + " to prevent that, set spec.kafka.topics.create to false");
+    } else if (expands.raw().isPresent()) {
+      result.detail(
+          path
+              + ": applies only to the topics between stages; for existing inputs and outputs, set"
+              + " spec.kafka.topics.growExisting");
+    }
   }
 
   private static int partitions(ConfigNode topics) {

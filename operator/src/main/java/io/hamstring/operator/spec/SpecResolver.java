@@ -28,8 +28,10 @@ import io.hamstring.contract.settings.WorkerSettings.Timeouts;
 import io.hamstring.operator.spec.Pipeline.AlertSettings;
 import io.hamstring.operator.spec.Pipeline.FencingSettings;
 import io.hamstring.operator.spec.StageGraph.Node;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeSet;
@@ -206,10 +208,7 @@ public final class SpecResolver {
                 graph.outputsOf(node),
                 stage.processor == null ? null : stage.processor.className,
                 stage.concurrency,
-                new OnPoison(
-                    stage.onPoison.maxAttempts,
-                    stage.onPoison.deadLetterTopic,
-                    OnPoison.Then.valueOf(stage.onPoison.then.name())),
+                onPoison(stage.onPoison),
                 config.settings(),
                 stage.standby > 0),
             kafka,
@@ -226,6 +225,16 @@ public final class SpecResolver {
         "",
         config.files(),
         PipelineStage.Rollout.FREE);
+  }
+
+  private static OnPoison onPoison(StageSpec.PoisonSpec poison) {
+    var delay = parse(poison.retryDelay);
+    var maxDelay = Collections.max(List.of(delay, parse(poison.maxRetryDelay)));
+    return new OnPoison(
+        poison.maxAttempts,
+        poison.deadLetterTopic,
+        OnPoison.Then.valueOf(poison.then.name()),
+        new OnPoison.Retry(delay, maxDelay, parse(poison.outageTolerance)));
   }
 
   /** Null if the stage writes no monitoring rows. */

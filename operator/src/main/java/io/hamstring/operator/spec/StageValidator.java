@@ -40,6 +40,7 @@ record StageValidator(StageGraph graph, ProblemCollector problems) {
       ProblemCollector problems) {
     var check = new StageValidator(graph, problems);
     check.settingsWithoutEffect(spec);
+    new UnusedKafkaFields(problems).warn(spec.kafka);
     graph.nodes().forEach(check::inputs);
     graph.nodes().forEach(check::outputs);
     check.monitoring();

@@ -245,6 +245,37 @@ class HamstringConfigConverterTest {
         .hasMessageContaining("pipeline.data_analysis has no detector that can be converted");
   }
 
+  @Test
+  void partitionsOfExistingTopicsNeedADecisionIfHamstringKeepsThem() throws IOException {
+    var document = shipped();
+    var expanding = HamstringConfigConverter.convert(document, "n", "p");
+    document.withObject("/environment/kafka_topics").put("auto_expand_partitions", false);
+    var keeping = HamstringConfigConverter.convert(document, "n", "p");
+
+    assertThat(expanding.resource().at("/spec/kafka/topics").has("growExisting")).isFalse();
+    assertThat(expanding.details()).anyMatch(line -> line.contains("growExisting"));
+    assertThat(keeping.decisions()).anyMatch(line -> line.contains("auto_expand_partitions"));
+  }
+
+  @Test
+  void commitRetryAndBatchTimeoutReachTheWorkers() throws IOException {
+    var document = shipped();
+    document.withObject("/environment/kafka_consumer").put("commit_retry_timeout_seconds", 7);
+    document.withObject("/environment/kafka_transaction_batch").put("timeout_ms", 900);
+
+    var spec = HamstringConfigConverter.convert(document, "n", "p").resource().get("spec");
+
+    var settings =
+        SpecResolver.resolve(spec, TestSpecs.IDENTITY)
+            .pipeline()
+            .orElseThrow()
+            .stages()
+            .get(0)
+            .settings();
+    assertThat(settings.timeouts().commitRetry()).hasSeconds(7);
+    assertThat(settings.batch().global().timeout()).hasMillis(900);
+  }
+
   private static List<String> problems(ConversionResult converted) {
     return SpecResolver.resolve(converted.resource().get("spec"), TestSpecs.IDENTITY).problems();
   }

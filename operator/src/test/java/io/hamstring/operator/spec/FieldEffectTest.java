@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -43,6 +44,23 @@ class FieldEffectTest {
         .as("different results of spec%s", field)
         .isGreaterThan(1)
         .isEqualTo(effects.size());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          /kafka/topics         | {create: false, growExisting: true}           | topics.growExisting
+          /kafka/topics         | {create: false, config: {retention.ms: 1}}    | topics.config
+          /kafka/authentication | {type: oauthbearer, tokenFile: /a, scope: b}  | authentication.scope
+          /kafka/admin/authentication | {type: oauthbearer, tokenFile: /a, username: b} | username
+          """)
+  void fieldThatAnotherOneTurnsOffCausesAWarning(String pointer, String value, String field) {
+    assertThat(TestSpecs.with(pointer, value).warnings())
+        .singleElement()
+        .asString()
+        .contains(field + ": has no effect");
   }
 
   /** The workers' settings count only as far as they are in the Kubernetes objects. */

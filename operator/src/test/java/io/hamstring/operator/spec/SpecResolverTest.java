@@ -192,6 +192,22 @@ class SpecResolverTest {
   }
 
   @Test
+  void retryDelayAboveItsMaximumStaysConstant() {
+    var stages =
+        TestSpecs.with("/stages/0/onPoison", "{retryDelay: 1m, outageTolerance: 0s}")
+            .pipeline()
+            .orElseThrow()
+            .stages();
+
+    assertThat(stages)
+        .extracting(stage -> stage.settings().stage().onPoison().retry())
+        .startsWith(
+            new WorkerSettings.OnPoison.Retry(
+                Duration.ofMinutes(1), Duration.ofMinutes(1), Duration.ZERO),
+            WorkerSettings.OnPoison.Retry.DEFAULT);
+  }
+
+  @Test
   void replicaPolicyFollowsTheSpec() {
     assertThat(workers("/stages/4/replicas", "3")).isEqualTo(new ReplicaPolicy.Fixed(3));
     assertThat(workers("/stages/4/autoscaling", "{maxReplicas: 6}"))
