@@ -43,6 +43,7 @@ public record PipelineView(
       String stage, String type, String message, Instant since, boolean stopsStage) {}
 
   /**
+   * @param deadLetterTopic null if the stage has none
    * @param missingTopics input and output topics that are missing or not usable
    * @param history from the oldest sample to the latest poll
    */
@@ -51,6 +52,7 @@ public record PipelineView(
       String type,
       List<String> inputs,
       List<String> outputs,
+      String deadLetterTopic,
       List<String> missingTopics,
       int wanted,
       int ready,

@@ -151,6 +151,7 @@ public record PipelineViews(
         stage.type().name().toLowerCase(Locale.ROOT),
         stage.inputTopics(),
         stage.outputTopics(),
+        stage.settings().stage().onPoison().deadLetterTopic(),
         latest.map(seen -> List.copyOf(seen.topicProblems().keySet())).orElse(List.of()),
         workers.wanted(),
         workers.ready(),

@@ -102,6 +102,43 @@ final class ExamplePipelines implements StatusPageServer.Source {
     return this;
   }
 
+  /** A pipeline with branches, a shortcut, a loop and a shared dead-letter topic. */
+  void branched(String name) {
+    var stages =
+        List.of(
+            stage(
+                "enrich",
+                List.of("orders", "orders-retry"),
+                List.of("small", "large-orders", "audit-log")),
+            stage("check", List.of("small"), List.of("checked", "orders-retry")),
+            stage(
+                "count",
+                List.of("checked", "orders", "customers"),
+                List.of("order-counts", "audit-log")));
+    var problems = List.of(problem("enrich", "ProcessorUnavailable", "", 5, false));
+    views.put(
+        new PipelineKey("security", name),
+        new PipelineView("security", name, Health.DEGRADED, 0L, 3, 3, problems, stages, List.of()));
+  }
+
+  private Stage stage(String name, List<String> inputs, List<String> outputs) {
+    var partition = new Partition(inputs.get(0), 0, 90_112L, name, now, null, null);
+    return new Stage(
+        name,
+        "custom",
+        inputs,
+        outputs,
+        "orders-dead",
+        List.of(),
+        1,
+        1,
+        0L,
+        history(0, 0),
+        List.of(new Worker(name, WorkerState.ACTIVE, 0)),
+        List.of(partition),
+        List.of());
+  }
+
   private static String topic(int stage) {
     return stage == 0
         ? "hamstring_input-dns"
@@ -123,6 +160,7 @@ final class ExamplePipelines implements StatusPageServer.Source {
         name.substring(name.indexOf('-') + 1),
         List.of(topic(index)),
         List.of(topic(index + 1)),
+        null,
         problem.filter(one -> one.type().equals("TopicMissing")).isPresent()
             ? List.of(topic(index))
             : List.of(),

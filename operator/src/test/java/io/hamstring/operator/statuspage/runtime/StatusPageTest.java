@@ -173,6 +173,53 @@ class StatusPageTest {
   }
 
   @Test
+  void deadLetterTopicIsDrawn() throws Exception {
+    pipelines.branched("orders");
+
+    open("security/orders", "Processor unavailable");
+    takeScreenshots("branched");
+
+    assertThat(browser.accessibleNames()).containsOnlyOnce("image Dead-letter topic orders-dead");
+    assertThat(browser.errors()).isEmpty();
+  }
+
+  @Test
+  void stageWithAProblemKeepsItsRate() throws Exception {
+    pipelines.branched("rates");
+
+    open("security/rates", "rates");
+    awaitText("Processor unavailable");
+
+    assertThat(browser.evaluate("document.querySelector('.card.warn').innerText"))
+        .contains("Processor unavailable", "1.2K/s");
+  }
+
+  @Test
+  void noEdgeCrossesALabel() throws Exception {
+    pipelines.branched("edges");
+    open("security/edges", "edges");
+    awaitText("Processor unavailable");
+
+    var crossed =
+        browser.evaluate(
+            """
+            {
+              const points = [...document.querySelectorAll('.edge')].flatMap((edge) =>
+                Array.from({ length: edge.getTotalLength() }, (_, at) =>
+                  edge.getPointAtLength(at).matrixTransform(edge.getScreenCTM())));
+              const crossed = [...document.querySelectorAll('.topic span, .card')].filter((label) => {
+                const box = label.getBoundingClientRect();
+                return label.textContent && points.some(({ x, y }) =>
+                  x > box.left + 3 && x < box.right - 3 && y > box.top && y < box.bottom);
+              });
+              points.length ? crossed.map((label) => label.textContent).join() : 'no edges';
+            }
+            """);
+
+    assertThat(crossed).isEmpty();
+  }
+
+  @Test
   void keyboardIsEnough() throws Exception {
     pipelines.healthy("dns");
     open("", "1 pipeline, no problems");
