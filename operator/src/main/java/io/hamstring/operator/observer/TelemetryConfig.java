@@ -34,8 +34,7 @@ public record TelemetryConfig(Duration pollInterval, TimeScale timeScale) {
   // transaction.abort.timed.out.transaction.cleanup.interval.ms plus the time for a rebalance.
   private static final Duration ABORT_DELAY = Duration.ofSeconds(20);
 
-  private static final Set<StageType> STATEFUL =
-      Set.of(StageType.INSPECTOR, StageType.DETECTOR, StageType.ALERTER);
+  private static final Set<StageType> STATEFUL = Set.of(StageType.DETECTOR, StageType.ALERTER);
 
   public static PipelineKey keyOf(Pipeline pipeline) {
     return new PipelineKey(pipeline.namespace(), pipeline.name());

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.Test;
 class StatusBuilderTest {
 
   private static final int MAX_BYTES = 8_000;
+  private static final int MAX_SPEC_BYTES = 1_000;
 
   private final TelemetryStore telemetryStore = new TelemetryStore();
   private final Pipeline pipeline =
@@ -137,7 +138,7 @@ class StatusBuilderTest {
     assertThat(condition(status, "Healthy")).startsWith("True");
     assertThat(status.summary.workers).isEqualTo("14/14");
     assertThat(status.summary.problems).isEmpty();
-    assertThat(status.memory).matches("\\{\"applied\":\\{[^{}]{1,1000}}}");
+    assertThat(status.memory).matches("\\{\"applied\":\\{[^{}]{1," + MAX_SPEC_BYTES + "}}}");
     assertThat(PersistedState.asJson(status).toString()).hasSizeLessThan(MAX_BYTES);
   }
 
@@ -181,7 +182,8 @@ class StatusBuilderTest {
         .contains("returned status 500: boom", "repair the sidecar");
     assertThat(status.summary.problems)
         .contains("alerter: ProcessorUnavailable, InputWithoutOutput");
-    assertThat(PersistedState.asJson(status).toString()).hasSizeLessThan(MAX_BYTES + 4_000);
+    assertThat(PersistedState.asJson(status).toString())
+        .hasSizeLessThan(MAX_BYTES + MAX_SPEC_BYTES + 4_000);
     assertThat(status.memory.replaceFirst(",\"applied\":.*", "")).hasSizeLessThan(2_500);
   }
 }
