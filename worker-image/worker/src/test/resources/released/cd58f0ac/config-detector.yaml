@@ -1,0 +1,49 @@
+environment:
+  kafka_bootstrap_servers: "kafka-bootstrap:9092"
+  kafka_consumer:
+    group_protocol: "consumer"
+    auto_offset_reset: "earliest"
+    max_poll_interval_ms: 300000
+    session_timeout_ms: 45000
+    commit_retry_timeout_seconds: 30
+    config: {}
+  kafka_producer:
+    transaction_timeout_ms: 30000
+    transaction_api_timeout_seconds: 15
+    message_timeout_ms: 20000
+    config: {}
+  kafka_transaction_batch:
+    size: 50
+    timeout_ms: 50
+    stages:
+      detector:
+        size: 10
+    topics: {}
+    group_commit:
+      enabled: true
+      max_records: 150000
+      max_bytes: 16777216
+      max_delay_ms: 100
+pipeline:
+  namespace: "security"
+  name: "dns"
+  shutdown: "30s"
+  audit:
+    record_ids: false
+  stage:
+    name: "dga-detector"
+    type: "detector"
+    topic_name: "RF-dga_detector"
+    group: "hamstring_security_dns_dga-detector"
+    inputs:
+    - "pipeline-inspector_to_detector-RF-dga_detector"
+    outputs:
+    - topic: "pipeline-detector_to_alerter-generic"
+      to: "alerter"
+    concurrency: 1
+    on_poison:
+      max_attempts: 3
+      then: "stop"
+    config:
+      detectorClassName: "DGADetector"
+      threshold: 0.5

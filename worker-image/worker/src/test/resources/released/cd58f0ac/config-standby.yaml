@@ -1,0 +1,46 @@
+environment:
+  kafka_bootstrap_servers: "kafka-bootstrap:9092"
+  kafka_consumer:
+    group_protocol: "consumer"
+    auto_offset_reset: "earliest"
+    max_poll_interval_ms: 300000
+    session_timeout_ms: 45000
+    commit_retry_timeout_seconds: 30
+    config: {}
+  kafka_producer:
+    transaction_timeout_ms: 30000
+    transaction_api_timeout_seconds: 15
+    message_timeout_ms: 20000
+    config: {}
+  kafka_transaction_batch:
+    size: 50
+    timeout_ms: 50
+    stages: {}
+    topics: {}
+    group_commit:
+      enabled: true
+      max_records: 150000
+      max_bytes: 16777216
+      max_delay_ms: 100
+pipeline:
+  namespace: "default"
+  name: "warm"
+  shutdown: "30s"
+  audit:
+    record_ids: false
+  stage:
+    name: "collector"
+    type: "collector"
+    topic_name: "collector"
+    group: "hamstring_default_warm_collector"
+    inputs:
+    - "pipeline-logserver_to_collector"
+    outputs:
+    - topic: "pipeline-batch_sender_to_prefilter"
+      to: "custom"
+    concurrency: 1
+    on_poison:
+      max_attempts: 3
+      then: "stop"
+    config: {}
+    starts_warm: true
