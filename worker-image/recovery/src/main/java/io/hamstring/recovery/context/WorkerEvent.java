@@ -12,6 +12,22 @@ public sealed interface WorkerEvent {
 
   record RecoveryStarted(OngoingRecovery recovery) implements WorkerEvent {}
 
+  /**
+   * A record could not be processed.
+   *
+   * @param reaction what the worker does about it
+   * @param thrown null if nothing was thrown
+   * @param omitted number of failures since the previous event that have none of their own
+   */
+  record RecordFailed(
+      Partition partition,
+      long offset,
+      String reaction,
+      String reason,
+      Throwable thrown,
+      long omitted)
+      implements WorkerEvent {}
+
   record OffsetJumped(OffsetJump jump) implements WorkerEvent {}
 
   record StateLost(StateReport.Loss loss) implements WorkerEvent {}

@@ -3,8 +3,6 @@ package io.hamstring.recovery.loop;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.recovery.client.UnreadableRecords;
-import io.hamstring.recovery.commit.AuditTrail;
-import io.hamstring.recovery.commit.ProcessedBatch;
 import io.hamstring.recovery.commit.TransactionBuilder;
 import io.hamstring.recovery.context.LoopContext;
 import io.hamstring.recovery.context.LoopMetrics;
@@ -14,10 +12,10 @@ import io.hamstring.recovery.partition.AssignedPartitions;
 import io.hamstring.recovery.partition.InFlightBatch;
 import io.hamstring.recovery.partition.PartitionState;
 import io.hamstring.recovery.plan.OngoingRecovery;
-import io.hamstring.recovery.poison.PoisonRecordHandler;
+import io.hamstring.recovery.poison.BatchResultHandler;
 import io.hamstring.recovery.state.StateManager;
+import io.hamstring.stage.PartialResult;
 import io.hamstring.stage.ProcessorUnavailableException;
-import io.hamstring.stage.Result;
 import io.hamstring.stage.StageProcessor;
 import io.hamstring.stage.StateLimitException;
 import java.time.Duration;
@@ -27,6 +25,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeoutException;
 
 /** Runs the stage's processor on batches and handles the results. Used by the loop thread only. */
 final class BatchExecutor implements RunningBatches {
@@ -38,10 +37,10 @@ final class BatchExecutor implements RunningBatches {
   private final LoopContext context;
   private final AssignedPartitions partitions;
   private final TransactionBuilder transactions;
-  private final AuditTrail auditTrail;
+
   private final LoopMetrics metrics;
   private final RecoveryTracker recoveryTracker;
-  private final PoisonRecordHandler poisonRecordHandler;
+  private final BatchResultHandler results;
   private final StateManager stateManager;
   private final int concurrency;
 
@@ -64,20 +63,19 @@ final class BatchExecutor implements RunningBatches {
       LoopContext context,
       AssignedPartitions partitions,
       TransactionBuilder transactions,
-      AuditTrail auditTrail,
       LoopMetrics metrics,
       RecoveryTracker recoveryTracker,
-      PoisonRecordHandler poisonRecordHandler,
+      BatchResultHandler results,
       StateManager stateManager) {
     this.processor = processor;
     this.stateManager = stateManager;
     this.context = context;
     this.partitions = partitions;
     this.transactions = transactions;
-    this.auditTrail = auditTrail;
+
     this.metrics = metrics;
     this.recoveryTracker = recoveryTracker;
-    this.poisonRecordHandler = poisonRecordHandler;
+    this.results = results;
     this.concurrency = settings.stage().concurrency();
     this.deadline = settings.timeouts().maxPollInterval();
   }
@@ -126,9 +124,7 @@ final class BatchExecutor implements RunningBatches {
   private void startBatch(PartitionState partitionState) {
     var inFlightBatch = partitionState.runningBatch();
     var stageState = stateManager.stateForBatch(partitionState);
-    var giveUpReason = poisonRecordHandler.giveUpReason(partitionState, inFlightBatch);
-    if (giveUpReason.isPresent()) {
-      giveUpFirstRecord(partitionState, giveUpReason.get());
+    if (results.giveUpIfProven(partitionState)) {
       return;
     }
     var runningBatch = new RunningBatch();
@@ -146,11 +142,11 @@ final class BatchExecutor implements RunningBatches {
   }
 
   /**
-   * Either the result or the failure is null.
+   * The result is null if the stage threw without saying which record failed.
    *
    * @param processorReady whether the stage's processor could process other batches
    */
-  private record Outcome(Result<?> result, Throwable failure, boolean processorReady) {}
+  private record Outcome(PartialResult<?> partial, Throwable failure, boolean processorReady) {}
 
   private Outcome process(InFlightBatch inFlightBatch, Object stageState) {
     if (inFlightBatch.firstRecord() instanceof UnreadableRecords unreadable) {
@@ -158,9 +154,10 @@ final class BatchExecutor implements RunningBatches {
       return new Outcome(null, new IllegalStateException(unreadable.reason()), true);
     }
     try {
-      var result =
-          Objects.requireNonNull(processor.process(inFlightBatch.batch(), stageState), "result");
-      return new Outcome(result, null, true);
+      var partial = processor.processUntilFailure(inFlightBatch.batch(), stageState);
+      Objects.requireNonNull(partial.result(), "result");
+      boolean isUnavailable = partial.failure() instanceof ProcessorUnavailableException;
+      return new Outcome(partial, partial.failure(), !isUnavailable || isProcessorReady());
     } catch (ProcessorUnavailableException unavailable) {
       return new Outcome(null, unavailable, isProcessorReady());
     } catch (Exception | LinkageError | StackOverflowError | AssertionError failure) {
@@ -224,6 +221,11 @@ final class BatchExecutor implements RunningBatches {
     }
     var partitionState = found.get();
     metrics.recordBatch(now - inFlightBatch.createdAt(), now);
+    boolean knowsFailedRecord =
+        outcome.partial != null && outcome.failure != null && !runningBatch.interrupted;
+    if (knowsFailedRecord && !keepOnlyFailedRecord(partitionState, outcome.partial, now)) {
+      return false;
+    }
     if (outcome.failure instanceof StateLimitException) {
       partitionState.requeueRunningBatch();
       stateManager.limitReached(partitionState);
@@ -241,16 +243,36 @@ final class BatchExecutor implements RunningBatches {
     postponed.remove(partitionState);
     endOutageIfNothingWaits();
     if (runningBatch.interrupted) {
-      failed(
+      results.failed(
           partitionState,
-          "java.util.concurrent.TimeoutException: the batch took longer than " + deadline,
-          now);
+          new TimeoutException("the batch took longer than " + deadline)
+              .initCause(outcome.failure));
     } else if (outcome.failure != null) {
-      failed(partitionState, outcome.failure.toString(), now);
+      results.failed(partitionState, outcome.failure);
     } else {
-      succeeded(partitionState, outcome.result);
+      results.succeeded(partitionState, outcome.partial.result());
     }
     return false;
+  }
+
+  /**
+   * Accepts the records before the one that failed, which becomes the running batch. Returns false
+   * if the partition has to stop at one of the earlier records.
+   */
+  private boolean keepOnlyFailedRecord(
+      PartitionState partitionState, PartialResult<?> partial, long now) {
+    if (partial.records() == 0) {
+      partitionState.shortenRunningBatch(1);
+      return true;
+    }
+    var failed = partitionState.runningBatch().batch().records().get(partial.records());
+    partitionState.shortenRunningBatch(partial.records());
+    results.succeeded(partitionState, partial.result());
+    if (!partitionState.continuesWith(failed)) {
+      return false;
+    }
+    partitionState.takeBatch(1, now);
+    return true;
   }
 
   private void reportOutage(String reason) {
@@ -275,46 +297,6 @@ final class BatchExecutor implements RunningBatches {
       processorOutage = null;
       recoveryTracker.recoveryEnded(report);
     }
-  }
-
-  private void succeeded(PartitionState partitionState, Result<?> result) {
-    var inFlightBatch = partitionState.runningBatch();
-    if (result.rejectedRecords().isEmpty() || inFlightBatch.isReplay()) {
-      commit(partitionState, result);
-    } else if (poisonRecordHandler.canGiveUp() || inFlightBatch.batch().size() == 1) {
-      poisonRecordHandler.giveUp(partitionState, result);
-    } else {
-      partitionState.batchBisection.processSingleRecords();
-      partitionState.requeueRunningBatch();
-    }
-  }
-
-  private void commit(PartitionState partitionState, Result<?> result) {
-    var inFlightBatch = partitionState.runningBatch();
-    partitionState.batchBisection.succeeded(inFlightBatch.batch().size());
-    var auditRecords = auditTrail.auditRecords(result.recordsWithoutOutput());
-    var processedBatch = new ProcessedBatch(inFlightBatch, result, auditRecords, false);
-    transactions.add(partitionState, processedBatch);
-  }
-
-  private void failed(PartitionState partitionState, String reason, long now) {
-    var inFlightBatch = partitionState.runningBatch();
-    boolean isPoison = partitionState.batchBisection.failed(inFlightBatch.batch().size(), now);
-    if (!isPoison) {
-      partitionState.requeueRunningBatch();
-    } else if (inFlightBatch.isReplay()) {
-      // A replayed record that fails is skipped, because its output is not written anyway.
-      commit(partitionState, new Result.Builder().build(partitionState.stageState()));
-    } else {
-      giveUpFirstRecord(partitionState, reason);
-    }
-  }
-
-  private void giveUpFirstRecord(PartitionState partitionState, String reason) {
-    var record = partitionState.runningBatch().firstRecord();
-    poisonRecordHandler.giveUp(
-        partitionState,
-        new Result.Builder().reject(record, reason).build(partitionState.stageState()));
   }
 
   private static final class RunningBatch {

@@ -30,12 +30,16 @@ import io.hamstring.recovery.partition.StartOffsetResolver;
 import io.hamstring.recovery.plan.OpenClients;
 import io.hamstring.recovery.plan.RecoveryEvent;
 import io.hamstring.recovery.plan.RecoveryState;
+import io.hamstring.recovery.poison.BatchResultHandler;
+import io.hamstring.recovery.poison.FailureLog;
+import io.hamstring.recovery.poison.OutageDetector;
 import io.hamstring.recovery.poison.PoisonRecordHandler;
 import io.hamstring.recovery.state.ChangelogAbortHandler;
 import io.hamstring.recovery.state.StateManager;
 import io.hamstring.stage.StageProcessor;
 import java.time.Duration;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Reads, processes and writes records exactly once, and recovers from failures. The thread that
@@ -86,6 +90,7 @@ public final class ProcessingLoop implements Runnable {
   private boolean checkingConnection;
   private long nextConnectionCheckAt;
   private volatile long lastIterationAt;
+  private volatile boolean failed;
 
   /**
    * Creates a loop. No client is opened before {@link #run}.
@@ -128,6 +133,10 @@ public final class ProcessingLoop implements Runnable {
     this.recoveryTracker =
         new RecoveryTracker(!settings.stage().startsAsStandby(), context, loopMetrics, this.events);
     this.consumerHolder = new ConsumerHolder(clientFactory, incarnation, context, recoveryTracker);
+    var failureLog = new FailureLog(context, events);
+    var outageDetector =
+        new OutageDetector(
+            settings.stage(), processor.isNonBlocking(), context, assignedPartitions);
     this.poisonRecordHandler =
         new PoisonRecordHandler(
             settings,
@@ -136,7 +145,8 @@ public final class ProcessingLoop implements Runnable {
             assignedPartitions,
             transactionBuilder,
             auditTrail,
-            loopMetrics);
+            loopMetrics,
+            failureLog);
     this.committer =
         new Committer(
             timeouts,
@@ -172,10 +182,15 @@ public final class ProcessingLoop implements Runnable {
             context,
             assignedPartitions,
             transactionBuilder,
-            auditTrail,
             loopMetrics,
             recoveryTracker,
-            poisonRecordHandler,
+            new BatchResultHandler(
+                context,
+                transactionBuilder,
+                auditTrail,
+                poisonRecordHandler,
+                outageDetector,
+                failureLog),
             stateManager);
     var work = new UncommittedWork(batchExecutor, transactionBuilder, assignedPartitions);
     this.roleController =
@@ -197,7 +212,10 @@ public final class ProcessingLoop implements Runnable {
             roleController,
             backpressure,
             stateManager,
-            clientFactory::writeProblems);
+            () ->
+                Stream.concat(
+                        clientFactory.writeProblems().stream(), outageDetector.problem().stream())
+                    .toList());
     this.reportedRole = roleController.role();
     this.nextConnectionCheckAt = context.nanos();
     this.lastIterationAt = context.nanos();
@@ -206,7 +224,7 @@ public final class ProcessingLoop implements Runnable {
 
   /** Whether the loop is running, also during an outage of Kafka. */
   public boolean isLive() {
-    return context.nanos() - lastIterationAt < LIVENESS_TIMEOUT.toNanos();
+    return !failed && context.nanos() - lastIterationAt < LIVENESS_TIMEOUT.toNanos();
   }
 
   /** Whether the worker left its group for good because a batch did not end. */
@@ -223,6 +241,31 @@ public final class ProcessingLoop implements Runnable {
     shutdownController.requestStop();
     // Starts the next iteration at once.
     context.post(() -> {});
+  }
+
+  /**
+   * Ends {@link #run} without committing, after an error on any thread. The worker is no longer
+   * live.
+   */
+  public void fail() {
+    failed = true;
+    shutdownController.requestAbandon();
+    context.post(() -> {});
+  }
+
+  /**
+   * Leaves the group and closes the clients, whatever step was running. For the loop thread, after
+   * {@link #fail} and the end of {@link #run}.
+   */
+  public void closeAfterFailure() {
+    shutdownController.update(context.moment());
+    recoveryTracker.handle(new RecoveryEvent.Stopping(context.moment()));
+    long deadline = context.nanos() + LIVENESS_TIMEOUT.toNanos();
+    while (!isStopped() && context.nanos() - deadline < 0) {
+      recoveryRunner.runSteps(rebalanceHandler);
+      context.awaitEvent(BUSY_POLL).ifPresent(Runnable::run);
+    }
+    publish();
   }
 
   /** Assigns a role to the worker. Returns at once; assigning the same role again has no effect. */
@@ -242,7 +285,7 @@ public final class ProcessingLoop implements Runnable {
   public void run() {
     start();
     try {
-      while (!isStopped()) {
+      while (!isStopped() && !failed) {
         runOnce();
       }
     } finally {

@@ -17,6 +17,7 @@ public final class ShutdownController {
   private final RecoveryTracker recoveryTracker;
   private final RecoveryRunner recoveryRunner;
   private volatile boolean stopRequested;
+  private volatile boolean abandonRequested;
   private boolean stopping;
   private boolean batchAbandoned;
   private long leaveDeadline;
@@ -36,6 +37,13 @@ public final class ShutdownController {
     stopRequested = true;
   }
 
+  /**
+   * Stops without committing, so that the next owner sees a crash. Safe to call from any thread.
+   */
+  public void requestAbandon() {
+    abandonRequested = true;
+  }
+
   /** Whether the worker is stopping, so that no new batches start. */
   public boolean isStopping() {
     return stopping;
@@ -49,7 +57,8 @@ public final class ShutdownController {
   /** Starts the plan for stopping when it is time. */
   public void update(Moment moment) {
     long now = moment.nanos();
-    if (work.batches().nanosOverdue(now) > leaveTimeout.toNanos() && !batchAbandoned) {
+    if ((abandonRequested || work.batches().nanosOverdue(now) > leaveTimeout.toNanos())
+        && !batchAbandoned) {
       batchAbandoned = true;
       stopping = true;
       leaveDeadline = now;

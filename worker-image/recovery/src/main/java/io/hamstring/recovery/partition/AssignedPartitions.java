@@ -83,7 +83,7 @@ public final class AssignedPartitions {
         batch.timeout(),
         allowsPartialBatches,
         processor::initialState,
-        () -> new BatchBisection(maxAttempts, firstBatchSize),
+        () -> new BatchBisection(maxAttempts, firstBatchSize, settings.stage().onPoison().retry()),
         () -> new CrashTracker(incarnation.instanceId(), maxAttempts));
   }
 

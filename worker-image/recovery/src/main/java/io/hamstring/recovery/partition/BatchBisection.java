@@ -1,5 +1,6 @@
 package io.hamstring.recovery.partition;
 
+import io.hamstring.contract.settings.WorkerSettings.OnPoison;
 import java.time.Duration;
 
 /**
@@ -13,10 +14,14 @@ public final class BatchBisection {
   /** Size of the first batch if batches do not have to be full; the seventh can have 64 records. */
   static final int FIRST_BATCH_SIZE = 1;
 
-  private static final Duration FIRST_BACK_OFF = Duration.ofMillis(100);
-  private static final Duration MAX_BACK_OFF = Duration.ofSeconds(5);
+  /** The delays between the attempts of a record that blocks its partition. */
+  private static final Duration FIRST_BLOCKED_DELAY = Duration.ofSeconds(5);
+
+  private static final Duration MAX_BLOCKED_DELAY = Duration.ofSeconds(30);
 
   private final int maxAttempts;
+  private final OnPoison.Retry retry;
+  private int blocks;
   private int maxSize;
   private int failures;
   private int singleRecordAttempts;
@@ -25,6 +30,11 @@ public final class BatchBisection {
   private boolean awaitsEachCommit;
 
   public BatchBisection(int maxAttempts, int firstSize) {
+    this(maxAttempts, firstSize, OnPoison.Retry.DEFAULT);
+  }
+
+  BatchBisection(int maxAttempts, int firstSize, OnPoison.Retry retry) {
+    this.retry = retry;
     this.maxAttempts = maxAttempts;
     this.maxSize = firstSize;
   }
@@ -42,7 +52,7 @@ public final class BatchBisection {
 
   /** Whether the latest batch failed or was postponed. */
   boolean isRetrying() {
-    return failures > 0;
+    return failures > 0 || blocks > 0;
   }
 
   /** How often the first record has failed on its own. */
@@ -54,6 +64,7 @@ public final class BatchBisection {
   public boolean failed(int size, long now) {
     postponed(now);
     if (size == 1) {
+      maxSize = 1;
       singleRecordAttempts++;
       return singleRecordAttempts >= maxAttempts;
     }
@@ -64,9 +75,35 @@ public final class BatchBisection {
   /** Something that the stage depends on is unavailable, so the same batch is tried again later. */
   public void postponed(long now) {
     failures++;
-    var delay = FIRST_BACK_OFF.multipliedBy(1L << Math.min(failures - 1, 10));
-    backOffUntil = now + (delay.compareTo(MAX_BACK_OFF) < 0 ? delay : MAX_BACK_OFF).toNanos();
+    backOffUntil = now + delayNanos(retry.delay(), retry.maxDelay(), failures);
     backingOff = true;
+  }
+
+  /** The first record blocks its partition, and is tried again slowly. */
+  void blocked(long now) {
+    blocks++;
+    maxSize = 1;
+    backOffUntil =
+        now
+            + Math.max(
+                delayNanos(FIRST_BLOCKED_DELAY, MAX_BLOCKED_DELAY, blocks),
+                delayNanos(retry.delay(), retry.maxDelay(), failures));
+    backingOff = true;
+  }
+
+  void unblocked() {
+    blocks = 0;
+    awaitsEachCommit = false;
+  }
+
+  /** Earlier records come first again. The failures were not theirs. */
+  void rewound() {
+    singleRecordAttempts = 0;
+    backingOff = false;
+  }
+
+  private static long delayNanos(Duration first, Duration max, int count) {
+    return (long) Math.min(first.toNanos() * Math.pow(2, count - 1), max.toNanos());
   }
 
   /** One record of the batch is a poison record, so the records are processed one by one. */

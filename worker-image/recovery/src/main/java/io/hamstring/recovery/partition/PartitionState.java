@@ -76,6 +76,9 @@ public final class PartitionState {
   /** Why this partition cannot continue, or null. */
   private PartitionWait wait;
 
+  /** The record that blocks this partition until a later attempt is committed, or null. */
+  private PartitionWait blockedAt;
+
   /** Whether the start is known, but not the stage's state at that offset. */
   private boolean awaitsState;
 
@@ -171,7 +174,10 @@ public final class PartitionState {
     if (wait != null) {
       return wait;
     }
-    return stateWait == null ? fetchRetry.waiting() : stateWait;
+    if (stateWait != null) {
+      return stateWait;
+    }
+    return blockedAt == null ? fetchRetry.waiting() : blockedAt;
   }
 
   public boolean isWaiting() {
@@ -184,6 +190,16 @@ public final class PartitionState {
     if (wait == null || wait.reason() != reason || wait.offset() != offset) {
       wait = new PartitionWait(reason, offset, detail, now);
     }
+  }
+
+  /** Reports that a record blocks this partition, and tries it again later. */
+  public void block(PartitionWait reason, long now) {
+    if (blockedAt == null
+        || blockedAt.offset() != reason.offset()
+        || blockedAt.cause() != reason.cause()) {
+      blockedAt = reason;
+    }
+    batchBisection.blocked(now);
   }
 
   public void stopWaiting() {
@@ -399,6 +415,30 @@ public final class PartitionState {
     }
   }
 
+  /** Puts all but the first {@code size} records of the running batch back into the queue. */
+  public void shortenRunningBatch(int size) {
+    var whole = runningBatch;
+    var records = whole.batch().records();
+    if (size < records.size()) {
+      long before = queue.bytes();
+      queue.putBack(records.subList(size, records.size()));
+      var last = records.get(size - 1);
+      runningBatch =
+          new InFlightBatch(
+              new Batch(partition, records.subList(0, size), whole.batch().topicId()),
+              epoch,
+              new Position(last.offset() + 1, last.leaderEpoch()),
+              whole.isReplay(),
+              whole.bytes() - (queue.bytes() - before),
+              whole.createdAt());
+    }
+  }
+
+  /** Whether the next batch would begin with this record. */
+  public boolean continuesWith(InputRecord record) {
+    return runningBatch == null && queue.peek() == record;
+  }
+
   public void requeueRunningBatch() {
     crashTracker.endAttempt();
     queue.putBack(runningBatch.batch().records());
@@ -424,6 +464,7 @@ public final class PartitionState {
     stageState = committedStageState;
     if (!batches.isEmpty()) {
       wait = null;
+      batchBisection.rewound();
     }
   }
 
@@ -453,6 +494,10 @@ public final class PartitionState {
   public void offsetCommitted(CommittedOffset to) {
     committed = to.position();
     checkpoint.offsetCommitted(to);
+    if (blockedAt != null && committed.offset() > blockedAt.offset()) {
+      blockedAt = null;
+      batchBisection.unblocked();
+    }
     startNotCommitted = false;
     refreshDue = false;
     crashTracker.committed(OffsetMetadata.parse(to.metadata()));

@@ -1,7 +1,7 @@
 package io.hamstring.recovery.poison;
 
 import io.hamstring.contract.FailureKind;
-import io.hamstring.contract.records.DeadLetterHeaders;
+import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.contract.settings.WorkerSettings.OnPoison;
@@ -21,20 +21,19 @@ import io.hamstring.recovery.partition.InFlightBatch;
 import io.hamstring.recovery.partition.PartitionState;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.OutputRecord;
-import io.hamstring.stage.RecordHeader;
+import io.hamstring.stage.Partition;
 import io.hamstring.stage.RecordOutcome;
 import io.hamstring.stage.RecordWithoutOutput;
 import io.hamstring.stage.RejectedRecord;
 import io.hamstring.stage.Result;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Handles records that cannot be processed: writes them to the dead-letter topic, skips them, or
@@ -43,11 +42,11 @@ import java.util.Set;
  */
 public final class PoisonRecordHandler implements AbortHandler {
 
-  private static final int MAX_MESSAGE_LENGTH = 1_000;
   private static final Duration TOPIC_CHECK_INTERVAL = Duration.ofSeconds(5);
   private static final Duration TOPIC_CHECK_VALID_FOR = Duration.ofMinutes(5);
 
-  private final String stage;
+  private final DeadLetters deadLetters;
+  private final FailureLog log;
   private final OnPoison onPoison;
   private final LoopContext context;
   private final ClientFactory clients;
@@ -56,11 +55,12 @@ public final class PoisonRecordHandler implements AbortHandler {
   private final AuditTrail auditTrail;
   private final LoopMetrics metrics;
 
-  /** Records whose output Kafka rejected, with the reason. */
-  private final Map<String, String> refusedOutputs = new HashMap<>();
+  /** For each partition, the record whose output or dead letter Kafka has rejected. */
+  private final Map<Partition, RecordFailure> refused = new HashMap<>();
 
-  /** Records whose dead letter was rejected too. The next one leaves out key and value. */
-  private final Set<String> deadLettersWithoutBody = new HashSet<>();
+  /** Why the records of uncommitted dead letters failed, in case that Kafka rejects these. */
+  private final Map<InFlightBatch, List<RecordFailure>> uncommittedFailures =
+      new IdentityHashMap<>();
 
   /** Batches with dead letters that wait until the topic exists. */
   private final List<ProcessedBatch> waitingBatches = new ArrayList<>();
@@ -77,15 +77,17 @@ public final class PoisonRecordHandler implements AbortHandler {
       AssignedPartitions partitions,
       TransactionBuilder transactions,
       AuditTrail auditTrail,
-      LoopMetrics metrics) {
+      LoopMetrics metrics,
+      FailureLog log) {
+    this.log = log;
     this.context = context;
     this.clients = clients;
     this.partitions = partitions;
     this.transactions = transactions;
     this.auditTrail = auditTrail;
     this.metrics = metrics;
-    this.stage = settings.stage().name();
     this.onPoison = settings.stage().onPoison();
+    this.deadLetters = new DeadLetters(settings.stage().name(), onPoison.deadLetterTopic());
     this.nextTopicCheckAt = context.nanos();
   }
 
@@ -95,39 +97,50 @@ public final class PoisonRecordHandler implements AbortHandler {
   }
 
   /** The reason to give up the only record of a batch without another attempt, if there is one. */
-  public Optional<String> giveUpReason(PartitionState partitionState, InFlightBatch inFlightBatch) {
+  public Optional<RecordFailure> giveUpReason(
+      PartitionState partitionState, InFlightBatch inFlightBatch) {
     if (inFlightBatch.batch().size() > 1 || inFlightBatch.isReplay()) {
       return Optional.empty();
     }
-    if (partitionState.crashTracker.hasNoAttemptsLeft()) {
-      return Optional.of(
-          "the process crashed "
-              + partitionState.crashTracker.attempts()
-              + " times while it processed only this record");
-    }
     var record = inFlightBatch.firstRecord();
+    if (partitionState.crashTracker.hasNoAttemptsLeft()) {
+      int crashes = partitionState.crashTracker.attempts();
+      var reason = "the process crashed " + crashes + " times while it processed only this record";
+      return Optional.of(new RecordFailure(record, reason, null, crashes));
+    }
     return record instanceof UnreadableRecords unreadable
-        ? Optional.of(unreadable.reason())
-        : Optional.ofNullable(refusedOutputs.remove(record.id()));
+        ? Optional.of(new RecordFailure(record, unreadable.reason(), null, 1))
+        : Optional.ofNullable(refused.remove(record.partition()))
+            .filter(failure -> failure.record() == record);
   }
 
-  /** Commits the good part of a batch with a poison record, or blocks the partition. */
+  /** Gives up the only record of the running batch, or blocks the partition. */
+  public void giveUp(PartitionState partitionState, RecordFailure failure) {
+    giveUp(
+        partitionState, new Result.Builder().build(partitionState.stageState()), List.of(failure));
+  }
+
+  /** Commits the good part of a batch with rejected records, or blocks the partition. */
   public void giveUp(PartitionState partitionState, Result<?> result) {
+    giveUp(
+        partitionState,
+        result,
+        result.rejectedRecords().stream()
+            .map(rejected -> new RecordFailure(rejected.record(), rejected.reason(), null, 1))
+            .toList());
+  }
+
+  private void giveUp(
+      PartitionState partitionState, Result<?> result, List<RecordFailure> failures) {
     if (!canGiveUp()) {
       partitionState.requeueRunningBatch();
-      var first = result.rejectedRecords().get(0);
-      waitForDecision(partitionState, first.record(), first.reason());
+      block(partitionState, failures.get(0));
       return;
     }
     var inFlightBatch = partitionState.runningBatch();
-    int attempts =
-        Math.max(
-            1,
-            Math.max(
-                partitionState.batchBisection.attempts(), partitionState.crashTracker.attempts()));
     partitionState.batchBisection.succeeded(inFlightBatch.batch().size());
     partitionState.batchBisection.poisonRecordFound();
-    var processedBatch = withDeadLetters(inFlightBatch, result, attempts);
+    var processedBatch = withDeadLetters(inFlightBatch, result, failures);
     if (isTopicAvailable()) {
       transactions.add(partitionState, processedBatch);
     } else {
@@ -137,23 +150,29 @@ public final class PoisonRecordHandler implements AbortHandler {
     }
   }
 
-  private void waitForDecision(PartitionState partitionState, InputRecord poison, String reason) {
-    partitionState.waitFor(WaitReason.POISON_RECORD, poison.offset(), reason, context.now());
+  private void block(PartitionState partitionState, RecordFailure failure) {
+    log.log(failure, "blocks its partition");
+    partitionState.block(
+        new PartitionWait(
+            WaitReason.POISON_RECORD, failure.record().offset(), failure.reason(), context.now()),
+        context.nanos());
   }
 
   private ProcessedBatch withDeadLetters(
-      InFlightBatch inFlightBatch, Result<?> result, int attempts) {
+      InFlightBatch inFlightBatch, Result<?> result, List<RecordFailure> failures) {
     boolean hasDeadLetterTopic = onPoison.deadLetterTopic() != null;
     var withoutOutput = new ArrayList<>(result.recordsWithoutOutput());
     var additionalRecords = new ArrayList<OutputRecord>();
-    for (var rejectedRecord : result.rejectedRecords()) {
-      metrics.recordPoisonRecord(rejectedRecord);
+    uncommittedFailures.put(inFlightBatch, failures);
+    for (var failure : failures) {
+      log.log(failure, hasDeadLetterTopic ? "goes to the dead-letter topic" : "is skipped");
+      metrics.recordPoisonRecord(new RejectedRecord(failure.record(), failure.reason()));
       if (hasDeadLetterTopic) {
-        additionalRecords.add(deadLetter(rejectedRecord, attempts));
+        additionalRecords.add(deadLetters.of(failure));
       }
       withoutOutput.add(
           new RecordWithoutOutput(
-              rejectedRecord.record(),
+              failure.record(),
               hasDeadLetterTopic ? RecordOutcome.DEAD_LETTERED : RecordOutcome.SKIPPED,
               "poison"));
     }
@@ -165,47 +184,6 @@ public final class PoisonRecordHandler implements AbortHandler {
         true);
   }
 
-  /**
-   * Creates the dead letter of a poison record: its key and value, with headers that say where it
-   * came from and why it failed. If it was too large, it only names its place in the input topic.
-   */
-  private OutputRecord deadLetter(RejectedRecord rejected, int attempts) {
-    var record = rejected.record();
-    var reason = rejected.reason();
-    int typeLength = reason.indexOf(':');
-    boolean includeBody = !deadLettersWithoutBody.contains(record.id());
-    var body =
-        record instanceof UnreadableRecords
-            ? "unreadable"
-            : includeBody ? "whole" : "left out because it is too large for this topic";
-    var headers = new ArrayList<RecordHeader>(includeBody ? record.headers() : List.of());
-    addHeader(headers, DeadLetterHeaders.PREFIX + "body", body);
-    addHeader(headers, DeadLetterHeaders.STAGE, stage);
-    addHeader(headers, DeadLetterHeaders.TOPIC, record.partition().topic());
-    addHeader(headers, DeadLetterHeaders.PARTITION, record.partition().number());
-    addHeader(headers, DeadLetterHeaders.OFFSET, record.offset());
-    addHeader(headers, DeadLetterHeaders.PREFIX + "timestamp", record.timestamp());
-    addHeader(headers, DeadLetterHeaders.PREFIX + "attempts", attempts);
-    addHeader(
-        headers,
-        DeadLetterHeaders.PREFIX + "exception",
-        typeLength > 0 ? reason.substring(0, typeLength) : "rejected");
-    addHeader(
-        headers,
-        DeadLetterHeaders.PREFIX + "message",
-        reason.substring(0, Math.min(reason.length(), MAX_MESSAGE_LENGTH)));
-    var key = includeBody ? record.key() : null;
-    var value = includeBody ? record.value() : null;
-    // A header contains the original time. The retention must count from now, so that a person can
-    // still read the record.
-    return new OutputRecord(onPoison.deadLetterTopic(), key, value, headers, record, 0)
-        .withTimestamp(OutputRecord.TIME_OF_WRITING);
-  }
-
-  private static void addHeader(List<RecordHeader> headers, String name, Object value) {
-    headers.add(new RecordHeader(name, value.toString().getBytes(StandardCharsets.UTF_8)));
-  }
-
   private boolean isTopicAvailable() {
     return onPoison.deadLetterTopic() == null
         || (topicExists && context.nanos() - topicCheckedAt < TOPIC_CHECK_VALID_FOR.toNanos());
@@ -213,6 +191,14 @@ public final class PoisonRecordHandler implements AbortHandler {
 
   /** Checks whether the dead-letter topic exists, if a batch waits for it. */
   public void checkDeadLetterTopic(long now) {
+    uncommittedFailures
+        .keySet()
+        .removeIf(
+            batch ->
+                partitions
+                    .find(batch)
+                    .filter(state -> state.committed().offset() <= batch.lastOffset())
+                    .isEmpty());
     if (!waitingBatches.isEmpty() && !checkingTopic && now - nextTopicCheckAt >= 0) {
       checkingTopic = true;
       context.request(
@@ -272,10 +258,11 @@ public final class PoisonRecordHandler implements AbortHandler {
       var assigned = partitions.find(inFlightBatch);
       assigned.ifPresent(
           partitionState -> {
+            var failure = firstFailure(aborted, inFlightBatch.firstRecord(), reason);
             transactions.reprocess(partitionState);
             partitionState.batchBisection.processSingleRecords();
             if (inFlightBatch.batch().size() == 1) {
-              refusedOutputs.put(inFlightBatch.firstRecord().id(), reason);
+              refused.put(partitionState.partition, failure);
             }
           });
     }
@@ -296,13 +283,24 @@ public final class PoisonRecordHandler implements AbortHandler {
             .isPresent();
     transactions.reprocess(partitionState);
     partitionState.batchBisection.outputRefused();
+    var failure = firstFailure(aborted, source, rejected.getMessage());
     if (isSingleRecord) {
-      refusedOutputs.put(source.id(), rejected.getMessage());
+      refused.put(source.partition(), failure);
     }
     var deadLetterTopic = onPoison.deadLetterTopic();
     boolean isDeadLetter = deadLetterTopic != null && deadLetterTopic.equals(rejected.topic());
-    if (isDeadLetter && !deadLettersWithoutBody.add(source.id())) {
-      waitForDecision(partitionState, source, rejected.getMessage());
+    if (isDeadLetter && !deadLetters.shrink(failure)) {
+      block(partitionState, new RecordFailure(source, rejected.getMessage(), null, 1));
     }
+  }
+
+  /** Why a record was given up; if it was not, Kafka's refusal is its first failure. */
+  private RecordFailure firstFailure(Transaction aborted, InputRecord record, String refusal) {
+    return aborted.batches().stream()
+        .flatMap(batch -> Stream.ofNullable(uncommittedFailures.remove(batch.inFlight())))
+        .flatMap(List::stream)
+        .filter(failure -> failure.record() == record)
+        .findFirst()
+        .orElseGet(() -> new RecordFailure(record, refusal, null, 1));
   }
 }

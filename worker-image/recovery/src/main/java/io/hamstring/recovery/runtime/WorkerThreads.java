@@ -13,6 +13,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /**
  * The threads of a worker: a pool for batches, one thread that owns the producer, one that reads
@@ -21,6 +22,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 public final class WorkerThreads implements LoopContext, AutoCloseable {
 
+  private final ThreadLocal<Boolean> isOwnThread = ThreadLocal.withInitial(() -> false);
   private final BackOffPolicy backOff;
   private final ExecutorService processing;
   private final ExecutorService requests = Executors.newSingleThreadExecutor(named("requests"));
@@ -29,6 +31,7 @@ public final class WorkerThreads implements LoopContext, AutoCloseable {
       Executors.newSingleThreadExecutor(named("transaction"));
   private final LinkedBlockingQueue<Runnable> events = new LinkedBlockingQueue<>();
   private volatile Runnable onPost;
+  private volatile Thread.UncaughtExceptionHandler uncaughtHandler;
 
   /**
    * @param concurrency number of batches that run at the same time
@@ -44,11 +47,30 @@ public final class WorkerThreads implements LoopContext, AutoCloseable {
     processing = Executors.newFixedThreadPool(concurrency + 1, named("processing"));
   }
 
-  private static ThreadFactory named(String role) {
+  /**
+   * Receives what ends one of the threads, instead of the JVM's handler. Call it before the loop
+   * runs.
+   */
+  public void onUncaught(Consumer<Throwable> handler) {
+    uncaughtHandler = (thread, thrown) -> handler.accept(thrown);
+  }
+
+  /** Whether the caller runs on one of these threads. */
+  public boolean ownsCurrentThread() {
+    return isOwnThread.get();
+  }
+
+  private ThreadFactory named(String role) {
     var count = new AtomicInteger();
     return task -> {
-      var thread = new Thread(task, "hamstring-" + role + "-" + count.incrementAndGet());
+      Runnable marked =
+          () -> {
+            isOwnThread.set(true);
+            task.run();
+          };
+      var thread = new Thread(marked, "hamstring-" + role + "-" + count.incrementAndGet());
       thread.setDaemon(true);
+      thread.setUncaughtExceptionHandler(uncaughtHandler);
       return thread;
     };
   }

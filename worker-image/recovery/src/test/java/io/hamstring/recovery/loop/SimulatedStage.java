@@ -102,7 +102,12 @@ final class SimulatedStage {
             List.of(),
             null,
             2,
-            new OnPoison(maxAttempts, SimulatedKafka.DEAD_LETTERS, OnPoison.Then.STOP),
+            new OnPoison(
+                maxAttempts,
+                SimulatedKafka.DEAD_LETTERS,
+                OnPoison.Then.STOP,
+                new OnPoison.Retry(
+                    Duration.ofMillis(100), Duration.ofSeconds(5), Duration.ofSeconds(1))),
             Map.of(),
             startsAsStandby),
         new Kafka(

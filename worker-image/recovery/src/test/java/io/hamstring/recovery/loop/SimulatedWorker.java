@@ -44,6 +44,8 @@ final class SimulatedWorker implements LoopContext {
 
   final List<RecoveryReport> endedRecoveries = new ArrayList<>();
 
+  final List<WorkerEvent.RecordFailed> loggedFailures = new ArrayList<>();
+
   /** The roles that the worker has reported. */
   final List<WorkerRole> roles = new ArrayList<>();
 
@@ -181,6 +183,8 @@ final class SimulatedWorker implements LoopContext {
   private void note(WorkerEvent event) {
     if (event instanceof WorkerEvent.RecoveryEnded recovery) {
       endedRecoveries.add(recovery.report());
+    } else if (event instanceof WorkerEvent.RecordFailed failure) {
+      loggedFailures.add(failure);
     } else if (event instanceof WorkerEvent.RoleChanged change) {
       roles.add(change.role());
     }

@@ -12,9 +12,9 @@ import io.hamstring.recovery.client.KafkaCallException;
 import io.hamstring.recovery.client.OutputRecordRejectedException;
 import io.hamstring.recovery.client.ProducerClient;
 import io.hamstring.recovery.client.RebalanceListener;
+import io.hamstring.recovery.runtime.ProcessorPreparation;
 import io.hamstring.stage.OutputRecord;
 import io.hamstring.stage.Partition;
-import io.hamstring.stage.ProcessorUnavailableException;
 import io.hamstring.stage.StageProcessor;
 import io.hamstring.support.WritableMonitoringTopics;
 import java.time.Duration;
@@ -48,15 +48,7 @@ record StageClientFactory(
   }
 
   private void prepare() {
-    try {
-      processor.prepare();
-    } catch (ProcessorUnavailableException unavailable) {
-      throw new KafkaCallException(
-          FailureKind.PROCESSOR_UNAVAILABLE, unavailable.getMessage(), unavailable);
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-      throw new KafkaCallException(FailureKind.PROCESSOR_UNAVAILABLE, "interrupted", interrupted);
-    }
+    ProcessorPreparation.prepare(processor);
     monitoringTopics.refresh(this::topicIsKnownToExist);
   }
 

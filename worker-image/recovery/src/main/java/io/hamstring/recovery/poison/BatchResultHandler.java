@@ -1,0 +1,122 @@
+package io.hamstring.recovery.poison;
+
+import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.WorkerReport.PartitionWait;
+import io.hamstring.recovery.commit.AuditTrail;
+import io.hamstring.recovery.commit.ProcessedBatch;
+import io.hamstring.recovery.commit.TransactionBuilder;
+import io.hamstring.recovery.context.LoopContext;
+import io.hamstring.recovery.partition.PartitionState;
+import io.hamstring.stage.Result;
+
+/**
+ * Decides whether the running batch of a partition is committed, tried again or given up. Used by
+ * the loop thread only.
+ */
+public final class BatchResultHandler {
+
+  private final LoopContext context;
+  private final TransactionBuilder transactions;
+  private final AuditTrail auditTrail;
+  private final PoisonRecordHandler poisonRecordHandler;
+  private final OutageDetector outageDetector;
+  private final FailureLog log;
+
+  public BatchResultHandler(
+      LoopContext context,
+      TransactionBuilder transactions,
+      AuditTrail auditTrail,
+      PoisonRecordHandler poisonRecordHandler,
+      OutageDetector outageDetector,
+      FailureLog log) {
+    this.context = context;
+    this.transactions = transactions;
+    this.auditTrail = auditTrail;
+    this.poisonRecordHandler = poisonRecordHandler;
+    this.outageDetector = outageDetector;
+    this.log = log;
+  }
+
+  /** Gives up the batch's only record if its failure is already proven, and says so. */
+  public boolean giveUpIfProven(PartitionState partitionState) {
+    var failure = poisonRecordHandler.giveUpReason(partitionState, partitionState.runningBatch());
+    failure.ifPresent(proven -> poisonRecordHandler.giveUp(partitionState, proven));
+    return failure.isPresent();
+  }
+
+  public void succeeded(PartitionState partitionState, Result<?> result) {
+    outageDetector.succeeded(partitionState, result);
+    var inFlightBatch = partitionState.runningBatch();
+    if (result.rejectedRecords().isEmpty() || inFlightBatch.isReplay()) {
+      commit(partitionState, result);
+    } else if (poisonRecordHandler.canGiveUp() || inFlightBatch.batch().size() == 1) {
+      poisonRecordHandler.giveUp(partitionState, result);
+    } else {
+      partitionState.batchBisection.processSingleRecords();
+      partitionState.requeueRunningBatch();
+    }
+  }
+
+  private void commit(PartitionState partitionState, Result<?> result) {
+    var inFlightBatch = partitionState.runningBatch();
+    partitionState.batchBisection.succeeded(inFlightBatch.batch().size());
+    var auditRecords = auditTrail.auditRecords(result.recordsWithoutOutput());
+    var processedBatch = new ProcessedBatch(inFlightBatch, result, auditRecords, false);
+    transactions.add(partitionState, processedBatch);
+  }
+
+  public void failed(PartitionState partitionState, Throwable thrown) {
+    var batch = partitionState.runningBatch();
+    if (thrown instanceof LinkageError
+        || thrown instanceof ClassNotFoundException
+        || thrown.getCause() instanceof LinkageError) {
+      stageFailed(partitionState, thrown);
+      return;
+    }
+    boolean hasAttemptsLeft =
+        !partitionState.batchBisection.failed(batch.batch().size(), context.nanos());
+    if (batch.isReplay() && !hasAttemptsLeft) {
+      // A replayed record that fails is skipped, because its output is not written anyway.
+      commit(partitionState, new Result.Builder().build(partitionState.stageState()));
+    } else if (batch.isReplay() || batch.batch().size() > 1) {
+      partitionState.requeueRunningBatch();
+    } else {
+      recordFailed(
+          partitionState,
+          new RecordFailure(
+              batch.firstRecord(),
+              thrown.toString(),
+              thrown,
+              partitionState.batchBisection.attempts()),
+          hasAttemptsLeft);
+    }
+  }
+
+  private void recordFailed(
+      PartitionState partitionState, RecordFailure failure, boolean hasAttemptsLeft) {
+    // Blocking a partition loses nothing, so it needs no proof.
+    if (poisonRecordHandler.canGiveUp()
+        ? outageDetector.failed(partitionState, failure, hasAttemptsLeft)
+        : !hasAttemptsLeft) {
+      poisonRecordHandler.giveUp(partitionState, failure);
+      return;
+    }
+    if (failure.attempts() == 1) {
+      log.log(failure, "is tried again");
+    }
+    partitionState.requeueRunningBatch();
+  }
+
+  private void stageFailed(PartitionState partitionState, Throwable thrown) {
+    var record = partitionState.runningBatch().firstRecord();
+    var reason =
+        "the stage cannot load its code: "
+            + thrown
+            + "; check that its class path has all dependencies";
+    partitionState.requeueRunningBatch();
+    partitionState.block(
+        PartitionWait.of(WaitCause.STAGE_FAULT, record.offset(), reason, context.now()),
+        context.nanos());
+    log.log(new RecordFailure(record, reason, thrown, 1), "waits");
+  }
+}

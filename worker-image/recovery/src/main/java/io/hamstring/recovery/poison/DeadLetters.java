@@ -1,0 +1,101 @@
+package io.hamstring.recovery.poison;
+
+import io.hamstring.contract.records.DeadLetterHeaders;
+import io.hamstring.recovery.client.UnreadableRecords;
+import io.hamstring.stage.OutputRecord;
+import io.hamstring.stage.RecordHeader;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Creates dead letters, and smaller ones after the topic has refused them. */
+final class DeadLetters {
+
+  private static final int MAX_MESSAGE_LENGTH = 1_000;
+  private static final int MAX_CAUSES = 4;
+  private static final int MAX_FRAMES = 15;
+
+  private final String stage;
+  private final String topic;
+
+  /** The IDs of records whose next dead letter leaves something out. */
+  private final Set<String> withoutStackTrace = new HashSet<>();
+
+  private final Set<String> withoutBody = new HashSet<>();
+
+  DeadLetters(String stage, String topic) {
+    this.stage = stage;
+    this.topic = topic;
+  }
+
+  /** Makes the next dead letter of this record smaller. Returns false if that is impossible. */
+  boolean shrink(RecordFailure failure) {
+    var id = failure.record().id();
+    return (failure.thrown() != null && withoutStackTrace.add(id)) || withoutBody.add(id);
+  }
+
+  /**
+   * Creates the dead letter of a poison record: its key and value, with headers that say where it
+   * came from and why it failed. If it was too large, it only names its place in the input topic.
+   */
+  OutputRecord of(RecordFailure failure) {
+    var record = failure.record();
+    var reason = failure.reason();
+    int typeLength = reason.indexOf(':');
+    boolean includeBody = !withoutBody.contains(record.id());
+    var body =
+        record instanceof UnreadableRecords
+            ? "unreadable"
+            : includeBody ? "whole" : "left out because it is too large for this topic";
+    var headers = new ArrayList<RecordHeader>(includeBody ? record.headers() : List.of());
+    addHeader(headers, DeadLetterHeaders.PREFIX + "body", body);
+    addHeader(headers, DeadLetterHeaders.STAGE, stage);
+    addHeader(headers, DeadLetterHeaders.TOPIC, record.partition().topic());
+    addHeader(headers, DeadLetterHeaders.PARTITION, record.partition().number());
+    addHeader(headers, DeadLetterHeaders.OFFSET, record.offset());
+    addHeader(headers, DeadLetterHeaders.PREFIX + "timestamp", record.timestamp());
+    addHeader(headers, DeadLetterHeaders.PREFIX + "attempts", failure.attempts());
+    addHeader(
+        headers,
+        DeadLetterHeaders.PREFIX + "exception",
+        typeLength > 0 ? reason.substring(0, typeLength) : "rejected");
+    addHeader(headers, DeadLetterHeaders.PREFIX + "message", shortened(reason));
+    if (failure.thrown() != null && !withoutStackTrace.contains(record.id())) {
+      addHeader(headers, DeadLetterHeaders.STACK_TRACE, stackTrace(failure.thrown()));
+    }
+    var key = includeBody ? record.key() : null;
+    var value = includeBody ? record.value() : null;
+    // A header contains the original time. The retention must count from now, so that a person can
+    // still read the record.
+    return new OutputRecord(topic, key, value, headers, record, 0)
+        .withTimestamp(OutputRecord.TIME_OF_WRITING);
+  }
+
+  private static void addHeader(List<RecordHeader> headers, String name, Object value) {
+    headers.add(new RecordHeader(name, value.toString().getBytes(StandardCharsets.UTF_8)));
+  }
+
+  /** The first frames of each cause, so that the deepest one is not cut off. */
+  private static String stackTrace(Throwable thrown) {
+    return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+        .limit(MAX_CAUSES)
+        .map(cause -> shortened(cause.toString()) + frames(cause))
+        .collect(Collectors.joining("\nCaused by: "));
+  }
+
+  private static String frames(Throwable thrown) {
+    return Stream.of(thrown.getStackTrace())
+        .limit(MAX_FRAMES)
+        .map(frame -> "\n\tat " + frame)
+        .collect(Collectors.joining());
+  }
+
+  private static String shortened(String text) {
+    return text.substring(0, Math.min(text.length(), MAX_MESSAGE_LENGTH));
+  }
+}

@@ -1,0 +1,47 @@
+package io.hamstring.recovery.poison;
+
+import io.hamstring.recovery.context.LoopContext;
+import io.hamstring.recovery.context.WorkerEvent;
+import java.time.Duration;
+import java.util.function.Consumer;
+
+/** Has failures of records logged, but only a few each minute. Used by the loop thread only. */
+public final class FailureLog {
+
+  private static final int MAX_PER_PERIOD = 10;
+  private static final Duration PERIOD = Duration.ofMinutes(1);
+
+  private final LoopContext context;
+  private final Consumer<WorkerEvent> events;
+  private long periodEndsAt;
+  private int logged;
+  private long omitted;
+
+  public FailureLog(LoopContext context, Consumer<WorkerEvent> events) {
+    this.context = context;
+    this.events = events;
+    this.periodEndsAt = context.nanos();
+  }
+
+  void log(RecordFailure failure, String reaction) {
+    if (context.nanos() - periodEndsAt >= 0) {
+      periodEndsAt = context.nanos() + PERIOD.toNanos();
+      logged = 0;
+    }
+    if (logged == MAX_PER_PERIOD) {
+      omitted++;
+      return;
+    }
+    var record = failure.record();
+    events.accept(
+        new WorkerEvent.RecordFailed(
+            record.partition(),
+            record.offset(),
+            reaction,
+            failure.reason(),
+            failure.thrown(),
+            omitted));
+    logged++;
+    omitted = 0;
+  }
+}
