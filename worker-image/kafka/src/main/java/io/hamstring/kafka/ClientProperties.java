@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor;
 import org.apache.kafka.clients.consumer.CooperativeStickyAssignor;
 import org.apache.kafka.clients.consumer.RangeAssignor;
@@ -143,7 +144,13 @@ record ClientProperties(
     properties.put("retry.backoff.ms", 5);
     disableMetricReporters(properties);
     var known = new HashMap<>(worker.kafka().consumerConfig());
-    known.keySet().retainAll(AdminClientConfig.configNames());
+    // Names that no client knows belong to plug-ins, such as config providers.
+    known
+        .keySet()
+        .removeIf(
+            name ->
+                ConsumerConfig.configNames().contains(name)
+                    && !AdminClientConfig.configNames().contains(name));
     properties.putAll(known);
     addCommon(properties);
     properties.put("client.id", incarnation.instanceId() + "-cleanup");

@@ -5,12 +5,9 @@ import io.hamstring.contract.names.Incarnation;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.settings.BatchSettings;
 import io.hamstring.contract.settings.BatchSettings.BatchLimits;
-import io.hamstring.contract.settings.KafkaSecurity;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.contract.settings.WorkerSettings.Audit;
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
-import io.hamstring.contract.settings.WorkerSettings.Kafka;
-import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
 import io.hamstring.contract.settings.WorkerSettings.OnPoison;
 import io.hamstring.contract.settings.WorkerSettings.Output;
 import io.hamstring.contract.settings.WorkerSettings.Stage;
@@ -25,22 +22,17 @@ import io.hamstring.stage.StatefulStageProcessor;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.UUID;
-import org.apache.kafka.clients.consumer.ConsumerConfig;
-import org.apache.kafka.clients.producer.ProducerConfig;
+import java.util.Optional;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Processes the records of topics exactly once in any Java program, and recovers from failures on
@@ -56,14 +48,65 @@ import org.apache.kafka.clients.producer.ProducerConfig;
  */
 public final class ExactlyOnceProcessor implements AutoCloseable {
 
+  private static final Logger LOG = LoggerFactory.getLogger(ExactlyOnceProcessor.class);
+
   private final ProcessingLoop loop;
+  private final WorkerThreads workerThreads;
   private final Thread thread;
   private final Duration closeTimeout;
+  private final AtomicReference<Throwable> failure = new AtomicReference<>();
 
-  private ExactlyOnceProcessor(ProcessingLoop loop, Thread thread, Duration closeTimeout) {
+  private ExactlyOnceProcessor(
+      WorkerSettings settings,
+      ProcessingLoop loop,
+      WorkerThreads workerThreads,
+      StageProcessor<?> processor,
+      InstanceFolder instance,
+      Consumer<Throwable> failureListener) {
     this.loop = loop;
-    this.thread = thread;
-    this.closeTimeout = closeTimeout;
+    this.workerThreads = workerThreads;
+    this.closeTimeout = settings.timeouts().shutdown().plus(settings.timeouts().transactionApi());
+    this.thread =
+        new Thread(
+            () -> {
+              try (instance;
+                  workerThreads;
+                  processor) {
+                run();
+              } finally {
+                failure().ifPresent(failureListener);
+              }
+            },
+            "hamstring-" + settings.stage().group());
+    workerThreads.onUncaught(this::fail);
+  }
+
+  private void run() {
+    try {
+      loop.run();
+      if (loop.hasAbandonedBatch()) {
+        fail(
+            new TimeoutException(
+                "a call of the processor took longer than max.poll.interval.ms and ignored its interruption; give the calls that it makes a timeout"));
+      }
+    } catch (RuntimeException | Error thrown) {
+      fail(thrown);
+    }
+    if (failure.get() != null) {
+      loop.closeAfterFailure();
+    }
+  }
+
+  private void fail(Throwable thrown) {
+    if (failure.compareAndSet(null, thrown)) {
+      loop.fail();
+      LOG.error("{} has failed and leaves its group; no record is lost", thread.getName(), thrown);
+    }
+  }
+
+  /** What has ended this processor, if it has failed. Its report is then not live. */
+  public Optional<Throwable> failure() {
+    return Optional.ofNullable(failure.get());
   }
 
   /**
@@ -80,10 +123,16 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
     return loop.report();
   }
 
-  /** Finishes the running batches, leaves the group and stops all threads. */
+  /**
+   * Finishes the running batches, leaves the group and stops all threads. Called from the processor
+   * itself, it returns without waiting for that.
+   */
   @Override
   public void close() {
     loop.stop();
+    if (Thread.currentThread() == thread || workerThreads.ownsCurrentThread()) {
+      return;
+    }
     try {
       thread.join(closeTimeout.toMillis());
     } catch (InterruptedException interrupted) {
@@ -94,9 +143,6 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
   /** The settings of a processor. Only the topics are required. */
   public static final class Builder {
 
-    /** Shorter than Kafka's 45 s, because no operator removes a dead instance from the group. */
-    private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(10);
-
     private final String bootstrapServers;
     private final String group;
     private List<String> inputs = List.of();
@@ -105,6 +151,8 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
     private GroupProtocol protocol = GroupProtocol.CLASSIC;
     private OnPoison onPoison = OnPoison.DEFAULT;
     private int threads = 1;
+    private Duration shutdownTimeout = Timeouts.DEFAULT.shutdown();
+    private Consumer<Throwable> failureListener = thrown -> {};
     private Path stateFolder;
     private MeterRegistry metrics = new SimpleMeterRegistry();
 
@@ -125,7 +173,10 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
       return this;
     }
 
-    /** Additional settings for Kafka's clients, such as {@code security.protocol}. */
+    /**
+     * Additional settings for Kafka's clients, such as {@code security.protocol} or {@code
+     * transaction.timeout.ms}. The start refuses those that the processor has to set itself.
+     */
     public Builder clientProperties(Map<String, String> settings) {
       properties = Map.copyOf(settings);
       return this;
@@ -142,7 +193,50 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
      * decide.
      */
     public Builder deadLetterTopic(String topic) {
-      onPoison = new OnPoison(onPoison.maxAttempts(), topic, onPoison.then());
+      onPoison = new OnPoison(onPoison.maxAttempts(), topic, onPoison.then(), onPoison.retry());
+      return this;
+    }
+
+    /**
+     * How often a record that throws is tried, and the delay, which doubles up to {@code maxDelay}.
+     * The defaults are 3, 100 ms and 5 s.
+     */
+    public Builder retries(int maxAttempts, Duration delay, Duration maxDelay) {
+      if (maxAttempts < 1 || delay.toMillis() < 1 || maxDelay.compareTo(delay) < 0) {
+        throw new IllegalArgumentException(
+            "retries(...) needs maxAttempts >= 1 and 1 ms <= delay <= maxDelay");
+      }
+      return with(
+          maxAttempts, new OnPoison.Retry(delay, maxDelay, onPoison.retry().outageTolerance()));
+    }
+
+    /**
+     * How long a record that throws is tried while no other record succeeds, before it goes to the
+     * dead-letter topic; two minutes by default.
+     */
+    public Builder outageTolerance(Duration time) {
+      var retry = onPoison.retry();
+      return with(
+          onPoison.maxAttempts(), new OnPoison.Retry(retry.delay(), retry.maxDelay(), time));
+    }
+
+    private Builder with(int maxAttempts, OnPoison.Retry retry) {
+      onPoison = new OnPoison(maxAttempts, onPoison.deadLetterTopic(), onPoison.then(), retry);
+      return this;
+    }
+
+    /** How long running batches may take when the processor is closed; 30 s by default. */
+    public Builder shutdownTimeout(Duration timeout) {
+      shutdownTimeout = timeout;
+      return this;
+    }
+
+    /**
+     * Called once if the processor ends on its own, after an {@link Error} or a call that hangs. It
+     * has left its group by then, so the listener can end the program or start a new processor.
+     */
+    public Builder onFailure(Consumer<Throwable> listener) {
+      failureListener = listener;
       return this;
     }
 
@@ -197,9 +291,21 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
       if (inputs.isEmpty()) {
         throw new IllegalStateException("name the topics to read with from(...)");
       }
+      SupportedClient.require();
       var settings = settings();
       processor.init(new StageContext(group, outputs, Map.of()));
       var instance = InstanceFolder.open(stateFolder, group);
+      try {
+        return startIn(instance, settings, processor);
+      } catch (IOException | RuntimeException failure) {
+        instance.close();
+        throw failure;
+      }
+    }
+
+    private ExactlyOnceProcessor startIn(
+        InstanceFolder instance, WorkerSettings settings, StageProcessor<?> processor)
+        throws IOException {
       var restarts = RestartCounter.openAndIncrement(instance.path(), Instant.now());
       var incarnation =
           new Incarnation("library", "library", "library", instance.id(), restarts.current());
@@ -208,27 +314,21 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
           new ProcessingLoop(
               settings,
               incarnation,
-              new KafkaClientFactory(settings, incarnation, restarts, metrics).creatingChangelogs(),
+              new LibraryClientFactory(settings, incarnation, restarts, metrics, processor)
+                  .creatingChangelogs(),
               processor,
               workerThreads,
               new RecoveryLogger());
-      var thread =
-          new Thread(
-              () -> {
-                try (instance;
-                    workerThreads;
-                    processor) {
-                  loop.run();
-                }
-              },
-              "hamstring-" + group);
-      thread.start();
-      var timeouts = settings.timeouts();
-      return new ExactlyOnceProcessor(
-          loop, thread, timeouts.shutdown().plus(timeouts.transactionApi()));
+      var started =
+          new ExactlyOnceProcessor(
+              settings, loop, workerThreads, processor, instance, failureListener);
+      started.thread.start();
+      return started;
     }
 
     private WorkerSettings settings() {
+      var clients =
+          new LibraryProperties(properties, bootstrapServers, group, protocol, shutdownTimeout);
       return new WorkerSettings(
           "library",
           "library",
@@ -244,103 +344,12 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
               onPoison,
               Map.of(),
               false),
-          new Kafka(
-              bootstrapServers,
-              protocol,
-              OffsetReset.EARLIEST,
-              KafkaSecurity.NONE,
-              known(ConsumerConfig.configNames()),
-              known(ProducerConfig.configNames())),
-          timeouts(),
+          clients.kafka(),
+          clients.timeouts(),
           BatchSettings.defaults(),
           BatchLimits.NONE,
           Audit.OFF,
           null);
-    }
-
-    private static Timeouts timeouts() {
-      var defaults = Timeouts.DEFAULT;
-      return new Timeouts(
-          defaults.maxPollInterval(),
-          SESSION_TIMEOUT,
-          defaults.transaction(),
-          defaults.transactionApi(),
-          defaults.message(),
-          defaults.commitRetry(),
-          defaults.shutdown());
-    }
-
-    /** A client warns about settings that it does not know. */
-    private Map<String, String> known(Set<String> names) {
-      var known = new TreeMap<>(properties);
-      known.keySet().retainAll(names);
-      return known;
-    }
-  }
-
-  /**
-   * The folder of one instance of a program. It is locked while the instance runs, so that two
-   * instances never use the same client ids.
-   *
-   * @param id unique and stable, for the client ids
-   */
-  record InstanceFolder(Path path, String id, FileChannel lock) implements AutoCloseable {
-
-    /**
-     * Opens and locks {@code chosen}, or if it is null, the first folder for temporary files that
-     * no other instance of the group uses.
-     */
-    static InstanceFolder open(Path chosen, String group) throws IOException {
-      if (chosen != null) {
-        var folder = tryLock(chosen);
-        if (folder == null) {
-          throw new IOException(
-              chosen + " is used by another instance; give each instance a folder of its own");
-        }
-        return folder;
-      }
-      var user = System.getProperty("user.name");
-      var name = group.replaceAll("[^A-Za-z0-9.-]", "_");
-      var parent = Path.of(System.getProperty("java.io.tmpdir"), "hamstring-" + user, name);
-      for (int number = 1; ; number++) {
-        var folder = tryLock(parent.resolve(String.valueOf(number)));
-        if (folder != null) {
-          return folder;
-        }
-      }
-    }
-
-    private static InstanceFolder tryLock(Path path) throws IOException {
-      Files.createDirectories(path);
-      var channel =
-          FileChannel.open(
-              path.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-      try {
-        FileLock lock = channel.tryLock();
-        if (lock != null) {
-          return new InstanceFolder(path, readOrCreateId(path.resolve("id")), channel);
-        }
-      } catch (OverlappingFileLockException sameProcess) {
-        // Another processor of this program uses the folder.
-      }
-      channel.close();
-      return null;
-    }
-
-    private static String readOrCreateId(Path file) throws IOException {
-      if (!Files.exists(file)) {
-        Files.writeString(file, UUID.randomUUID().toString());
-      }
-      return Files.readString(file).strip();
-    }
-
-    @Override
-    public void close() {
-      try {
-        lock.close();
-      } catch (IOException e) {
-        throw new UncheckedIOException("cannot unlock " + path, e);
-      }
     }
   }
 }

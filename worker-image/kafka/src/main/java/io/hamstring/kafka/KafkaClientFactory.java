@@ -161,6 +161,7 @@ public class KafkaClientFactory implements ClientFactory {
             authorizationHints(),
             commitRetry,
             partitions -> checkInputTopics(partitions, commitRetry.callTimeout()),
+            new RoutedTopics(clientProperties, this::topicExists)::check,
             writeProblems,
             bindMetrics(new KafkaClientMetrics(producer, clientTag("producer"))));
     try {

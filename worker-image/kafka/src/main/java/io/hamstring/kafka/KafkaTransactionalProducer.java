@@ -43,6 +43,7 @@ final class KafkaTransactionalProducer implements ProducerClient {
 
   private final CommitRetry commitRetry;
   private final Consumer<Set<Partition>> inputCheck;
+  private final Consumer<OutputRecord> outputCheck;
   private final WriteProblems writeProblems;
   private final Metric throttleTime;
   private CommitRetry.Window retries;
@@ -62,6 +63,7 @@ final class KafkaTransactionalProducer implements ProducerClient {
       AuthorizationHints authorizationHints,
       CommitRetry commitRetry,
       Consumer<Set<Partition>> inputCheck,
+      Consumer<OutputRecord> outputCheck,
       WriteProblems writeProblems,
       Runnable closeMetrics) {
     this.producer = producer;
@@ -70,6 +72,7 @@ final class KafkaTransactionalProducer implements ProducerClient {
     this.commitRetry = commitRetry;
     this.retries = commitRetry.newWindow();
     this.inputCheck = inputCheck;
+    this.outputCheck = outputCheck;
     this.writeProblems = writeProblems;
     this.batchSplits = metric("batch-split-total");
     this.throttleTime = metric("produce-throttle-time-max");
@@ -93,6 +96,7 @@ final class KafkaTransactionalProducer implements ProducerClient {
 
   @Override
   public void send(OutputRecord record) {
+    outputCheck.accept(record);
     hasRecords = true;
     try {
       producer.send(

@@ -43,6 +43,18 @@ public final class RecoveryLogger implements Consumer<WorkerEvent> {
           .addKeyValue("partition", problem.partition())
           .addKeyValue("detail", problem.detail())
           .log("state cannot be stored");
+    } else if (event instanceof WorkerEvent.RecordFailed failed) {
+      LOG.atWarn()
+          .setCause(failed.thrown())
+          .log(
+              "the record at offset {} of {} failed and {}: {}{}",
+              failed.offset(),
+              failed.partition(),
+              failed.reaction(),
+              failed.reason(),
+              failed.omitted() == 0
+                  ? ""
+                  : " (" + failed.omitted() + " earlier failures were not logged)");
     } else if (event instanceof WorkerEvent.RoleChanged taken) {
       LOG.atLevel(Level.INFO).addKeyValue("role", taken.role()).log("role changed");
     } else if (event instanceof WorkerEvent.RecoveryEnded ended) {

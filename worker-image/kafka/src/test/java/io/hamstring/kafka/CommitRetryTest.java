@@ -98,6 +98,7 @@ class CommitRetryTest {
             new AuthorizationHints("user", "group", "id"),
             retry,
             partitions -> {},
+            output -> {},
             new WriteProblems(Optional::empty),
             () -> {});
     producer.beginTransaction();

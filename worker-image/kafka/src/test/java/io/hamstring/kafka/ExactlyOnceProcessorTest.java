@@ -52,13 +52,13 @@ class ExactlyOnceProcessorTest {
 
   @Test
   void twoInstancesNeverShareTheirClientIds() throws IOException {
-    try (var first = ExactlyOnceProcessor.InstanceFolder.open(folder, "g")) {
-      assertThatThrownBy(() -> ExactlyOnceProcessor.InstanceFolder.open(folder, "g"))
+    try (var first = InstanceFolder.open(folder, "g")) {
+      assertThatThrownBy(() -> InstanceFolder.open(folder, "g"))
           .hasMessageContaining("is used by another instance");
       assertThat(first.id()).isNotBlank();
     }
-    try (var again = ExactlyOnceProcessor.InstanceFolder.open(folder, "g")) {
-      assertThat(again.path()).isEqualTo(folder);
+    try (var again = InstanceFolder.open(folder, "g")) {
+      assertThat(again.path()).isEqualTo(folder.toRealPath());
     }
   }
 

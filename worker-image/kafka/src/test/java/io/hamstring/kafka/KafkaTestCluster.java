@@ -5,6 +5,7 @@ import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
 import io.hamstring.contract.settings.WorkerSettings.Timeouts;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.conformance.TestCluster;
+import io.hamstring.recovery.conformance.TestCluster.TestTimeouts;
 import io.hamstring.recovery.conformance.TestGroupMember;
 import io.hamstring.stage.Partition;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -51,6 +52,8 @@ final class KafkaTestCluster implements TestCluster {
         TestWorkerSettings.readingFrom(
                 kafka.broker().bootstrapServers(), kind.protocol(), inputs.toArray(String[]::new))
             .withGroup(group)
+            // Only a missing topic of the settings is a failure of the whole worker.
+            .withDeadLetterTopic("no-such-topic")
             .withTimeouts(timeouts(testTimeouts));
     return kind.isEager()
         ? settings.withConsumer(

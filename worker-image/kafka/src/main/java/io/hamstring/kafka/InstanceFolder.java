@@ -1,0 +1,96 @@
+package io.hamstring.kafka;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The folder of one instance of a program. It is locked while the instance runs, so that two
+ * instances never use the same client ids.
+ *
+ * @param id unique and stable, for the client ids
+ */
+record InstanceFolder(Path path, String id, FileChannel lock) implements AutoCloseable {
+
+  /**
+   * Closing any channel of a file releases the lock of the whole process, so no second one is
+   * opened.
+   */
+  private static final Set<Path> OPEN_FOLDERS = ConcurrentHashMap.newKeySet();
+
+  /**
+   * Opens and locks {@code chosen}, or if it is null, the first folder for temporary files that no
+   * other instance of the group uses.
+   */
+  static InstanceFolder open(Path chosen, String group) throws IOException {
+    if (chosen != null) {
+      var folder = tryLock(chosen);
+      if (folder == null) {
+        throw new IOException(
+            chosen + " is used by another instance; give each instance a folder of its own");
+      }
+      return folder;
+    }
+    var user = System.getProperty("user.name");
+    var name = group.replaceAll("[^A-Za-z0-9.-]", "_");
+    var parent = Path.of(System.getProperty("java.io.tmpdir"), "hamstring-" + user, name);
+    for (int number = 1; ; number++) {
+      var folder = tryLock(parent.resolve(String.valueOf(number)));
+      if (folder != null) {
+        return folder;
+      }
+    }
+  }
+
+  private static InstanceFolder tryLock(Path given) throws IOException {
+    var path = Files.createDirectories(given).toRealPath();
+    if (!OPEN_FOLDERS.add(path)) {
+      return null;
+    }
+    FileChannel channel = null;
+    InstanceFolder folder = null;
+    try {
+      channel =
+          FileChannel.open(
+              path.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+      if (channel.tryLock() != null) {
+        folder = new InstanceFolder(path, readOrCreateId(path.resolve("id")), channel);
+      }
+      return folder;
+    } catch (OverlappingFileLockException otherClassLoader) {
+      return null;
+    } finally {
+      if (folder == null) {
+        if (channel != null) {
+          channel.close();
+        }
+        OPEN_FOLDERS.remove(path);
+      }
+    }
+  }
+
+  private static String readOrCreateId(Path file) throws IOException {
+    if (!Files.exists(file)) {
+      Files.writeString(file, UUID.randomUUID().toString());
+    }
+    return Files.readString(file).strip();
+  }
+
+  @Override
+  public void close() {
+    try {
+      lock.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot unlock " + path, e);
+    } finally {
+      OPEN_FOLDERS.remove(path);
+    }
+  }
+}

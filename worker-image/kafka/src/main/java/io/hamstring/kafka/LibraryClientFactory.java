@@ -1,0 +1,31 @@
+package io.hamstring.kafka;
+
+import io.hamstring.contract.names.Incarnation;
+import io.hamstring.contract.settings.WorkerSettings;
+import io.hamstring.recovery.client.ConsumerClient;
+import io.hamstring.recovery.client.RebalanceListener;
+import io.hamstring.recovery.runtime.ProcessorPreparation;
+import io.hamstring.stage.StageProcessor;
+import io.micrometer.core.instrument.MeterRegistry;
+
+/** The clients of a program that uses the library. It prepares the processor before each join. */
+final class LibraryClientFactory extends KafkaClientFactory {
+
+  private final StageProcessor<?> processor;
+
+  LibraryClientFactory(
+      WorkerSettings settings,
+      Incarnation incarnation,
+      RestartCounter restarts,
+      MeterRegistry metrics,
+      StageProcessor<?> processor) {
+    super(settings, incarnation, restarts, metrics);
+    this.processor = processor;
+  }
+
+  @Override
+  public ConsumerClient openConsumer(RebalanceListener listener) {
+    ProcessorPreparation.prepare(processor);
+    return super.openConsumer(listener);
+  }
+}

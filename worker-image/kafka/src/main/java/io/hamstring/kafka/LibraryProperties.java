@@ -1,0 +1,148 @@
+package io.hamstring.kafka;
+
+import io.hamstring.contract.settings.ConfigSection;
+import io.hamstring.contract.settings.KafkaSecurity;
+import io.hamstring.contract.settings.ReservedClientSettings;
+import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
+import io.hamstring.contract.settings.WorkerSettings.Kafka;
+import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
+import io.hamstring.contract.settings.WorkerSettings.Timeouts;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.producer.ProducerConfig;
+
+/**
+ * Turns a program's client properties into settings. Each one takes effect or is refused by name.
+ */
+final class LibraryProperties {
+
+  /** Shorter than Kafka's 45 s, because no operator removes a dead instance from the group. */
+  private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(10);
+
+  private static final Map<String, String> FIXED_VALUES =
+      Map.of(
+          "acks", "all",
+          "allow.auto.create.topics", "false",
+          "enable.auto.commit", "false",
+          "enable.idempotence", "true",
+          "isolation.level", "read_committed");
+
+  /** The properties that no setting has taken yet. */
+  private final Map<String, String> remaining;
+
+  private final List<String> problems = new ArrayList<>();
+  private final Timeouts timeouts;
+  private final Kafka kafka;
+
+  /**
+   * Reads the properties.
+   *
+   * @throws IllegalArgumentException with all problems
+   */
+  LibraryProperties(
+      Map<String, String> properties,
+      String bootstrapServers,
+      String group,
+      GroupProtocol defaultProtocol,
+      Duration shutdown) {
+    remaining = new TreeMap<>(properties);
+    FIXED_VALUES.forEach(remaining::remove);
+    remaining.remove("bootstrap.servers", bootstrapServers);
+    remaining.remove("group.id", group);
+    var protocol = takeChoice("group.protocol", defaultProtocol);
+    var reset = takeChoice("auto.offset.reset", OffsetReset.EARLIEST);
+    if (protocol == GroupProtocol.CONSUMER && remaining.containsKey("session.timeout.ms")) {
+      problems.add(
+          "session.timeout.ms is a setting of the brokers with the protocol consumer; remove it");
+    }
+    timeouts = takeTimeouts(shutdown);
+    for (var name : remaining.keySet()) {
+      boolean isReserved =
+          ReservedClientSettings.CONSUMER.contains(name)
+              || ReservedClientSettings.PRODUCER.contains(name);
+      if (isReserved && !name.equals("interceptor.classes")) {
+        problems.add(name + " is set by the processor itself; remove it");
+      }
+    }
+    if (!problems.isEmpty()) {
+      throw new IllegalArgumentException(
+          "invalid client properties:\n" + String.join("\n", problems));
+    }
+    var consumer = ConsumerConfig.configNames();
+    var producer = ProducerConfig.configNames();
+    kafka =
+        new Kafka(
+            bootstrapServers,
+            protocol,
+            reset,
+            KafkaSecurity.NONE,
+            forClient(consumer, producer),
+            forClient(producer, consumer));
+  }
+
+  Timeouts timeouts() {
+    return timeouts;
+  }
+
+  Kafka kafka() {
+    return kafka;
+  }
+
+  private Timeouts takeTimeouts(Duration shutdown) {
+    var defaults = Timeouts.DEFAULT;
+    var transaction = takeMillis("transaction.timeout.ms", defaults.transaction());
+    // The same proportion as between the defaults.
+    var delivery = takeMillis("delivery.timeout.ms", transaction.multipliedBy(2).dividedBy(3));
+    if (delivery.compareTo(transaction) >= 0) {
+      problems.add(
+          "delivery.timeout.ms must be less than transaction.timeout.ms, which is "
+              + transaction.toMillis());
+    }
+    var pollInterval = takeMillis("max.poll.interval.ms", defaults.maxPollInterval());
+    var call =
+        takeMillis(
+            "max.block.ms",
+            Collections.min(List.of(defaults.transactionApi(), pollInterval.dividedBy(2))));
+    if (call.compareTo(pollInterval) >= 0) {
+      problems.add(
+          "max.block.ms must be less than max.poll.interval.ms, which is "
+              + pollInterval.toMillis());
+    }
+    return new Timeouts(
+        pollInterval,
+        takeMillis("session.timeout.ms", SESSION_TIMEOUT),
+        transaction,
+        call,
+        delivery,
+        defaults.commitRetry(),
+        shutdown);
+  }
+
+  private Duration takeMillis(String name, Duration defaultValue) {
+    return take(name).amount(name, Duration.ofMillis(1), defaultValue, 10);
+  }
+
+  private <E extends Enum<E>> E takeChoice(String name, E defaultValue) {
+    return take(name).choice(name, defaultValue.getDeclaringClass(), defaultValue);
+  }
+
+  private ConfigSection take(String name) {
+    var value = remaining.remove(name);
+    return ConfigSection.at(
+        "", value == null ? Map.of() : Map.of(name, value.toLowerCase(Locale.ROOT)), problems);
+  }
+
+  /** Names that no client knows belong to plug-ins, so each client gets them. */
+  private Map<String, String> forClient(Set<String> ownNames, Set<String> otherNames) {
+    var own = new TreeMap<>(remaining);
+    own.keySet().removeIf(name -> otherNames.contains(name) && !ownNames.contains(name));
+    return own;
+  }
+}

@@ -1,0 +1,49 @@
+package io.hamstring.kafka;
+
+import io.hamstring.stage.InputRecord;
+import io.hamstring.stage.RecordOutput;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.serialization.Serde;
+
+/**
+ * Reads and writes typed records with Kafka's own {@link Serde}, for example one for Avro or
+ * Protobuf. The program configures and closes the serdes. With several threads, they must be
+ * thread-safe.
+ *
+ * <pre>{@code
+ * var orders = new RecordSerde<>(Serdes.String(), orderSerde);
+ * builder.start((record, output) ->
+ *     orders.send(output, "checked", orders.key(record), check(orders.value(record))));
+ * }</pre>
+ */
+public record RecordSerde<K, V>(Serde<K> keySerde, Serde<V> valueSerde) {
+
+  /** The key of a record, or null if it has none. */
+  public K key(InputRecord record) {
+    return read(keySerde, record, record.key());
+  }
+
+  /** The value of a record, or null for a tombstone. */
+  public V value(InputRecord record) {
+    return read(valueSerde, record, record.value());
+  }
+
+  /** Writes a record, with the headers that the serializers add. Key and value may be null. */
+  public void send(RecordOutput output, String topic, K key, V value) {
+    var headers = new RecordHeaders();
+    var keyBytes = key == null ? null : keySerde.serializer().serialize(topic, headers, key);
+    var valueBytes =
+        value == null ? null : valueSerde.serializer().serialize(topic, headers, value);
+    headers.forEach(header -> output.header(header.key(), header.value()));
+    output.send(topic, keyBytes, valueBytes);
+  }
+
+  private static <T> T read(Serde<T> serde, InputRecord record, byte[] bytes) {
+    if (bytes == null) {
+      return null;
+    }
+    var headers = new RecordHeaders();
+    record.headers().forEach(header -> headers.add(header.name(), header.value()));
+    return serde.deserializer().deserialize(record.partition().topic(), headers, bytes);
+  }
+}

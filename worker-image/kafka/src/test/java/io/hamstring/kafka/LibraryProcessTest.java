@@ -1,0 +1,95 @@
+package io.hamstring.kafka;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.hamstring.broker.ChildProcess;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the library in another process, with the versions of kafka-clients that programs bring. */
+@ExtendWith(SharedKafkaExtension.class)
+@Tag("slow")
+class LibraryProcessTest {
+
+  private static final String OLDEST_CLIENT = "target/oldest-client";
+
+  @TempDir Path folder;
+  private final TestKafka kafka;
+  private final String out;
+
+  LibraryProcessTest(TestKafka kafka) {
+    this.kafka = kafka;
+    this.out = kafka.createTopic(1);
+  }
+
+  @Test
+  void theOldestSupportedClientWorks() throws Exception {
+    assertThat(runWithClientIn(OLDEST_CLIENT)).as(log()).isZero();
+    assertThat(kafka.values(out)).containsExactly("a");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"3.9", "4.0"})
+  void anOlderClientIsRefusedWithTheLineForThePom(String release) throws Exception {
+    assertThat(runWithClientIn("../older-brokers/" + release + "/target/kafka")).isOne();
+    assertThat(log()).contains("needs kafka-clients 4.1", "<kafka.version>");
+  }
+
+  @Test
+  void aSecondInstanceInOneProcessLeavesTheLockOfTheFirst() throws Exception {
+    try (var first = InstanceFolder.open(folder, "g")) {
+      assertThatThrownBy(() -> InstanceFolder.open(first.path(), "g"))
+          .isInstanceOf(IOException.class);
+
+      assertThat(runWithClientIn(OLDEST_CLIENT)).isOne();
+      assertThat(log()).contains("is used by another instance");
+    }
+  }
+
+  private int runWithClientIn(String jars) throws Exception {
+    var classPath =
+        new ArrayList<>(List.of(System.getProperty("java.class.path").split(File.pathSeparator)));
+    assertThat(classPath.removeIf(entry -> entry.contains("kafka-clients-"))).isTrue();
+    try (var clients = Files.newDirectoryStream(Path.of(jars), "kafka-clients*.jar")) {
+      classPath.add(clients.iterator().next().toString());
+    }
+    var in = kafka.createTopic(1);
+    kafka.write(in, 0, "a");
+    var process =
+        ChildProcess.start(
+            new ProcessBuilder(
+                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                    "-Xmx128m",
+                    "-XX:TieredStopAtLevel=1",
+                    "-cp",
+                    String.join(File.pathSeparator, classPath),
+                    CopyOneRecordMain.class.getName(),
+                    kafka.broker().bootstrapServers(),
+                    in,
+                    out,
+                    folder.toString())
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("log").toFile()));
+    try {
+      return process.ended().get(1, TimeUnit.MINUTES).exitValue();
+    } finally {
+      process.kill();
+    }
+  }
+
+  private String log() throws IOException {
+    return Files.readString(folder.resolve("log"));
+  }
+}
