@@ -34,9 +34,14 @@ paths:
         '400': {$ref: '#/components/responses/Refused'}
         '413': {$ref: '#/components/responses/Refused'}
         '422': {$ref: '#/components/responses/Refused'}
+        '500':
+          description: >-
+            The worker sends the records again. If the same records get this status three times while
+            GET /ready succeeds, it counts like an exception of a Java stage, and onPoison applies.
+            Answer 503 when a service that the sidecar needs is down.
         default:
           description: >-
-            The sidecar cannot process records now (503, 500, any other status, no answer within the
+            The sidecar cannot process records now (503, any other status, no answer within the
             timeout, no connection). This is not the fault of the records: the worker sends them again
             after increasing delays. If GET /ready fails too, the worker leaves its group, so that
             another worker processes the records. The worker's report names the cause.
@@ -101,7 +106,7 @@ components:
         keyBase64: {type: string, format: byte}
         value: {nullable: true, description: Any JSON value. The worker writes it without spaces.}
         valueBase64: {type: string, format: byte, description: The value as bytes.}
-        headers: {type: array, items: {$ref: '#/components/schemas/Header'}}
+        headers: {type: array, items: {$ref: '#/components/schemas/Header'}, description: 'The worker adds traceparent, tracestate and baggage of the first source, unless they are set here.'}
         sources: {type: array, minItems: 1, items: {type: string}, description: The ids of the records from which this output was made.}
         timestamp: {type: integer, format: int64, minimum: 0, description: Milliseconds since 1970. The default is the timestamp of the newest source.}
         partition: {type: integer, minimum: 0, description: 'The partition of the topic. By default, the key decides.'}

@@ -143,9 +143,9 @@ public final class ClickHouseSinkProcessor implements StageProcessor<Void> {
     for (var insert : SinkRow.split(rows, settings.batchSize())) {
       insert(table, insert, rejected);
     }
-    if (rows.size() > 1 && rejected.size() == rows.size()) {
-      // If every row is rejected, the table is wrong and not the rows.
-      throw misconfigured(
+    if (!rows.isEmpty() && rejected.size() == rows.size()) {
+      // The table may be wrong and not the rows, so the worker tries again before onPoison applies.
+      throw new IllegalStateException(
           "every row for " + table.viewName() + " is rejected: " + rejected.get(rows.get(0)));
     }
     rows.removeAll(rejected.keySet());

@@ -248,11 +248,13 @@ class ClickHouseSinkProcessorTest {
     assertThat(result.rejectedRecords()).hasSize(1);
     assertThat(result.rejectedRecords().get(0).record().offset()).isEqualTo(117);
     assertThat(ask("SELECT uniqExact(topic_offset) FROM @.fill_levels_rows")).isEqualTo("29");
-    assertUnavailable(
-        () ->
-            sink.process(TestMonitoringRows.batch("fill_levels", rows.get(17), rows.get(17)), null),
-        SinkFailure.MISCONFIGURED,
-        "every row for fill_levels is rejected");
+    assertThatThrownBy(
+            () ->
+                sink.process(
+                    TestMonitoringRows.batch("fill_levels", rows.get(17), rows.get(17)), null))
+        .isInstanceOf(IllegalStateException.class)
+        .hasMessageContaining("every row for fill_levels is rejected");
+    assertThat(sink.unreadyReason()).as("the other tables continue").isEmpty();
   }
 
   @Test

@@ -73,6 +73,14 @@ final class SidecarClient {
       case 400, 413, 422 ->
           throw new BatchRejectedException(
               "the sidecar rejected the batch: " + answer.statusCode() + excerpt(text));
+      case 500 -> {
+        // Web frameworks answer an uncaught exception with this status, whatever caused it.
+        var what = "returned status 500" + excerpt(text);
+        if (whyUnready().isPresent()) {
+          throw unavailable(what, null);
+        }
+        throw new InvalidResponseException("it " + what);
+      }
       default -> throw unavailable("returned status " + answer.statusCode() + excerpt(text), null);
     };
   }

@@ -11,6 +11,7 @@ import io.hamstring.stage.Partition;
 import io.hamstring.stage.RecordHeader;
 import io.hamstring.stage.RecordOutcome;
 import io.hamstring.stage.Result;
+import io.hamstring.stage.TraceHeaders;
 import io.hamstring.support.Json;
 import io.hamstring.worker.stage.sidecar.SidecarProcessor.Settings.Values;
 import java.io.ByteArrayOutputStream;
@@ -169,7 +170,7 @@ final class SidecarRequest {
         topic(output),
         text(output, "key"),
         value(output),
-        headers(output),
+        TraceHeaders.passOn(sources.firstEntry().getValue(), headers(output)),
         List.copyOf(sources.values()),
         OutputRecord.NO_LOOK_BACK);
     if (output.hasNonNull("timestamp")) {

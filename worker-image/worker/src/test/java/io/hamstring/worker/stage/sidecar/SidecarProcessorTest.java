@@ -199,6 +199,33 @@ class SidecarProcessorTest {
   }
 
   @Test
+  void aRecordThatAlwaysCausesStatus500FailsLikeAnException() {
+    sidecar.respondsBy(request -> new Response(500, "KeyError"));
+    var processor = sidecar.processor(Map.of(), "out");
+
+    for (int i = 0; i < 2; i++) {
+      assertThatThrownBy(() -> processor.process(ONE, null))
+          .isInstanceOf(ProcessorUnavailableException.class);
+    }
+
+    assertThatThrownBy(() -> processor.process(ONE, null))
+        .isInstanceOf(BatchRejectedException.class)
+        .hasMessageContaining("status 500: KeyError");
+  }
+
+  @Test
+  void traceHeadersArePassedOn() throws Exception {
+    sidecar.respondsWith(
+        id -> "{\"requestId\":\"" + id + "\",\"outputs\":[{\"sources\":[\"in-3-7\"]}]}");
+    var trace = new RecordHeader("traceparent", "00-a-b-01".getBytes(UTF_8));
+    var record = TestRecords.record(7, null, null, trace, new RecordHeader("other", null));
+
+    var result = process(new Batch(record.partition(), List.of(record)));
+
+    assertThat(result.outputs().get(0).headers()).containsExactly(trace);
+  }
+
+  @Test
   void aStoppedSidecarIsUnavailable() {
     var processor = sidecar.processor(Map.of(), "out");
     sidecar.close();
