@@ -1,5 +1,5 @@
-# The worker's image with your stage. README.md in this folder shows how to build it.
+# The worker's image with your stage and its libraries. README.md in this folder shows how to build it.
 ARG WORKER=hamstring-worker:0.1.0-SNAPSHOT
 FROM ${WORKER}
 ARG JAR=target/java-stage.jar
-COPY --chmod=644 ${JAR} /opt/hamstring/jars/
+COPY --chmod=644 ${JAR} target/dependency/*.jar /opt/hamstring/jars/
