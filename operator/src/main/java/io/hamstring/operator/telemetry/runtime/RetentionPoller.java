@@ -89,7 +89,8 @@ final class RetentionPoller {
 
   /** Whether the topic is known to have another cleanup policy than {@code compact}. */
   boolean isNotOnlyCompacted(String topic) {
-    return !cleanupPolicies.getOrDefault(topic, "compact").equals("compact");
+    var policy = cleanupPolicies.getOrDefault(topic, "");
+    return !policy.isEmpty() && !policy.equals("compact");
   }
 
   StageRetention of(

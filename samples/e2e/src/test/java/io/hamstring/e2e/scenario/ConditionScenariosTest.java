@@ -93,12 +93,14 @@ class ConditionScenariosTest {
         newPipeline("letterless")
             .create(
                 "kafka: {topics: {create: false}}",
-                "stage: {onPoison: {maxAttempts: 1, deadLetterTopic: letterless-dlt}}");
+                "stage: {onPoison: {maxAttempts: 1, outageTolerance: 0s, deadLetterTopic: letterless-dlt}}");
     withoutDeadLetterTopic.createTopic("letterless-in");
     withoutDeadLetterTopic.createTopic("letterless-out");
     poisoned =
         newPipeline("poisoned")
-            .create(SHORT_ALERT_WINDOWS, "stage: {onPoison: {maxAttempts: 1, then: stop}}");
+            .create(
+                SHORT_ALERT_WINDOWS,
+                "stage: {onPoison: {maxAttempts: 1, outageTolerance: 0s, then: stop}}");
     blocked = newPipeline("blocked").create(SHORT_ALERT_WINDOWS);
     stalled =
         newPipeline("troubled")
@@ -115,7 +117,7 @@ class ConditionScenariosTest {
             .create(
                 SHORT_ALERT_WINDOWS,
                 "batch: {size: 1}",
-                "stage: {onPoison: {maxAttempts: 1, then: skip}}");
+                "stage: {onPoison: {maxAttempts: 1, outageTolerance: 0s, then: skip}}");
     newer = newPipeline("contested-b").create("stage: {group: contested}");
     authenticatedBroker =
         BrokerProcess.start(
@@ -418,6 +420,8 @@ class ConditionScenariosTest {
         .deleteRecords(Map.of(new TopicPartition("lossy-in", 0), RecordsToDelete.beforeOffset(60)))
         .all()
         .get();
+
+    losingRecords.awaitCondition("DataLoss", "True", "RecordsDeleted", "40 records of lossy-in-0");
 
     losingRecords.edit("suspend: false");
 
