@@ -66,7 +66,7 @@ step() {
 
 # maven NAME MINUTES ARGUMENT...
 maven() {
-  step "$1" "$2" '^\[(ERROR|WARNING)\]|Tests run:.*[0-9]$|^\[INFO\] (BUILD|Hamstring)' ./mvnw -B "${@:3}"
+  step "$1" "$2" '^\[(ERROR|WARNING)\]|Tests run:.*[0-9]$|^\[INFO\] (BUILD|Hamstring.* (SUCCESS|FAILURE|SKIPPED))' ./mvnw -B "${@:3}"
 }
 
 # maven_tests NAME MINUTES ARGUMENT...: also keeps the test reports, because a later step can run other tests of the same class.
