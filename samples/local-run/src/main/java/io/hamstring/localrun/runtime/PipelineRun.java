@@ -38,8 +38,8 @@ final class PipelineRun implements AutoCloseable {
 
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-  /** A partition with a poison record that stands still for this long will not continue. */
-  private static final Duration BLOCKED_TIMEOUT = Duration.ofSeconds(20);
+  /** Longer than a short outage of a service and the next attempt at a blocked record. */
+  private static final Duration BLOCKED_TIMEOUT = Duration.ofSeconds(75);
 
   private static final int POLLS_PER_PAGE = 5;
 
@@ -160,8 +160,11 @@ final class PipelineRun implements AutoCloseable {
           writePage(List.of());
         }
         failIfTimedOut(completionDetector::describeRemainingWork);
-        if (completionDetector.idle(Instant.now()).compareTo(BLOCKED_TIMEOUT) > 0) {
-          failIf("PoisonRecords", "True");
+        var idle = completionDetector.idle(Instant.now());
+        for (var condition : pipelineMonitor.conditions()) {
+          if (staysBlocked(condition.type, condition.reason, idle)) {
+            failIf(condition.type, "True");
+          }
         }
         Thread.sleep(POLL_INTERVAL.toMillis());
       }
@@ -242,6 +245,15 @@ final class PipelineRun implements AutoCloseable {
         .filter(text -> options.once)
         .map(text -> "; " + text)
         .orElse("");
+  }
+
+  /** Whether waiting is useless while a condition with this type and reason is true. */
+  static boolean staysBlocked(String type, String reason, Duration idle) {
+    return switch (type) {
+      case "ProcessorUnavailable" -> "StageCannotRun".equals(reason);
+      case "PoisonRecords" -> idle.compareTo(BLOCKED_TIMEOUT) > 0;
+      default -> false;
+    };
   }
 
   private void failIfBrokerEnded() throws RunFailedException {

@@ -27,7 +27,7 @@ class AlertsAfterKillTest {
   @Test
   @Tag("slow")
   void killingTheTunnelDetectorAndTheAlerterChangesNoAlert() throws IOException {
-    assertOneAlertPerIncident("--kill=alerter@12", "--kill=domainator@15");
+    assertOneAlertPerIncident("--kill=alerter@22", "--kill=domainator@25");
   }
 
   @Test
