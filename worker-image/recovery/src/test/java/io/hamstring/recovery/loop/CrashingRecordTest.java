@@ -8,6 +8,7 @@ import io.hamstring.recovery.simulation.RebalanceProtocol;
 import java.time.Duration;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests records that end the process, and kills for which no record is to blame. */
 class CrashingRecordTest {
 
+  @Tag("slow")
   @ParameterizedTest
   @CsvSource({"1, 0, 1", "1, 200, 1", "3, 200, 1", "1, 777, 3", "2, 4999, 3"})
   void aRecordCausesAtMostThreeCrashesBesidesItsAttempts(
@@ -32,6 +34,7 @@ class CrashingRecordTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void aCrashIsNeverBlamedOnARecordOfAnotherPartition() {
     for (int offset = 0; offset < 200; offset += 7) {
