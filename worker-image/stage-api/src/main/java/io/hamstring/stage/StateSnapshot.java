@@ -90,6 +90,25 @@ public final class StateSnapshot {
         removed -> changes.accept(new Change(removed.key(), null)));
   }
 
+  /**
+   * This content with about {@code bytes} of the changes that lead to {@code target}, or the target
+   * itself if that needs no more.
+   */
+  public StateSnapshot towards(StateSnapshot target, long bytes) {
+    var changes = new ArrayList<StateEntry>();
+    target.byKey.changesSince(
+        byKey, changes::add, removed -> changes.add(StateEntry.probe(removed.key())));
+    var step = this;
+    for (var change : changes) {
+      if (step.totals.changedBytes - totals.changedBytes >= bytes) {
+        return step;
+      }
+      step = step.without(change.key());
+      step = change.value() == null ? step : step.with(change);
+    }
+    return target;
+  }
+
   /** A store that starts with this content. Writing to it does not change this snapshot. */
   public StateStore open() {
     return new StateStore(this);

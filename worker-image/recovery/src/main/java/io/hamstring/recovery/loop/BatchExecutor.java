@@ -228,7 +228,7 @@ final class BatchExecutor implements RunningBatches {
     }
     if (outcome.failure instanceof StateLimitException) {
       partitionState.requeueRunningBatch();
-      stateManager.limitReached(partitionState);
+      stateManager.limitReached(partitionState, inFlightBatch.batch().size());
       return false;
     }
     if (outcome.failure instanceof ProcessorUnavailableException unavailable) {

@@ -264,6 +264,9 @@ public final class PartitionState {
   /** Stops this partition because of its state; null lets it continue. */
   public void setStateWait(PartitionWait reason) {
     stateWait = reason;
+    if (reason != null && runningBatch == null) {
+      crashTracker.endAttempt();
+    }
   }
 
   /** Replays the records up to the committed offset, then continues there. */
@@ -284,7 +287,7 @@ public final class PartitionState {
 
   /** What the changelog lacks of the committed state, or null. */
   public ChangelogUpdate changelogUpdate() {
-    return hasState() && stateWait == null ? checkpoint.updateTo(committedStageState) : null;
+    return hasState() && stateWait == null ? checkpoint.stepTo(committedStageState) : null;
   }
 
   /** Adds the metadata of the committed state to an offset that is committed without a batch. */
@@ -356,7 +359,10 @@ public final class PartitionState {
   }
 
   private boolean isActive() {
-    return !isWaiting() && !awaitsState && (phase == Phase.READY || phase == Phase.REPLAYING);
+    return !isWaiting()
+        && !awaitsState
+        && !changelogIsBehind()
+        && (phase == Phase.READY || phase == Phase.REPLAYING);
   }
 
   /** Whether the next record is processed only after the previous one was committed. */
@@ -514,8 +520,18 @@ public final class PartitionState {
     if (crashTracker.mustWithdrawAttempt()) {
       return Optional.of(new CommittedOffset(committed, crashTracker.startMetadata().encoded()));
     }
+    if (changelogIsBehind()) {
+      return uncommittedFirstRecords.isEmpty() ? Optional.of(storedOffset()) : Optional.empty();
+    }
     var changed = changedOffset();
     return changed.isEmpty() && refreshDue ? Optional.of(storedOffset()) : changed;
+  }
+
+  private boolean changelogIsBehind() {
+    return phase == Phase.READY
+        && hasState()
+        && stateWait == null
+        && checkpoint.mustCatchUp(committedStageState);
   }
 
   private CommittedOffset storedOffset() {
@@ -532,7 +548,9 @@ public final class PartitionState {
   }
 
   private Optional<CommittedOffset> changedOffset() {
-    if (awaitsState || stateWait != null) {
+    // A start is not delayed for long, because the next one could be at a later offset.
+    boolean startsWithoutState = phase == Phase.STARTING && stateWait != null;
+    if ((awaitsState || stateWait != null) && !startsWithoutState) {
       return Optional.empty();
     }
     if (phase == Phase.STARTING) {
@@ -559,6 +577,7 @@ public final class PartitionState {
   /** Whether the partition cannot continue before an offset is committed. */
   public boolean awaitsOwnCommit() {
     return phase == Phase.STARTING
+        || changelogIsBehind()
         || (phase == Phase.READY
             && isActive()
             && hasRecords()

@@ -12,6 +12,9 @@ import java.util.Optional;
  */
 public final class StateCheckpoint {
 
+  /** A whole store may be more than the brokers accept before a transaction times out. */
+  private static final long CATCH_UP_BYTES = 512 << 10;
+
   private final Partition partition;
   private boolean hadOffset;
   private StateMark foundMark;
@@ -22,6 +25,9 @@ public final class StateCheckpoint {
 
   /** The content of the changelog, or null while the worker does not write to it. */
   private StateSnapshot logged;
+
+  /** Whether the changelog has had the committed state since the worker began to write it. */
+  private boolean caughtUp;
 
   private boolean writing;
   private long committedWrites;
@@ -76,6 +82,7 @@ public final class StateCheckpoint {
   public void startLogging(String topic, StateSnapshot content) {
     changelogTopic = topic;
     logged = content;
+    caughtUp = false;
   }
 
   public void stopLogging() {
@@ -105,9 +112,23 @@ public final class StateCheckpoint {
     }
   }
 
+  /** Whether the changelog has to be brought to the committed state before a batch starts. */
+  boolean mustCatchUp(Object committedState) {
+    caughtUp |= logged == committedState;
+    return logged != null && !caughtUp;
+  }
+
+  /** The next part of what the changelog lacks of the committed state, or null. */
+  ChangelogUpdate stepTo(Object committedState) {
+    return mustCatchUp(committedState) && committedState instanceof StateSnapshot target
+        ? new ChangelogUpdate(
+            partition, changelogTopic, logged, logged.towards(target, CATCH_UP_BYTES))
+        : updateTo(committedState);
+  }
+
   /** What brings the changelog to {@code state}, or null if there is nothing to write. */
   public ChangelogUpdate updateTo(Object state) {
-    return logged != null && logged != state && state instanceof StateSnapshot snapshot
+    return caughtUp && logged != null && logged != state && state instanceof StateSnapshot snapshot
         ? new ChangelogUpdate(partition, changelogTopic, logged, snapshot)
         : null;
   }

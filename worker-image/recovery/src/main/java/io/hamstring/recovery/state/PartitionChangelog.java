@@ -75,10 +75,12 @@ final class PartitionChangelog {
   }
 
   ChangelogRequest request(long freeBytes) {
+    // Only the mark proves that no other owner has written to the changelog meanwhile.
+    var unchanged = checkpoint.foundMark().flatMap(mark -> restorer.kept());
     var knownId =
         checkpoint.logged().isPresent()
             ? topicId
-            : restorer.kept().map(KeptState::changelogId).orElse(null);
+            : unchanged.map(KeptState::changelogId).orElse(null);
     return new ChangelogRequest(
         new Partition(topic, partition.partition.number()), knownId, loadsState(), freeBytes);
   }
@@ -163,6 +165,6 @@ final class PartitionChangelog {
   /** The ID of the topic if it has exactly the committed state, otherwise null. */
   String idIfUpToDate() {
     boolean isUpToDate = checkpoint.logged().orElse(null) == partition.committedStageState();
-    return isUpToDate && !checkpoint.isWriting() ? topicId : null;
+    return isUpToDate ? topicId : null;
   }
 }

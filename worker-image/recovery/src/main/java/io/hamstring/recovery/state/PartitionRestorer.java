@@ -89,6 +89,7 @@ final class PartitionRestorer {
   private void rebuild() {
     needsLookBack =
         lookBack > 0
+            && partition.checkpoint.hadOffset()
             && partition.committed() != null
             && partition.checkpoint.replayLimits().floor() < partition.committed().offset();
     if (!needsLookBack) {

@@ -32,6 +32,9 @@ public final class StateManager {
   /** How long a member of the group keeps the state of a partition that another one has. */
   private static final Duration KEEP_TIME = Duration.ofMinutes(2);
 
+  /** Compaction can make a changelog fit that was too large. */
+  private static final Duration RESTORE_RETRY_DELAY = Duration.ofMinutes(1);
+
   private final WorkerSettings.Stage stage;
   private final int lookBack;
   private final LoopContext context;
@@ -72,6 +75,9 @@ public final class StateManager {
     /** The free memory with which it is tried again; 0 if it does not wait. */
     private long neededBytes;
 
+    private long waitsSince;
+    private long freeAtBatchStart;
+
     Assigned(PartitionState partition, long now) {
       this.partition = partition;
       this.restorer =
@@ -80,6 +86,12 @@ public final class StateManager {
       var topic = ChangelogTopics.name(stage.group(), partition.partition.topic());
       this.changelog =
           new PartitionChangelog(partition, topic, lookBack > 0, restorer, reporter, now);
+    }
+
+    boolean mayRead(long now) {
+      boolean triesAgain =
+          restorer.needsSource() && now - waitsSince > RESTORE_RETRY_DELAY.toNanos();
+      return (neededBytes == 0 || triesAgain) && changelog.isDue(now);
     }
 
     void updateWait() {
@@ -135,13 +147,15 @@ public final class StateManager {
       one.restorer.advance(consumer);
       if (one.neededBytes > 0) {
         kept.clear();
-        one.neededBytes = freeBytes() >= one.neededBytes ? 0 : one.neededBytes;
+        if (freeBytes() >= one.neededBytes) {
+          one.neededBytes = 0;
+        }
         one.updateWait();
       }
     }
     if (reader != null && !reading) {
       assigned.values().stream()
-          .filter(one -> one.neededBytes == 0 && one.changelog.isDue(now))
+          .filter(one -> one.mayRead(now))
           .min(Comparator.comparingLong(one -> one.changelog.nextRequestAt() - now))
           .ifPresent(this::readChangelog);
     }
@@ -164,6 +178,7 @@ public final class StateManager {
           } else if (response.isTooLarge()) {
             waitForMemory(one, free);
           } else {
+            one.neededBytes = one.restorer.needsSource() ? 0 : one.neededBytes;
             one.changelog.received(request, response, context.nanos());
           }
           one.updateWait();
@@ -174,15 +189,21 @@ public final class StateManager {
   public Object stateForBatch(PartitionState partition) {
     if (partition.stageState() instanceof StateSnapshot store) {
       int parallelBatches = Math.max(1, Math.min(stage.concurrency(), assigned.size()));
-      return store.limitedTo(store.totals().bytes() + freeBytes() / parallelBatches);
+      long free = freeBytes();
+      assigned.get(partition.partition).freeAtBatchStart = free;
+      return store.limitedTo(store.totals().bytes() + free / parallelBatches);
     }
     return partition.stageState();
   }
 
-  /** Stops a partition whose store cannot grow, until more memory is free. */
-  public void limitReached(PartitionState partition) {
+  /** Stops a partition whose store has no room for a single record, until more memory is free. */
+  public void limitReached(PartitionState partition, int batchSize) {
+    if (batchSize > 1) {
+      partition.batchBisection.processSingleRecords();
+      return;
+    }
     var one = assigned.get(partition.partition);
-    waitForMemory(one, freeBytes());
+    waitForMemory(one, one.freeAtBatchStart);
     one.updateWait();
   }
 
@@ -197,6 +218,7 @@ public final class StateManager {
     var detail =
         "the state needs more than the %d MiB that this worker has for it, a quarter of its heap; give the worker more memory, or add workers"
             .formatted(limit >> 20);
+    one.waitsSince = context.nanos();
     one.memoryWait =
         reporter.problem(one.partition, WaitCause.STATE_MEMORY, detail, one.memoryWait);
   }

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hamstring.contract.report.StateReport;
 import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
+import io.hamstring.contract.report.WorkerRole;
+import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.MemoryBudget;
 import io.hamstring.recovery.client.Position;
+import io.hamstring.recovery.simulation.RebalanceProtocol;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
 import java.util.Collections;
@@ -242,6 +245,69 @@ class StateRestoreTest {
 
     restartWithHeap(800_000);
     assertThat(process("a")).containsExactly("a=2");
+  }
+
+  @Test
+  void batchThatExceedsItsShareOfTheMemoryIsDivided() {
+    start(0);
+    addSecondPartition();
+    restartWithHeap(80_000);
+    process(Collections.nCopies(100, "-a").toArray(String[]::new));
+    scenario.kafka.maxFetchRecords(1_000);
+
+    assertThat(process("+3000", "+3000", "+3000", "+3000", "a")).containsExactly("a=1");
+  }
+
+  @Test
+  void startAtTheEndIsCommittedWhileTheChangelogIsMissing() {
+    scenario =
+        new Scenario(
+            RebalanceProtocol.CONSUMER, new CountingProcessor(0, false), OffsetReset.LATEST);
+    scenario.kafka.create(Scenario.IN, 1, 1_000);
+    scenario.write(0, "old");
+    worker = scenario.start("pod");
+    awaitWait(0, WaitCause.STATE_CHANGELOG);
+    scenario.write(0, "a");
+    recreateChangelog();
+    restart();
+
+    assertThat(process()).containsExactly("a=1");
+  }
+
+  @Test
+  void largeStoreIsWrittenAgainInSeveralTransactions() {
+    start(0);
+    process(Collections.nCopies(300, "+9000").toArray(String[]::new));
+    process("a");
+    recreateChangelog();
+    var changelog = new Partition(CHANGELOG, 0);
+    scenario.runUntil(() -> !scenario.kafka.changelog(changelog).isEmpty());
+    assertThat(scenario.kafka.changelog(changelog)).hasSizeLessThan(100);
+
+    process("a");
+    restart();
+    assertThat(process("a")).containsExactly("a=3");
+    assertThat(report().entries()).isEqualTo(301);
+  }
+
+  @Test
+  void keptStateReplacesWhatAnotherOwnerWroteBeforeAReset() {
+    start(0);
+    process("a");
+    worker.processingLoop.assignRole(WorkerRole.STANDBY);
+    scenario.runFor(Duration.ofSeconds(2));
+    var other = scenario.start("other");
+    process("b");
+    other.processingLoop.stop();
+    scenario.runUntil(other.processingLoop::isStopped);
+    scenario.kafka.setOffset(FIRST, 1);
+    // The record is not processed again, so nothing overwrites its key.
+    scenario.kafka.truncate(FIRST, 1);
+    worker.processingLoop.assignRole(WorkerRole.ACTIVE);
+    process("a");
+    restart();
+
+    assertThat(process("a")).containsExactly("a=3");
   }
 
   @Test
