@@ -1147,7 +1147,7 @@ spec:
                       description: What happens to a record that cannot be processed.
                       properties:
                         deadLetterTopic:
-                          description: Topic for records that failed maxAttempts times. The stage then continues with the next record. The operator creates the topic.
+                          description: "Topic for records that the stage rejects, or gives up after maxAttempts and outageTolerance. The stage then continues with the next record. The operator creates the topic."
                           maxLength: 249
                           minLength: 1
                           pattern: "^[A-Za-z0-9._-]+$"
@@ -1227,7 +1227,7 @@ spec:
                       description: Your own code for this stage. It replaces the built-in code of the type.
                       properties:
                         className:
-                          description: Full name of a Java class that implements RecordProcessor or StageProcessor. The image in template.image must contain it.
+                          description: "Full name of a Java class that implements RecordProcessor, StageProcessor, StatefulRecordProcessor or StatefulStageProcessor. The image in template.image must contain it."
                           maxLength: 512
                           minLength: 1
                           pattern: "^[A-Za-z_$][A-Za-z0-9_$]*(\\.[A-Za-z_$][A-Za-z0-9_$]*)*$"

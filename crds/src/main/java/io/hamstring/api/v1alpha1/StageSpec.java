@@ -175,7 +175,8 @@ public class StageSpec extends ApiObject {
   public static class ProcessorSpec extends ApiObject {
 
     @JsonPropertyDescription(
-        "Full name of a Java class that implements RecordProcessor or StageProcessor. The image in "
+        "Full name of a Java class that implements RecordProcessor, StageProcessor, "
+            + "StatefulRecordProcessor or StatefulStageProcessor. The image in "
             + "template.image must contain it.")
     @Pattern(FieldFormats.JAVA_CLASS)
     @Size(min = 1, max = 512)
@@ -219,7 +220,8 @@ public class StageSpec extends ApiObject {
     public String outageTolerance;
 
     @JsonPropertyDescription(
-        "Topic for records that failed maxAttempts times. The stage then continues with the "
+        "Topic for records that the stage rejects, or gives up after maxAttempts and "
+            + "outageTolerance. The stage then continues with the "
             + "next record. The operator creates the topic.")
     @Pattern(FieldFormats.TOPIC)
     @Size(min = 1, max = 249)
