@@ -151,7 +151,7 @@ public final class SpecResolver {
     var templates = new HashMap<Node, WorkerPodOverrides>();
     var configs = new HashMap<Node, StageConfig>();
     for (var node : graph.nodes()) {
-      templates.put(node, WorkerPodOverrides.read(spec.template, node, problems));
+      templates.put(node, PodTemplateParser.read(spec.template, node, problems));
       configs.put(node, StageConfig.of(node, spec.monitoring, problems));
     }
     if (problems.hasProblems()) {
