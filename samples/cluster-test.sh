@@ -487,7 +487,12 @@ for pipeline in $pipelines; do
   fi
   wait_until 90 has_fed "$pipeline" || give_up "records arrive at the pipeline $pipeline"
 done
-check_waits "records wait at a stage while nothing happens" 0 10
+if [ -n "$input" ]; then
+  # The file ends, so the kill cannot wait until a slow cluster has caught up.
+  sleep 20
+else
+  check_waits "records wait at a stage while nothing happens" 0 10
+fi
 
 if takes_part kill-worker; then
   pod=$(worker_of $several) restarts=$(restarts_of "$pod") line=$(feed_line)
