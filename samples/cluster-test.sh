@@ -266,7 +266,7 @@ give_up() {
 # The command of operator/docs/runbook.md for a CRD that is older than the operator.
 apply_crd() {
   helm template hamstring "$root/helm/hamstring-operator" --show-only templates/crd.yaml |
-    kubectl apply --server-side -f -
+    kubectl apply --server-side --field-manager=helm -f -
 }
 
 # Opens the status page of the operator as operator/docs/monitoring.md says, but on any free port.
