@@ -1,6 +1,7 @@
 package io.hamstring.recovery.commit;
 
 import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.settings.WorkerSettings.Timeouts;
 import io.hamstring.recovery.client.ClientFactory;
 import io.hamstring.recovery.client.GroupMembership;
@@ -11,7 +12,9 @@ import io.hamstring.recovery.context.RecoveryTracker;
 import io.hamstring.recovery.plan.OngoingRecovery;
 import io.hamstring.recovery.plan.RecoveryEvent;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Has the producer thread write transactions, and handles their outcome. Used by the loop thread
@@ -31,6 +34,9 @@ public final class Committer {
 
   /** Whether the producer can be used again after an abort. */
   private boolean producerUsable;
+
+  /** Those of the factory that has opened the producer. */
+  private Supplier<List<WorkerProblem>> writeProblems = List::of;
 
   /** Runs right after the results of an aborted transaction were queued again. */
   private Runnable afterCommitRetry = () -> {};
@@ -90,7 +96,9 @@ public final class Committer {
 
   private void transactionEnded(Transaction transaction, KafkaCallException failure) {
     var now = context.nanos();
-    transactions.sizeLimit().transactionEnded(transaction, failure == null, timeouts, now);
+    transactions
+        .sizeLimit()
+        .transactionEnded(transaction, failure == null, isThrottled(), timeouts, now);
     if (failure != null) {
       transactionFailed(transaction, failure, now);
       return;
@@ -109,6 +117,11 @@ public final class Committer {
     transactions.transactionCommitted(now);
     recoveryTracker.handle(
         new RecoveryEvent.TransactionCommitted(!transaction.batches().isEmpty()));
+  }
+
+  private boolean isThrottled() {
+    return writeProblems.get().stream()
+        .anyMatch(problem -> problem.kind() == WorkerProblem.Kind.THROTTLED);
   }
 
   private void transactionFailed(Transaction aborted, KafkaCallException failure, long now) {
@@ -138,6 +151,7 @@ public final class Committer {
   /** Opens the producer. {@code ended} receives the failure, or null, as in the next methods. */
   public void openProducer(ClientFactory clients, Consumer<KafkaCallException> ended) {
     producerUsable = true;
+    writeProblems = clients::writeProblems;
     runOnProducerThread(() -> transactionalWriter.openProducer(clients), ended);
   }
 

@@ -26,4 +26,19 @@ class WriteQuotaTest {
     assertThat(scenario.kafka.outputs(Scenario.OUT).size())
         .isGreaterThanOrEqualTo(records * 8 / 10);
   }
+
+  @ParameterizedTest
+  @CsvSource({"4, 0", "10, 0", "4, 100000000"})
+  void slowCommitsAloneDoNotShrinkTransactions(int seconds, int quota) {
+    var scenario = Scenario.of(CopyProcessor.onLoopThread(), new String[0]);
+    scenario.kafka.write(Scenario.partition(0), Collections.nCopies(10_000, "x".repeat(1_000)));
+    scenario.kafka.maxFetchRecords(20_000);
+    scenario.kafka.commitLatency(Duration.ofSeconds(seconds));
+    scenario.kafka.writeQuota(quota);
+    scenario.start("pod");
+
+    scenario.runFor(Duration.ofSeconds(25L * seconds));
+
+    assertThat(scenario.kafka.lag()).isZero();
+  }
 }

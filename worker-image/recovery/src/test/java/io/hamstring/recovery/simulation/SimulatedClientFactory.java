@@ -2,6 +2,7 @@ package io.hamstring.recovery.simulation;
 
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.names.Incarnation;
+import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.recovery.client.ChangelogReader;
 import io.hamstring.recovery.client.ClientFactory;
 import io.hamstring.recovery.client.ConsumerClient;
@@ -10,6 +11,7 @@ import io.hamstring.recovery.client.ProducerClient;
 import io.hamstring.recovery.client.RebalanceListener;
 import io.hamstring.recovery.simulation.SimulatedKafka.Faults;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -155,6 +157,13 @@ public final class SimulatedClientFactory implements ClientFactory {
   public boolean topicExists(String topic) {
     call();
     return kafka.topics.has(topic);
+  }
+
+  @Override
+  public List<WorkerProblem> writeProblems() {
+    return kafka.writeQuota == 0
+        ? List.of()
+        : List.of(new WorkerProblem(WorkerProblem.Kind.THROTTLED, "quota", Instant.EPOCH));
   }
 
   void call() {

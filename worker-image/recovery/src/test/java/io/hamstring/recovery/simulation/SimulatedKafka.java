@@ -54,6 +54,7 @@ public final class SimulatedKafka {
   int maxFetchRecords = 20;
   int pauses;
   long writeQuota;
+  Duration commitLatency = Duration.ZERO;
   int changelogReads;
   private long now;
 
@@ -168,6 +169,11 @@ public final class SimulatedKafka {
   /** Deletes the offsets that are older than the retention, as brokers do in an empty group. */
   public void expireOffsets(Duration retention) {
     transactions.expireOffsets(now - retention.toNanos());
+  }
+
+  /** Makes each commit take this long, whatever its size. */
+  public void commitLatency(Duration latency) {
+    commitLatency = latency;
   }
 
   /** Sets the transaction timeout. */

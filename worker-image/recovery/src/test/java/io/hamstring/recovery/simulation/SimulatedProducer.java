@@ -118,7 +118,7 @@ final class SimulatedProducer implements ProducerClient {
   private void awaitQuota() {
     long millis = kafka.writeQuota == 0 ? 0 : bytes * 1_000 / kafka.writeQuota;
 
-    while (kafka.now() - start < Duration.ofMillis(millis).toNanos()) {
+    while (kafka.now() - start < kafka.commitLatency.plusMillis(millis).toNanos()) {
       if (kafka.now() - start > Duration.ofSeconds(20).toNanos()) {
         throw new KafkaCallException(FailureKind.TRANSPORT_LOST, "the delivery timed out", null);
       }
