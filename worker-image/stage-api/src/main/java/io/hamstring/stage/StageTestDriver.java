@@ -161,7 +161,7 @@ public final class StageTestDriver<S> {
     } catch (Exception failure) {
       return withoutFailingRecord(records, before, failure);
     }
-    var result = partial.result();
+    var result = partial.checkedFor(batch).result();
     int done = partial.records();
     if (done > 0) {
       check(new Batch(INPUT, records.subList(0, done)), before, result);

@@ -22,7 +22,6 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
@@ -154,8 +153,10 @@ final class BatchExecutor implements RunningBatches {
       return new Outcome(null, new IllegalStateException(unreadable.reason()), true);
     }
     try {
-      var partial = processor.processUntilFailure(inFlightBatch.batch(), stageState);
-      Objects.requireNonNull(partial.result(), "result");
+      var partial =
+          processor
+              .processUntilFailure(inFlightBatch.batch(), stageState)
+              .checkedFor(inFlightBatch.batch());
       boolean isUnavailable = partial.failure() instanceof ProcessorUnavailableException;
       return new Outcome(partial, partial.failure(), !isUnavailable || isProcessorReady());
     } catch (ProcessorUnavailableException unavailable) {

@@ -5,10 +5,12 @@ package io.hamstring.recovery.partition;
  *
  * @param owner the process that works on the partition; empty after it has left in order
  * @param crashes how many owners in a row have ended without leaving, near this offset
- * @param failedAttempts how many of them processed nothing but the record at this offset
+ * @param failedAttempts how many of them processed nothing but the next record
  * @param isAttempting whether the owner processes nothing but this record now
+ * @param recordOffset the offset of this record, or -1
  */
-public record CrashMark(String owner, int crashes, int failedAttempts, boolean isAttempting) {
+public record CrashMark(
+    String owner, int crashes, int failedAttempts, boolean isAttempting, long recordOffset) {
 
-  public static final CrashMark NONE = new CrashMark("", 0, 0, false);
+  public static final CrashMark NONE = new CrashMark("", 0, 0, false, -1);
 }

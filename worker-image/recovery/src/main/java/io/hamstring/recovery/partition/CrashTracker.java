@@ -25,6 +25,7 @@ public final class CrashTracker {
   private OffsetMetadata stored = OffsetMetadata.NONE;
   private int crashes;
   private int failedAttempts;
+  private long recordOffset;
 
   /** The previous owner cannot have processed more records than these, or reached this offset. */
   private long suspectRecords;
@@ -47,7 +48,25 @@ public final class CrashTracker {
     failedAttempts = crashes == 0 ? 0 : mark.failedAttempts() + (mark.isAttempting() ? crashed : 0);
     suspectRecords = crashes == 0 ? 0 : UNCOMMITTED_RECORDS[crashes - 1];
     suspectUntil = end;
+    recordOffset = mark.recordOffset() < 0 ? offset : mark.recordOffset();
     startCommitted = false;
+  }
+
+  /** Attempts belong to one record, which may have been deleted or passed since. */
+  void nextRecordIs(long offset) {
+    if (offset != recordOffset) {
+      recordOffset = offset;
+      failedAttempts = 0;
+    }
+  }
+
+  private CrashMark mark(String owner, boolean isAttempting) {
+    return new CrashMark(
+        owner,
+        crashes,
+        failedAttempts,
+        isAttempting,
+        isAttempting || failedAttempts > 0 ? recordOffset : -1);
   }
 
   private boolean isOwn(CrashMark mark) {
@@ -123,18 +142,18 @@ public final class CrashTracker {
 
   /** The metadata while the offset stays where it is. */
   OffsetMetadata startMetadata() {
-    return stored.with(new CrashMark(process, crashes, failedAttempts, chosen));
+    return stored.with(mark(process, chosen));
   }
 
   /** The metadata of a later offset. */
   public OffsetMetadata metadataAt(long offset) {
     boolean isPassed = offset >= suspectUntil || suspectRecords <= 0;
-    return stored.with(new CrashMark(process, isPassed ? 0 : crashes, 0, false));
+    return stored.with(new CrashMark(process, isPassed ? 0 : crashes, 0, false, -1));
   }
 
   /** The metadata for a normal revocation. It keeps the crashes of earlier owners. */
   OffsetMetadata metadataOnRevocation() {
-    return stored.with(new CrashMark("", crashes, failedAttempts, false));
+    return stored.with(mark("", false));
   }
 
   boolean hasCommittedStart() {

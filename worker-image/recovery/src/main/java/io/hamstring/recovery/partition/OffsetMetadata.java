@@ -46,7 +46,8 @@ public record OffsetMetadata(
         values.getOrDefault("owner", ""),
         (int) number(values.getOrDefault("crashes", values.get("starts")), 9),
         (int) number(values.getOrDefault("failed", values.get("attempt")), 9),
-        values.containsKey("attempting"));
+        values.containsKey("attempting"),
+        values.containsKey("record") ? number(values.get("record"), 18) : -1);
   }
 
   private static long number(String text, int digits) {
@@ -66,6 +67,10 @@ public record OffsetMetadata(
         "failed",
         crashMark.failedAttempts() == 0 ? "" : Integer.toString(crashMark.failedAttempts()));
     append(text, "attempting", crashMark.isAttempting() ? "1" : "");
+    append(
+        text,
+        "record",
+        crashMark.recordOffset() < 0 ? "" : Long.toString(crashMark.recordOffset()));
     return text.toString();
   }
 

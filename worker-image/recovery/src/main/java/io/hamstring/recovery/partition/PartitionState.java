@@ -116,6 +116,7 @@ public final class PartitionState {
 
   /** Whether its first record may have crashed a worker, and can be tried. */
   boolean hasSuspect(long now) {
+    noteNextRecord();
     return phase == Phase.READY
         && crashTracker.isSuspect()
         && !crashTracker.hasNoAttemptsLeft()
@@ -335,6 +336,7 @@ public final class PartitionState {
     if (queue.isEmpty() || !mayStartBatch(now)) {
       return false;
     }
+    noteNextRecord();
     boolean awaitsCommit = (isRecordByRecord() && processedRecords > 0) || batchLimit(size) <= 0;
     if (phase == Phase.READY && (awaitsCommit || !crashTracker.mayProcess())) {
       return false;
@@ -345,6 +347,12 @@ public final class PartitionState {
         || phase == Phase.REPLAYING
         || queue.size() >= batchLimit(size)
         || queue.nanosToWait(timeout, now) == 0;
+  }
+
+  private void noteNextRecord() {
+    if (crashTracker.isSuspect() && phase == Phase.READY && !awaitsState) {
+      oldestUncommitted().ifPresent(record -> crashTracker.nextRecordIs(record.offset()));
+    }
   }
 
   private int batchLimit(int size) {

@@ -2,6 +2,7 @@ package io.hamstring.recovery.poison;
 
 import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
+import io.hamstring.recovery.client.UnreadableRecords;
 import io.hamstring.recovery.commit.AuditTrail;
 import io.hamstring.recovery.commit.ProcessedBatch;
 import io.hamstring.recovery.commit.TransactionBuilder;
@@ -75,10 +76,7 @@ public final class BatchResultHandler {
     }
     boolean hasAttemptsLeft =
         !partitionState.batchBisection.failed(batch.batch().size(), context.nanos());
-    if (batch.isReplay() && !hasAttemptsLeft) {
-      // A replayed record that fails is skipped, because its output is not written anyway.
-      commit(partitionState, new Result.Builder().build(partitionState.stageState()));
-    } else if (batch.isReplay() || batch.batch().size() > 1) {
+    if (batch.batch().size() > 1) {
       partitionState.requeueRunningBatch();
     } else {
       recordFailed(
@@ -94,17 +92,32 @@ public final class BatchResultHandler {
 
   private void recordFailed(
       PartitionState partitionState, RecordFailure failure, boolean hasAttemptsLeft) {
-    // Blocking a partition loses nothing, so it needs no proof.
-    if (poisonRecordHandler.canGiveUp()
-        ? outageDetector.failed(partitionState, failure, hasAttemptsLeft)
-        : !hasAttemptsLeft) {
-      poisonRecordHandler.giveUp(partitionState, failure);
+    if (isFinal(partitionState, failure, hasAttemptsLeft)) {
+      if (partitionState.runningBatch().isReplay()) {
+        log.log(failure, "is left out of the look-back");
+        commit(partitionState, new Result.Builder().build(partitionState.stageState()));
+      } else {
+        poisonRecordHandler.giveUp(partitionState, failure);
+      }
       return;
     }
     if (failure.attempts() == 1) {
       log.log(failure, "is tried again");
     }
     partitionState.requeueRunningBatch();
+  }
+
+  /**
+   * Blocking a partition loses nothing, so only passing a record needs the proof that there is no
+   * outage.
+   */
+  private boolean isFinal(
+      PartitionState partitionState, RecordFailure failure, boolean hasAttemptsLeft) {
+    boolean passesRecord =
+        poisonRecordHandler.canGiveUp() || partitionState.runningBatch().isReplay();
+    return passesRecord && !(failure.record() instanceof UnreadableRecords)
+        ? outageDetector.failed(partitionState, failure, hasAttemptsLeft)
+        : !hasAttemptsLeft;
   }
 
   private void stageFailed(PartitionState partitionState, Throwable thrown) {

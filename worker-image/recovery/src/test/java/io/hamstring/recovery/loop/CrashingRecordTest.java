@@ -102,6 +102,23 @@ class CrashingRecordTest {
         .isGreaterThan(300);
   }
 
+  @Test
+  void theAttemptsOfADeletedRecordDoNotPassToTheNext() {
+    var scenario = Scenario.of(crashingAt(Set.of("in-0-0")), "crash", "good");
+    scenario.onPoison = attempts(1);
+    scenario.start("pod");
+    for (int crashes = 0; crashes < 4; crashes++) {
+      var worker = scenario.workers.get(crashes);
+      scenario.runUntil(() -> worker.dead);
+      scenario.killAndRestart(worker);
+    }
+
+    scenario.kafka.deleteRecordsBefore(Scenario.partition(0), 1);
+    scenario.runUntilNoLag();
+
+    assertThat(scenario.outputs()).containsExactly("good");
+  }
+
   private static OnPoison attempts(int count) {
     return new OnPoison(count, Scenario.DEAD, OnPoison.Then.STOP);
   }

@@ -8,8 +8,11 @@ import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.contract.settings.WorkerSettings.OnPoison;
 import io.hamstring.recovery.context.WorkerEvent;
+import io.hamstring.stage.Batch;
 import io.hamstring.stage.InputRecord;
+import io.hamstring.stage.PartialResult;
 import io.hamstring.stage.RecordOutput;
+import io.hamstring.stage.Result;
 import io.hamstring.stage.StageProcessor;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
@@ -175,6 +178,67 @@ class FailingRecordsTest {
         .isEqualTo(
             new WorkerEvent.RecordFailed(
                 Scenario.partition(1), 30, "goes to the dead-letter topic", "invalid", null, 50));
+  }
+
+  @Test
+  void anOutageDuringTheLookBackDoesNotChangeTheState() {
+    var counting =
+        new StageProcessor<Integer>() {
+          @Override
+          public int lookBack() {
+            return 10;
+          }
+
+          @Override
+          public Result<Integer> process(Batch batch, Integer state) throws SQLException {
+            if (databaseIsDown) {
+              throw new SQLException("no luck");
+            }
+            int count = (state == null ? 0 : state) + batch.size();
+            return new Result.Builder()
+                .output(
+                    Scenario.OUT,
+                    null,
+                    String.valueOf(count).getBytes(StandardCharsets.UTF_8),
+                    batch.records().get(0))
+                .build(count);
+          }
+        };
+    var replaying = Scenario.of(counting, "a", "b", "c");
+    replaying.kafka.setOffset(Scenario.partition(0), 2);
+    databaseIsDown = true;
+    var worker = replaying.start("pod");
+    replaying.runFor(Duration.ofSeconds(15));
+
+    databaseIsDown = false;
+    replaying.runUntilNoLag();
+
+    assertThat(replaying.outputs()).containsExactly("3");
+    assertThat(worker.loggedFailures).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, false", "1, true", "-1, true"})
+  void aPartialResultThatDoesNotFitItsBatchIsAFailure(int records, boolean hasFailure) {
+    var mistaken =
+        new StageProcessor<Void>() {
+          @Override
+          public Result<Void> process(Batch batch, Void state) {
+            return new Result.Builder().build();
+          }
+
+          @Override
+          public PartialResult<Void> processUntilFailure(Batch batch, Void state) {
+            return new PartialResult<>(
+                process(batch, state), records, hasFailure ? new SQLException("no luck") : null);
+          }
+        };
+    var single = Scenario.of(mistaken, "a");
+    single.start("pod");
+
+    single.runUntilNoLag();
+
+    assertThat(single.texts(Scenario.DEAD)).containsExactly("a");
   }
 
   private void retryWith(Duration delay, Duration tolerance) {

@@ -12,11 +12,15 @@ class OffsetMetadataTest {
   void parsesWhatItEncodes() {
     var offsetMetadata =
         new OffsetMetadata(
-            "c-1", "id_-1", 6, new CrashMark("hamstring_ns_pod-0_3", 3, 1, true), 12_345_678_901L);
+            "c-1",
+            "id_-1",
+            6,
+            new CrashMark("hamstring_ns_pod-0_3", 3, 1, true, 7),
+            12_345_678_901L);
 
     assertThat(offsetMetadata.encoded())
         .isEqualTo(
-            "cluster=c-1 topic=id_-1 of=6 from=12345678901 owner=hamstring_ns_pod-0_3 crashes=3 failed=1 attempting=1");
+            "cluster=c-1 topic=id_-1 of=6 from=12345678901 owner=hamstring_ns_pod-0_3 crashes=3 failed=1 attempting=1 record=7");
     assertThat(OffsetMetadata.parse(offsetMetadata.encoded())).isEqualTo(offsetMetadata);
   }
 
@@ -32,7 +36,7 @@ class OffsetMetadataTest {
     var stored =
         OffsetMetadata.NONE
             .withTopic("old", "a", 6)
-            .with(new CrashMark("me", 1, 0, false))
+            .with(new CrashMark("me", 1, 0, false, -1))
             .afterPoison(41);
 
     assertThat(stored.isOfAnotherTopic("old", "b")).isTrue();
