@@ -70,6 +70,7 @@ final class PipelineController
   private final StatusUpdater statusUpdater;
   private final StandbyController standby;
   private final FencingController fencing;
+  private final PollDispatcher polled;
   private final TelemetryPoller poller;
   private final HamstringPipelineReconciler reconciler;
 
@@ -102,7 +103,7 @@ final class PipelineController
     standby = new StandbyController(telemetry, pods, clock, settings.pollInterval());
     var fenced = new FencingDispatcher(supervisors, pipelines, standby, metrics, events);
     fencing = new FencingController(telemetry, pods, fenced, clock);
-    var polled = new PollDispatcher(supervisors, pipelines, fencing, standby, metrics, events);
+    polled = new PollDispatcher(supervisors, pipelines, fencing, standby, metrics, events);
     poller = new TelemetryPoller(telemetry, pods::podsOf, polled, clock, settings.pollInterval());
     pods.addListener(fencing);
     pods.addListener(standby);
@@ -198,6 +199,7 @@ final class PipelineController
   @Override
   public void close() {
     poller.close();
+    polled.close();
     fencing.close();
     standby.close();
     statusUpdater.close();

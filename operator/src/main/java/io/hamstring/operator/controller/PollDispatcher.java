@@ -1,7 +1,9 @@
 package io.hamstring.operator.controller;
 
+import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.operator.fencing.runtime.FencingController;
 import io.hamstring.operator.resources.ManagedPipelines;
+import io.hamstring.operator.runtime.TaskThread;
 import io.hamstring.operator.standby.runtime.StandbyController;
 import io.hamstring.operator.status.EventRecorder;
 import io.hamstring.operator.status.PipelineMetrics;
@@ -9,11 +11,12 @@ import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.telemetry.runtime.TelemetryPoller.PollListener;
 import java.time.Duration;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Passes the result of a poll to the supervisors, to fencing and to the control of standby workers.
  */
-public final class PollDispatcher implements PollListener {
+public final class PollDispatcher implements PollListener, AutoCloseable {
 
   private final Supervisors supervisors;
   private final ManagedPipelines pipelines;
@@ -21,6 +24,9 @@ public final class PollDispatcher implements PollListener {
   private final StandbyController standby;
   private final PipelineMetrics metrics;
   private final EventRecorder events;
+
+  // A slow API server must not delay the polls of other pipelines.
+  private final TaskThread eventThread = new TaskThread("topic-events");
 
   public PollDispatcher(
       Supervisors supervisors,
@@ -52,12 +58,20 @@ public final class PollDispatcher implements PollListener {
 
   @Override
   public void onPartitionsAdded(Set<PipelineKey> users, PollListener.PartitionIncrease topic) {
-    users.forEach(
-        key -> pipelines.get(key).ifPresent(pipeline -> events.partitionsAdded(pipeline, topic)));
+    users.forEach(key -> announce(key, pipeline -> events.partitionsAdded(pipeline, topic)));
   }
 
   @Override
   public void onTopicWarning(PipelineKey key, String reason, String message) {
-    pipelines.get(key).ifPresent(pipeline -> events.topicWarning(pipeline, reason, message));
+    announce(key, pipeline -> events.topicWarning(pipeline, reason, message));
+  }
+
+  private void announce(PipelineKey key, Consumer<HamstringPipeline> event) {
+    eventThread.execute(() -> pipelines.get(key).ifPresent(event));
+  }
+
+  @Override
+  public void close() {
+    eventThread.close();
   }
 }

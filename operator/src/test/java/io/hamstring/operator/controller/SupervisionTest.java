@@ -11,11 +11,14 @@ import io.hamstring.broker.BrokerProcess;
 import io.hamstring.contract.names.Incarnation;
 import io.hamstring.contract.report.WorkerRole;
 import io.hamstring.operator.HamstringOperator;
+import io.hamstring.operator.OperatorSettings;
 import io.hamstring.operator.fencing.runtime.KillableMember;
+import io.hamstring.operator.spec.PipelinePolicy;
 import io.hamstring.operator.telemetry.StageObservations.Report;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -149,6 +152,32 @@ class SupervisionTest {
     run("replicas: 1, template: {env: [{name: K, valueFrom: {secretKeyRef: {name: s, key: k}}}]}");
 
     restart(() -> api.client.resource(secret).delete());
+
+    awaitCondition("p", "SpecValid", "False");
+    awaitPolls();
+  }
+
+  @Test
+  void workersThatANewPolicyForbidsStayObserved() {
+    run("replicas: 1, template: {serviceAccountName: admin}");
+    var usual = MockApiServer.settings();
+    var policy = PipelinePolicy.of(Map.of("HAMSTRING_WORKER_RESTRICTIONS", "{\"enabled\": true}"));
+    operator.close();
+
+    operator =
+        HamstringOperator.start(
+            api.client,
+            new OperatorSettings(
+                usual.namespaces(),
+                usual.workerImage(),
+                usual.pollInterval(),
+                usual.timeScale(),
+                usual.httpServer(),
+                usual.leaseHolder(),
+                usual.webhook(),
+                usual.namespace(),
+                usual.statusPagePort(),
+                policy));
 
     awaitCondition("p", "SpecValid", "False");
     awaitPolls();
