@@ -175,7 +175,7 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
 
     /**
      * Additional settings for Kafka's clients, such as {@code security.protocol} or {@code
-     * transaction.timeout.ms}. The start refuses those that the processor has to set itself.
+     * transaction.timeout.ms}. The start logs a warning for each one that it cannot apply.
      */
     public Builder clientProperties(Map<String, String> settings) {
       properties = Map.copyOf(settings);
@@ -329,6 +329,7 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
     private WorkerSettings settings() {
       var clients =
           new LibraryProperties(properties, bootstrapServers, group, protocol, shutdownTimeout);
+      clients.refusals().forEach(reason -> LOG.warn("refused a client property: {}", reason));
       return new WorkerSettings(
           "library",
           "library",

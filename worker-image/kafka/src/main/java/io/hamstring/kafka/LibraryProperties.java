@@ -19,7 +19,9 @@ import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
 
 /**
- * Turns a program's client properties into settings. Each one takes effect or is refused by name.
+ * Turns a program's client properties into settings. Each one takes effect or is refused by name. A
+ * refused property does not stop the start, because programs share their properties with other
+ * clients.
  */
 final class LibraryProperties {
 
@@ -41,11 +43,6 @@ final class LibraryProperties {
   private final Timeouts timeouts;
   private final Kafka kafka;
 
-  /**
-   * Reads the properties.
-   *
-   * @throws IllegalArgumentException with all problems
-   */
   LibraryProperties(
       Map<String, String> properties,
       String bootstrapServers,
@@ -63,17 +60,14 @@ final class LibraryProperties {
           "session.timeout.ms is a setting of the brokers with the protocol consumer; remove it");
     }
     timeouts = takeTimeouts(shutdown);
-    for (var name : remaining.keySet()) {
+    for (var name : List.copyOf(remaining.keySet())) {
       boolean isReserved =
           ReservedClientSettings.CONSUMER.contains(name)
               || ReservedClientSettings.PRODUCER.contains(name);
       if (isReserved && !name.equals("interceptor.classes")) {
+        remaining.remove(name);
         problems.add(name + " is set by the processor itself; remove it");
       }
-    }
-    if (!problems.isEmpty()) {
-      throw new IllegalArgumentException(
-          "invalid client properties:\n" + String.join("\n", problems));
     }
     var consumer = ConsumerConfig.configNames();
     var producer = ProducerConfig.configNames();
@@ -85,6 +79,11 @@ final class LibraryProperties {
             KafkaSecurity.NONE,
             forClient(consumer, producer),
             forClient(producer, consumer));
+  }
+
+  /** Why properties were not applied. */
+  List<String> refusals() {
+    return List.copyOf(problems);
   }
 
   Timeouts timeouts() {
@@ -99,21 +98,23 @@ final class LibraryProperties {
     var defaults = Timeouts.DEFAULT;
     var transaction = takeMillis("transaction.timeout.ms", defaults.transaction());
     // The same proportion as between the defaults.
-    var delivery = takeMillis("delivery.timeout.ms", transaction.multipliedBy(2).dividedBy(3));
+    var defaultDelivery = transaction.multipliedBy(2).dividedBy(3);
+    var delivery = takeMillis("delivery.timeout.ms", defaultDelivery);
     if (delivery.compareTo(transaction) >= 0) {
       problems.add(
           "delivery.timeout.ms must be less than transaction.timeout.ms, which is "
               + transaction.toMillis());
+      delivery = defaultDelivery;
     }
     var pollInterval = takeMillis("max.poll.interval.ms", defaults.maxPollInterval());
-    var call =
-        takeMillis(
-            "max.block.ms",
-            Collections.min(List.of(defaults.transactionApi(), pollInterval.dividedBy(2))));
+    var defaultCall =
+        Collections.min(List.of(defaults.transactionApi(), pollInterval.dividedBy(2)));
+    var call = takeMillis("max.block.ms", defaultCall);
     if (call.compareTo(pollInterval) >= 0) {
       problems.add(
           "max.block.ms must be less than max.poll.interval.ms, which is "
               + pollInterval.toMillis());
+      call = defaultCall;
     }
     return new Timeouts(
         pollInterval,

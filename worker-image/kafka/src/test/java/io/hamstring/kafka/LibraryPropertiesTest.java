@@ -1,7 +1,6 @@
 package io.hamstring.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
 import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
@@ -47,8 +46,11 @@ class LibraryPropertiesTest {
             "delivery.timeout.ms",
             "120000");
 
-    assertThatThrownBy(() -> read(properties))
-        .hasMessageContainingAll(properties.keySet().toArray(String[]::new));
+    var read = read(properties);
+
+    assertThat(String.join("\n", read.refusals())).contains(properties.keySet());
+    assertThat(read.timeouts()).isEqualTo(read(Map.of()).timeouts());
+    assertThat(read.kafka()).isEqualTo(read(Map.of()).kafka());
   }
 
   private static LibraryProperties read(Map<String, String> properties) {
