@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.TopicDescription;
 
@@ -22,6 +23,10 @@ final class ChangelogProvisioner {
 
   /** For brokers that reject the segment settings. */
   private static final Map<String, String> MINIMAL_CONFIG = Map.of("cleanup.policy", "compact");
+
+  /** State must be as durable as the outputs that are committed with it. */
+  private static final Set<String> INHERITED =
+      Set.of("min.insync.replicas", "unclean.leader.election.enable");
 
   private record Changelog(String name, String input, PipelinePollConfig pipeline) {}
 
@@ -95,10 +100,18 @@ final class ChangelogProvisioner {
                       changelog.name(),
                       existing == null ? input.partitions() : existing.partitions().size(),
                       input.replicationFactor(),
-                      config))
+                      withInherited(config, input)))
           .forEach(required);
     }
     return required.build();
+  }
+
+  private static Map<String, String> withInherited(
+      Map<String, String> config, RequiredTopic input) {
+    var all = new HashMap<>(input.config());
+    all.keySet().retainAll(INHERITED);
+    all.putAll(config);
+    return all;
   }
 
   /** The names of the changelogs of a stage; none if it has no state store. */

@@ -1,6 +1,7 @@
 package io.hamstring.operator.telemetry.runtime;
 
 import io.hamstring.operator.spec.RequiredTopic;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -18,6 +19,9 @@ import org.apache.kafka.clients.admin.NewTopic;
  */
 final class RetentionInheritance {
 
+  /** Assumed if the brokers do not name theirs, so that a short input shortens nothing. */
+  private static final Duration KAFKA_DEFAULT = Duration.ofDays(7);
+
   private final PartialResults<String, Config> sources;
   private final long defaultMillis;
 
@@ -32,7 +36,7 @@ final class RetentionInheritance {
             : defaultRetention(admin, missing.iterator().next().name());
   }
 
-  /** A dry run shows the brokers' default without a permission on the cluster; 0 if it fails. */
+  /** A dry run shows the brokers' default without a permission on the cluster. */
   private static long defaultRetention(Admin admin, String name) {
     var dryRun =
         admin.createTopics(
@@ -40,7 +44,7 @@ final class RetentionInheritance {
             new CreateTopicsOptions().validateOnly(true));
     return PartialResults.await(dryRun.config(name))
         .flatMap(TopicConfigs::retentionMillis)
-        .orElse(0L);
+        .orElse(KAFKA_DEFAULT.toMillis());
   }
 
   private static Stream<String> sourcesOf(RequiredTopic topic) {

@@ -120,6 +120,20 @@ class ChangelogProvisionerTest {
   }
 
   @Test
+  void changelogInheritsDurabilityButNotRetention() {
+    var config =
+        Map.of("min.insync.replicas", "2", "retention.ms", "1", "cleanup.policy", "delete");
+    managed = List.of(new RequiredTopic("in", 2, (short) 3, config));
+
+    poll(stateful());
+
+    assertThat(requests.get(0).configs())
+        .containsEntry("min.insync.replicas", "2")
+        .containsEntry("cleanup.policy", "compact")
+        .doesNotContainKey("retention.ms");
+  }
+
+  @Test
   void nothingIsCreatedWithoutConsent() {
     managed = List.of();
 
