@@ -10,8 +10,16 @@ function finish() {
   test = ""
 }
 
+# If an assumption fails before the first test of a class, Surefire counts no skip and writes a report without tests.
+/^<testsuite / { suite = attribute("name"); tests_of[suite] += 0 }
+/^ *<testcase / { tests_of[suite]++ }
+
 /^ *<testcase / { finish(); test = attribute("classname") "." attribute("name"); result = "passed" }
 /^ *<(flakyFailure|flakyError)[ >\/]/ { result = "passed only when repeated" }
 /^ *<(failure|error)[ >\/]/ { result = "failed" }
 /^ *<skipped[ >\/]/ { result = "skipped" }
-END { finish() }
+
+END {
+  finish()
+  for (suite in tests_of) if (!tests_of[suite]) print "skipped: " suite ", the whole class"
+}
