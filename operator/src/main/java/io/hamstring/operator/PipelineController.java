@@ -3,6 +3,7 @@ package io.hamstring.operator;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.operator.autoscaler.ScalingPlanner;
+import io.hamstring.operator.condition.ReconcileBlocker;
 import io.hamstring.operator.controller.FencingDispatcher;
 import io.hamstring.operator.controller.HamstringPipelineReconciler;
 import io.hamstring.operator.controller.PipelineSupervisor;
@@ -114,7 +115,7 @@ final class PipelineController
             this,
             new PipelineResolver(settings.policy(), secrets, roleTokens),
             conflicts,
-            new PipelineApplier(settings.workerImage(), roleTokens, applier, pods),
+            new PipelineApplier(settings.workerImage(), roleTokens, applier),
             events,
             crdProblem,
             clock);
@@ -168,7 +169,9 @@ final class PipelineController
   @Override
   public void watch(Pipeline running, ReconcileOutcome outcome) {
     var key = TelemetryConfig.keyOf(running);
-    var managesTopics = outcome.appliedSpec() != null && outcome.reconcileBlocker().isNone();
+    var managesTopics =
+        outcome.appliedSpec() != null
+            && outcome.reconcileBlocker().kind() != ReconcileBlocker.Kind.PAUSED;
     poller.watch(config.pollConfig(running, managesTopics));
     fencing.watch(key, TelemetryConfig.clusterOf(running), TelemetryConfig.fencingConfig(running));
     standby.watch(key, TelemetryConfig.standbyConfig(running, roleTokens.tokenOf(running)));

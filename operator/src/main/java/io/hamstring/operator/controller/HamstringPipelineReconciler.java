@@ -188,14 +188,12 @@ public final class HamstringPipelineReconciler implements Reconciler<HamstringPi
       applied = Optional.of(latest);
       resolver.onApplied(supervisor.key());
     } else {
-      running = earlierPipeline(resource, attempt, supervisor).orElse(null);
-      if (running != null && result.isSuccess() && !attempt.isPaused()) {
+      running = earlierPipeline(resource, supervisor).orElse(null);
+      if (running != null && applied.isPresent() && result.isSuccess() && !attempt.isPaused()) {
         result =
             guarded(
                 supervisor.key(),
-                () ->
-                    applier.applyDecisions(
-                        resource, supervisor.withDecisions(resource, running), supervisor.drain()),
+                () -> applier.applyDecisions(resource, supervisor.withDecisions(resource, running)),
                 Function.identity());
       }
     }
@@ -211,22 +209,19 @@ public final class HamstringPipelineReconciler implements Reconciler<HamstringPi
         attempt.blocker());
   }
 
-  /**
-   * It is resolved again, because its Secrets may have changed. For a paused pipeline without a
-   * stored spec, the latest one is the best guess.
-   */
+  /** It is resolved again, because its Secrets may have changed. */
   private Optional<Pipeline> earlierPipeline(
-      HamstringPipeline resource, Attempt attempt, PipelineSupervisor supervisor) {
+      HamstringPipeline resource, PipelineSupervisor supervisor) {
     var applied = supervisor.appliedSpec(resource);
-    var isGuessed = applied.isEmpty() && attempt.isPaused() && attempt.result().isSuccess();
     Optional<Pipeline> restored =
         ErrorBoundary.call(
             supervisor.key(),
-            () -> applied.flatMap(spec -> resolver.restore(resource, spec, supervisor.drain())),
+            () ->
+                applied.isPresent()
+                    ? resolver.restore(resource, applied.get(), supervisor.drain())
+                    : resolver.restoreFromStatus(resource, supervisor.drain()),
             bug -> Optional.empty());
-    return restored
-        .or(() -> supervisor.state().flatMap(PipelineState::pipeline))
-        .or(() -> isGuessed ? attempt.resolution().pipeline() : Optional.empty());
+    return restored.or(() -> supervisor.state().flatMap(PipelineState::pipeline));
   }
 
   /**

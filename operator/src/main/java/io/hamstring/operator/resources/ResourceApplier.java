@@ -11,6 +11,8 @@ import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.operator.spec.ContentHash;
@@ -22,6 +24,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
@@ -73,6 +76,14 @@ public final class ResourceApplier {
       } else {
         applyRun.attempt("apply", object, () -> writeIfDifferent(object, applyRun));
       }
+      if (object instanceof Deployment deployment
+          && !Boolean.TRUE.equals(deployment.getSpec().getPaused())) {
+        // Server-side apply does not remove a pause that a patch has set.
+        patch(
+            owner,
+            new DeploymentDecision(object.getMetadata().getName(), OptionalInt.empty(), false),
+            applyRun);
+      }
     }
     ownedResourceCache.deploymentsOf(owner).stream()
         .filter(live -> kept.contains(live.getMetadata().getName()))
@@ -81,22 +92,34 @@ public final class ResourceApplier {
     return applyRun.result();
   }
 
-  /**
-   * Applies those of the Deployments that exist with the same pod template, so it starts no
-   * rollout.
-   */
-  public ApplyResult applyWithoutRollout(HamstringPipeline owner, List<Deployment> desired) {
+  /** Changes only the replicas and the pause of existing Deployments, so it starts no rollout. */
+  public ApplyResult applyDecisions(HamstringPipeline owner, List<DeploymentDecision> decisions) {
     var applyRun = new ApplyRun(() -> isAlive(owner));
-    for (var deployment : desired) {
-      var metadata = deployment.getMetadata();
-      var live =
-          ownedResourceCache.find(Deployment.class, metadata.getNamespace(), metadata.getName());
-      var template = WorkerPodCache.templateOf(withAppliedHash(deployment, Deployment.class, live));
-      if (live.map(WorkerPodCache::templateOf).filter(template::equals).isPresent()) {
-        applyRun.attempt("scale", deployment, () -> writeIfDifferent(deployment, applyRun));
-      }
-    }
+    decisions.forEach(decision -> patch(owner, decision, applyRun));
     return applyRun.result();
+  }
+
+  private void patch(HamstringPipeline owner, DeploymentDecision decision, ApplyRun applyRun) {
+    var metadata = owner.getMetadata();
+    var live =
+        ownedResourceCache
+            .find(Deployment.class, metadata.getNamespace(), decision.name())
+            .filter(found -> found.hasOwnerReferenceFor(metadata.getUid()));
+    var patch = live.flatMap(decision::patchFor);
+    if (patch.isPresent()) {
+      applyRun.attempt(
+          "patch",
+          live.get(),
+          () -> {
+            applyRun.requireOwner();
+            var written =
+                client
+                    .resource(live.get())
+                    .patch(PatchContext.of(PatchType.JSON_MERGE), patch.get());
+            log("patched", written);
+            ownedResourceCache.recordWrite(Deployment.class, written, live);
+          });
+    }
   }
 
   /**
@@ -247,6 +270,9 @@ public final class ResourceApplier {
     var live = actual.map(there -> there instanceof Deployment deployment ? deployment : null);
     if (copy instanceof Deployment deployment) {
       live.ifPresent(there -> LiveDeploymentFields.keepAnnotations(there, deployment));
+      if (Boolean.TRUE.equals(deployment.getSpec().getPaused())) {
+        deployment.getMetadata().getAnnotations().put(DeploymentDecision.HALTED, "true");
+      }
       // With this annotation, a pod tells from which template it was created.
       var template = deployment.getSpec().getTemplate();
       template.getMetadata().getAnnotations().put(ReservedPodNames.TEMPLATE_HASH, hashOf(template));

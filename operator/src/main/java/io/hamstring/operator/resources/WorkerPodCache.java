@@ -167,7 +167,7 @@ public final class WorkerPodCache implements PodLookup, StagePodSource {
     return ownedResourceCache.find(Deployment.class, pipeline.namespace(), stage.objectName());
   }
 
-  static String templateOf(Deployment deployment) {
+  private static String templateOf(Deployment deployment) {
     return ReservedPodNames.templateOf(deployment.getSpec().getTemplate().getMetadata());
   }
 

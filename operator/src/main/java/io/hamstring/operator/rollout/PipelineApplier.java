@@ -1,17 +1,15 @@
 package io.hamstring.operator.rollout;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.operator.desired.DesiredResources;
 import io.hamstring.operator.desired.WorkerImage;
 import io.hamstring.operator.resources.ApplyResult;
+import io.hamstring.operator.resources.DeploymentDecision;
 import io.hamstring.operator.resources.ResourceApplier;
 import io.hamstring.operator.resources.RoleTokenKeyStore;
-import io.hamstring.operator.resources.WorkerPodCache;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineStage;
-import io.hamstring.operator.spec.ReplicaPolicy;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -23,17 +21,12 @@ public final class PipelineApplier {
   private final WorkerImage workerImage;
   private final RoleTokenKeyStore roleTokens;
   private final ResourceApplier resourceApplier;
-  private final WorkerPodCache pods;
 
   public PipelineApplier(
-      WorkerImage workerImage,
-      RoleTokenKeyStore roleTokens,
-      ResourceApplier resourceApplier,
-      WorkerPodCache pods) {
+      WorkerImage workerImage, RoleTokenKeyStore roleTokens, ResourceApplier resourceApplier) {
     this.workerImage = workerImage;
     this.roleTokens = roleTokens;
     this.resourceApplier = resourceApplier;
-    this.pods = pods;
   }
 
   /** Applies all objects and deletes the others, except those of draining stages. */
@@ -43,22 +36,13 @@ public final class PipelineApplier {
   }
 
   /** Applies only the operator's own decisions: autoscaling, and halting or resuming a rollout. */
-  public ApplyResult applyDecisions(
-      HamstringPipeline owner, Pipeline pipeline, DrainPlanner drain) {
-    var decided =
-        namesOf(
-            pipeline,
-            stage ->
-                stage.replicaPolicy() instanceof ReplicaPolicy.Autoscaled
-                    || stage.rollout() == PipelineStage.Rollout.HALTED
-                    || pods.isPaused(pipeline, stage));
-    var deployments =
-        desired(pipeline, drain).stream()
-            .filter(Deployment.class::isInstance)
-            .map(Deployment.class::cast)
-            .filter(deployment -> decided.contains(deployment.getMetadata().getName()))
+  public ApplyResult applyDecisions(HamstringPipeline owner, Pipeline pipeline) {
+    var decisions =
+        pipeline.stages().stream()
+            .filter(stage -> !stage.isDraining())
+            .map(stage -> DeploymentDecision.of(pipeline, stage))
             .toList();
-    return resourceApplier.applyWithoutRollout(owner, deployments);
+    return resourceApplier.applyDecisions(owner, decisions);
   }
 
   private List<HasMetadata> desired(Pipeline pipeline, DrainPlanner drain) {

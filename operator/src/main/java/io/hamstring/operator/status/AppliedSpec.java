@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.api.v1alpha1.HamstringPipelineSpec;
+import io.hamstring.api.v1alpha1.HamstringPipelineStatus;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -58,6 +59,11 @@ public record AppliedSpec(String uid, long generation, String spec) {
         .or(() -> isCurrentSpecRunning(resource) ? Optional.of(of(resource)) : Optional.empty());
   }
 
+  /** Whether a status has an applied spec, be it that of another resource. */
+  public static boolean isStoredIn(HamstringPipelineStatus status) {
+    return PersistedState.appliedIn(status).isPresent();
+  }
+
   private static Optional<AppliedSpec> stored(HamstringPipeline resource) {
     return PersistedState.appliedIn(resource.getStatus())
         .filter(applied -> Objects.equals(applied.uid, resource.getMetadata().getUid()));
@@ -72,7 +78,7 @@ public record AppliedSpec(String uid, long generation, String spec) {
         && status.stages.stream()
             .anyMatch(stage -> stage.readyReplicas != null && stage.readyReplicas > 0)
         && reasonsOf(resource).noneMatch(NOT_APPLIED::contains)
-        && PersistedState.appliedIn(status).isEmpty();
+        && !isStoredIn(status);
   }
 
   /**

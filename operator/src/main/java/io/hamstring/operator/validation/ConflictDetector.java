@@ -167,7 +167,8 @@ public final class ConflictDetector {
     return AppliedSpec.in(resource)
         .flatMap(applied -> applied.restoreIn(resource))
         .map(running -> new Names(uid, namesIn(running), Set.of()))
-        .orElseGet(() -> new Names(uid, Set.of(), namesIn(resource)));
+        .orElseGet(
+            () -> new Names(uid, ReportedStages.exclusiveNames(resource), namesIn(resource)));
   }
 
   private static Set<String> namesIn(HamstringPipeline resource) {

@@ -86,6 +86,17 @@ public final class PipelineResolver {
     }
   }
 
+  /**
+   * Without an applied spec, the latest one serves if it has the stages and groups of the status.
+   */
+  public Optional<Pipeline> restoreFromStatus(HamstringPipeline resource, DrainPlanner drain) {
+    if (!ReportedStages.exist(resource)) {
+      return Optional.empty();
+    }
+    return restore(resource, AppliedSpec.of(resource), drain)
+        .flatMap(latest -> ReportedStages.within(latest, resource));
+  }
+
   /** Supervision does not need the Secrets that only the workers read. */
   private Optional<Pipeline> withAvailableSecrets(PipelineKey key, Pipeline pipeline) {
     return withSecrets(key, pipeline)

@@ -14,11 +14,13 @@ import io.hamstring.operator.HamstringOperator;
 import io.hamstring.operator.OperatorSettings;
 import io.hamstring.operator.fencing.runtime.KillableMember;
 import io.hamstring.operator.spec.PipelinePolicy;
+import io.hamstring.operator.spec.ReservedPodNames;
 import io.hamstring.operator.telemetry.StageObservations.Report;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -26,6 +28,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * A running pipeline stays supervised through edits that cannot be applied and through restarts.
@@ -241,6 +245,115 @@ class SupervisionTest {
 
     apply("p", "replicas: 3, group: another");
     eventually(() -> assertThat(api.deployment("older-a").getSpec().getReplicas()).isEqualTo(2));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          true  | {"spec": {"template": {"envFrom": [{"secretRef": {"name": "deleted"}}]}}}
+          true  | {"metadata": {"annotations": {"hamstring.io/pause-reconciliation": "true"}}, "spec": {"batch": {"size": 7}}}
+          false | {"spec": {"kafka": {"producerConfig": {"acks": 1}}}}
+          """)
+  void groupIsKeptInAnUpgradeWithAPendingEdit(boolean isObservable, String edit) {
+    run("replicas: 1, group: upgraded");
+
+    restart(
+        () -> {
+          var withoutStoredSpec = api.pipeline("p");
+          withoutStoredSpec.getStatus().memory = null;
+          api.client.resource(withoutStoredSpec).updateStatus();
+          api.edit("p", edit);
+        });
+    eventually(
+        () ->
+            assertThat(api.condition("p", "Progressing"))
+                .isIn("False Paused", "False SpecInvalid"));
+    apply("second", "replicas: 1, group: upgraded");
+    awaitGeneration("second", 1);
+
+    assertThat(api.condition("second", "IdentityConflict")).isEqualTo("True UsedByAnotherPipeline");
+    if (isObservable) {
+      awaitPolls();
+    }
+  }
+
+  @Test
+  void pausedPipelineThatNeverRanIsNotObserved() {
+    restart(
+        () -> {
+          apply("p", "replicas: 1, group: foreign");
+          api.edit(
+              "p",
+              "{\"metadata\": {\"annotations\": {\"hamstring.io/pause-reconciliation\": \"true\"}}}");
+        });
+
+    awaitCondition("p", "Progressing", "False Paused");
+
+    assertThat(api.pipeline("p").getStatus().stages).isNull();
+  }
+
+  @Test
+  void haltDuringAnInvalidEditChangesNoTemplateAndEndsWithTheCorrection() {
+    // The live template differs from the one that the operator would build.
+    api.dispatcher.mutate(
+        json ->
+            json.replace(
+                ReservedPodNames.TEMPLATE_HASH + "\":\"",
+                ReservedPodNames.TEMPLATE_HASH + "\":\"other"));
+    startBadRollout(
+        () -> {
+          api.edit("p", INVALID);
+          awaitGeneration("p", 3);
+          api.dispatcher.mutate(json -> json);
+        });
+    assertThat(
+            api.deployment("p-a")
+                .getSpec()
+                .getTemplate()
+                .getMetadata()
+                .getAnnotations()
+                .get(ReservedPodNames.TEMPLATE_HASH))
+        .startsWith("other");
+
+    apply("p", "replicas: 2, concurrency: 4");
+
+    eventually(() -> assertThat(api.deployment("p-a").getSpec().getPaused()).isNull());
+  }
+
+  @Test
+  void autoscalingContinuesDuringAnInvalidEdit() {
+    run("autoscaling: {minReplicas: 2, maxReplicas: 2}");
+    api.edit("p", INVALID);
+    awaitGeneration("p", 2);
+
+    api.client.apps().deployments().inNamespace(MockApiServer.NAMESPACE).withName("p-a").scale(9);
+
+    eventually(() -> assertThat(replicas()).isEqualTo(2));
+  }
+
+  @Test
+  void topicsStayManagedDuringARefusedEdit() throws Exception {
+    apply("owner", "replicas: 1, group: taken");
+    awaitGeneration("owner", 1);
+    run("replicas: 1, outputs: {topics: [managed]}");
+    apply("p", "replicas: 1, group: taken");
+    awaitGeneration("p", 2);
+
+    try (var admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()))) {
+      restart(
+          () ->
+              admin
+                  .deleteTopics(List.of("managed"))
+                  .all()
+                  .toCompletionStage()
+                  .toCompletableFuture()
+                  .join());
+      awaitPolls();
+
+      eventually(() -> assertThat(admin.listTopics().names().get()).contains("managed"));
+    }
   }
 
   @Test

@@ -1,0 +1,94 @@
+package io.hamstring.operator.validation;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.api.v1alpha1.StageStatus;
+import io.hamstring.operator.spec.ExclusiveResources;
+import io.hamstring.operator.spec.Pipeline;
+import io.hamstring.operator.spec.PipelineIdentity;
+import io.hamstring.operator.spec.SpecResolver;
+import io.hamstring.operator.status.AppliedSpec;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The stages that run according to a status without an applied spec, as earlier releases wrote it.
+ */
+final class ReportedStages {
+
+  private ReportedStages() {}
+
+  private static List<StageStatus> of(HamstringPipeline resource) {
+    var status = resource.getStatus();
+    if (status == null || status.stages == null || AppliedSpec.isStoredIn(status)) {
+      return List.of();
+    }
+    // Those releases also list the stages of a pipeline that was paused from its creation on.
+    var hasWorkers =
+        status.stages.stream()
+            .anyMatch(stage -> stage.readyReplicas != null && stage.readyReplicas > 0);
+    return hasReason(resource, "Paused") && !hasWorkers ? List.of() : status.stages;
+  }
+
+  private static boolean hasReason(HamstringPipeline resource, String reason) {
+    return Stream.ofNullable(resource.getStatus().conditions)
+        .flatMap(List::stream)
+        .anyMatch(condition -> reason.equals(condition.reason));
+  }
+
+  /** Whether the status lists a running stage. */
+  static boolean exist(HamstringPipeline resource) {
+    return !of(resource).isEmpty();
+  }
+
+  /** The running stages of the latest spec; empty unless it has all of them with their groups. */
+  static Optional<Pipeline> within(Pipeline latest, HamstringPipeline resource) {
+    var reported = of(resource);
+    var running =
+        latest.stages().stream()
+            .filter(
+                stage ->
+                    reported.stream()
+                        .anyMatch(
+                            one ->
+                                stage.name().equals(one.name) && stage.group().equals(one.group)))
+            .toList();
+    return running.size() == reported.size() ? Optional.of(latest.with(running)) : Optional.empty();
+  }
+
+  /**
+   * Their Deployments, and their groups at the brokers of the latest spec, which may be invalid.
+   */
+  static Set<String> exclusiveNames(HamstringPipeline resource) {
+    var names = new HashSet<String>();
+    if (!exist(resource) || hasReason(resource, "UsedByAnotherPipeline")) {
+      return names;
+    }
+    var metadata = resource.getMetadata();
+    var identity = new PipelineIdentity(metadata.getNamespace(), metadata.getName(), "");
+    for (var stage : of(resource)) {
+      // The smallest valid spec with these names.
+      var spec = JsonNodeFactory.instance.objectNode();
+      spec.putObject("kafka")
+          .put(
+              "bootstrapServers",
+              resource.getSpec().toJson().at("/kafka/bootstrapServers").asText());
+      spec.putArray("stages")
+          .addObject()
+          .put("name", stage.name)
+          .put("type", "alerter")
+          .put("group", stage.group)
+          .putObject("inputs")
+          .putArray("topics")
+          .add("any");
+      SpecResolver.resolve(spec, identity)
+          .pipeline()
+          .map(ExclusiveResources::of)
+          .ifPresent(names::addAll);
+    }
+    return names;
+  }
+}
