@@ -77,19 +77,26 @@ public final class LocalRunMain implements Callable<Integer> {
 
   @Override
   public Integer call() throws RunFailedException, InterruptedException {
-    options.validate();
-    var file = options.pipelineFile();
-    try {
-      file.check();
-    } catch (IOException e) {
-      throw new RunFailedException(ExitStatus.USAGE, e.getMessage());
-    }
-    long total = options.recordsToFeed(options.countInputLines());
+    // The folder comes first, because checking the files already opens the log.
     try (var folder = RunFolder.create("runs")) {
+      var file = checkedPipeline(folder);
+      long total = options.recordsToFeed(options.countInputLines());
       folder.requireSpace();
       return run(folder.path(), file, total).code();
     } catch (IOException e) {
       throw new RunFailedException(e.getMessage());
+    }
+  }
+
+  private PipelineFile checkedPipeline(RunFolder folder) throws RunFailedException, IOException {
+    try {
+      options.validate();
+      var file = options.pipelineFile();
+      file.check();
+      return file;
+    } catch (IOException | RunFailedException invalid) {
+      folder.discard();
+      throw new RunFailedException(ExitStatus.USAGE, invalid.getMessage());
     }
   }
 

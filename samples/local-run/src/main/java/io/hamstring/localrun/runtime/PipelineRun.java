@@ -46,6 +46,9 @@ final class PipelineRun implements AutoCloseable {
   private static final String UNKNOWN_CLASS = "is not on the class path; correct the spec";
   private static final String COMPILE_CLASS =
       "is not on the class path; compile it and name the folder with --classpath";
+  private static final String UNKNOWN_LIBRARY = "(NoClassDefFoundError: \\S+); correct the spec";
+  private static final String ADD_LIBRARY =
+      "$1; add the stage's libraries with --classpath 'DIR/*'";
 
   // Longer than a dead worker's session and transaction timeouts together.
   private static final Duration STALL_TIMEOUT = Duration.ofMinutes(4);
@@ -269,7 +272,12 @@ final class PipelineRun implements AutoCloseable {
   private void failIf(String type, String status) throws RunFailedException {
     var condition = pipelineMonitor.condition(type, status);
     if (options.once && condition.isPresent()) {
-      var message = condition.get().message.replace(UNKNOWN_CLASS, COMPILE_CLASS);
+      var message =
+          condition
+              .get()
+              .message
+              .replace(UNKNOWN_CLASS, COMPILE_CLASS)
+              .replaceFirst(UNKNOWN_LIBRARY, ADD_LIBRARY);
       throw new RunFailedException(type + ": " + message);
     }
   }

@@ -45,6 +45,11 @@ public record RunFolder(Path path) implements AutoCloseable {
     return new RunFolder(path);
   }
 
+  /** Deletes the folder of a run that never started, so that it displaces no earlier run. */
+  void discard() throws IOException {
+    delete(path);
+  }
+
   void requireSpace() throws IOException {
     long free = Files.getFileStore(path).getUsableSpace();
     if (free < MIN_FREE_BYTES) {

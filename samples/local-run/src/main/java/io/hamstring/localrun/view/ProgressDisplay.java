@@ -50,7 +50,11 @@ public final class ProgressDisplay {
   public void showStart(Duration time, String figures, List<PipelineCondition> conditions) {
     boolean isLate = time.compareTo(NORMAL_START) > 0;
     show(
-        time, figures, conditions.stream().filter(c -> isLate || !c.type.equals("Ready")).toList());
+        time,
+        figures,
+        conditions.stream()
+            .filter(c -> isLate || !c.type.equals("Ready") || c.message.contains("exit code"))
+            .toList());
   }
 
   public void print(String line) {

@@ -53,6 +53,16 @@ class ProgressDisplayTest {
         .containsExactly("0:10 workers 0/1", "4:00 workers 0/1", "Ready=False: starting");
   }
 
+  @Test
+  void aWorkerThatFailsDuringTheStartIsShownAtOnce() {
+    progressDisplay.showStart(
+        Duration.ZERO,
+        "workers 0/1",
+        List.of(condition("Ready", "False", "ended with exit code 78")));
+
+    assertThat(bytes.toString(StandardCharsets.UTF_8)).contains("exit code 78");
+  }
+
   private void show(int second, String figures) {
     progressDisplay.show(
         Duration.ofSeconds(second),
