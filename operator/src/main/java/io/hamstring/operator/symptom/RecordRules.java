@@ -164,7 +164,7 @@ final class RecordRules {
                       FailureKind.PROCESSOR_UNAVAILABLE));
     }
     var detail = String.valueOf(waiting.get(0).recovery().detail());
-    var remedy = "repair what the message names, such as a full or read-only volume";
+    var remedy = "repair what the message names, such as a service that is down or a full volume";
     if (detail.contains("sidecar")) {
       remedy =
           "repair the sidecar; %s --all-containers shows its log"
