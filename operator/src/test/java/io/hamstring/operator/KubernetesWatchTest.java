@@ -67,6 +67,8 @@ class KubernetesWatchTest {
       var isWatch = exchange.getRequestURI().getQuery().contains("watch=true");
       exchange.sendResponseHeaders(isWatch && forbidden ? 403 : 200, 0);
       var body = exchange.getResponseBody();
+      // The server of JDK 25 does not send the headers by itself.
+      body.flush();
       while (isWatch && !forbidden) {
         body.write(parts.take());
         body.flush();
