@@ -17,10 +17,18 @@ final class OperatorProcess {
    * @param port where it serves health and metrics; 0 for a free port
    */
   static Process start(Path kubeconfig, String pod, int port, Path log) throws IOException {
+    return start(kubeconfig, pod, port, log, "-Xmx128m");
+  }
+
+  /** The same with another limit of the memory, as an option of the JVM. */
+  static Process start(Path kubeconfig, String pod, int port, Path log, String memory)
+      throws IOException {
     var builder =
         new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-Xmx128m",
+            memory,
+            "-XX:MaxRAMPercentage=66",
+            "-XX:+ExitOnOutOfMemoryError",
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
             "-cp",
@@ -33,7 +41,8 @@ final class OperatorProcess {
                 "KUBECONFIG",
                 kubeconfig.toString(),
                 "HAMSTRING_WORKER_IMAGE",
-                "worker:test",
+                // That of LocalCluster, so that replacing its operator starts no rollout.
+                "hamstring-worker:local",
                 "HAMSTRING_HTTP_ADDRESS",
                 "127.0.0.1",
                 "HAMSTRING_HTTP_PORT",
