@@ -119,7 +119,7 @@ public final class Transaction {
    * Adds a position without a batch. Only allowed before the producer thread gets the transaction.
    */
   public void add(PartitionState partitionState, CommittedOffset offset) {
-    changesOffsets |= !partitionState.isStored(offset);
+    changesOffsets |= !partitionState.commits.isStored(offset);
 
     var update = partitionState.changelogUpdate();
     add(

@@ -173,7 +173,7 @@ public final class TransactionBuilder {
       return Optional.empty();
     }
     if (groupMembership.isKnown() && assignedPartitions.mustWithdrawAttempt()) {
-      return offsetsTransaction(PartitionState::offsetToCommit, groupMembership, now);
+      return offsetsTransaction(state -> state.commits.offsetToCommit(), groupMembership, now);
     }
     if (!groupMembership.isKnown() || delaysSmallTransaction(now) || awaitsOtherFirstBatches(now)) {
       return Optional.empty();
@@ -240,7 +240,8 @@ public final class TransactionBuilder {
   private void updateOpenTransaction(
       Transaction transaction, GroupMembership groupMembership, long now) {
     boolean isOld = now - transaction.startedAt() >= groupCommit.maxDelay().toNanos();
-    if (isOld || assignedPartitions.all().stream().anyMatch(PartitionState::awaitsOwnCommit)) {
+    if (isOld
+        || assignedPartitions.all().stream().anyMatch(state -> state.commits.awaitsOwnCommit())) {
       transaction.close();
     }
     // A commit with the generation of its start would be refused after every rebalance.
@@ -284,9 +285,12 @@ public final class TransactionBuilder {
   private void addPositions(boolean hasNoBatches, long now, Transaction next) {
     boolean waited = now - lastTransactionEndedAt >= POSITION_COMMIT_DELAY.toNanos();
     for (var partitionState : assignedPartitions.all()) {
-      boolean later = hasNoBatches && !waited && !partitionState.awaitsOwnCommit();
+      boolean later = hasNoBatches && !waited && !partitionState.commits.awaitsOwnCommit();
       if (!next.offsets().containsKey(partitionState.partition) && !later) {
-        partitionState.offsetToCommit().ifPresent(offset -> next.add(partitionState, offset));
+        partitionState
+            .commits
+            .offsetToCommit()
+            .ifPresent(offset -> next.add(partitionState, offset));
       }
     }
   }
@@ -303,7 +307,7 @@ public final class TransactionBuilder {
     return offsetsTransaction(
         state ->
             revoked.contains(state.partition)
-                ? state.offsetToCommitOnRevocation(leavesGroup)
+                ? state.commits.offsetToCommitOnRevocation(leavesGroup)
                 : Optional.empty(),
         groupMembership,
         now);

@@ -2,7 +2,6 @@ package io.hamstring.recovery.membership;
 
 import io.hamstring.recovery.commit.TransactionBuilder;
 import io.hamstring.recovery.partition.AssignedPartitions;
-import io.hamstring.recovery.partition.PartitionState;
 
 /** What a worker would have to drop if it left its group now. */
 public record UncommittedWork(
@@ -15,6 +14,7 @@ public record UncommittedWork(
 
   /** Also where new partitions start, because the next start could be a later one. */
   boolean hasCommittedEverything() {
-    return isFinished() && partitions.all().stream().noneMatch(PartitionState::awaitsOwnCommit);
+    return isFinished()
+        && partitions.all().stream().noneMatch(state -> state.commits.awaitsOwnCommit());
   }
 }

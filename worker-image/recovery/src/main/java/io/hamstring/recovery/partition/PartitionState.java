@@ -21,7 +21,7 @@ import java.util.Optional;
  */
 public final class PartitionState {
 
-  private enum Phase {
+  enum Phase {
     /** The worker is looking up its committed offset. */
     ASSIGNED,
     /** It had no usable offset, and its start position is being committed. */
@@ -34,9 +34,6 @@ public final class PartitionState {
 
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
 
-  /** With this many queued records, the next owner has to catch up. */
-  private static final int BACKLOG = 100;
-
   public final Partition partition;
   public final long epoch;
   public final Instant assignedAt;
@@ -44,6 +41,7 @@ public final class PartitionState {
   public final CrashTracker crashTracker;
   public final FetchRetry fetchRetry = new FetchRetry();
   public final StateCheckpoint checkpoint;
+  public final PositionCommits commits;
   private final RecordQueue queue = new RecordQueue();
   private Phase phase = Phase.ASSIGNED;
   private Position startPosition;
@@ -60,12 +58,6 @@ public final class PartitionState {
   private long processedBytes;
 
   private int processedRecords;
-
-  /** Whether the committed offset has to be committed again, so that it does not expire. */
-  private boolean refreshDue;
-
-  /** Whether there are records to fetch, and the start has not been committed. */
-  private boolean startNotCommitted;
 
   /** Whether there are records to fetch, and none has arrived. */
   private boolean awaitsFirstRecords;
@@ -100,6 +92,7 @@ public final class PartitionState {
     this.committedStageState = initialState;
     this.stageState = initialState;
     this.batchBisection = batchBisection;
+    this.commits = new PositionCommits(this, crashTracker);
   }
 
   public boolean isPaused() {
@@ -123,6 +116,22 @@ public final class PartitionState {
         && !queue.isEmpty()
         && processedRecords == 0
         && mayStartBatch(now);
+  }
+
+  Phase phase() {
+    return phase;
+  }
+
+  Position startPosition() {
+    return startPosition;
+  }
+
+  boolean isStoppedByState() {
+    return stateWait != null;
+  }
+
+  boolean hasUncommittedBatches() {
+    return !uncommittedFirstRecords.isEmpty();
   }
 
   public Position position() {
@@ -225,7 +234,7 @@ public final class PartitionState {
   public void continueFrom(Position committedAt, OffsetMetadata offsetMetadata, long end) {
     boolean hasMoreRecords = end > committedAt.offset();
     committed = committedAt;
-    startNotCommitted = hasMoreRecords;
+    commits.started(hasMoreRecords);
     awaitsFirstRecords = hasMoreRecords && queue.isEmpty();
     position = position == null ? committedAt : position;
     crashTracker.continueFrom(offsetMetadata, committedAt.offset(), end);
@@ -366,7 +375,7 @@ public final class PartitionState {
     return runningBatch == null && isActive() && !batchBisection.isBackingOff(now);
   }
 
-  private boolean isActive() {
+  boolean isActive() {
     return !isWaiting()
         && !awaitsState
         && !changelogIsBehind()
@@ -512,101 +521,17 @@ public final class PartitionState {
       blockedAt = null;
       batchBisection.unblocked();
     }
-    startNotCommitted = false;
-    refreshDue = false;
+    commits.committed();
     crashTracker.committed(OffsetMetadata.parse(to.metadata()));
     if (phase == Phase.STARTING) {
       phase = Phase.READY;
     }
   }
 
-  /**
-   * The offset to commit without a batch: a start position, metadata that must be stored before
-   * processing starts, a position that changed without records, or a refresh.
-   */
-  public Optional<CommittedOffset> offsetToCommit() {
-    if (crashTracker.mustWithdrawAttempt()) {
-      return Optional.of(new CommittedOffset(committed, crashTracker.startMetadata().encoded()));
-    }
-    if (changelogIsBehind()) {
-      return uncommittedFirstRecords.isEmpty() ? Optional.of(storedOffset()) : Optional.empty();
-    }
-    var changed = changedOffset();
-    return changed.isEmpty() && refreshDue ? Optional.of(storedOffset()) : changed;
-  }
-
-  private boolean changelogIsBehind() {
+  boolean changelogIsBehind() {
     return phase == Phase.READY
         && hasState()
         && stateWait == null
         && checkpoint.mustCatchUp(committedStageState);
-  }
-
-  private CommittedOffset storedOffset() {
-    return new CommittedOffset(committed, crashTracker.stored().encoded());
-  }
-
-  /** Whether a commit of this offset would change nothing. */
-  public boolean isStored(CommittedOffset offset) {
-    return storedOffset().equals(offset);
-  }
-
-  void requestRefresh() {
-    refreshDue = phase == Phase.READY;
-  }
-
-  private Optional<CommittedOffset> changedOffset() {
-    // A start is not delayed for long, because the next one could be at a later offset.
-    boolean startsWithoutState = phase == Phase.STARTING && stateWait != null;
-    if ((awaitsState || stateWait != null) && !startsWithoutState) {
-      return Optional.empty();
-    }
-    if (phase == Phase.STARTING) {
-      return Optional.of(
-          new CommittedOffset(startPosition, crashTracker.startMetadata().encoded()));
-    }
-    if (phase != Phase.READY
-        || wait != null
-        || runningBatch != null
-        || !uncommittedFirstRecords.isEmpty()) {
-      return Optional.empty();
-    }
-    if (hasRecords()) {
-      return crashTracker
-          .metadataToCommit()
-          .map(offsetMetadata -> new CommittedOffset(committed, offsetMetadata.encoded()));
-    }
-    return position.offset() != committed.offset() || changelogUpdate() != null
-        ? Optional.of(
-            new CommittedOffset(position, crashTracker.metadataAt(position.offset()).encoded()))
-        : Optional.empty();
-  }
-
-  /** Whether the partition cannot continue before an offset is committed. */
-  public boolean awaitsOwnCommit() {
-    return phase == Phase.STARTING
-        || changelogIsBehind()
-        || (phase == Phase.READY
-            && isActive()
-            && hasRecords()
-            && crashTracker.metadataToCommit().isPresent());
-  }
-
-  private boolean hasRecords() {
-    return !queue.isEmpty() || startNotCommitted;
-  }
-
-  /**
-   * The offset to commit before the partition is revoked, so that the next owner does not assume a
-   * crash. A partition without a backlog is handed over at once, because the assumption ends with
-   * its few records.
-   *
-   * @param leavesGroup whether the group may become empty, so that old offsets expire
-   */
-  public Optional<CommittedOffset> offsetToCommitOnRevocation(boolean leavesGroup) {
-    boolean hasBacklog = !hasCommittedBatch || crashTracker.followsCrash() || queued() >= BACKLOG;
-    return phase == Phase.READY && (leavesGroup || (crashTracker.hasCommittedStart() && hasBacklog))
-        ? Optional.of(new CommittedOffset(committed, crashTracker.metadataOnRevocation().encoded()))
-        : Optional.empty();
   }
 }

@@ -178,7 +178,7 @@ public final class StartOffsetResolver {
       nextTopicCheckAt = context.nanos() + TOPIC_CHECK_INTERVAL.toNanos();
       partitions.all().stream()
           .filter(state -> snapshot.topics().containsKey(state.partition.topic()))
-          .forEach(PartitionState::requestRefresh);
+          .forEach(state -> state.commits.requestRefresh());
     }
   }
 

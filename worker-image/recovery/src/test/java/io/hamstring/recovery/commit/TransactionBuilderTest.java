@@ -489,7 +489,7 @@ class TransactionBuilderTest {
     assignedPartitions.add(Set.of(partition), Instant.EPOCH);
     var partitionState = assignedPartitions.find(partition).orElseThrow();
     partitionState.continueFrom(Position.at(0), OffsetMetadata.NONE, Long.MAX_VALUE);
-    partitionState.offsetCommitted(partitionState.offsetToCommit().orElseThrow());
+    partitionState.offsetCommitted(partitionState.commits.offsetToCommit().orElseThrow());
   }
 
   private void committed(Partition partition, int records, long atMillis) {

@@ -73,10 +73,7 @@ enum Mutant {
           "return startCommitted && (!isSuspect() || mayTry || hasNoAttemptsLeft());",
           "return startCommitted;")),
   THE_CURRENT_POSITION_IS_COMMITTED_AS_START(
-      new Edit(
-          "partition/PartitionState",
-          "new CommittedOffset(startPosition, crashTracker.startMetadata().encoded())",
-          "new CommittedOffset(position, crashTracker.startMetadata().encoded())")),
+      new Edit("partition/PositionCommits", "partition.startPosition()", "partition.position()")),
   THE_CHANGELOG_IS_NOT_WRITTEN(
       StateRestoreTest.class,
       "nextOwnerContinuesTheCounts",

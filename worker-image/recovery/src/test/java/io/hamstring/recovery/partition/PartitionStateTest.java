@@ -27,28 +27,28 @@ class PartitionStateTest {
   void theStartIsCommittedWhileTheFirstRecordsAreFetched() {
     partitionState.continueFrom(Position.at(7), OffsetMetadata.NONE, Long.MAX_VALUE);
 
-    assertThat(partitionState.awaitsOwnCommit()).isTrue();
-    var offset = partitionState.offsetToCommit().orElseThrow();
+    assertThat(partitionState.commits.awaitsOwnCommit()).isTrue();
+    var offset = partitionState.commits.offsetToCommit().orElseThrow();
     assertThat(offset.position()).isEqualTo(Position.at(7));
     assertThat(OffsetMetadata.parse(offset.metadata()).crashMark().owner()).isNotEmpty();
 
     partitionState.offsetCommitted(offset);
-    assertThat(partitionState.awaitsOwnCommit()).isFalse();
-    assertThat(partitionState.offsetToCommit()).isEmpty();
+    assertThat(partitionState.commits.awaitsOwnCommit()).isFalse();
+    assertThat(partitionState.commits.offsetToCommit()).isEmpty();
   }
 
   @Test
   void noStartIsCommittedWithoutRecords() {
     partitionState.continueFrom(Position.at(7), OffsetMetadata.NONE, 7);
 
-    assertThat(partitionState.awaitsOwnCommit()).isFalse();
-    assertThat(partitionState.offsetToCommit()).isEmpty();
+    assertThat(partitionState.commits.awaitsOwnCommit()).isFalse();
+    assertThat(partitionState.commits.offsetToCommit()).isEmpty();
   }
 
   @Test
   void aBlockedPartitionProcessesRequeuedRecords() {
     partitionState.continueFrom(Position.at(0), OffsetMetadata.NONE, Long.MAX_VALUE);
-    partitionState.offsetCommitted(partitionState.offsetToCommit().orElseThrow());
+    partitionState.offsetCommitted(partitionState.commits.offsetToCommit().orElseThrow());
     var good = new SimulatedRecord(partitionState.partition, 0, new byte[0]);
     var bad = new SimulatedRecord(partitionState.partition, 1, new byte[0]);
     partitionState.enqueue(List.of(good, bad), 0);
@@ -71,7 +71,7 @@ class PartitionStateTest {
   @Test
   void aBatchInBackOffIsCheckedSoon() {
     partitionState.continueFrom(Position.at(0), OffsetMetadata.NONE, Long.MAX_VALUE);
-    partitionState.offsetCommitted(partitionState.offsetToCommit().orElseThrow());
+    partitionState.offsetCommitted(partitionState.commits.offsetToCommit().orElseThrow());
     partitionState.enqueue(
         List.of(new SimulatedRecord(partitionState.partition, 0, new byte[0])), 0);
     partitionState.takeBatch(1, 0);
@@ -84,11 +84,11 @@ class PartitionStateTest {
   @Test
   void thePositionIsCommittedIfThereWasNoRecord() {
     partitionState.continueFrom(Position.at(7), OffsetMetadata.NONE, Long.MAX_VALUE);
-    partitionState.offsetCommitted(partitionState.offsetToCommit().orElseThrow());
+    partitionState.offsetCommitted(partitionState.commits.offsetToCommit().orElseThrow());
 
     partitionState.moveTo(Position.at(9));
 
-    var passed = partitionState.offsetToCommit().orElseThrow();
+    var passed = partitionState.commits.offsetToCommit().orElseThrow();
     assertThat(passed).isEqualTo(new CommittedOffset(Position.at(9), "owner=pod_1"));
   }
 }
