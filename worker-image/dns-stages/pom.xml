@@ -11,11 +11,21 @@
   <artifactId>hamstring-dns-stages</artifactId>
   <name>Hamstring: the stages that find malware in DNS logs</name>
 
+  <properties>
+    <guava.version>33.7.2-jre</guava.version>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.hamstring</groupId>
       <artifactId>hamstring-stage-support</artifactId>
       <version>${project.version}</version>
+    </dependency>
+    <!-- For the Public Suffix List and IP addresses. A newer version brings a newer list. -->
+    <dependency>
+      <groupId>com.google.guava</groupId>
+      <artifactId>guava</artifactId>
+      <version>${guava.version}</version>
     </dependency>
     <dependency>
       <groupId>com.microsoft.onnxruntime</groupId>
