@@ -10,6 +10,7 @@ import io.hamstring.contract.settings.WorkerSettings.Audit;
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
 import io.hamstring.contract.settings.WorkerSettings.OnPoison;
 import io.hamstring.contract.settings.WorkerSettings.Output;
+import io.hamstring.contract.settings.WorkerSettings.RecordLimits;
 import io.hamstring.contract.settings.WorkerSettings.Stage;
 import io.hamstring.contract.settings.WorkerSettings.Timeouts;
 import io.hamstring.recovery.loop.ProcessingLoop;
@@ -151,6 +152,7 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
     private GroupProtocol protocol = GroupProtocol.CLASSIC;
     private OnPoison onPoison = OnPoison.DEFAULT;
     private int threads = 1;
+    private RecordLimits recordLimits = RecordLimits.NONE;
     private Duration shutdownTimeout = Timeouts.DEFAULT.shutdown();
     private Consumer<Throwable> failureListener = thrown -> {};
     private Path stateFolder;
@@ -247,6 +249,36 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
     }
 
     /**
+     * Processes up to this many records at the same time, also of one partition, each on a thread
+     * of its own. Records with the same key stay in order; records without a key have no order. It
+     * replaces {@link #threads}, and is refused for processors with state.
+     *
+     * @param count from 1 to 1024
+     */
+    public Builder parallelRecords(int count) {
+      if (count < 1 || count > RecordLimits.MAX_PARALLEL_RECORDS) {
+        throw new IllegalArgumentException(
+            "parallelRecords(...) needs 1 to %d, was %d"
+                .formatted(RecordLimits.MAX_PARALLEL_RECORDS, count));
+      }
+      recordLimits = new RecordLimits(count, recordLimits.maxRecordsPerSecond());
+      return this;
+    }
+
+    /**
+     * Passes at most this many records per second to the processor of this instance, including
+     * repeated attempts. There is no limit by default.
+     */
+    public Builder maxRecordsPerSecond(int limit) {
+      if (limit < 1) {
+        throw new IllegalArgumentException(
+            "maxRecordsPerSecond(...) needs 1 or more, was " + limit);
+      }
+      recordLimits = new RecordLimits(recordLimits.parallelRecords(), limit);
+      return this;
+    }
+
+    /**
      * A folder of this instance that survives its restarts. With it, a restarted instance continues
      * at once, because it cleans up at the brokers what the previous one left. By default it is in
      * the folder for temporary files.
@@ -309,7 +341,7 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
       var restarts = RestartCounter.openAndIncrement(instance.path(), Instant.now());
       var incarnation =
           new Incarnation("library", "library", "library", instance.id(), restarts.current());
-      var workerThreads = new WorkerThreads(threads);
+      var workerThreads = new WorkerThreads(settings.stage().maxCalls());
       var loop =
           new ProcessingLoop(
               settings,
@@ -344,7 +376,8 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
               threads,
               onPoison,
               Map.of(),
-              false),
+              false,
+              recordLimits),
           clients.kafka(),
           clients.timeouts(),
           BatchSettings.defaults(),

@@ -11,6 +11,7 @@ import io.hamstring.contract.settings.WorkerSettings.Kafka;
 import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
 import io.hamstring.contract.settings.WorkerSettings.OnPoison;
 import io.hamstring.contract.settings.WorkerSettings.Output;
+import io.hamstring.contract.settings.WorkerSettings.RecordLimits;
 import io.hamstring.contract.settings.WorkerSettings.Stage;
 import io.hamstring.contract.settings.WorkerSettings.Timeouts;
 import java.math.BigDecimal;
@@ -78,6 +79,8 @@ public final class WorkerConfigFormat {
                     .toList(),
             "class_name", stage.className(),
             "concurrency", stage.concurrency(),
+            "parallel_records", unlessZero(stage.recordLimits().parallelRecords()),
+            "max_records_per_second", unlessZero(stage.recordLimits().maxRecordsPerSecond()),
             "on_poison",
                 ordered(
                     "max_attempts",
@@ -240,7 +243,10 @@ public final class WorkerConfigFormat {
             onPoison.choice("then", OnPoison.Then.class, OnPoison.Then.STOP),
             retry(onPoison.section("retry"))),
         config(stage.section("config").asMap(), overrides),
-        stage.flag("starts_warm", false));
+        stage.flag("starts_warm", false),
+        new RecordLimits(
+            stage.integer("parallel_records", 0, 1, RecordLimits.MAX_PARALLEL_RECORDS),
+            stage.integer("max_records_per_second", 0, 1, Integer.MAX_VALUE)));
   }
 
   private static OnPoison.Retry retry(ConfigSection retry) {
@@ -339,6 +345,10 @@ public final class WorkerConfigFormat {
 
   private static String lower(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT);
+  }
+
+  private static Integer unlessZero(int number) {
+    return number == 0 ? null : number;
   }
 
   private static Integer integer(Long number) {

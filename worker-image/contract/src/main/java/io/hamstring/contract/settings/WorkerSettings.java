@@ -90,6 +90,10 @@ public record WorkerSettings(
     return with(stage.with(stage.inputs, stage.group, asStandby), kafka);
   }
 
+  public WorkerSettings withRecordLimits(RecordLimits limits) {
+    return with(stage.withRecordLimits(limits), kafka);
+  }
+
   public WorkerSettings withInputs(List<String> topics) {
     return with(stage.with(topics, stage.group, stage.startsAsStandby), kafka);
   }
@@ -128,6 +132,7 @@ public record WorkerSettings(
    * @param config settings for this stage type, as the user wrote them
    * @param startsAsStandby whether the worker waits for a role before it joins its group, because
    *     the stage has standbys
+   * @param recordLimits how many records the worker processes at the same time and per second
    */
   public record Stage(
       String name,
@@ -140,7 +145,36 @@ public record WorkerSettings(
       int concurrency,
       OnPoison onPoison,
       Map<String, Object> config,
-      boolean startsAsStandby) {
+      boolean startsAsStandby,
+      RecordLimits recordLimits) {
+
+    /** A stage that processes the records of a partition in order, as fast as it can. */
+    public Stage(
+        String name,
+        StageType type,
+        String topicName,
+        String group,
+        List<String> inputs,
+        List<Output> outputs,
+        String className,
+        int concurrency,
+        OnPoison onPoison,
+        Map<String, Object> config,
+        boolean startsAsStandby) {
+      this(
+          name,
+          type,
+          topicName,
+          group,
+          inputs,
+          outputs,
+          className,
+          concurrency,
+          onPoison,
+          config,
+          startsAsStandby,
+          RecordLimits.NONE);
+    }
 
     public Stage {
       inputs = List.copyOf(inputs);
@@ -160,7 +194,29 @@ public record WorkerSettings(
           concurrency,
           onPoison,
           config,
-          asStandby);
+          asStandby,
+          recordLimits);
+    }
+
+    public Stage withRecordLimits(RecordLimits limits) {
+      return new Stage(
+          name,
+          type,
+          topicName,
+          group,
+          inputs,
+          outputs,
+          className,
+          concurrency,
+          onPoison,
+          config,
+          startsAsStandby,
+          limits);
+    }
+
+    /** The most calls of the processor that can run at the same time. */
+    public int maxCalls() {
+      return recordLimits.isParallel() ? recordLimits.parallelRecords() : concurrency;
     }
 
     public List<String> outputTopics(Predicate<StageType> reader) {
@@ -169,6 +225,26 @@ public record WorkerSettings(
           .map(Output::topic)
           .distinct()
           .toList();
+    }
+  }
+
+  /**
+   * Limits of one worker, for a stage that calls a service.
+   *
+   * @param parallelRecords how many records it processes at the same time, also of one partition; 0
+   *     if it processes each partition in order
+   * @param maxRecordsPerSecond how many records it passes to the stage per second, including
+   *     repeated attempts; 0 for no limit
+   */
+  public record RecordLimits(int parallelRecords, int maxRecordsPerSecond) {
+
+    public static final RecordLimits NONE = new RecordLimits(0, 0);
+
+    /** Each record that is being processed occupies a thread. */
+    public static final int MAX_PARALLEL_RECORDS = 1024;
+
+    public boolean isParallel() {
+      return parallelRecords > 0;
     }
   }
 
