@@ -16,30 +16,61 @@
       <groupId>io.hamstring</groupId>
       <artifactId>hamstring-worker</artifactId>
       <version>${project.version}</version>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.hamstring</groupId>
       <artifactId>hamstring-dns-stages</artifactId>
       <version>${project.version}</version>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.hamstring</groupId>
       <artifactId>hamstring-dns-traffic</artifactId>
       <version>${project.version}</version>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.hamstring</groupId>
-      <artifactId>hamstring-worker</artifactId>
+      <artifactId>hamstring-broker</artifactId>
       <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
+    </dependency>
+    <!-- Only the measurement of the start needs the API server, so the other programs do not load it. -->
+    <dependency>
+      <groupId>io.hamstring</groupId>
+      <artifactId>hamstring-local-run</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-streams</artifactId>
+      <version>${kafka.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.confluent.parallelconsumer</groupId>
+      <artifactId>parallel-consumer-core</artifactId>
+      <version>0.5.3.3</version>
+      <!-- All candidates use the versions that kafka-clients brings. -->
+      <exclusions>
+        <exclusion>
+          <groupId>com.github.luben</groupId>
+          <artifactId>zstd-jni</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.xerial.snappy</groupId>
+          <artifactId>snappy-java</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
       <groupId>io.hamstring</groupId>
-      <artifactId>hamstring-kafka</artifactId>
+      <artifactId>hamstring-contract</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>
@@ -54,35 +85,6 @@
     <dependency>
       <groupId>io.hamstring</groupId>
       <artifactId>hamstring-dns-stages</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.awaitility</groupId>
-      <artifactId>awaitility</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.hamstring</groupId>
-      <artifactId>hamstring-broker</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka-streams</artifactId>
-      <version>${kafka.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.hamstring</groupId>
-      <artifactId>hamstring-contract</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>
@@ -111,8 +113,19 @@
             </goals>
             <phase>process-test-classes</phase>
             <configuration>
-              <includeScope>test</includeScope>
+              <includeScope>runtime</includeScope>
               <outputFile>${project.build.directory}/bench-classpath.txt</outputFile>
+            </configuration>
+          </execution>
+          <execution>
+            <id>start-up-class-path</id>
+            <goals>
+              <goal>build-classpath</goal>
+            </goals>
+            <phase>process-test-classes</phase>
+            <configuration>
+              <includeScope>test</includeScope>
+              <outputFile>${project.build.directory}/startup-classpath.txt</outputFile>
             </configuration>
           </execution>
         </executions>

@@ -23,8 +23,8 @@ up_to_date() {
     [ -d "$root/worker-image/$module/target/classes" ] || return 1
     set -- "$@" "$root/worker-image/$module/pom.xml" "$root/worker-image/$module/src/main"
   done
-  [ -d "$bench/target/test-classes" ] || return 1
-  set -- "$@" "$bench/pom.xml" "$bench/src"
+  [ -d "$bench/target/classes" ] || return 1
+  set -- "$@" "$bench/pom.xml" "$bench/src/main"
   [ -z "$(find "$@" -newer "$stamp" -print | head -n 1)" ]
 }
 
@@ -32,7 +32,7 @@ build() {
   echo "Building …" >&2
   mkdir -p "$bench/target"
   : >"$stamp.new"
-  (cd "$root" && ./mvnw -B -q -pl worker-image/bench -am test-compile) </dev/null >&2 ||
+  (cd "$root" && ./mvnw -B -q -pl worker-image/bench -am process-test-classes) </dev/null >&2 ||
     fail "the build failed; see above"
   mv "$stamp.new" "$stamp"
 }
@@ -40,4 +40,4 @@ build() {
 up_to_date || build
 
 exec "$java" -Xms1g -Xmx1g -Xmn640m -XX:+UseSerialGC -XX:-UsePerfData -Dlogback.configurationFile=logback-bench.xml \
-  -cp "$bench/target/test-classes:$(cat "$path")" io.hamstring.bench.BenchmarkMain "$@"
+  -cp "$bench/target/classes:$(cat "$path")" io.hamstring.bench.BenchmarkMain "$@"

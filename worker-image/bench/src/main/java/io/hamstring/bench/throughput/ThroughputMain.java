@@ -1,7 +1,8 @@
 package io.hamstring.bench.throughput;
 
+import io.hamstring.bench.support.BenchBroker;
+import io.hamstring.bench.support.WorkerJvm;
 import io.hamstring.broker.BrokerOptions;
-import io.hamstring.kafka.TestKafka;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -79,9 +80,9 @@ public final class ThroughputMain implements Callable<Integer> {
     for (int run = 0; run < runs; run++) {
       var folder = logs.resolve(String.valueOf(System.currentTimeMillis()));
       var options = BrokerOptions.forTests(folder.resolve("broker")).withJvmOptions(BROKER_JVM);
-      try (var kafka = TestKafka.start(options);
-          var feed = new LogLineProducer(kafka.broker().bootstrapServers());
-          var groupProgress = new GroupProgress(kafka.broker().bootstrapServers())) {
+      try (var kafka = BenchBroker.start(options);
+          var feed = new LogLineProducer(kafka.servers());
+          var groupProgress = new GroupProgress(kafka.servers())) {
         var testBench = new TestBench(kafka, feed, groupProgress, folder);
         if (parts.contains(Part.STAGES)) {
           eachStageAlone(testBench, run);
@@ -101,13 +102,18 @@ public final class ThroughputMain implements Callable<Integer> {
   }
 
   private record TestBench(
-      TestKafka kafka, LogLineProducer feed, GroupProgress groupProgress, Path folder) {}
+      BenchBroker kafka, LogLineProducer feed, GroupProgress groupProgress, Path folder) {}
 
   private void eachStageAlone(TestBench testBench, int run) throws Exception {
     List<ConsumerRecord<byte[], byte[]>> before = null;
     for (var chainStage : ChainStage.values()) {
       try (var alone =
-          StageChain.start(testBench.kafka, testBench.folder, List.of(chainStage), SHORT)) {
+          StageChain.start(
+              testBench.kafka,
+              WorkerJvm.DEFAULT_POD,
+              testBench.folder,
+              List.of(chainStage),
+              SHORT)) {
         if (before == null) {
           write(testBench, alone, run);
         } else {
@@ -157,9 +163,7 @@ public final class ThroughputMain implements Callable<Integer> {
     try (var stageChain = chain(testBench, batchTimeout);
         var alerts =
             AlertReader.of(
-                testBench.kafka.broker().bootstrapServers(),
-                stageChain.lastTopic(),
-                StageChain.PARTITIONS)) {
+                testBench.kafka.servers(), stageChain.lastTopic(), StageChain.PARTITIONS)) {
       long measured = System.currentTimeMillis() + seconds * 500L;
       testBench.feed.write(stageChain.firstTopic(), StageChain.PARTITIONS, generated, rate);
       long ended = System.currentTimeMillis() - LAST_BATCHES.toMillis();
@@ -186,7 +190,11 @@ public final class ThroughputMain implements Callable<Integer> {
 
   private static StageChain chain(TestBench testBench, String batchTimeout) throws Exception {
     return StageChain.start(
-        testBench.kafka, testBench.folder, Arrays.asList(ChainStage.values()), batchTimeout);
+        testBench.kafka,
+        WorkerJvm.DEFAULT_POD,
+        testBench.folder,
+        Arrays.asList(ChainStage.values()),
+        batchTimeout);
   }
 
   private static void audited(RecordLineage recordLineage, int lines) {

@@ -1,4 +1,4 @@
-package io.hamstring.e2e.startup;
+package io.hamstring.bench.startup;
 
 import static org.awaitility.Awaitility.await;
 

@@ -1,10 +1,9 @@
 package io.hamstring.bench.throughput;
 
-import static org.awaitility.Awaitility.await;
-
+import io.hamstring.bench.support.BenchBroker;
+import io.hamstring.bench.support.WorkerJvm;
+import io.hamstring.bench.support.WorkerProcess;
 import io.hamstring.contract.names.ChangelogTopics;
-import io.hamstring.kafka.TestKafka;
-import io.hamstring.worker.process.TestWorkerProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,21 +12,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.NewTopic;
 
 /** A chain of stages with one real worker process each, and the topics between them. */
 final class StageChain implements AutoCloseable {
 
   static final int PARTITIONS = 3;
 
-  /** The JVM options of the worker's image, with the memory of a small container. */
-  private static final List<String> JVM =
-      List.of("-XX:MaxRAM=384m", "-XX:MaxRAMPercentage=66", "-XX:+UseSerialGC", "-XX:-UsePerfData");
-
   private final List<ChainStage> steps;
   private final List<String> topics = new ArrayList<>();
-  private final List<TestWorkerProcess> workers = new ArrayList<>();
+  private final List<WorkerProcess> workers = new ArrayList<>();
   private final List<Duration> before = new ArrayList<>();
   private final long broker;
   private long began;
@@ -42,22 +35,22 @@ final class StageChain implements AutoCloseable {
    *
    * @param batchTimeout how long the collector collects lines
    */
-  static StageChain start(TestKafka kafka, Path folder, List<ChainStage> steps, String batchTimeout)
+  static StageChain start(
+      BenchBroker kafka, WorkerJvm jvm, Path folder, List<ChainStage> steps, String batchTimeout)
       throws IOException {
-    var stageChain = new StageChain(steps, kafka.broker().pid());
-    stageChain.topics.add(kafka.createTopic(PARTITIONS));
-    var servers = kafka.broker().bootstrapServers();
+    var stageChain = new StageChain(steps, kafka.pid());
+    stageChain.topics.add(kafka.newTopic("topic", PARTITIONS));
+    var servers = kafka.servers();
     try {
       for (var chainStage : steps) {
         var in = stageChain.lastTopic();
-        stageChain.topics.add(kafka.createTopic(PARTITIONS));
-        createChangelog(servers, in);
+        stageChain.topics.add(kafka.newTopic("topic", PARTITIONS));
+        createChangelog(kafka, in);
         var settings = chainStage.settings(servers, in, stageChain.lastTopic(), batchTimeout);
         var pod = chainStage.id() + "-" + in;
-        stageChain.workers.add(
-            TestWorkerProcess.of(pod, folder, settings).withJvmOptions(JVM).start());
+        stageChain.workers.add(WorkerProcess.start(jvm, folder.resolve(pod), settings, Map.of()));
       }
-      stageChain.workers.forEach(StageChain::awaitAssignment);
+      stageChain.workers.forEach(worker -> worker.awaitPartitions(PARTITIONS));
       stageChain.startMeasuring();
     } catch (RuntimeException | IOException failure) {
       stageChain.close();
@@ -67,13 +60,9 @@ final class StageChain implements AutoCloseable {
   }
 
   /** Without this topic, a stage would run without writing its state. */
-  private static void createChangelog(String servers, String input) {
-    var topic =
-        new NewTopic(ChangelogTopics.name(ChainStage.group(input), input), PARTITIONS, (short) 1)
-            .configs(ChangelogTopics.CONFIG);
-    try (var admin = Admin.create(Map.<String, Object>of("bootstrap.servers", servers))) {
-      admin.createTopics(List.of(topic)).all().toCompletionStage().toCompletableFuture().join();
-    }
+  private static void createChangelog(BenchBroker kafka, String input) {
+    kafka.createTopic(
+        ChangelogTopics.name(ChainStage.group(input), input), PARTITIONS, ChangelogTopics.CONFIG);
   }
 
   String firstTopic() {
@@ -111,28 +100,19 @@ final class StageChain implements AutoCloseable {
   }
 
   private List<Duration> processorTimes() {
-    return LongStream.concat(
-            workers.stream().mapToLong(worker -> worker.process().pid()), LongStream.of(broker))
+    return LongStream.concat(workers.stream().mapToLong(WorkerProcess::pid), LongStream.of(broker))
         .mapToObj(StageChain::processorTime)
         .toList();
   }
 
   @Override
   public void close() {
-    workers.forEach(TestWorkerProcess::close);
+    workers.forEach(WorkerProcess::close);
   }
 
   private static Duration processorTime(long pid) {
     return ProcessHandle.of(pid)
         .flatMap(process -> process.info().totalCpuDuration())
         .orElse(Duration.ZERO);
-  }
-
-  private static void awaitAssignment(TestWorkerProcess worker) {
-    await()
-        .pollInSameThread()
-        .ignoreExceptions()
-        .atMost(Duration.ofMinutes(2))
-        .until(() -> worker.report().path("partitions").size() == PARTITIONS);
   }
 }

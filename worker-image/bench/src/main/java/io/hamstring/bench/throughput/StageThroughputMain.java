@@ -2,14 +2,14 @@ package io.hamstring.bench.throughput;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.hamstring.bench.support.InputBatches;
+import io.hamstring.bench.support.LogLines;
+import io.hamstring.bench.support.StageSettings;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.settings.WorkerSettings.Output;
-import io.hamstring.dns.TestLogLines;
 import io.hamstring.stage.Batch;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.OutputRecord;
-import io.hamstring.support.TestRecords;
-import io.hamstring.support.TestStageSettings;
 import io.hamstring.traffic.DomainNames;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -36,7 +36,7 @@ public final class StageThroughputMain {
 
   public static void main(String[] arguments) throws Exception {
     var lines = arguments.length > 0 ? read(Path.of(arguments[0])) : generated(50_000);
-    var batch = TestRecords.batchOf(0, lines.toArray(byte[][]::new));
+    var batch = InputBatches.batchOf(0, lines.toArray(byte[][]::new));
     var collected = measured("logserver", StageType.LOGSERVER, Map.of(), batch, 50, r -> 1);
     var batches = measured("collector", StageType.COLLECTOR, Map.of(), collected, 2_000, r -> 1);
     var filtered =
@@ -91,7 +91,7 @@ public final class StageThroughputMain {
   private static Batch run(
       String name, StageType type, Map<String, Object> config, Batch input, int size, boolean print)
       throws Exception {
-    var stage = TestStageSettings.processor(type, config, new Output("out", StageType.CUSTOM));
+    var stage = StageSettings.processor(type, config, new Output("out", StageType.CUSTOM));
     var state = stage.initialState();
     var outputs = new ArrayList<OutputRecord>();
     var rules = new TreeMap<String, Integer>();
@@ -110,7 +110,7 @@ public final class StageThroughputMain {
     if (print) {
       System.out.println(name + ": " + outputs.size() + " outputs; dropped or rejected: " + rules);
     }
-    return outputs.isEmpty() ? null : TestRecords.read("out", outputs);
+    return outputs.isEmpty() ? null : InputBatches.read("out", outputs);
   }
 
   private static long lines(InputRecord batch) {
@@ -132,7 +132,7 @@ public final class StageThroughputMain {
       var client = "10.0." + random.nextInt(20) + "." + random.nextInt(50);
       var list = random.nextInt(20) == 0 ? generated : sites;
       var name = list.get(random.nextInt(list.size()));
-      lines.add(TestLogLines.line(client, i / 100, name, "NXDOMAIN").getBytes(UTF_8));
+      lines.add(LogLines.line(client, i / 100, name, "NXDOMAIN").getBytes(UTF_8));
     }
     return lines;
   }

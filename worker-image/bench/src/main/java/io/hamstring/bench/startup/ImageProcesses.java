@@ -1,4 +1,4 @@
-package io.hamstring.e2e.startup;
+package io.hamstring.bench.startup;
 
 import java.io.IOException;
 import java.net.ConnectException;
@@ -37,7 +37,8 @@ final class ImageProcesses {
   PinnedProcess minimalConsumer(String name, String topic) throws IOException {
     var log = folder.resolve(name + "-bare.log");
     var libraries = root.resolve("worker-image/worker/target/image/app/libs");
-    var path = new ArrayList<>(List.of(root.resolve("samples/e2e/target/test-classes").toString()));
+    var path =
+        new ArrayList<>(List.of(root.resolve("worker-image/bench/target/classes").toString()));
     try (var jars = Files.list(libraries)) {
       jars.map(Path::toString)
           .filter(ImageProcesses::isNeededByConsumer)

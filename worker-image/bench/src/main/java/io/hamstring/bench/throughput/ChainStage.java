@@ -1,18 +1,12 @@
 package io.hamstring.bench.throughput;
 
+import io.hamstring.bench.support.StageSettings;
 import io.hamstring.contract.StageType;
-import io.hamstring.contract.settings.BatchSettings;
-import io.hamstring.contract.settings.BatchSettings.BatchLimits;
-import io.hamstring.contract.settings.KafkaSecurity;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.contract.settings.WorkerSettings.Audit;
-import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
-import io.hamstring.contract.settings.WorkerSettings.Kafka;
-import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
 import io.hamstring.contract.settings.WorkerSettings.OnPoison;
 import io.hamstring.contract.settings.WorkerSettings.Output;
 import io.hamstring.contract.settings.WorkerSettings.Stage;
-import io.hamstring.contract.settings.WorkerSettings.Timeouts;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -48,9 +42,8 @@ enum ChainStage {
    */
   WorkerSettings settings(String servers, String in, String out, String batchTimeout) {
     var reader = this == ALERTER ? StageType.CUSTOM : values()[ordinal() + 1].type;
-    return new WorkerSettings(
-        "ns",
-        "dns",
+    return StageSettings.of(
+        servers,
         new Stage(
             id(),
             type,
@@ -63,17 +56,6 @@ enum ChainStage {
             OnPoison.DEFAULT,
             this == COLLECTOR ? Map.of("batchTimeout", batchTimeout) : Map.of(),
             false),
-        new Kafka(
-            servers,
-            GroupProtocol.CONSUMER,
-            OffsetReset.EARLIEST,
-            KafkaSecurity.NONE,
-            Map.of(),
-            Map.of()),
-        Timeouts.DEFAULT,
-        BatchSettings.defaults(),
-        BatchLimits.NONE,
-        new Audit(true, null),
-        null);
+        new Audit(true, null));
   }
 }

@@ -1,9 +1,11 @@
 package io.hamstring.bench;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
+import io.hamstring.bench.support.BenchBroker;
+import io.hamstring.broker.BrokerOptions;
 import io.hamstring.kafka.ExactlyOnceProcessor;
-import io.hamstring.kafka.TestKafka;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.RecordOutput;
 import io.hamstring.stage.StateStore;
@@ -16,7 +18,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Locale;
 import java.util.concurrent.Callable;
-import java.util.stream.IntStream;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -45,19 +47,16 @@ final class StateTakeoverMain implements Callable<Integer> {
   private int rounds = 5;
 
   private Path folder;
-  private TestKafka kafka;
+  private BenchBroker kafka;
 
   @Override
   public Integer call() throws IOException {
     folder = Files.createTempDirectory("hamstring-takeover");
-    try (var started =
-        TestKafka.start(
-            TestKafka.brokerOptions(folder.resolve("broker"))
-                .with("group.initial.rebalance.delay.ms", "0"))) {
+    try (var started = BenchBroker.start(BrokerOptions.forTests(folder.resolve("broker")))) {
       kafka = started;
-      kafka.createTopicNamed("in", PARTITIONS);
-      kafka.createTopicNamed("stateless", 1);
-      kafka.createTopicNamed("stateful", 1);
+      kafka.createTopic("in", PARTITIONS);
+      kafka.createTopic("stateless", 1);
+      kafka.createTopic("stateful", 1);
       measure();
     } finally {
       BenchmarkMain.deleteAll(folder);
@@ -73,13 +72,18 @@ final class StateTakeoverMain implements Callable<Integer> {
     var expected = new ArrayList<String>();
     for (int round = 1; round <= versions + rounds; round++) {
       int each = round <= versions ? records : 1;
-      var values = IntStream.range(0, each).mapToObj(String::valueOf).toArray(String[]::new);
-      IntStream.range(0, PARTITIONS).forEach(number -> kafka.writeBatch("in", number, values));
+      kafka.write(
+          each * PARTITIONS,
+          i ->
+              new ProducerRecord<>(
+                  "in", i % PARTITIONS, null, String.valueOf(i / PARTITIONS).getBytes(UTF_8)));
       expected.addAll(Collections.nCopies(each * PARTITIONS, String.valueOf(round)));
       long end = expected.size() / PARTITIONS;
       double without = secondsUntil(end, false);
       double with = secondsUntil(end, true);
-      if (!kafka.values("stateful").equals(expected)) {
+      var counts = new ArrayList<String>();
+      kafka.read("stateful", record -> counts.add(new String(record.value(), UTF_8)));
+      if (!counts.equals(expected)) {
         throw new IllegalStateException("the counts of round " + round + " are wrong");
       }
       if (round > versions) {
@@ -96,7 +100,7 @@ final class StateTakeoverMain implements Callable<Integer> {
   private double secondsUntil(long offset, boolean withState) throws IOException {
     var group = withState ? "stateful" : "stateless";
     var builder =
-        ExactlyOnceProcessor.builder(kafka.broker().bootstrapServers(), group)
+        ExactlyOnceProcessor.builder(kafka.servers(), group)
             .from("in")
             .to(group)
             .stateFolder(folder.resolve(group));
@@ -111,8 +115,8 @@ final class StateTakeoverMain implements Callable<Integer> {
           .pollInterval(Duration.ofMillis(20))
           .until(
               () ->
-                  kafka.committedOffsets(group, "in").values().stream()
-                          .filter(committed -> committed.offset() == offset)
+                  kafka.committedOffsets(group).values().stream()
+                          .filter(committed -> committed == offset)
                           .count()
                       == PARTITIONS);
       return (System.nanoTime() - start) / 1e9;

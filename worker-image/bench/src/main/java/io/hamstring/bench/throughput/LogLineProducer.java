@@ -2,7 +2,7 @@ package io.hamstring.bench.throughput;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.hamstring.dns.TestLogLines;
+import io.hamstring.bench.support.LogLines;
 import io.hamstring.traffic.DomainNames;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +45,7 @@ final class LogLineProducer implements AutoCloseable {
               boolean infected = host % ONE_IN_THIS_MANY_IS_INFECTED == 0;
               var list = infected ? generated : benign;
               var name = list.get(random.nextInt(list.size()));
-              return TestLogLines.line(
+              return LogLines.line(
                       "10.0." + host / (CLIENTS / SUBNETS) + "." + host,
                       (int) ((long) i * SECONDS_OF_AN_HOUR / count),
                       "www." + name,

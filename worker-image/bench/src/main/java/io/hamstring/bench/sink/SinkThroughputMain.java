@@ -1,10 +1,11 @@
-package io.hamstring.worker.sink;
+package io.hamstring.bench.sink;
 
 import static org.awaitility.Awaitility.await;
 
+import io.hamstring.bench.support.BenchBroker;
+import io.hamstring.bench.support.WorkerJvm;
+import io.hamstring.broker.BrokerOptions;
 import io.hamstring.broker.ClickHouseServer;
-import io.hamstring.clickhouse.TestClickHouse;
-import io.hamstring.kafka.TestKafka;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,7 +29,6 @@ import picocli.CommandLine.Option;
 public final class SinkThroughputMain implements Callable<Integer> {
 
   private static final int PARTITIONS = 4;
-  private static final int PORTION = 5_000;
 
   @Option(names = "--rows", description = "Rows per run (${DEFAULT-VALUE}).")
   private int rows = 400_000;
@@ -59,11 +59,9 @@ public final class SinkThroughputMain implements Callable<Integer> {
     }
     var folder = Files.createTempDirectory(Files.createDirectories(Path.of("target")), "sink-");
     var rates = new ArrayList<Double>();
-    try (var clickHouse = TestClickHouse.start(folder);
-        var kafka = TestKafka.start(folder.resolve("broker"))) {
-      kafka.createTopicNamed(SinkTestEnvironment.LEVELS, 1);
-      kafka.createTopicNamed(SinkTestEnvironment.DEAD_LETTERS, 1);
-      kafka.createTopicNamed(SinkTestEnvironment.LOGS, PARTITIONS);
+    try (var clickHouse = new ClickHouseServer(folder.resolve("clickhouse"), SinkRun.PASSWORD);
+        var kafka = BenchBroker.start(BrokerOptions.forTests(folder.resolve("broker")))) {
+      clickHouse.start();
       for (int run = 1; run <= runs; run++) {
         rates.add(run(run, folder, kafka, clickHouse));
       }
@@ -73,23 +71,20 @@ public final class SinkThroughputMain implements Callable<Integer> {
     return 0;
   }
 
-  private double run(int run, Path folder, TestKafka kafka, ClickHouseServer server)
+  private double run(int run, Path folder, BenchBroker kafka, ClickHouseServer server)
       throws Exception {
-    kafka.recreateTopic(SinkTestEnvironment.LOGS, PARTITIONS);
     var environment =
-        new SinkTestEnvironment(
+        new SinkRun(
             kafka,
             Files.createDirectories(folder.resolve("run-" + run)),
             server.url().toString(),
             "run" + run);
     int each = rows / PARTITIONS;
-    for (int from = 0; from < each; from += PORTION) {
-      environment.write(PARTITIONS, from, Math.min(PORTION, each - from));
-    }
+    environment.writeBacklog(PARTITIONS, each);
     var more = Map.<String, Object>of("batchSize", batchSize, "kafkaBatchSize", kafkaBatchSize);
     var jvm = List.of("-Xmx" + heap, "-XX:+UseSerialGC", "-XX:-UsePerfData");
     long total = (long) each * PARTITIONS;
-    try (var worker = environment.worker("w-0", more).withJvmOptions(jvm).start()) {
+    try (var worker = environment.startWorker(more, WorkerJvm.DEFAULT_POD.withOptions(jvm))) {
       await().forever().pollInSameThread().until(() -> count(server, environment) > 0);
       long first = count(server, environment);
       long began = System.nanoTime();
@@ -97,7 +92,7 @@ public final class SinkThroughputMain implements Callable<Integer> {
           .pollInSameThread()
           .pollInterval(Duration.ofMillis(100))
           .atMost(Duration.ofMinutes(10))
-          .until(() -> !worker.process().isAlive() || count(server, environment) >= total);
+          .until(() -> !worker.isAlive() || count(server, environment) >= total);
       double seconds = (System.nanoTime() - began) / 1e9;
       var shown =
           server.query(
@@ -108,6 +103,7 @@ public final class SinkThroughputMain implements Callable<Integer> {
         throw new IllegalStateException(
             "expected " + total + " distinct rows, found (all, distinct): " + shown);
       }
+      kafka.deleteTopics(List.of(SinkRun.LOGS));
       double rate = (total - first) / seconds;
       say(
           "run %d: %,d rows, inserts of %d, batches of %d, heap %s: %,.0f rows/s",
@@ -116,7 +112,7 @@ public final class SinkThroughputMain implements Callable<Integer> {
     }
   }
 
-  private static long count(ClickHouseServer server, SinkTestEnvironment environment) {
+  private static long count(ClickHouseServer server, SinkRun environment) {
     try {
       return Long.parseLong(
           server.query("SELECT count() FROM " + environment.database() + ".server_logs_rows"));

@@ -1,4 +1,4 @@
-package io.hamstring.e2e.startup;
+package io.hamstring.bench.startup;
 
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.broker.BrokerOptions;

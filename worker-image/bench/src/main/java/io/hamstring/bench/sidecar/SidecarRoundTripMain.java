@@ -1,14 +1,19 @@
-package io.hamstring.worker.stage.sidecar;
+package io.hamstring.bench.sidecar;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.hamstring.bench.support.InputBatches;
+import io.hamstring.bench.support.LogLines;
 import io.hamstring.contract.settings.ConfigSection;
-import io.hamstring.dns.TestLogLines;
 import io.hamstring.stage.Batch;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.support.Json;
-import io.hamstring.support.TestRecords;
-import io.hamstring.worker.stage.sidecar.TestSidecar.Response;
+import io.hamstring.worker.stage.sidecar.SidecarProcessor;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -28,13 +33,18 @@ final class SidecarRoundTripMain {
 
   public static void main(String[] arguments) throws Exception {
     System.setProperty("sun.net.httpserver.nodelay", "true");
-    try (var echo = new TestSidecar()) {
-      echo.respondsBy(request -> new Response(200, echoed(request)));
-      int port = arguments.length == 0 ? echo.port() : Integer.parseInt(arguments[0]);
+    var echo = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    echo.createContext("/", SidecarRoundTripMain::respond);
+    echo.start();
+    try {
+      int port =
+          arguments.length == 0 ? echo.getAddress().getPort() : Integer.parseInt(arguments[0]);
       var settings =
           SidecarProcessor.Settings.of(
               ConfigSection.at("", Map.of("port", port), new ArrayList<>()));
       measure(new SidecarProcessor(settings, "x", List.of("out")));
+    } finally {
+      echo.stop(0);
     }
   }
 
@@ -42,7 +52,8 @@ final class SidecarRoundTripMain {
     var records = new ArrayList<InputRecord>();
     for (int i = 0; i < RECORDS; i++) {
       var key = ("10.0.0." + i).getBytes(UTF_8);
-      records.add(TestRecords.record(i, key, TestLogLines.line("10.0.0." + i, i).getBytes(UTF_8)));
+      var line = LogLines.line("10.0.0." + i, i, "example.com", "NXDOMAIN");
+      records.add(InputBatches.record(i, key, line.getBytes(UTF_8)));
     }
     var batch = new Batch(records.get(0).partition(), records);
     var nanos = new long[ROUNDS];
@@ -57,8 +68,16 @@ final class SidecarRoundTripMain {
         RECORDS, ROUNDS, nanos[ROUNDS / 2] / 1e6, nanos[ROUNDS * 99 / 100] / 1e6);
   }
 
-  private static String echoed(String request) {
-    var asked = Json.document(request.getBytes(UTF_8)).orElseThrow();
+  private static void respond(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      var answer = echoed(exchange.getRequestBody().readAllBytes());
+      exchange.sendResponseHeaders(200, answer.length);
+      exchange.getResponseBody().write(answer);
+    }
+  }
+
+  private static byte[] echoed(byte[] request) {
+    var asked = Json.document(request).orElseThrow();
     var answer = Json.object();
     answer.set("requestId", asked.get("requestId"));
     var outputs = answer.putArray("outputs");
@@ -68,6 +87,6 @@ final class SidecarRoundTripMain {
       output.set("value", record.get("value"));
       output.putArray("sources").add(record.get("id"));
     }
-    return new String(Json.bytes(answer), UTF_8);
+    return Json.bytes(answer);
   }
 }

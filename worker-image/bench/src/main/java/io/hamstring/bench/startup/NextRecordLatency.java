@@ -1,4 +1,4 @@
-package io.hamstring.e2e.startup;
+package io.hamstring.bench.startup;
 
 import java.time.Duration;
 import java.util.ArrayList;

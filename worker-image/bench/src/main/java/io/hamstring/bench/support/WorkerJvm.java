@@ -1,0 +1,26 @@
+package io.hamstring.bench.support;
+
+import java.util.List;
+
+/** The JVM options and the class path of a worker process. */
+public record WorkerJvm(List<String> options, String classPath) {
+
+  /** This build, with the options of the worker's image in a pod with the default memory limit. */
+  public static final WorkerJvm DEFAULT_POD =
+      new WorkerJvm(
+          List.of(
+              "-XX:MaxRAM=384m",
+              "-XX:MaxRAMPercentage=66",
+              "-XX:+UseSerialGC",
+              "-XX:+ExitOnOutOfMemoryError",
+              "-XX:-UsePerfData"),
+          System.getProperty("java.class.path"));
+
+  public WorkerJvm withOptions(List<String> others) {
+    return new WorkerJvm(others, classPath);
+  }
+
+  public WorkerJvm withClassPath(String other) {
+    return new WorkerJvm(options, other);
+  }
+}
