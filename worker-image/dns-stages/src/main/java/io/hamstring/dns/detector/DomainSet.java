@@ -1,0 +1,58 @@
+package io.hamstring.dns.detector;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Domains of any depth, each with all names below it. Immutable. */
+public final class DomainSet {
+
+  private final Set<String> domains;
+
+  private DomainSet(Set<String> domains) {
+    this.domains = domains;
+  }
+
+  /** Ignores letter case, a final dot, and a leading dot or {@code *.}. */
+  public static DomainSet of(Collection<String> domains) {
+    return new DomainSet(
+        domains.stream()
+            .map(domain -> normalized(domain.strip().replaceFirst("^\\*\\.", "")))
+            .collect(Collectors.toSet()));
+  }
+
+  /** The built-in list of domains under which harmless software asks for encoded names. */
+  public static List<String> lookupDomains() {
+    return new String(ModelResource.read(ModelResource.class, "lookup-domains.txt"), US_ASCII)
+        .lines()
+        .filter(line -> !line.startsWith("#") && !line.isBlank())
+        .flatMap(line -> Arrays.stream(line.split(" ")))
+        .toList();
+  }
+
+  public boolean isEmpty() {
+    return domains.isEmpty();
+  }
+
+  /** Whether the name is one of the domains, or lies below one. */
+  public boolean covers(String name) {
+    var rest = normalized(name);
+    while (!domains.contains(rest)) {
+      int dot = rest.indexOf('.');
+      if (dot < 0) {
+        return false;
+      }
+      rest = rest.substring(dot + 1);
+    }
+    return true;
+  }
+
+  private static String normalized(String name) {
+    return RegisteredDomain.withoutDots(name).toLowerCase(Locale.ROOT);
+  }
+}
