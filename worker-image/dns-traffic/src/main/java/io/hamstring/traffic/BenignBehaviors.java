@@ -248,7 +248,7 @@ public final class BenignBehaviors {
     };
   }
 
-  private static String address(Random random) {
+  static String address(Random random) {
     return "%d.%d.%d.%d"
         .formatted(
             random.nextInt(256), random.nextInt(256), random.nextInt(256), random.nextInt(256));

@@ -22,8 +22,13 @@ public record ClientBehavior(
    * @param name without a trailing dot
    * @param recordType such as {@code AAAA}
    * @param responseCode such as {@code NXDOMAIN}; empty if there was no response
+   * @param answer the data of the answer; empty if it does not matter
    */
-  public record DnsQuestion(String name, String recordType, String responseCode) {
+  public record DnsQuestion(String name, String recordType, String responseCode, String answer) {
+
+    public DnsQuestion(String name, String recordType, String responseCode) {
+      this(name, recordType, responseCode, "");
+    }
 
     static DnsQuestion existing(String name) {
       return new DnsQuestion(name, "A", "NOERROR");

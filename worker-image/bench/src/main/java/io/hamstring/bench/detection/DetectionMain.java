@@ -6,25 +6,30 @@ import io.hamstring.dns.detector.NameModel;
 import io.hamstring.traffic.BenignBehaviors;
 import io.hamstring.traffic.ClientBehavior;
 import io.hamstring.traffic.DomainNames;
+import io.hamstring.traffic.LookalikeBehaviors;
 import io.hamstring.traffic.MalwareBehaviors;
+import io.hamstring.traffic.TunnelBehaviors;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Measures how many infected, tunnelling and benign clients the built-in detectors report. Each
- * malware family is measured with a model that was not trained on it. The arguments are {@code
- * measure} and the lengths of the batches in seconds, or {@code log} and a file of log lines.
+ * malware family is measured with a model that was not trained on it. {@code detection.sh} lists
+ * the arguments.
  */
 public final class DetectionMain {
 
   private static final int GROUPS = 4;
   private static final int BENIGN_CLIENTS = 1_000;
+  private static final Duration BATCH = Duration.ofSeconds(30);
 
   private final DomainNames names = DomainNames.load();
   private boolean missedGoals;
@@ -33,14 +38,19 @@ public final class DetectionMain {
 
   public static void main(String[] arguments) throws Exception {
     var values = List.of(arguments).subList(1, arguments.length);
-    if (arguments[0].equals("log")) {
-      reportLog(Path.of(values.get(0)));
-      return;
-    }
     var main = new DetectionMain();
-    for (var seconds : values.isEmpty() ? List.of("30") : values) {
-      System.out.println("Batches of " + seconds + " s");
-      main.measure(Duration.ofSeconds(Long.parseLong(seconds)));
+    switch (arguments[0]) {
+      case "log" -> reportLog(Path.of(values.get(0)));
+      case "tunnels" -> main.measureTunnels(values.contains("held-out"));
+      case "order" -> main.measureOrder();
+      case "size" ->
+          main.measureSize(values.isEmpty() ? 1_000_000 : Integer.parseInt(values.get(0)));
+      default -> {
+        for (var seconds : values.isEmpty() ? List.of("30") : values) {
+          System.out.println("Batches of " + seconds + " s");
+          main.measure(Duration.ofSeconds(Long.parseLong(seconds)));
+        }
+      }
     }
     System.exit(main.missedGoals ? 1 : 0);
   }
@@ -73,6 +83,50 @@ public final class DetectionMain {
     var model = NameModel.load();
     print("tunnels", run(model, batchLength, tunnels(20), 10), 0.9, 1);
     print("benign", run(model, batchLength, benignClients(BENIGN_CLIENTS), 60), 0, 0.002);
+  }
+
+  private void measureTunnels(boolean heldOut) throws Exception {
+    var model = NameModel.load();
+    var kinds = new TreeMap<String, Map<String, Result>>();
+    run(model, BATCH, quietTunnels(heldOut, 20), 30)
+        .forEach(
+            (id, result) -> {
+              var parts = id.split(": ", 2);
+              kinds.computeIfAbsent(parts[0], kind -> new TreeMap<>()).put(parts[1], result);
+            });
+    kinds.forEach((kind, results) -> print(kind, results, 0.9, 1));
+    print("benign", run(model, BATCH, lookalikes(heldOut, BENIGN_CLIENTS), 60), 0, 0.002);
+  }
+
+  /** The share of reported clients must be about the same for each order of arrival. */
+  private void measureOrder() throws Exception {
+    var families = names.families().keySet().stream().filter(DomainNames::isHeldOut).toList();
+    compareOrders("infected, 50 names", () -> infected(families, 50, 20), 5);
+    compareOrders("infected, 8 to 12 names", () -> infected(families, 8, 60), 5);
+    compareOrders("tunnels", () -> tunnels(10), 10);
+    compareOrders("quiet tunnels", () -> quietTunnels(true, 10), 30);
+    compareOrders("benign", () -> benignClients(200), 30);
+    compareOrders("benign lookalikes", () -> lookalikes(true, 100), 30);
+  }
+
+  private void compareOrders(String title, Supplier<List<ClientBehavior>> clients, int minutes)
+      throws Exception {
+    var model = NameModel.load();
+    var results = new EnumMap<Arrival, Result>(Arrival.class);
+    for (var arrival : Arrival.values()) {
+      results.put(arrival, total(run(model, BATCH, clients.get(), minutes, arrival)));
+    }
+    for (var arrival : List.of(Arrival.SIX_PARTITIONS, Arrival.TWO_SENSORS)) {
+      missedGoals |=
+          Math.abs(results.get(arrival).share() - results.get(Arrival.SORTED).share()) > 0.03;
+    }
+    System.out.printf("%-28s %s%n", title, results);
+  }
+
+  private void measureSize(int clients) throws Exception {
+    var outcome = new LargeNetwork(names).measure(clients);
+    missedGoals |= outcome.tunnels().share() < 0.9;
+    System.out.println("Among " + clients + " clients in one partition: " + outcome);
   }
 
   private static void add(Map<String, Result> results, Map<String, Result> sum) {
@@ -112,6 +166,34 @@ public final class DetectionMain {
     return clients;
   }
 
+  /** Tunnels whose names carry little data, each below a domain of its own. */
+  List<ClientBehavior> quietTunnels(boolean heldOut, int perVariant) {
+    var random = new Random(heldOut ? 70_010 : 10);
+    var sites = names.heldOutSites();
+    var clients = new ArrayList<ClientBehavior>();
+    for (int i = 0; i < perVariant; i++) {
+      var domain = (i % 2 == 0 ? "t." : "") + sites.get(random.nextInt(sites.size()));
+      var tunnels = new TunnelBehaviors(domain, random);
+      for (var tunnel : heldOut ? tunnels.heldOut() : tunnels.forTuning()) {
+        clients.add(tunnel.with(benign.browsing(random)));
+      }
+    }
+    return clients;
+  }
+
+  /** Clients that browse and run software which resembles a tunnel. */
+  List<ClientBehavior> lookalikes(boolean heldOut, int count) {
+    var random = new Random(heldOut ? 70_011 : 11);
+    var sites = names.heldOutSites();
+    var clients = new ArrayList<ClientBehavior>();
+    for (int i = 0; i < count; i++) {
+      var software = new LookalikeBehaviors(sites, random);
+      var variants = heldOut ? software.heldOut() : software.forTuning();
+      clients.add(variants.get(i % variants.size()).with(benign.browsing(random)));
+    }
+    return clients;
+  }
+
   List<ClientBehavior> benignClients(int count) {
     var random = new Random(9);
     var clients = new ArrayList<ClientBehavior>();
@@ -125,9 +207,19 @@ public final class DetectionMain {
   static Map<String, Result> run(
       NameModel model, Duration batchLength, List<ClientBehavior> clients, int minutes)
       throws Exception {
+    return run(model, batchLength, clients, minutes, Arrival.SORTED);
+  }
+
+  static Map<String, Result> run(
+      NameModel model,
+      Duration batchLength,
+      List<ClientBehavior> clients,
+      int minutes,
+      Arrival arrival)
+      throws Exception {
     var findings =
         new DetectionMeasurement(model, batchLength)
-            .findings(clients, Duration.ofMinutes(minutes), 1);
+            .findings(clients, Duration.ofMinutes(minutes), arrival, 1);
     var results = new TreeMap<String, Result>();
     for (int i = 0; i < clients.size(); i++) {
       results.merge(

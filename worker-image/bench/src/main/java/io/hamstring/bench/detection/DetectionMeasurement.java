@@ -3,6 +3,8 @@ package io.hamstring.bench.detection;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.hamstring.bench.support.InputBatches;
+import io.hamstring.bench.support.StageSettings;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.settings.WorkerSettings.Output;
 import io.hamstring.dns.detector.DetectorOutputWriter;
@@ -10,24 +12,19 @@ import io.hamstring.dns.detector.DgaDetectorProcessor;
 import io.hamstring.dns.detector.DnsQuery;
 import io.hamstring.dns.detector.Finding;
 import io.hamstring.dns.detector.NameModel;
-import io.hamstring.dns.detector.TunnelDetectorProcessor;
-import io.hamstring.dns.detector.TunnelScorer;
 import io.hamstring.dns.format.LogLine;
 import io.hamstring.dns.format.OutputLimits;
 import io.hamstring.dns.state.StateLimit;
 import io.hamstring.stage.Batch;
 import io.hamstring.stage.OutputRecord;
 import io.hamstring.stage.StageProcessor;
-import io.hamstring.support.TestRecords;
-import io.hamstring.support.TestStageSettings;
+import io.hamstring.stage.StateSnapshot;
 import io.hamstring.traffic.ClientBehavior;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -37,7 +34,6 @@ import java.util.zip.GZIPInputStream;
 /** Sends the log of simulated clients through the stages, without Kafka, and collects findings. */
 final class DetectionMeasurement {
 
-  private static final Instant START = Instant.parse("2026-03-01T12:00:00Z");
   private static final int CLIENTS_PER_SUBNET = 100;
   private static final int MAX_BATCH = 2_000;
 
@@ -47,6 +43,7 @@ final class DetectionMeasurement {
   private final Duration batchLength;
   private long lineCount;
   private long rejected;
+  private long evictions;
 
   /** Creates a measurement; collectors close a batch after {@code batchLength}. */
   DetectionMeasurement(NameModel model, Duration batchLength) {
@@ -55,16 +52,16 @@ final class DetectionMeasurement {
   }
 
   /** The findings about each client, by its number; clients without findings are missing. */
-  Map<Integer, List<Finding>> findings(List<ClientBehavior> clients, Duration length, long seed)
-      throws Exception {
+  Map<Integer, List<Finding>> findings(
+      List<ClientBehavior> clients, Duration length, Arrival arrival, long seed) throws Exception {
     var findings = new TreeMap<Integer, List<Finding>>();
     for (int first = 0; first < clients.size(); first += CLIENTS_PER_SUBNET) {
       int last = Math.min(clients.size(), first + CLIENTS_PER_SUBNET);
-      var lines = new ArrayList<TimedLine>();
+      var log = new SimulatedLog();
       for (int client = first; client < last; client++) {
-        addLines(clients.get(client), address(client), length, new Random(seed + client), lines);
+        log.add(clients.get(client), address(client), length, new Random(seed + client));
       }
-      lines.sort(Comparator.comparingLong(TimedLine::millis));
+      var lines = arrival.lines(log.sorted(), new Random(seed + first));
       for (var finding : findings(lines)) {
         findings.computeIfAbsent(number(finding.client()), c -> new ArrayList<>()).add(finding);
       }
@@ -81,40 +78,6 @@ final class DetectionMeasurement {
     return Integer.parseInt(parts[2]) * CLIENTS_PER_SUBNET + Integer.parseInt(parts[3]);
   }
 
-  /**
-   * A line of the log.
-   *
-   * @param millis since 1970
-   */
-  @SuppressWarnings("ArrayRecordComponent")
-  record TimedLine(long millis, byte[] text) {}
-
-  private static void addLines(
-      ClientBehavior client,
-      String address,
-      Duration length,
-      Random random,
-      List<TimedLine> lines) {
-    double meanGap = 60_000 / client.questionsPerMinute();
-    double millis = random.nextDouble() * meanGap;
-    while (millis < length.toMillis()) {
-      var question = client.questions().apply(random);
-      var time = START.plusMillis((long) millis);
-      var line =
-          JSON.createObjectNode()
-              .put("ts", time.toString())
-              .put("uid", "C" + Long.toString(random.nextLong() >>> 1, 36))
-              .put("id.orig_h", address)
-              .put("query", question.name())
-              .put("qtype_name", question.recordType());
-      if (!question.responseCode().isEmpty()) {
-        line.put("rcode_name", question.responseCode());
-      }
-      lines.add(new TimedLine(time.toEpochMilli(), line.toString().getBytes(UTF_8)));
-      millis += meanGap * -Math.log(1 - random.nextDouble());
-    }
-  }
-
   /** The findings of both detectors in the log of one partition. */
   List<Finding> findings(List<TimedLine> lines) throws Exception {
     var outputs =
@@ -126,23 +89,21 @@ final class DetectionMeasurement {
                 new DgaDetectorProcessor(
                     model, model, 0.5, StateLimit.ofBytes(StateLimit.DEFAULT_BYTES), outputs)),
             new Step<>(
-                new TunnelDetectorProcessor(
-                    new TunnelScorer.EncodedCharacters(model),
-                    0.5,
-                    TunnelDetectorProcessor.lookupDomains(),
-                    new StateLimit(2_000, StateLimit.DEFAULT_BYTES),
-                    outputs)));
+                StageSettings.processor(
+                    StageType.DETECTOR,
+                    Map.of("detectorClassName", "DomainatorDetector"),
+                    new Output("out", StageType.CUSTOM))));
     var collector = step(StageType.COLLECTOR, StageType.INSPECTOR);
     var inspector = step(StageType.INSPECTOR, StageType.DETECTOR);
     var findings = new ArrayList<Finding>();
     for (int start = 0; start < lines.size(); ) {
       int end = start;
-      long close = lines.get(start).millis + batchLength.toMillis();
-      while (end < lines.size() && end - start < MAX_BATCH && lines.get(end).millis < close) {
+      long close = lines.get(start).millis() + batchLength.toMillis();
+      while (end < lines.size() && end - start < MAX_BATCH && lines.get(end).millis() < close) {
         end++;
       }
       var texts = lines.subList(start, end).stream().map(TimedLine::text).toArray(byte[][]::new);
-      var collected = collector.run(TestRecords.batchOf(start, texts));
+      var collected = collector.run(InputBatches.batchOf(start, texts));
       lineCount += texts.length;
       rejected += collector.withoutOutput;
       var suspicious = collected.isEmpty() ? collected : inspector.run(read(collected));
@@ -153,7 +114,15 @@ final class DetectionMeasurement {
       }
       start = end;
     }
+    for (var detector : detectors) {
+      evictions += ((StateSnapshot) detector.state).totals().evictions();
+    }
     return findings;
+  }
+
+  /** How many values the detectors have evicted from their stores. */
+  long evictions() {
+    return evictions;
   }
 
   /** Reads a log whose lines are in the order of their times. */
@@ -180,11 +149,11 @@ final class DetectionMeasurement {
   }
 
   private static Batch read(List<OutputRecord> outputs) {
-    return TestRecords.read("out", outputs);
+    return InputBatches.read("out", outputs);
   }
 
   private static Step<?> step(StageType type, StageType next) {
-    return new Step<>(TestStageSettings.processor(type, Map.of(), new Output("out", next)));
+    return new Step<>(StageSettings.processor(type, Map.of(), new Output("out", next)));
   }
 
   /** A stage with its state. */
