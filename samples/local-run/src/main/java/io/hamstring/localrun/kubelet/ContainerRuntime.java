@@ -244,7 +244,9 @@ final class ContainerRuntime {
 
   private Map<String, String> environment(Map<String, String> variables) {
     var environment = new TreeMap<>(System.getenv());
-    environment.keySet().retainAll(List.of("PATH", "HOME", "LANG", "JAVA_HOME"));
+    environment
+        .keySet()
+        .retainAll(List.of("PATH", "HOME", "LANG", "LC_ALL", "LC_CTYPE", "JAVA_HOME"));
     environment.put("HOSTNAME", pod.pod.getMetadata().getName());
     variables.forEach(
         (name, value) -> environment.put(name, pod.folder.toLocalPaths(value, container)));

@@ -1,6 +1,5 @@
 package io.hamstring.localrun.kubelet;
 
-import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -9,7 +8,6 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.hamstring.broker.ChildProcess;
-import io.hamstring.broker.ServerProcess;
 import io.hamstring.localrun.apiserver.LocalApiServer.ContainerLogSource;
 import java.net.HttpURLConnection;
 import java.net.http.HttpClient;
@@ -25,7 +23,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -51,11 +48,6 @@ public final class LocalKubelet implements AutoCloseable, ContainerLogSource {
   private static final long SHUTDOWN_TIMEOUT_SECONDS = 30;
   private static final Duration KILL_TIMEOUT = Duration.ofSeconds(5);
 
-  /** Addresses 127.0.1.1 to 127.0.254.254. */
-  private static final int ADDRESSES_PER_BLOCK = 254;
-
-  private static final int ADDRESSES = ADDRESSES_PER_BLOCK * ADDRESSES_PER_BLOCK;
-
   private final KubernetesClient client;
   private final KubeletSettings settings;
   private final HttpClient http =
@@ -71,8 +63,7 @@ public final class LocalKubelet implements AutoCloseable, ContainerLogSource {
           });
   private volatile boolean apiChanged = true;
 
-  /** Starts at a random address, because other programs may also use such addresses. */
-  private int nextAddress = ThreadLocalRandom.current().nextInt(ADDRESSES);
+  private final PodNetwork network = PodNetwork.ofThisMachine();
 
   private LocalKubelet(KubernetesClient client, KubeletSettings settings) {
     this.client = client;
@@ -251,26 +242,13 @@ public final class LocalKubelet implements AutoCloseable, ContainerLogSource {
   }
 
   private PodRuntime newRuntime(Pod pod) {
-    return new PodRuntime(pod, freeAddress(pod), client, settings, http, this::wake);
-  }
-
-  /** Returns a loopback address on which all ports of the pod are free. */
-  private String freeAddress(Pod pod) {
-    var ports =
-        PodRuntime.containersOf(pod)
-            .flatMap(container -> container.getPorts().stream())
-            .map(ContainerPort::getContainerPort)
-            .toList();
-    for (int attempt = 0; attempt < ADDRESSES; attempt++) {
-      int number = nextAddress++ % ADDRESSES;
-      var address =
-          "127.0.%d.%d"
-              .formatted(1 + number / ADDRESSES_PER_BLOCK, 1 + number % ADDRESSES_PER_BLOCK);
-      if (ports.stream().allMatch(port -> ServerProcess.isFree(address, port))) {
-        return address;
-      }
+    var others = podsByUid.values().stream().map(runtime -> runtime.pod).toList();
+    var placement = network.place(pod, others);
+    if (!placement.pod().equals(pod)) {
+      // The operator reads a worker's port from its pod, as soon as the pod has an address.
+      client.resource(placement.pod()).update();
     }
-    throw new IllegalStateException("no loopback address is free for a pod");
+    return new PodRuntime(placement.pod(), placement.address(), client, settings, http, this::wake);
   }
 
   private void reportStatus(PodRuntime runtime, Instant now) {
