@@ -54,7 +54,8 @@ spec:
               cpu: 100m
               memory: 640Mi
             limits:
-              memory: 640Mi
+              # With room for the commands send and show, which run beside the broker.
+              memory: 1Gi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

@@ -1,0 +1,117 @@
+package io.hamstring.broker;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+
+/** Sends lines to a topic and shows its records, for users who try a pipeline. */
+record TopicConsole(String bootstrapServers, String topic) {
+
+  private static final Duration POLL_TIMEOUT = Duration.ofMillis(200);
+
+  /** Results of one input arrive in several transactions, so the first one is not the end. */
+  private static final Duration QUIET_PERIOD = Duration.ofSeconds(2);
+
+  /** Sends each line that is not blank as the value of a record, and returns their number. */
+  long send(InputStream input) throws IOException {
+    var settings =
+        Map.<String, Object>of("bootstrap.servers", bootstrapServers, "buffer.memory", "4194304");
+    var failure = new AtomicReference<Exception>();
+    long sent = 0;
+    try (var consumer = consumer();
+        var producer =
+            new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
+      partitions(consumer);
+      // This charset keeps every byte as it is.
+      var lines = new BufferedReader(new InputStreamReader(input, ISO_8859_1)).lines();
+      for (var next = lines.filter(line -> !line.isBlank()).iterator();
+          failure.get() == null && next.hasNext();
+          sent++) {
+        producer.send(
+            new ProducerRecord<>(topic, next.next().getBytes(ISO_8859_1)),
+            (metadata, refusal) -> failure.compareAndSet(null, refusal));
+      }
+    } catch (KafkaException e) {
+      failure.compareAndSet(null, e);
+    }
+    if (failure.get() != null) {
+      throw new IOException(
+          "not all lines were sent: " + failure.get().getMessage(), failure.get());
+    }
+    if (sent == 0) {
+      throw new IOException("the standard input has no lines; kubectl exec needs the option -i");
+    }
+    return sent;
+  }
+
+  /**
+   * Prints the values of all committed records, each in a line, until no more arrive.
+   *
+   * @param patience how long to wait for the first record
+   */
+  void show(OutputStream out, Duration patience) throws IOException {
+    long shown = 0;
+    try (var consumer = consumer()) {
+      consumer.assign(partitions(consumer));
+      long end = System.nanoTime() + patience.toNanos();
+      while (System.nanoTime() - end < 0) {
+        for (var record : consumer.poll(POLL_TIMEOUT)) {
+          out.write(record.value() == null ? "null".getBytes(ISO_8859_1) : record.value());
+          out.write('\n');
+          shown++;
+          end = System.nanoTime() + QUIET_PERIOD.toNanos();
+        }
+        out.flush();
+      }
+    } catch (KafkaException e) {
+      throw new IOException("cannot read " + topic + ": " + e.getMessage(), e);
+    }
+    if (shown == 0) {
+      throw new IOException(
+          "%s has no committed record after %d s; see: kubectl describe hpl"
+              .formatted(topic, patience.toSeconds()));
+    }
+  }
+
+  private KafkaConsumer<byte[], byte[]> consumer() {
+    return new KafkaConsumer<>(
+        Map.of(
+            "bootstrap.servers", bootstrapServers,
+            "isolation.level", "read_committed",
+            "auto.offset.reset", "earliest",
+            "fetch.max.bytes", "4194304"),
+        new ByteArrayDeserializer(),
+        new ByteArrayDeserializer());
+  }
+
+  private List<TopicPartition> partitions(KafkaConsumer<byte[], byte[]> consumer)
+      throws IOException {
+    var topics = consumer.listTopics();
+    if (!topics.containsKey(topic)) {
+      var names = new TreeSet<>(topics.keySet());
+      names.removeIf(name -> name.startsWith("__"));
+      throw new IOException(
+          "there is no topic %s, only %s; the operator creates the topics of a pipeline"
+              .formatted(topic, names));
+    }
+    return topics.get(topic).stream()
+        .map(partition -> new TopicPartition(topic, partition.partition()))
+        .toList();
+  }
+}
