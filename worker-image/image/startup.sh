@@ -9,10 +9,10 @@ cd "$(dirname "$0")/../.."
 for module in worker-image/worker operator; do
   [ -e $module/target/image/app/classes.jsa ] || { ./mvnw -B -q -Pimage -DskipTests package; break; }
 done
-[ -e samples/e2e/target/startup-classpath.txt ] || ./mvnw -B -q -pl samples/e2e -am process-test-classes
+[ -e worker-image/bench/target/startup-classpath.txt ] || ./mvnw -B -q -pl worker-image/bench -am process-test-classes
 main=StartupMain
 if [ "${1:-}" = --idle ]; then main=IdleMain; shift; fi
-path=$(cat samples/e2e/target/startup-classpath.txt)
-exec taskset -c 0 java -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dlogback.configurationFile=logback-scale.xml \
-  -Dhamstring.root="$PWD" -cp "samples/e2e/target/test-classes:$path" \
-  io.hamstring.e2e.startup.$main "$@"
+path=$(cat worker-image/bench/target/startup-classpath.txt)
+exec taskset -c 0 java -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dlogback.configurationFile=logback-bench.xml \
+  -Dhamstring.root="$PWD" -cp "worker-image/bench/target/classes:$path" \
+  "io.hamstring.bench.startup.$main" "$@"
