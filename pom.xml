@@ -61,6 +61,7 @@
     <logback.version>1.5.38</logback.version>
     <micrometer.version>1.16.8</micrometer.version>
     <onnxruntime.version>1.23.2</onnxruntime.version>
+    <opentelemetry-agent.version>2.34.0</opentelemetry-agent.version>
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.17</slf4j.version>
   </properties>
@@ -130,6 +131,17 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
+      </dependency>
+      <!-- In the package, worker and operator share their jars, so both need the same version of these two. -->
+      <dependency>
+        <groupId>org.yaml</groupId>
+        <artifactId>snakeyaml</artifactId>
+        <version>2.6</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jspecify</groupId>
+        <artifactId>jspecify</artifactId>
+        <version>1.0.1</version>
       </dependency>
       <!-- The three travel together: the API server mock brings its own bcpkix. -->
       <dependency>
@@ -239,6 +251,11 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.0</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-assembly-plugin</artifactId>
+          <version>3.7.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -385,6 +402,11 @@
       <properties>
         <!-- Another base brings a C library of its own: name@sha256:… -->
         <hamstring.image.base>scratch</hamstring.image.base>
+        <!-- true if the base also brings Java; see the profile image-jre. -->
+        <hamstring.image.base-has-java>false</hamstring.image.base-has-java>
+        <!-- .ci/release-images sets these two: the base as Jib reads it, and a folder that describes it. -->
+        <hamstring.image.from>${hamstring.image.base}</hamstring.image.from>
+        <hamstring.image.base-folder>none</hamstring.image.base-folder>
         <!-- The archive of loaded classes differs from build to build; false leaves it out. -->
         <hamstring.image.archive>true</hamstring.image.archive>
         <!-- Runs the program of the image once, to find the classes for the archive. -->
@@ -465,6 +487,8 @@
                     </arguments>
                     <environmentVariables>
                       <JAVA_HOME>${java.home}</JAVA_HOME>
+                      <BASE_HAS_JAVA>${hamstring.image.base-has-java}</BASE_HAS_JAVA>
+                      <BASE_FOLDER>${hamstring.image.base-folder}</BASE_FOLDER>
                     </environmentVariables>
                   </configuration>
                 </execution>
@@ -476,7 +500,7 @@
               <version>3.5.2</version>
               <configuration>
                 <from>
-                  <image>${hamstring.image.base}</image>
+                  <image>${hamstring.image.from}</image>
                   <platforms>
                     <platform>
                       <architecture>${hamstring.image.architecture}</architecture>
@@ -535,8 +559,9 @@
                       <file>/opt/java/lib/jspawnhelper</file>
                       <mode>755</mode>
                     </permission>
+                    <!-- The loader of programs, which each architecture keeps in another folder. -->
                     <permission>
-                      <file>/lib64/*</file>
+                      <file>/**/ld-*.so*</file>
                       <mode>755</mode>
                     </permission>
                     <permission>
@@ -568,6 +593,19 @@
           </plugins>
         </pluginManagement>
       </build>
+    </profile>
+    <!-- -Pimage -Dhamstring.image.jre=eclipse-temurin:17-jre builds on that image, and copies nothing from this machine. -->
+    <profile>
+      <id>image-jre</id>
+      <activation>
+        <property>
+          <name>hamstring.image.jre</name>
+        </property>
+      </activation>
+      <properties>
+        <hamstring.image.base>${hamstring.image.jre}</hamstring.image.base>
+        <hamstring.image.base-has-java>true</hamstring.image.base-has-java>
+      </properties>
     </profile>
     <profile>
       <id>image-arm64</id>

@@ -98,6 +98,30 @@
           </execution>
         </executions>
       </plugin>
+      <!-- Builds hamstring-VERSION.tar.gz in the folder target of the project's root. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-assembly-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>package</id>
+            <goals>
+              <goal>single</goal>
+            </goals>
+            <phase>package</phase>
+            <configuration>
+              <descriptors>
+                <descriptor>src/package/assembly.xml</descriptor>
+              </descriptors>
+              <finalName>hamstring-${project.version}</finalName>
+              <appendAssemblyId>false</appendAssemblyId>
+              <outputDirectory>${project.basedir}/../../target</outputDirectory>
+              <tarLongFileMode>posix</tarLongFileMode>
+              <attach>false</attach>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 

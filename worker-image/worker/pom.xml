@@ -165,6 +165,19 @@
               <outputFile>${project.build.directory}/worker-classpath.txt</outputFile>
             </configuration>
           </execution>
+          <!-- Unlike the list above, this one always names jars. The package contains it. -->
+          <execution>
+            <id>worker-jars</id>
+            <goals>
+              <goal>build-classpath</goal>
+            </goals>
+            <phase>package</phase>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <prefix>lib</prefix>
+              <outputFile>${project.build.directory}/worker-jars.txt</outputFile>
+            </configuration>
+          </execution>
           <execution>
             <id>scenario-class-path</id>
             <goals>

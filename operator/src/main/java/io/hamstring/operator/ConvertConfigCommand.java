@@ -20,7 +20,7 @@ import java.util.List;
  * HamstringPipeline for a HAMSTRING configuration, and what a person has to decide. The file {@code
  * -} is the standard input.
  */
-final class ConvertConfigCommand {
+public final class ConvertConfigCommand {
 
   private static final String VERBOSE = "--verbose";
 
@@ -43,7 +43,7 @@ final class ConvertConfigCommand {
   /**
    * Prints the pipeline to {@code out} and notes about it to {@code err}. Returns the exit code.
    */
-  static int run(String[] arguments, InputStream in, PrintStream out, PrintStream err) {
+  public static int run(String[] arguments, InputStream in, PrintStream out, PrintStream err) {
     var values = new ArrayList<>(List.of(arguments));
     boolean verbose = values.remove(VERBOSE);
     if (!arguments[0].equals("convert") || values.size() < 2 || values.size() > 4) {

@@ -38,6 +38,11 @@ public final class ResourceValidator {
     Json.names(resource).stream()
         .filter(name -> !ROOT_FIELDS.contains(name))
         .forEach(name -> problems.add(name + ": is unknown; remove it, or indent it below spec"));
+    problems.addAll(MetadataRules.problems(resource.path("metadata")));
+    if (!resource.has("spec")) {
+      problems.add("spec: is missing; add it");
+      return problems;
+    }
     var checked = new CustomSchema("spec", schemaOf("spec"), resource.path("spec").deepCopy());
     checked
         .unknown()

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.nio.charset.CharacterCodingException;
@@ -36,11 +37,11 @@ public final class YamlReader {
   private static final int MAX_DEPTH = 100;
   private static final int MAX_FIELDS = 100_000;
 
-  private final Path file;
+  private final String file;
   private final Map<String, Integer> lines = new HashMap<>();
   private final Scalars scalars = new Scalars();
 
-  private YamlReader(Path file) {
+  private YamlReader(String file) {
     this.file = file;
   }
 
@@ -50,12 +51,19 @@ public final class YamlReader {
    * @throws IOException if it is invalid; the message names the file and the line
    */
   public static List<YamlDocument> read(Path file) throws IOException {
+    try (var content = Files.newInputStream(file)) {
+      return read(file.toString(), content);
+    }
+  }
+
+  /** Reads all documents of a stream. Messages call it {@code file}. */
+  public static List<YamlDocument> read(String file, InputStream content) throws IOException {
     var options = new LoaderOptions();
     options.setMergeOnCompose(true);
     options.setMaxAliasesForCollections(MAX_FIELDS);
     var documents = new ArrayList<YamlDocument>();
     try {
-      for (var root : new Yaml(options).composeAll(new StringReader(text(file)))) {
+      for (var root : new Yaml(options).composeAll(new StringReader(text(file, content)))) {
         for (var node : objects(root)) {
           var reader = new YamlReader(file);
           documents.add(new YamlDocument(reader.convert(node, "", 0), reader.lines));
@@ -76,9 +84,9 @@ public final class YamlReader {
     return documents;
   }
 
-  private static String text(Path file) throws IOException {
+  private static String text(String file, InputStream bytes) throws IOException {
     var content = new StringWriter();
-    try (var reader = new UnicodeReader(Files.newInputStream(file))) {
+    try (var reader = new UnicodeReader(bytes)) {
       reader.transferTo(content);
     } catch (CharacterCodingException e) {
       throw new IOException(file + " has an unknown encoding; save it as UTF-8", e);

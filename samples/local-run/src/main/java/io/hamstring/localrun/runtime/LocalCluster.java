@@ -10,6 +10,7 @@ import io.hamstring.broker.ClickHouseServer;
 import io.hamstring.localrun.apiserver.LocalApiServer;
 import io.hamstring.localrun.kubelet.KubeletSettings;
 import io.hamstring.localrun.kubelet.LocalKubelet;
+import io.hamstring.localrun.validation.PipelineChecker;
 import io.hamstring.operator.HamstringOperator;
 import io.hamstring.operator.KubernetesClientFactory;
 import io.hamstring.operator.OperatorSettings;
@@ -18,7 +19,6 @@ import io.hamstring.operator.symptom.TimeScale;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -38,8 +38,6 @@ public final class LocalCluster implements AutoCloseable {
 
   // The name does not matter: the kubelet runs the worker's command for any image.
   private static final WorkerImage IMAGE = WorkerImage.of("hamstring-worker:local");
-
-  static final String CRD_RESOURCE = "/io/hamstring/api/hamstringpipelines.hamstring.io-v1.yml";
 
   private final Path folder;
   private final long startedAt = System.nanoTime();
@@ -77,13 +75,8 @@ public final class LocalCluster implements AutoCloseable {
 
   /** Returns the command that runs a worker here, with {@code more} entries of the class path. */
   public static List<String> workerCommand(List<Path> more) throws IOException {
-    var target = RunFolder.module().resolve("../../worker-image/worker/target").normalize();
-    var list = target.resolve("worker-classpath.txt");
-    if (!Files.isReadable(list)) {
-      throw new IOException(list + " is missing; build with samples/run-local.sh");
-    }
     var classPath = new StringJoiner(File.pathSeparator);
-    classPath.add(target.resolve("classes").toString()).add(Files.readString(list).strip());
+    Installation.current().workerClassPath().forEach(path -> classPath.add(path.toString()));
     more.forEach(path -> classPath.add(path.toString()));
     return List.of(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -205,7 +198,7 @@ public final class LocalCluster implements AutoCloseable {
     var options = BrokerOptions.withDefaults(folder.resolve("broker")).with(security);
     broker = closeLater(BrokerProcess.start(options));
     api = closeLater(LocalApiServer.start());
-    try (var crd = LocalCluster.class.getResourceAsStream(CRD_RESOURCE)) {
+    try (var crd = PipelineChecker.openCrd()) {
       api.createCrd(crd);
     }
     api.writeKubeconfig(kubeconfig());

@@ -25,8 +25,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /**
- * The program behind {@code run-local.sh}: starts a cluster on this machine, runs a pipeline, feeds
- * records and audits the result.
+ * The program behind {@code run-local.sh} and {@code hamstring run}: starts a cluster on this
+ * machine, runs a pipeline, feeds records and audits the result.
  */
 @Command(name = "run-local.sh")
 public final class LocalRunMain implements Callable<Integer> {
@@ -50,7 +50,12 @@ public final class LocalRunMain implements Callable<Integer> {
 
   /** Returns a command line that reports each failure in one line. */
   public static CommandLine commandLine(Callable<Integer> program) {
-    return new CommandLine(program)
+    return withShortErrors(new CommandLine(program));
+  }
+
+  /** Lets a command and its subcommands report each failure in one line. */
+  public static CommandLine withShortErrors(CommandLine commands) {
+    return commands
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setParameterExceptionHandler(
             (fault, arguments) ->
@@ -68,9 +73,10 @@ public final class LocalRunMain implements Callable<Integer> {
 
   private static int print(CommandLine command, RunFailedException failed) {
     var err = command.getErr();
-    err.println(command.getCommandName() + ": " + failed.getMessage());
+    var name = command.getCommandSpec().qualifiedName();
+    err.println(name + ": " + failed.getMessage());
     if (failed.status() == ExitStatus.USAGE) {
-      err.println("See " + command.getCommandName() + " --help.");
+      err.println("See " + name + " --help.");
     }
     return failed.status().code();
   }
@@ -148,7 +154,10 @@ public final class LocalRunMain implements Callable<Integer> {
     var records = input(settings).limit(total);
     try (var feed =
         new RecordFeed(
-            cluster.bootstrapServers(), records, options.feedRate(run.workerKiller(), total))) {
+            cluster.bootstrapServers(),
+            records,
+            options.feedRate(run.workerKiller(), total),
+            "zstd")) {
       var duration = run.awaitCompletion(feed, total);
       progressDisplay.print("all input is processed; reading every topic for the audit …");
       var report =
@@ -210,6 +219,10 @@ public final class LocalRunMain implements Callable<Integer> {
                 cluster.bootstrapServers(),
                 cluster.folder(),
                 cluster.folder().resolve(PipelineRun.PAGE),
-                cluster.kubeconfig()));
+                forShell(cluster.kubeconfig().toString())));
+  }
+
+  private static String forShell(String word) {
+    return word.matches("[\\w./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 }

@@ -2,18 +2,18 @@ package io.hamstring.localrun.runtime;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hamstring.broker.ClickHouseServer;
-import io.hamstring.localrun.apiserver.ResourceValidator;
 import io.hamstring.localrun.manifest.YamlDocument;
 import io.hamstring.localrun.manifest.YamlReader;
+import io.hamstring.localrun.validation.PipelineChecker;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineIdentity;
+import io.hamstring.operator.spec.PipelinePolicy;
 import io.hamstring.operator.spec.SpecResolution;
 import io.hamstring.operator.spec.SpecResolver;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -23,7 +23,7 @@ public record PipelineFile(Path path, YamlDocument document) {
   /** The topic with the ids of records that ended without an output. */
   public static final String AUDIT_TOPIC = "hamstring-audit";
 
-  static final String KIND = "HamstringPipeline";
+  static final String KIND = PipelineChecker.KIND;
 
   static final String DATABASE = "hamstring";
 
@@ -61,20 +61,12 @@ public record PipelineFile(Path path, YamlDocument document) {
    * @throws IOException if it is invalid; the message has the line and the field of each problem
    */
   void check() throws IOException {
-    List<String> problems;
-    try (var crd = PipelineFile.class.getResourceAsStream(LocalCluster.CRD_RESOURCE)) {
-      problems = new ResourceValidator(crd).problems(object());
-    }
-    // The CRD's rules for the whole spec name no field, but the operator's checks do.
-    if (problems.stream().allMatch(problem -> problem.startsWith("spec: "))) {
-      var ofOperator = resolution().problems();
-      problems = ofOperator.isEmpty() ? problems : ofOperator;
-    }
+    var problems =
+        new PipelineChecker(PipelinePolicy.NONE).check(path.toString(), document).problems();
     if (!problems.isEmpty()) {
       throw new IOException(
           problems.stream()
-              .sorted(Comparator.comparingInt(this::lineOf))
-              .map(problem -> "%n  %s:%d: %s".formatted(path, lineOf(problem), problem))
+              .map("%n  %s"::formatted)
               .collect(Collectors.joining("", "the pipeline is not valid", "")));
     }
   }
@@ -82,10 +74,6 @@ public record PipelineFile(Path path, YamlDocument document) {
   private SpecResolution resolution() {
     return SpecResolver.resolve(
         object().path("spec"), new PipelineIdentity(namespace(), name(), ""));
-  }
-
-  private int lineOf(String problem) {
-    return document.lineOf(problem.split("[: ]", 2)[0]);
   }
 
   public String name() {
@@ -151,6 +139,11 @@ public record PipelineFile(Path path, YamlDocument document) {
       spec.withObject("/kafka/topics").put("replicationFactor", 1);
     }
     spec.withObject("/audit").put("recordIds", true).put("topic", AUDIT_TOPIC);
+    // Every stage writes each line again, so a large log would fill the disk.
+    var producer = spec.withObject("/kafka/producerConfig");
+    if (!producer.has("compression.type")) {
+      producer.put("compression.type", "zstd");
+    }
     if (sink != null) {
       var server = spec.withObject("/monitoring/clickhouse");
       server.put("url", sink.url().toString()).put("database", DATABASE);

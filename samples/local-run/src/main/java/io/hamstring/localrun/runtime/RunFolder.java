@@ -33,14 +33,14 @@ public record RunFolder(Path path) implements AutoCloseable {
               "this user may not start more threads; end other programs");
 
   /**
-   * Creates a folder in {@code target} of this module, named after the time and the process id, and
-   * writes the log of this process to it. Call it before anything is logged.
+   * Creates a folder that is named after the time and the process id, and writes the log of this
+   * process to it. Call it before anything is logged.
    *
    * @param kind name of the folder for all runs of this kind
    */
   public static RunFolder create(String kind) throws IOException {
     var name = NAME.format(LocalDateTime.now()) + "-" + ProcessHandle.current().pid();
-    var path = Files.createDirectories(module().resolve("target").resolve(kind).resolve(name));
+    var path = Files.createDirectories(Installation.current().writableFolder(kind).resolve(name));
     System.setProperty("hamstring.run.log", path.resolve("local-run.log").toString());
     return new RunFolder(path);
   }

@@ -24,7 +24,7 @@ public final class RunOptions {
   private static final double CONTINUOUS_RATE = 200;
 
   @Parameters(arity = "0..1")
-  Path pipeline = RunFolder.module().resolveSibling("dns-pipeline.yaml");
+  Path pipeline = Installation.current().samples().resolve("dns-pipeline.yaml");
 
   @Option(names = "--input")
   Path input;

@@ -1,0 +1,102 @@
+package io.hamstring.localrun.validation;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.localrun.apiserver.ResourceValidator;
+import io.hamstring.localrun.manifest.YamlDocument;
+import io.hamstring.operator.spec.ExclusiveResources;
+import io.hamstring.operator.spec.Pipeline;
+import io.hamstring.operator.spec.PipelinePolicy;
+import io.hamstring.operator.spec.SpecResolution;
+import io.hamstring.operator.spec.SpecResolver;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Checks pipelines as the API server and the operator will, except for what only a cluster knows,
+ * such as its Secrets. It compares each pipeline with those that it checked before.
+ */
+public final class PipelineChecker {
+
+  public static final String KIND = "HamstringPipeline";
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final ResourceValidator crd;
+  private final PipelinePolicy policy;
+
+  /** Which pipeline uses a consumer group, topic or Deployment that only one may use. */
+  private final Map<String, String> owners = new HashMap<>();
+
+  /** What is wrong with a pipeline. Each text begins with the file and the line. */
+  public record Findings(List<String> problems, List<String> warnings) {}
+
+  public PipelineChecker(PipelinePolicy policy) throws IOException {
+    try (var definition = openCrd()) {
+      crd = new ResourceValidator(definition);
+    }
+    this.policy = policy;
+  }
+
+  /** The CRD of this release, in YAML. */
+  public static InputStream openCrd() {
+    return HamstringPipeline.class.getResourceAsStream(
+        "/io/hamstring/api/hamstringpipelines.hamstring.io-v1.yml");
+  }
+
+  /** Checks a document of the kind HamstringPipeline. */
+  public Findings check(String file, YamlDocument document) {
+    var problems = crd.problems((ObjectNode) document.content());
+    var warnings = List.<String>of();
+    // The CRD's rules for the whole spec name no field, but the operator's checks do.
+    if (problems.stream().allMatch(problem -> problem.startsWith("spec: Invalid value"))
+        && document.content().path("spec").isObject()) {
+      var resolution = resolve(document.content());
+      warnings = resolution.warnings();
+      if (!resolution.problems().isEmpty()) {
+        problems = resolution.problems();
+      } else if (problems.isEmpty()) {
+        problems = claimNames(resolution.pipeline().orElseThrow());
+      }
+    }
+    return new Findings(
+        locate(problems, file, document, ""), locate(warnings, file, document, "warning: "));
+  }
+
+  private SpecResolution resolve(JsonNode written) {
+    var resource = written.<ObjectNode>deepCopy().retain("metadata", "spec");
+    resource.withObject("/metadata").retain("name", "namespace", "annotations");
+    return policy.check(SpecResolver.resolve(JSON.convertValue(resource, HamstringPipeline.class)));
+  }
+
+  private List<String> claimNames(Pipeline pipeline) {
+    var claimant = pipeline.namespace() + "/" + pipeline.name();
+    var names = ExclusiveResources.of(pipeline);
+    names.forEach(name -> owners.putIfAbsent(name, claimant));
+    return names.stream()
+        .filter(name -> !owners.get(name).equals(claimant))
+        .map(
+            name ->
+                "spec: %s is already used by the pipeline %s; rename one of them, or use other consumer groups or topics"
+                    .formatted(name, owners.get(name)))
+        .toList();
+  }
+
+  private static List<String> locate(
+      List<String> messages, String file, YamlDocument document, String severity) {
+    return messages.stream()
+        .sorted(Comparator.comparingInt(message -> lineOf(message, document)))
+        .map(message -> file + ":" + lineOf(message, document) + ": " + severity + message)
+        .toList();
+  }
+
+  private static int lineOf(String message, YamlDocument document) {
+    return document.lineOf(message.split("[: ]", 2)[0]);
+  }
+}

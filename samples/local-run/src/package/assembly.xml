@@ -1,0 +1,64 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!-- The files of hamstring-VERSION.tar.gz. The class Installation finds them at run time. -->
+<assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/ASSEMBLY/2.2.0 https://maven.apache.org/xsd/assembly-2.2.0.xsd">
+  <id>package</id>
+  <formats>
+    <format>tar.gz</format>
+  </formats>
+  <files>
+    <file>
+      <source>src/package/bin/hamstring</source>
+      <outputDirectory>bin</outputDirectory>
+      <fileMode>0755</fileMode>
+      <lineEnding>unix</lineEnding>
+    </file>
+    <file>
+      <source>src/package/README.txt</source>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>../../LICENSE</source>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>help/run-local.sh.txt</source>
+      <outputDirectory>lib</outputDirectory>
+      <destName>run-help.txt</destName>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>../../worker-image/worker/target/worker-jars.txt</source>
+      <outputDirectory>lib</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
+  </files>
+  <fileSets>
+    <fileSet>
+      <directory>..</directory>
+      <outputDirectory>samples</outputDirectory>
+      <includes>
+        <include>*-pipeline.yaml</include>
+        <include>*.jsonl</include>
+        <include>sidecar/Dockerfile</include>
+        <include>sidecar/*.py</include>
+        <include>sidecar/*.yaml</include>
+      </includes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <!-- The broker has a class path of its own. -->
+    <fileSet>
+      <directory>../../worker-image/broker/target/kafka-${kafka.version}</directory>
+      <outputDirectory>lib/kafka-${kafka.version}</outputDirectory>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+  </fileSets>
+  <dependencySets>
+    <dependencySet>
+      <outputDirectory>lib</outputDirectory>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </dependencySet>
+  </dependencySets>
+</assembly>
