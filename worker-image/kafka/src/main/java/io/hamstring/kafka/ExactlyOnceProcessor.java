@@ -326,6 +326,7 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
       SupportedClient.require();
       var settings = settings();
       processor.init(new StageContext(group, outputs, Map.of()));
+      ProcessingLoop.requireSupported(settings.stage(), processor);
       var instance = InstanceFolder.open(stateFolder, group);
       try {
         return startIn(instance, settings, processor);

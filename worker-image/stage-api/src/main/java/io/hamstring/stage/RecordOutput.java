@@ -166,6 +166,11 @@ public final class RecordOutput {
     }
 
     @Override
+    public boolean processesSingleRecords() {
+      return true;
+    }
+
+    @Override
     public void close() {
       processor.close();
     }

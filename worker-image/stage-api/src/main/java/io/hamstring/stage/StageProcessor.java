@@ -6,9 +6,10 @@ import java.util.Optional;
 /**
  * Processes the records of a stage in batches; see {@link RecordProcessor} for a shorter way. The
  * worker passes one batch at a time per partition; batches of different partitions may be processed
- * in parallel on several threads. After a failure the same records may be processed again, so calls
- * to other systems can repeat. For state that survives a crash, implement {@link
- * StatefulStageProcessor}.
+ * in parallel on several threads. With {@code parallelRecords}, each batch has one record, and
+ * records of one partition are processed in parallel if their keys differ. After a failure the same
+ * records may be processed again, so calls to other systems can repeat. For state that survives a
+ * crash, implement {@link StatefulStageProcessor}.
  *
  * @param <S> state that is kept per partition from batch to batch; must be immutable; {@code Void}
  *     if there is none
@@ -74,6 +75,14 @@ public interface StageProcessor<S> extends AutoCloseable {
    * membership. Custom stages should return false.
    */
   default boolean isNonBlocking() {
+    return false;
+  }
+
+  /**
+   * Whether a batch is no faster than its single records. While they are slow, the worker then
+   * passes fewer at a time, so that other partitions get the thread sooner.
+   */
+  default boolean processesSingleRecords() {
     return false;
   }
 

@@ -21,6 +21,7 @@ public final class StateSnapshot {
   private final ImmutableTree<StateEntry> byExpiry;
   private final Totals totals;
   private final long maxBytes;
+  private final long lateEvents;
 
   /**
    * Sums over a store.
@@ -58,7 +59,9 @@ public final class StateSnapshot {
       ImmutableTree<StateEntry> byKey,
       ImmutableTree<StateEntry> byExpiry,
       Totals totals,
-      long maxBytes) {
+      long maxBytes,
+      long lateEvents) {
+    this.lateEvents = lateEvents;
     this.byKey = byKey;
     this.byExpiry = byExpiry;
     this.totals = totals;
@@ -79,7 +82,8 @@ public final class StateSnapshot {
         ImmutableTree.of(
             StateEntry.BY_EXPIRY, entries.stream().filter(StateEntry::expires).toList()),
         totals,
-        Long.MAX_VALUE);
+        Long.MAX_VALUE,
+        0);
   }
 
   /** Reports the records that turn a changelog with the content {@code earlier} into this one. */
@@ -118,9 +122,14 @@ public final class StateSnapshot {
     return totals;
   }
 
+  /** The number of late events that the stage has counted since the store was restored. */
+  public long lateEvents() {
+    return lateEvents;
+  }
+
   /** The same content, whose store may grow to {@code bytes}. */
   public StateSnapshot limitedTo(long bytes) {
-    return new StateSnapshot(byKey, byExpiry, totals, bytes);
+    return new StateSnapshot(byKey, byExpiry, totals, bytes, lateEvents);
   }
 
   boolean exceedsLimit() {
@@ -150,7 +159,8 @@ public final class StateSnapshot {
         byKey.with(entry),
         entry.expires() ? expiring.with(entry) : expiring,
         rest.plus(entry, 1),
-        maxBytes);
+        maxBytes,
+        lateEvents);
   }
 
   StateSnapshot without(byte[] key) {
@@ -162,10 +172,15 @@ public final class StateSnapshot {
         byKey.without(old),
         old.expires() ? byExpiry.without(old) : byExpiry,
         totals.plus(old, -1),
-        maxBytes);
+        maxBytes,
+        lateEvents);
+  }
+
+  StateSnapshot withLate(int events) {
+    return new StateSnapshot(byKey, byExpiry, totals, maxBytes, lateEvents + events);
   }
 
   StateSnapshot withEviction() {
-    return new StateSnapshot(byKey, byExpiry, totals.plusEviction(), maxBytes);
+    return new StateSnapshot(byKey, byExpiry, totals.plusEviction(), maxBytes, lateEvents);
   }
 }

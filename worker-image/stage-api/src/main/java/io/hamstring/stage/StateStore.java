@@ -88,6 +88,11 @@ public final class StateStore {
     content = rest == content ? rest : rest.withEviction();
   }
 
+  /** Counts events that arrived later than the stage allows. A metric shows their number. */
+  public void countLate(int events) {
+    content = events == 0 ? content : content.withLate(events);
+  }
+
   /**
    * Visits the keys that begin with {@code prefix} and their values, in the order of the keys'
    * bytes. The visitor may change the store; the visit does not see these changes.

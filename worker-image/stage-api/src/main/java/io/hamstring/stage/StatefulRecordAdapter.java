@@ -57,6 +57,11 @@ final class StatefulRecordAdapter implements StatefulStageProcessor {
   }
 
   @Override
+  public boolean processesSingleRecords() {
+    return true;
+  }
+
+  @Override
   public void close() {
     processor.close();
   }

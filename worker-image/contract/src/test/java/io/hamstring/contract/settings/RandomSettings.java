@@ -96,7 +96,8 @@ final class RandomSettings {
                 Duration.ofSeconds(random.nextInt(1, 60)),
                 Duration.ofMinutes(random.nextInt(3)))),
         mapOf(this::userValue),
-        random.nextBoolean());
+        random.nextBoolean(),
+        new WorkerSettings.RecordLimits(random.nextInt(3) * 512, random.nextInt(3) * 1_000));
   }
 
   private BatchSettings batch() {

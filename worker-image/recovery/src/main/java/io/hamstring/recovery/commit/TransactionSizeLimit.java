@@ -39,7 +39,7 @@ public final class TransactionSizeLimit {
   }
 
   /** The limits of the next transaction. */
-  GroupCommit groupCommit() {
+  public GroupCommit groupCommit() {
     return maxBytes >= configured.maxBytes()
         ? configured
         : new GroupCommit(

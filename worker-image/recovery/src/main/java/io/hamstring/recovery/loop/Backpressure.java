@@ -16,36 +16,41 @@ import java.util.TreeSet;
 final class Backpressure {
 
   /** A queue is full at two batches, or at this many records if batches are small. */
-  private static final int MIN_QUEUE_RECORDS = 1_000;
+  private static final int MIN_QUEUE_RECORDS = 2 * BatchExecutor.MAX_SERIES_RECORDS;
+
+  /** With parallel records, the others continue behind a call that takes many times as long. */
+  private static final int QUEUE_RECORDS_PER_THREAD = 64;
 
   /** A queue is full at this many bytes, or earlier if half of the budget is used. */
   private static final long MAX_QUEUE_BYTES = 8L << 20;
 
   private final AssignedPartitions assignedPartitions;
   private final TransactionBuilder transactionBuilder;
+  private final StageExecutor executor;
   private final StateManager stateManager;
   private final int maxQueueRecords;
+
+  /** Maximum number of bytes for fetched records and their results. */
   final long limit;
+
   private boolean exhausted;
 
-  /**
-   * @param limit maximum number of bytes for fetched records and their results
-   */
   Backpressure(
-      AssignedPartitions assignedPartitions,
-      TransactionBuilder transactionBuilder,
-      StateManager stateManager,
-      long limit) {
+      ExecutorParts parts, StageExecutor executor, StateManager stateManager, int parallelRecords) {
+    this.executor = executor;
     this.stateManager = stateManager;
-    this.assignedPartitions = assignedPartitions;
-    this.transactionBuilder = transactionBuilder;
-    this.maxQueueRecords = Math.max(2 * assignedPartitions.batchSize, MIN_QUEUE_RECORDS);
-    this.limit = limit;
+    this.assignedPartitions = parts.partitions();
+    this.transactionBuilder = parts.transactions();
+    this.maxQueueRecords =
+        Math.max(
+            Math.max(2 * assignedPartitions.batchSize, MIN_QUEUE_RECORDS),
+            QUEUE_RECORDS_PER_THREAD * parallelRecords);
+    this.limit = parts.context().memoryBudget().records();
   }
 
   /** The size of all records that are not committed, and of their results. */
   long used() {
-    long used = transactionBuilder.outputBytes();
+    long used = transactionBuilder.outputBytes() + executor.heldBytes();
     for (var partitionState : assignedPartitions.all()) {
       used += partitionState.uncommittedBytes();
     }

@@ -1,110 +1,115 @@
 package io.hamstring.recovery.loop;
 
-import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.settings.WorkerSettings;
-import io.hamstring.recovery.client.UnreadableRecords;
 import io.hamstring.recovery.commit.TransactionBuilder;
 import io.hamstring.recovery.context.LoopContext;
 import io.hamstring.recovery.context.LoopMetrics;
-import io.hamstring.recovery.context.RecoveryTracker;
-import io.hamstring.recovery.membership.RunningBatches;
+import io.hamstring.recovery.loop.BatchSeries.Turn;
+import io.hamstring.recovery.loop.StageCaller.Outcome;
 import io.hamstring.recovery.partition.AssignedPartitions;
 import io.hamstring.recovery.partition.InFlightBatch;
 import io.hamstring.recovery.partition.PartitionState;
-import io.hamstring.recovery.plan.OngoingRecovery;
 import io.hamstring.recovery.poison.BatchResultHandler;
 import io.hamstring.recovery.state.StateManager;
-import io.hamstring.stage.PartialResult;
-import io.hamstring.stage.ProcessorUnavailableException;
+import io.hamstring.stage.Partition;
+import io.hamstring.stage.Result;
 import io.hamstring.stage.StageProcessor;
 import io.hamstring.stage.StateLimitException;
-import java.time.Duration;
-import java.util.HashSet;
-import java.util.IdentityHashMap;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.TimeoutException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
 
-/** Runs the stage's processor on batches and handles the results. Used by the loop thread only. */
-final class BatchExecutor implements RunningBatches {
+/**
+ * Runs the stage's processor on batches, one after the other in each partition, and handles the
+ * results. Used by the loop thread only.
+ */
+final class BatchExecutor implements StageExecutor {
 
   /** How long batches may run on the loop thread between two polls. */
   private static final long MAX_TURN_NANOS = 10_000_000;
+
+  /** The most records that a processing thread gets at once. */
+  static final int MAX_SERIES_RECORDS = 2_000;
+
+  /** A series ends when its outputs have this size, or a part of a smaller limit. */
+  private static final long MAX_SERIES_BYTES = 1 << 20;
+
+  /** How long the other partitions should wait for a batch of slow single records. */
+  private static final long SLOW_BATCH_NANOS = 100_000_000;
 
   private final StageProcessor<Object> processor;
   private final LoopContext context;
   private final AssignedPartitions partitions;
   private final TransactionBuilder transactions;
-
   private final LoopMetrics metrics;
-  private final RecoveryTracker recoveryTracker;
   private final BatchResultHandler results;
+  private final ProcessorOutage outage;
+  private final RateLimit rateLimit;
   private final StateManager stateManager;
+  private final BatchSeries series;
   private final int concurrency;
+  private final RunningCalls<Running> running;
 
-  /** A batch that takes longer is interrupted. */
-  private final Duration deadline;
+  /** For partitions with slow records, how many of them fit into {@link #SLOW_BATCH_NANOS}. */
+  private final Map<Partition, Integer> slowBatchSizes = new HashMap<>();
 
-  private final IdentityHashMap<InFlightBatch, RunningBatch> runningBatches =
-      new IdentityHashMap<>();
   private boolean stoppedEarly;
 
-  /** The partitions whose last batch waits for something that the stage depends on. */
-  private final Set<PartitionState> postponed = new HashSet<>();
+  /** Compared by identity, because the same records can run twice. */
+  private static final class Running {
+    private final InFlightBatch batch;
 
-  /** Reported while batches are postponed, in the form of a recovery without steps, or null. */
-  private OngoingRecovery processorOutage;
-
-  BatchExecutor(
-      StageProcessor<Object> processor,
-      WorkerSettings settings,
-      LoopContext context,
-      AssignedPartitions partitions,
-      TransactionBuilder transactions,
-      LoopMetrics metrics,
-      RecoveryTracker recoveryTracker,
-      BatchResultHandler results,
-      StateManager stateManager) {
-    this.processor = processor;
-    this.stateManager = stateManager;
-    this.context = context;
-    this.partitions = partitions;
-    this.transactions = transactions;
-
-    this.metrics = metrics;
-    this.recoveryTracker = recoveryTracker;
-    this.results = results;
-    this.concurrency = settings.stage().concurrency();
-    this.deadline = settings.timeouts().maxPollInterval();
+    Running(InFlightBatch batch) {
+      this.batch = batch;
+    }
   }
 
-  Optional<OngoingRecovery> processorOutage() {
-    return Optional.ofNullable(processorOutage);
+  /**
+   * @param isStopping whether the worker was asked to stop; called on processing threads
+   */
+  BatchExecutor(
+      ExecutorParts parts,
+      WorkerSettings settings,
+      StateManager stateManager,
+      BooleanSupplier isStopping) {
+    this.processor = parts.caller().processor();
+    this.context = parts.context();
+    this.partitions = parts.partitions();
+    this.transactions = parts.transactions();
+    this.metrics = parts.metrics();
+    this.results = parts.results();
+    this.outage = parts.outage();
+    this.rateLimit = parts.rateLimit();
+    this.stateManager = stateManager;
+    this.series = new BatchSeries(parts.caller(), context, partitions.batchSize, isStopping);
+    this.concurrency = settings.stage().concurrency();
+    this.running = new RunningCalls<>(settings.timeouts().maxPollInterval());
   }
 
   @Override
   public boolean isIdle() {
-    return runningBatches.isEmpty();
+    return running.size() == 0;
   }
 
   /**
-   * Starts batches while there are free threads and batches ready. A non-blocking stage runs on
-   * this thread, until the time between two polls is over or an event arrives.
+   * A non-blocking stage runs on this thread, until the time between two polls is over or an event
+   * arrives.
    */
-  void startBatches(long startedAt) {
+  @Override
+  public void startBatches(long startedAt) {
     long now = startedAt;
     stoppedEarly = false;
-    while (runningBatches.size() < concurrency) {
+    while (running.size() < concurrency) {
       if (transactions.isFull()) {
         stoppedEarly = true;
         return;
       }
-      var ready = partitions.takeNextBatch(transactions.sizeLimit().batchRecords(), now);
-      if (ready.isEmpty()) {
+      int maxRecords = Math.min(transactions.sizeLimit().batchRecords(), rateLimit.available(now));
+      var ready = maxRecords > 0 ? partitions.takeNextBatch(maxRecords, now).orElse(null) : null;
+      if (ready == null) {
         return;
       }
-      startBatch(ready.get());
+      startBatch(ready, maxRecords, now);
       if (processor.isNonBlocking()) {
         now = context.nanos();
         if (now - startedAt >= MAX_TURN_NANOS || context.hasEvents()) {
@@ -115,195 +120,136 @@ final class BatchExecutor implements RunningBatches {
     }
   }
 
-  /** Whether more batches can start at once. */
-  boolean hasMoreWork() {
+  @Override
+  public boolean hasMoreWork() {
     return stoppedEarly && !transactions.isFull();
   }
 
-  private void startBatch(PartitionState partitionState) {
-    var inFlightBatch = partitionState.runningBatch();
+  private void startBatch(PartitionState partitionState, int maxRecords, long now) {
     var stageState = stateManager.stateForBatch(partitionState);
     if (results.giveUpIfProven(partitionState)) {
       return;
     }
-    var runningBatch = new RunningBatch();
-    runningBatches.put(inFlightBatch, runningBatch);
+    if (!processor.isNonBlocking() && partitions.allowsPartialBatches) {
+      fitToSpeed(partitionState, maxRecords);
+    }
+    var batch = partitionState.runningBatch();
+    rateLimit.started(batch.batch().size());
     if (processor.isNonBlocking()) {
-      batchEnded(inFlightBatch, process(inFlightBatch, stageState));
-    } else {
-      runningBatch.interrupt =
-          context.submitBatch(
-              () -> {
-                var outcome = process(inFlightBatch, stageState);
-                context.post(() -> handle(inFlightBatch, outcome));
-              });
+      var outcome = series.caller().call(batch.batch(), stageState);
+      long end = context.nanos();
+      metrics.recordBatch(end - batch.createdAt(), end);
+      batchEnded(partitionState, outcome, end);
+      return;
+    }
+    long maxBytes = maxSeriesBytes();
+    var call = new Running(batch);
+    Runnable task =
+        () -> {
+          var turn = series.process(batch.batch(), stageState, maxBytes);
+          context.post(() -> turnEnded(call, turn));
+        };
+    running.started(call, now, context.submitBatch(task));
+  }
+
+  /** Shortens the batch if its records are slow. Otherwise further batches may follow at once. */
+  private void fitToSpeed(PartitionState partitionState, int maxRecords) {
+    var slowSize = slowBatchSizes.get(partitionState.partition);
+    if (slowSize != null) {
+      partitionState.shortenRunningBatch(slowSize);
+    } else if (partitionState.runningBatch().batch().size() == partitions.batchSize) {
+      int perTransaction = transactions.sizeLimit().groupCommit().maxRecords();
+      partitionState.extendRunningBatch(
+          Math.min(MAX_SERIES_RECORDS, Math.min(maxRecords, perTransaction)));
     }
   }
 
-  /**
-   * The result is null if the stage threw without saying which record failed.
-   *
-   * @param processorReady whether the stage's processor could process other batches
-   */
-  private record Outcome(PartialResult<?> partial, Throwable failure, boolean processorReady) {}
-
-  private Outcome process(InFlightBatch inFlightBatch, Object stageState) {
-    if (inFlightBatch.firstRecord() instanceof UnreadableRecords unreadable) {
-      // Only in a replay; otherwise such a record is given up without an attempt.
-      return new Outcome(null, new IllegalStateException(unreadable.reason()), true);
-    }
-    try {
-      var partial =
-          processor
-              .processUntilFailure(inFlightBatch.batch(), stageState)
-              .checkedFor(inFlightBatch.batch());
-      boolean isUnavailable = partial.failure() instanceof ProcessorUnavailableException;
-      return new Outcome(partial, partial.failure(), !isUnavailable || isProcessorReady());
-    } catch (ProcessorUnavailableException unavailable) {
-      return new Outcome(null, unavailable, isProcessorReady());
-    } catch (Exception | LinkageError | StackOverflowError | AssertionError failure) {
-      return new Outcome(null, failure, true);
-    }
+  private long maxSeriesBytes() {
+    long perTransaction = transactions.sizeLimit().groupCommit().maxBytes();
+    long memory = context.memoryBudget().records() / concurrency;
+    return Math.min(MAX_SERIES_BYTES, Math.min(perTransaction / 2, memory / 16));
   }
 
-  private boolean isProcessorReady() {
-    try {
-      processor.prepare();
-      return true;
-    } catch (ProcessorUnavailableException notReady) {
-      return false;
-    } catch (InterruptedException cancelled) {
-      return true;
-    }
+  @Override
+  public void interruptOverdue(long now) {
+    running.interrupt(call -> partitions.find(call.batch).isEmpty());
+    running.interruptOverdue(now);
   }
 
-  /** Interrupts batches that are over the deadline or whose partition was taken away. */
-  void interruptOverdue(long now) {
-    postponed.removeIf(
-        partition -> partitions.find(partition.partition, partition.epoch).isEmpty());
-    endOutageIfNothingWaits();
-    runningBatches.forEach(
-        (inFlightBatch, runningBatch) -> {
-          boolean isOverdue = now - inFlightBatch.createdAt() >= deadline.toNanos();
-          boolean isStale = partitions.find(inFlightBatch).isEmpty();
-          if ((isOverdue || isStale)
-              && !runningBatch.interrupted
-              && runningBatch.interrupt != null) {
-            runningBatch.interrupted = true;
-            runningBatch.interrupt.run();
-          }
-        });
-  }
-
-  /** How far the longest running batch is over the deadline; negative if none is. */
   @Override
   public long nanosOverdue(long now) {
-    return runningBatches.keySet().stream()
-        .mapToLong(inFlightBatch -> now - inFlightBatch.createdAt() - deadline.toNanos())
-        .max()
-        .orElse(-1);
+    return running.nanosOverdue(now);
   }
 
-  private void handle(InFlightBatch inFlightBatch, Outcome outcome) {
-    if (batchEnded(inFlightBatch, outcome)) {
-      // Another worker may have what this one lacks, such as a working sidecar.
-      recoveryTracker.fail(FailureKind.PROCESSOR_UNAVAILABLE, outcome.failure.getMessage());
-    }
-  }
-
-  /** Handles the end of a batch. Returns whether another worker should process it instead. */
-  private boolean batchEnded(InFlightBatch inFlightBatch, Outcome outcome) {
-    var now = context.nanos();
-    var runningBatch = runningBatches.remove(inFlightBatch);
-    var found = partitions.findRunning(inFlightBatch);
-    if (found.isEmpty()) {
+  private void turnEnded(Running call, Turn turn) {
+    long now = context.nanos();
+    var outcome = running.ended(call, turn.last());
+    rateLimit.notStarted(call.batch.batch().size() - turn.earlierRecords() - turn.lastRecords());
+    var partitionState = partitions.findRunning(call.batch).orElse(null);
+    if (partitionState == null) {
       metrics.recordStaleBatches(1);
-      return false;
+      return;
     }
-    var partitionState = found.get();
-    metrics.recordBatch(now - inFlightBatch.createdAt(), now);
-    boolean knowsFailedRecord =
-        outcome.partial != null && outcome.failure != null && !runningBatch.interrupted;
-    if (knowsFailedRecord && !keepOnlyFailedRecord(partitionState, outcome.partial, now)) {
-      return false;
+    metrics.recordBatch(turn.lastNanos(), now);
+    noteSpeed(partitionState.partition, turn);
+    if (acceptFirst(
+        partitionState, turn.earlierRecords(), turn.earlier(), turn.lastRecords(), now)) {
+      batchEnded(partitionState, outcome, now);
     }
-    if (outcome.failure instanceof StateLimitException) {
-      partitionState.requeueRunningBatch();
-      stateManager.limitReached(partitionState, inFlightBatch.batch().size());
-      return false;
-    }
-    if (outcome.failure instanceof ProcessorUnavailableException unavailable) {
-      partitionState.requeueRunningBatch();
-      partitionState.batchBisection.postponed(now);
-      if (outcome.processorReady) {
-        postponed.add(partitionState);
-        reportOutage(unavailable.getMessage());
+  }
+
+  private void noteSpeed(Partition partition, Turn turn) {
+    if (processor.processesSingleRecords() && turn.last().failure() == null) {
+      long size = SLOW_BATCH_NANOS * turn.lastRecords() / Math.max(1, turn.lastNanos());
+      if (size < partitions.batchSize) {
+        slowBatchSizes.put(partition, (int) Math.max(1, size));
+      } else {
+        slowBatchSizes.remove(partition);
       }
-      return !outcome.processorReady;
     }
-    postponed.remove(partitionState);
-    endOutageIfNothingWaits();
-    if (runningBatch.interrupted) {
-      results.failed(
-          partitionState,
-          new TimeoutException("the batch took longer than " + deadline)
-              .initCause(outcome.failure));
-    } else if (outcome.failure != null) {
-      results.failed(partitionState, outcome.failure);
+  }
+
+  private void batchEnded(PartitionState partitionState, Outcome outcome, long now) {
+    int size = partitionState.runningBatch().batch().size();
+    var partial = outcome.partial();
+    boolean knowsFailedRecord = partial != null && outcome.failure() != null;
+    if (knowsFailedRecord
+        && !acceptFirst(partitionState, partial.records(), partial.result(), 1, now)) {
+      return;
+    }
+    if (outcome.failure() instanceof StateLimitException) {
+      partitionState.requeueRunningBatch();
+      stateManager.limitReached(partitionState, size);
+    } else if (outcome.isUnavailable()) {
+      partitionState.requeueRunningBatch();
+      outage.postpone(partitionState, outcome);
     } else {
-      results.succeeded(partitionState, outcome.partial.result());
+      outage.resume(partitionState);
+      if (outcome.failure() != null) {
+        results.failed(partitionState, outcome.failure(), false);
+      } else {
+        results.succeeded(partitionState, partial.result());
+      }
     }
-    return false;
   }
 
   /**
-   * Accepts the records before the one that failed, which becomes the running batch. Returns false
-   * if the partition has to stop at one of the earlier records.
+   * Accepts the result of the first {@code records} of the running batch. The {@code next} ones
+   * become the running batch. Returns false if the partition has to stop at an accepted record.
    */
-  private boolean keepOnlyFailedRecord(
-      PartitionState partitionState, PartialResult<?> partial, long now) {
-    if (partial.records() == 0) {
-      partitionState.shortenRunningBatch(1);
+  private boolean acceptFirst(
+      PartitionState partitionState, int records, Result<?> result, int next, long now) {
+    if (records == 0) {
+      partitionState.shortenRunningBatch(next);
       return true;
     }
-    var failed = partitionState.runningBatch().batch().records().get(partial.records());
-    partitionState.shortenRunningBatch(partial.records());
-    results.succeeded(partitionState, partial.result());
-    if (!partitionState.continuesWith(failed)) {
+    var following = partitionState.runningBatch().batch().records().get(records);
+    partitionState.shortenRunningBatch(records);
+    results.succeeded(partitionState, result);
+    if (!partitionState.continuesWith(following)) {
       return false;
     }
-    partitionState.takeBatch(1, now);
+    partitionState.takeBatch(next, now);
     return true;
-  }
-
-  private void reportOutage(String reason) {
-    boolean begins = processorOutage == null;
-    processorOutage =
-        new OngoingRecovery(
-            OngoingRecovery.Purpose.RECOVER,
-            FailureKind.PROCESSOR_UNAVAILABLE,
-            reason,
-            begins ? context.moment() : processorOutage.since(),
-            begins ? 1 : processorOutage.attempt() + 1,
-            Duration.ZERO,
-            List.of());
-    if (begins) {
-      recoveryTracker.recoveryStarted(processorOutage);
-    }
-  }
-
-  private void endOutageIfNothingWaits() {
-    if (processorOutage != null && postponed.isEmpty()) {
-      var report = processorOutage.report(context.moment());
-      processorOutage = null;
-      recoveryTracker.recoveryEnded(report);
-    }
-  }
-
-  private static final class RunningBatch {
-    /** Null if the batch runs on the loop thread. */
-    Runnable interrupt;
-
-    boolean interrupted;
   }
 }

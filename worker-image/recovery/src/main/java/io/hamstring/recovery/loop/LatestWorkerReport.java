@@ -46,7 +46,8 @@ final class LatestWorkerReport {
   private final ConsumerHolder consumerHolder;
   private final ShutdownController shutdownController;
   private final RebalanceHandler rebalanceHandler;
-  private final BatchExecutor batchExecutor;
+  private final StageExecutor batchExecutor;
+  private final ProcessorOutage processorOutage;
   private final RoleController roleController;
   private final Backpressure backpressure;
   private final Supplier<List<WorkerProblem>> problems;
@@ -67,7 +68,8 @@ final class LatestWorkerReport {
       ConsumerHolder consumerHolder,
       ShutdownController shutdownController,
       RebalanceHandler rebalanceHandler,
-      BatchExecutor batchExecutor,
+      StageExecutor batchExecutor,
+      ProcessorOutage processorOutage,
       RoleController roleController,
       Backpressure backpressure,
       StateManager stateManager,
@@ -83,6 +85,7 @@ final class LatestWorkerReport {
     this.shutdownController = shutdownController;
     this.rebalanceHandler = rebalanceHandler;
     this.batchExecutor = batchExecutor;
+    this.processorOutage = processorOutage;
     this.roleController = roleController;
     this.backpressure = backpressure;
     this.startedAt = context.now();
@@ -132,12 +135,12 @@ final class LatestWorkerReport {
         live,
         ready,
         recovering(recovery)
-            .or(() -> batchExecutor.processorOutage().map(LatestWorkerReport::inProgress))
+            .or(() -> processorOutage.ongoing().map(LatestWorkerReport::inProgress))
             .orElse(null),
         partitions.latestEpoch(),
         membership.map(m -> m.memberId()).orElse(null),
         membership.map(m -> m.generation()).orElse(-1),
-        partitions.all().stream().map(LatestWorkerReport::partitionReport).toList(),
+        partitions.all().stream().map(this::partitionReport).toList(),
         metrics.rebalances(),
         metrics.latencies(publishedAt),
         metrics.counters(),
@@ -198,7 +201,9 @@ final class LatestWorkerReport {
         recovery.since().wallClock());
   }
 
-  private static PartitionReport partitionReport(PartitionState partitionState) {
+  private PartitionReport partitionReport(PartitionState partitionState) {
+    int started = batchExecutor.startedInQueue(partitionState);
+    var batch = partitionState.runningBatch();
     return new PartitionReport(
         partitionState.partition.topic(),
         partitionState.partition.number(),
@@ -206,8 +211,8 @@ final class LatestWorkerReport {
         partitionState.assignedAt,
         offset(partitionState.position()),
         offset(partitionState.committed()),
-        partitionState.queued(),
-        partitionState.runningBatch() == null ? 0 : partitionState.runningBatch().batch().size(),
+        partitionState.queued() - started,
+        started + (batch == null ? 0 : batch.batch().size()),
         partitionState.isPaused(),
         partitionState
             .oldestUncommitted()

@@ -65,6 +65,9 @@ public final class ProcessingLoop implements Runnable {
 
   private static final Duration WAIT_WITHOUT_CONSUMER = Duration.ofMillis(200);
 
+  static final String STATE_IS_REFUSED =
+      "parallelRecords cannot be used for a stage with state or a look-back, because its state changes in the order of a partition; remove it, and use more partitions and threads instead";
+
   private final LoopContext context;
   private final ClientFactory clientFactory;
   private final String firstInput;
@@ -72,7 +75,9 @@ public final class ProcessingLoop implements Runnable {
   private final TransactionBuilder transactionBuilder;
   private final StateManager stateManager;
   private final Backpressure backpressure;
-  private final BatchExecutor batchExecutor;
+  private final StageExecutor batchExecutor;
+  private final ProcessorOutage processorOutage;
+  private final RateLimit rateLimit;
   private final PoisonRecordHandler poisonRecordHandler;
   private final StartOffsetResolver startOffsetResolver;
   private final LoopMetrics loopMetrics;
@@ -91,6 +96,19 @@ public final class ProcessingLoop implements Runnable {
   private long nextConnectionCheckAt;
   private volatile long lastIterationAt;
   private volatile boolean failed;
+  private volatile boolean stopRequested;
+
+  /**
+   * Checks that a loop can run this processor with these settings.
+   *
+   * @throws IllegalArgumentException if not; the message says what to do
+   */
+  public static void requireSupported(WorkerSettings.Stage stage, StageProcessor<?> processor) {
+    if (stage.recordLimits().isParallel()
+        && (processor.initialState() != null || processor.lookBack() > 0)) {
+      throw new IllegalArgumentException(STATE_IS_REFUSED);
+    }
+  }
 
   /**
    * Creates a loop. No client is opened before {@link #run}.
@@ -105,6 +123,7 @@ public final class ProcessingLoop implements Runnable {
       StageProcessor<?> processor,
       LoopContext context,
       Consumer<WorkerEvent> events) {
+    requireSupported(settings.stage(), processor);
     this.context = context;
     this.clientFactory = clientFactory;
     this.firstInput = settings.stage().inputs().get(0);
@@ -125,9 +144,6 @@ public final class ProcessingLoop implements Runnable {
     this.stateManager =
         new StateManager(
             settings.stage(), processor, context, clientFactory, assignedPartitions, events);
-    this.backpressure =
-        new Backpressure(
-            assignedPartitions, transactionBuilder, stateManager, context.memoryBudget().records());
     var auditTrail = new AuditTrail(settings.stage().name(), settings.audit());
     var timeouts = settings.timeouts();
     this.recoveryTracker =
@@ -175,15 +191,16 @@ public final class ProcessingLoop implements Runnable {
             committer,
             recoveryRunner,
             startOffsetResolver);
-    this.batchExecutor =
-        new BatchExecutor(
-            stageProcessor,
-            settings,
+    var recordLimits = settings.stage().recordLimits();
+    this.processorOutage = new ProcessorOutage(context, assignedPartitions, recoveryTracker);
+    this.rateLimit = new RateLimit(recordLimits.maxRecordsPerSecond(), context.nanos());
+    var parts =
+        new ExecutorParts(
+            new StageCaller(stageProcessor),
             context,
             assignedPartitions,
             transactionBuilder,
             loopMetrics,
-            recoveryTracker,
             new BatchResultHandler(
                 context,
                 transactionBuilder,
@@ -191,7 +208,14 @@ public final class ProcessingLoop implements Runnable {
                 poisonRecordHandler,
                 outageDetector,
                 failureLog),
-            stateManager);
+            processorOutage,
+            rateLimit);
+    this.batchExecutor =
+        recordLimits.isParallel()
+            ? new ParallelExecutor(parts, settings)
+            : new BatchExecutor(parts, settings, stateManager, () -> stopRequested);
+    this.backpressure =
+        new Backpressure(parts, batchExecutor, stateManager, recordLimits.parallelRecords());
     var work = new UncommittedWork(batchExecutor, transactionBuilder, assignedPartitions);
     this.roleController =
         new RoleController(settings, context, recoveryTracker, recoveryRunner, work);
@@ -209,6 +233,7 @@ public final class ProcessingLoop implements Runnable {
             shutdownController,
             rebalanceHandler,
             batchExecutor,
+            processorOutage,
             roleController,
             backpressure,
             stateManager,
@@ -238,6 +263,7 @@ public final class ProcessingLoop implements Runnable {
 
   /** Asks the worker to finish its batches, leave its group and stop. Returns at once. */
   public void stop() {
+    stopRequested = true;
     shutdownController.requestStop();
     // Starts the next iteration at once.
     context.post(() -> {});
@@ -331,6 +357,7 @@ public final class ProcessingLoop implements Runnable {
     // What events have finished must not wait for new records.
     pollOrWait(handledEvents ? Duration.ZERO : pollTimeout());
     stateManager.followAssignment();
+    processorOutage.followAssignment();
     batchExecutor.interruptOverdue(context.nanos());
     if (recoveryTracker.isStable()) {
       consumerHolder.consumer().ifPresent(this::processAndCommit);
@@ -376,6 +403,7 @@ public final class ProcessingLoop implements Runnable {
       return;
     }
     poisonRecordHandler.checkDeadLetterTopic(now);
+    batchExecutor.collectResults(now);
     if (acceptsWork()) {
       assignedPartitions.chooseSuspect(batchExecutor.isIdle(), now);
       // Hand over what is ready first; the producer thread can write it while new batches are
@@ -475,7 +503,8 @@ public final class ProcessingLoop implements Runnable {
     if (busy) {
       return BUSY_POLL;
     }
-    long due = assignedPartitions.nanosUntilDue(context.nanos());
+    long now = context.nanos();
+    long due = Math.max(assignedPartitions.nanosUntilDue(now), rateLimit.nanosUntilAvailable(now));
     return due < IDLE_POLL.toNanos() ? Duration.ofNanos(Math.max(due, 1_000_000)) : IDLE_POLL;
   }
 

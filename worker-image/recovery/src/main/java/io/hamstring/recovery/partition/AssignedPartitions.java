@@ -28,7 +28,10 @@ public final class AssignedPartitions {
 
   public final int batchSize;
   private final Duration batchTimeout;
-  private final boolean allowsPartialBatches;
+
+  /** Whether a batch can start before it is full or its timeout is over. */
+  public final boolean allowsPartialBatches;
+
   private final Supplier<Object> initialState;
   private final Supplier<BatchBisection> newBatchBisection;
   private final Supplier<CrashTracker> newCrashTracker;
@@ -43,9 +46,6 @@ public final class AssignedPartitions {
   /** The partition whose next record is tried while no other batch runs, or null. */
   private PartitionState suspect;
 
-  /**
-   * @param allowsPartialBatches whether a batch can start before it is full or its timeout is over
-   */
   public AssignedPartitions(
       int size,
       Duration timeout,
@@ -211,13 +211,18 @@ public final class AssignedPartitions {
     }
   }
 
+  /** Whether the partition may run the stage, which it may not while another one is suspect. */
+  public boolean hasTurn(PartitionState partitionState) {
+    return suspect == null || suspect == partitionState;
+  }
+
   public Optional<PartitionState> takeNextBatch(int maxSize, long now) {
     int size = Math.min(batchSize, maxSize);
     for (int i = rotation.size(); i > 0; i--) {
       var partition = rotation.pollFirst();
       rotation.addLast(partition);
       var partitionState = partitions.get(partition);
-      if ((suspect == null || suspect == partitionState)
+      if (hasTurn(partitionState)
           && partitionState.isBatchDue(size, batchTimeout, allowsPartialBatches, now)) {
         partitionState.takeBatch(size, now);
         return Optional.of(partitionState);

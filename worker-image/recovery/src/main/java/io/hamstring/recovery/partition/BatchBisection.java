@@ -43,11 +43,30 @@ public final class BatchBisection {
     return Math.min(size, maxSize);
   }
 
-  boolean isBackingOff(long now) {
+  public boolean isBackingOff(long now) {
     if (backingOff && now - backOffUntil >= 0) {
       backingOff = false;
     }
     return backingOff;
+  }
+
+  /** When the back-off ends, or {@code now} without one. */
+  public long nextAttemptAt(long now) {
+    return isBackingOff(now) ? backOffUntil : now;
+  }
+
+  /** The delay in nanoseconds after this many failures in a row. */
+  public long delayAfter(int count) {
+    return delayNanos(retry.delay(), retry.maxDelay(), count);
+  }
+
+  boolean isBlocked() {
+    return blocks > 0;
+  }
+
+  /** The first record has failed this often, also while it was not the first yet. */
+  public void failedEarlier(int attempts) {
+    singleRecordAttempts = attempts;
   }
 
   /** Whether the latest batch failed or was postponed. */
@@ -75,7 +94,7 @@ public final class BatchBisection {
   /** Something that the stage depends on is unavailable, so the same batch is tried again later. */
   public void postponed(long now) {
     failures++;
-    backOffUntil = now + delayNanos(retry.delay(), retry.maxDelay(), failures);
+    backOffUntil = now + delayAfter(failures);
     backingOff = true;
   }
 
@@ -86,8 +105,7 @@ public final class BatchBisection {
     backOffUntil =
         now
             + Math.max(
-                delayNanos(FIRST_BLOCKED_DELAY, MAX_BLOCKED_DELAY, blocks),
-                delayNanos(retry.delay(), retry.maxDelay(), failures));
+                delayNanos(FIRST_BLOCKED_DELAY, MAX_BLOCKED_DELAY, blocks), delayAfter(failures));
     backingOff = true;
   }
 

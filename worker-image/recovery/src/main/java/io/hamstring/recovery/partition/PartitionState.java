@@ -150,6 +150,11 @@ public final class PartitionState {
     return queue.size();
   }
 
+  /** The record at this place of the queue, or null if the queue is shorter. */
+  public InputRecord queuedRecord(int index) {
+    return queue.get(index);
+  }
+
   public long queuedBytes() {
     return queue.bytes();
   }
@@ -342,12 +347,7 @@ public final class PartitionState {
    * @param allowsPartialBatches whether a batch can start before it is full or its timeout is over
    */
   boolean isBatchDue(int size, Duration timeout, boolean allowsPartialBatches, long now) {
-    if (queue.isEmpty() || !mayStartBatch(now)) {
-      return false;
-    }
-    noteNextRecord();
-    boolean awaitsCommit = (isRecordByRecord() && processedRecords > 0) || batchLimit(size) <= 0;
-    if (phase == Phase.READY && (awaitsCommit || !crashTracker.mayProcess())) {
+    if (!isBatchAllowed(now)) {
       return false;
     }
     // A paused partition gets no more records, so its batch does not wait for them.
@@ -358,6 +358,33 @@ public final class PartitionState {
         || queue.nanosToWait(timeout, now) == 0;
   }
 
+  /** Whether a batch of any size can be taken now. */
+  public boolean isBatchAllowed(long now) {
+    return !queue.isEmpty() && mayStartBatch(now) && !awaitsCommit();
+  }
+
+  private boolean awaitsCommit() {
+    noteNextRecord();
+    boolean isAtLimit = (isRecordByRecord() && processedRecords > 0) || batchLimit(1) <= 0;
+    return phase == Phase.READY && (isAtLimit || !crashTracker.mayProcess());
+  }
+
+  /** How many records from the front of the queue may be processed at the same time. */
+  public int maxParallelRecords() {
+    if (runningBatch != null || !isActive() || awaitsCommit() || crashTracker.hasNoAttemptsLeft()) {
+      return 0;
+    }
+    if (batchBisection.isBlocked()) {
+      return 1;
+    }
+    return batchBisection.awaitsEachCommit() ? batchLimit(Integer.MAX_VALUE) : uncommittedLimit();
+  }
+
+  /** The process has survived a call whose record stays in the queue. */
+  public void attemptEnded() {
+    crashTracker.endAttempt();
+  }
+
   private void noteNextRecord() {
     if (crashTracker.isSuspect() && phase == Phase.READY && !awaitsState) {
       oldestUncommitted().ifPresent(record -> crashTracker.nextRecordIs(record.offset()));
@@ -366,9 +393,11 @@ public final class PartitionState {
 
   private int batchLimit(int size) {
     int limit = batchBisection.limit(size);
-    return phase == Phase.REPLAYING
-        ? limit
-        : Math.min(limit, crashTracker.maxUncommittedRecords() - processedRecords);
+    return phase == Phase.REPLAYING ? limit : Math.min(limit, uncommittedLimit());
+  }
+
+  private int uncommittedLimit() {
+    return crashTracker.maxUncommittedRecords() - processedRecords;
   }
 
   private boolean mayStartBatch(long now) {
@@ -400,9 +429,23 @@ public final class PartitionState {
 
   /** Takes the next batch from the queue. {@link #isBatchDue} must be true. */
   public InFlightBatch takeBatch(int size, long now) {
+    return take(batchLimit(size), now);
+  }
+
+  /** Lets the running batch grow to {@code size} records, unless the partition has a problem. */
+  public void extendRunningBatch(int size) {
+    var first = runningBatch;
+    boolean isHealthy = !first.isReplay() && !isRecordByRecord() && !batchBisection.isRetrying();
+    if (isHealthy && !queue.isEmpty() && size > first.batch().size()) {
+      queue.putBack(first.batch().records());
+      take(Math.min(size, uncommittedLimit()), first.createdAt());
+    }
+  }
+
+  private InFlightBatch take(int limit, long now) {
     boolean replay = phase == Phase.REPLAYING;
     long before = queue.bytes();
-    var records = queue.take(batchLimit(size), replay ? committed.offset() : Long.MAX_VALUE);
+    var records = queue.take(limit, replay ? committed.offset() : Long.MAX_VALUE);
     long bytes = before - queue.bytes();
     var last = records.get(records.size() - 1);
     long end = last instanceof UnreadableRecords none ? none.endOffset() : last.offset() + 1;

@@ -8,6 +8,7 @@ import io.hamstring.recovery.commit.ProcessedBatch;
 import io.hamstring.recovery.commit.TransactionBuilder;
 import io.hamstring.recovery.context.LoopContext;
 import io.hamstring.recovery.partition.PartitionState;
+import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.Result;
 
 /**
@@ -66,7 +67,23 @@ public final class BatchResultHandler {
     transactions.add(partitionState, processedBatch);
   }
 
-  public void failed(PartitionState partitionState, Throwable thrown) {
+  /** Whether the result of a single record shows that there is no outage. */
+  public boolean disprovesOutage(Result<?> result) {
+    return outageDetector.disprovesOutage(result, 1);
+  }
+
+  /** Logs the first failure of a record that is not in a batch yet. */
+  public void logRetry(InputRecord record, Throwable thrown) {
+    log.log(new RecordFailure(record, thrown.toString(), thrown, 1), "is tried again");
+  }
+
+  /**
+   * Handles a failure of the running batch.
+   *
+   * @param followsSuccess whether another record is known to have succeeded between an earlier
+   *     failure of its only record and this attempt
+   */
+  public void failed(PartitionState partitionState, Throwable thrown, boolean followsSuccess) {
     var batch = partitionState.runningBatch();
     if (thrown instanceof LinkageError
         || thrown instanceof ClassNotFoundException
@@ -86,13 +103,17 @@ public final class BatchResultHandler {
               thrown.toString(),
               thrown,
               partitionState.batchBisection.attempts()),
-          hasAttemptsLeft);
+          hasAttemptsLeft,
+          followsSuccess);
     }
   }
 
   private void recordFailed(
-      PartitionState partitionState, RecordFailure failure, boolean hasAttemptsLeft) {
-    if (isFinal(partitionState, failure, hasAttemptsLeft)) {
+      PartitionState partitionState,
+      RecordFailure failure,
+      boolean hasAttemptsLeft,
+      boolean followsSuccess) {
+    if (isFinal(partitionState, failure, hasAttemptsLeft, followsSuccess)) {
       if (partitionState.runningBatch().isReplay()) {
         log.log(failure, "is left out of the look-back");
         commit(partitionState, new Result.Builder().build(partitionState.stageState()));
@@ -112,11 +133,14 @@ public final class BatchResultHandler {
    * outage.
    */
   private boolean isFinal(
-      PartitionState partitionState, RecordFailure failure, boolean hasAttemptsLeft) {
+      PartitionState partitionState,
+      RecordFailure failure,
+      boolean hasAttemptsLeft,
+      boolean followsSuccess) {
     boolean passesRecord =
         poisonRecordHandler.canGiveUp() || partitionState.runningBatch().isReplay();
     return passesRecord && !(failure.record() instanceof UnreadableRecords)
-        ? outageDetector.failed(partitionState, failure, hasAttemptsLeft)
+        ? outageDetector.failed(partitionState, failure, hasAttemptsLeft, followsSuccess)
         : !hasAttemptsLeft;
   }
 

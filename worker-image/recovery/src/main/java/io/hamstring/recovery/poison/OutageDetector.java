@@ -46,9 +46,17 @@ public final class OutageDetector {
   }
 
   /**
-   * The running batch has a result. Records that the stage drops prove nothing, unless it never has
-   * outputs, because they may not have needed the service.
+   * Whether the result of this many records shows that the service works. Records that the stage
+   * drops prove nothing, unless it never has outputs, because they may not have needed the service.
    */
+  boolean disprovesOutage(Result<?> result, int records) {
+    stageHasOutputs |= !result.outputs().isEmpty();
+    return stageHasOutputs
+        ? !result.outputs().isEmpty()
+        : result.rejectedRecords().size() < records;
+  }
+
+  /** The running batch has a result. */
   void succeeded(PartitionState partitionState, Result<?> result) {
     stageHasOutputs |= !result.outputs().isEmpty();
     if (failing.isEmpty() && problem == null) {
@@ -56,9 +64,7 @@ public final class OutageDetector {
     }
     var batch = partitionState.runningBatch();
     failing.remove(partitionState);
-    if (stageHasOutputs
-        ? !result.outputs().isEmpty()
-        : result.rejectedRecords().size() < batch.batch().size()) {
+    if (disprovesOutage(result, batch.batch().size())) {
       problem = null;
       failing.replaceAll(
           (other, record) ->
@@ -68,8 +74,16 @@ public final class OutageDetector {
     }
   }
 
-  /** The only record of the running batch has failed. Returns whether it has to be given up. */
-  boolean failed(PartitionState partitionState, RecordFailure failure, boolean hasAttemptsLeft) {
+  /**
+   * The only record of the running batch has failed. Returns whether it has to be given up.
+   *
+   * @param followsSuccess whether the caller knows of a success between two of its failures
+   */
+  boolean failed(
+      PartitionState partitionState,
+      RecordFailure failure,
+      boolean hasAttemptsLeft,
+      boolean followsSuccess) {
     long offset = failure.record().offset();
     lastFailureAt = context.nanos();
     var record =
@@ -83,7 +97,9 @@ public final class OutageDetector {
     boolean failedAfterOther =
         record.otherSucceededAt() != null
             && partitionState.runningBatch().createdAt() - record.otherSucceededAt() >= 0;
-    if (failedAfterOther || lastFailureAt - record.since() >= tolerance.toNanos()) {
+    if (followsSuccess
+        || failedAfterOther
+        || lastFailureAt - record.since() >= tolerance.toNanos()) {
       failing.remove(partitionState);
       return true;
     }

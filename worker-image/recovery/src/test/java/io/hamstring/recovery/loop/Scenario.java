@@ -14,6 +14,7 @@ import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
 import io.hamstring.contract.settings.WorkerSettings.Kafka;
 import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
 import io.hamstring.contract.settings.WorkerSettings.OnPoison;
+import io.hamstring.contract.settings.WorkerSettings.RecordLimits;
 import io.hamstring.contract.settings.WorkerSettings.Stage;
 import io.hamstring.contract.settings.WorkerSettings.Timeouts;
 import io.hamstring.recovery.client.MemoryBudget;
@@ -55,6 +56,7 @@ final class Scenario {
   /** For workers that are started later. */
   MemoryBudget memoryBudget = new MemoryBudget(256 << 20);
 
+  RecordLimits recordLimits = RecordLimits.NONE;
   OnPoison onPoison = new OnPoison(2, DEAD, OnPoison.Then.STOP);
   BatchSettings batch =
       new BatchSettings(
@@ -199,7 +201,8 @@ final class Scenario {
             2,
             onPoison,
             Map.of(),
-            startsAsStandby),
+            startsAsStandby,
+            recordLimits),
         new Kafka(
             "simulated", GroupProtocol.CONSUMER, reset, KafkaSecurity.NONE, Map.of(), Map.of()),
         new Timeouts(

@@ -13,6 +13,7 @@ import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
 import io.hamstring.contract.settings.WorkerSettings.Kafka;
 import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
 import io.hamstring.contract.settings.WorkerSettings.OnPoison;
+import io.hamstring.contract.settings.WorkerSettings.RecordLimits;
 import io.hamstring.contract.settings.WorkerSettings.Stage;
 import io.hamstring.contract.settings.WorkerSettings.Timeouts;
 import io.hamstring.recovery.client.MemoryBudget;
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** Runs the workers of a stage on a simulated cluster with random failures. */
 final class SimulatedStage {
@@ -46,7 +48,8 @@ final class SimulatedStage {
   private static final long LARGEST_POLL = 6 * 20 * 200;
 
   private final SimulatedKafka kafka;
-  private final StageProcessor<?> processor;
+  private final Supplier<StageProcessor<?>> processors;
+  private final RecordLimits recordLimits;
   private final boolean startsAsStandby;
   private final MemoryBudget memoryBudget;
   private final int maxAttempts;
@@ -69,10 +72,32 @@ final class SimulatedStage {
       boolean startsWarm,
       MemoryBudget memoryBudget,
       int maxAttempts) {
+    this(kafka, size, () -> processor, startsWarm, memoryBudget, maxAttempts, RecordLimits.NONE);
+  }
+
+  /** Creates a stage in which each start of a worker gets a processor of its own. */
+  SimulatedStage(
+      SimulatedKafka kafka,
+      int size,
+      Supplier<StageProcessor<?>> processors,
+      MemoryBudget memoryBudget,
+      RecordLimits recordLimits) {
+    this(kafka, size, processors, false, memoryBudget, 2, recordLimits);
+  }
+
+  private SimulatedStage(
+      SimulatedKafka kafka,
+      int size,
+      Supplier<StageProcessor<?>> processors,
+      boolean startsWarm,
+      MemoryBudget memoryBudget,
+      int maxAttempts,
+      RecordLimits recordLimits) {
+    this.recordLimits = recordLimits;
     this.memoryBudget = memoryBudget;
     this.maxAttempts = maxAttempts;
     this.kafka = kafka;
-    this.processor = processor;
+    this.processors = processors;
     this.startsAsStandby = startsWarm;
     for (int i = 0; i < size; i++) {
       workers.add(worker("pod-" + i, 1));
@@ -82,7 +107,8 @@ final class SimulatedStage {
 
   private SimulatedWorker worker(String pod, long restart) {
     var incarnation = new Incarnation("ns", "pipe", "stage", pod, restart);
-    var worker = new SimulatedWorker(kafka, incarnation, settings(), processor, memoryBudget);
+    var worker =
+        new SimulatedWorker(kafka, incarnation, settings(), processors.get(), memoryBudget);
     if (stable) {
       worker.client.stopFaults();
     }
@@ -109,7 +135,8 @@ final class SimulatedStage {
                 new OnPoison.Retry(
                     Duration.ofMillis(100), Duration.ofSeconds(5), Duration.ofSeconds(1))),
             Map.of(),
-            startsAsStandby),
+            startsAsStandby,
+            recordLimits),
         new Kafka(
             "simulated",
             GroupProtocol.CONSUMER,

@@ -39,6 +39,9 @@ final class SimulatedWorker implements LoopContext {
 
   int interrupts;
 
+  /** How often a processing thread was given work. */
+  int turns;
+
   /** How far the wall clock was set forward; negative if it was set back. */
   Duration clockChange = Duration.ZERO;
 
@@ -56,6 +59,10 @@ final class SimulatedWorker implements LoopContext {
   private final List<Runnable> batches = new ArrayList<>();
   private final ArrayDeque<Runnable> requests = new ArrayDeque<>();
   private final ArrayDeque<Runnable> hangingRestores = new ArrayDeque<>();
+  private final ArrayDeque<Runnable> slowBatches = new ArrayDeque<>();
+  private final int maxCalls;
+  private boolean holdsBack = true;
+  private boolean currentBatchIsSlow;
   private boolean inLoop;
   private boolean inTransaction;
 
@@ -71,6 +78,7 @@ final class SimulatedWorker implements LoopContext {
       StageProcessor<?> processor,
       MemoryBudget memoryBudget) {
     this.kafka = kafka;
+    this.maxCalls = settings.stage().maxCalls();
     this.memoryBudget = memoryBudget;
     this.incarnation = incarnation;
     this.client = kafka.client(incarnation, settings.stage().inputs());
@@ -177,7 +185,27 @@ final class SimulatedWorker implements LoopContext {
   @Override
   public Runnable submitBatch(Runnable batch) {
     batches.add(batch);
+    turns++;
+    if (runningBatches() > maxCalls) {
+      throw new SimulationError(incarnation + " runs more than " + maxCalls + " batches");
+    }
     return () -> interrupts++;
+  }
+
+  int runningBatches() {
+    return batches.size() + slowBatches.size();
+  }
+
+  /** Ends the batches that {@link #endsLate} has held back, and holds back no further ones. */
+  void finishSlowBatches() {
+    holdsBack = false;
+    events.addAll(slowBatches);
+    slowBatches.clear();
+  }
+
+  /** Called by a batch, so that it seems to run until {@link #finishSlowBatches}. */
+  void endsLate() {
+    currentBatchIsSlow = holdsBack;
   }
 
   private void note(WorkerEvent event) {
@@ -214,7 +242,8 @@ final class SimulatedWorker implements LoopContext {
 
   @Override
   public void post(Runnable event) {
-    events.addLast(event);
+    (currentBatchIsSlow ? slowBatches : events).addLast(event);
+    currentBatchIsSlow = false;
   }
 
   @Override

@@ -15,9 +15,10 @@ import java.util.function.Consumer;
 class CommitInvariants {
 
   private final Set<String> written = new HashSet<>();
-  private final Map<Partition, Long> latest = new TreeMap<>();
+  private final Map<String, Long> latest = new TreeMap<>();
   private final Set<String> gaps = new HashSet<>();
   private Consumer<OutputRecord> additionalCheck = output -> {};
+  private boolean isOrderedByTopic;
 
   /** Checks nothing, for a cluster whose topics and offsets are changed by a test. */
   static final CommitInvariants NONE =
@@ -32,6 +33,10 @@ class CommitInvariants {
   /** Adds a check for each output record of the stage. */
   void alsoCheck(Consumer<OutputRecord> check) {
     additionalCheck = check;
+  }
+
+  void checkOrderByTopic() {
+    isOrderedByTopic = true;
   }
 
   /** Registers an offset without a record. */
@@ -49,7 +54,7 @@ class CommitInvariants {
       }
       for (var source : output.sources()) {
         check(written.add(source.id()), "duplicated: " + source.id());
-        inOrder(source);
+        inOrder(source, isOrderedByTopic ? output.topic() : "");
         var committedOffset = before.get(source.partition());
         check(
             committedOffset == null || source.offset() >= committedOffset.position().offset(),
@@ -63,8 +68,8 @@ class CommitInvariants {
     offsets.forEach((partition, to) -> nothingSkipped(partition, before.get(partition), to));
   }
 
-  private void inOrder(InputRecord source) {
-    var before = latest.put(source.partition(), source.offset());
+  private void inOrder(InputRecord source, String topic) {
+    var before = latest.put(source.partition() + " " + topic, source.offset());
     check(
         before == null || before < source.offset(),
         source.id() + " was written after offset " + before);

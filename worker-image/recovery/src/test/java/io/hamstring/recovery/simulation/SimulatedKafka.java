@@ -152,6 +152,11 @@ public final class SimulatedKafka {
     commitInvariants.alsoCheck(check);
   }
 
+  /** For stages that reject records, because a batch writes its dead letters last. */
+  public void checkOrderByTopic() {
+    commitInvariants.checkOrderByTopic();
+  }
+
   /** Rejects matching output records. */
   public void rejectOutputs(Predicate<OutputRecord> outputs) {
     rejectedOutputs = outputs;

@@ -2,8 +2,12 @@ package io.hamstring.recovery.simulation;
 
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.Partition;
+import java.nio.charset.StandardCharsets;
 
-/** A record without key and headers. Two records are equal only if they are the same object. */
+/**
+ * A record without headers. It has a key if its value has the form {@code key-a=text}. Two records
+ * are equal only if they are the same object.
+ */
 public final class SimulatedRecord implements InputRecord {
 
   private final Partition partition;
@@ -33,7 +37,10 @@ public final class SimulatedRecord implements InputRecord {
 
   @Override
   public byte[] key() {
-    return null;
+    var text = text();
+    return text != null && text.startsWith("key-")
+        ? text.split("=", 2)[0].getBytes(StandardCharsets.UTF_8)
+        : null;
   }
 
   @Override

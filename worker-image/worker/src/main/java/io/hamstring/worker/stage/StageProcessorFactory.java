@@ -4,6 +4,7 @@ import io.hamstring.contract.settings.ConfigSection;
 import io.hamstring.contract.settings.InvalidSettingsException;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.contract.settings.WorkerSettings.Stage;
+import io.hamstring.recovery.loop.ProcessingLoop;
 import io.hamstring.stage.RecordProcessor;
 import io.hamstring.stage.StageContext;
 import io.hamstring.stage.StageProcessor;
@@ -39,6 +40,10 @@ public record StageProcessorFactory(ClassLoader classLoader, Clock clock, Path s
   public StageProcessor<?> create(
       WorkerSettings settings, WritableMonitoringTopics monitoringTopics) {
     var stage = settings.stage();
+    if (isBuiltIn(stage) && stage.recordLimits().isParallel()) {
+      throw new InvalidSettingsException(
+          "parallelRecords: is only for stages with a className or a sidecar; remove it");
+    }
     if (isBuiltIn(stage)) {
       return BuiltInStageProvider.of(stage.type(), classLoader)
           .create(stage, new StageEnvironment(clock, secretsFolder, monitoringTopics));
@@ -67,9 +72,15 @@ public record StageProcessorFactory(ClassLoader classLoader, Clock clock, Path s
     try {
       processor.init(
           new StageContext(stage.name(), stage.outputTopics(reader -> true), stage.config()));
-      return processor;
     } catch (IllegalArgumentException invalid) {
       throw new InvalidSettingsException("config: " + invalid.getMessage());
+    }
+    try {
+      ProcessingLoop.requireSupported(stage, processor);
+      return processor;
+    } catch (IllegalArgumentException unsupported) {
+      processor.close();
+      throw new InvalidSettingsException(unsupported.getMessage());
     }
   }
 

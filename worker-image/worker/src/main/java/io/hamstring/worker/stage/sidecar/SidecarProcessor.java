@@ -57,8 +57,7 @@ public final class SidecarProcessor implements StageProcessor<Void> {
       }
       throw new ProcessorUnavailableException(message, e);
     }
-    suspects.computeIfPresent(
-        batch.partition(), (p, known) -> known.last <= lastOffset(batch) ? null : known);
+    suspects.computeIfPresent(batch.partition(), (p, known) -> known.endsIn(batch) ? null : known);
     return result.build();
   }
 
@@ -66,6 +65,11 @@ public final class SidecarProcessor implements StageProcessor<Void> {
    * A range of offsets, and how many batches in a row that started in it got an invalid response.
    */
   private record SuspectRecords(long first, long last, int times) {
+
+    /** With parallel records, later ones can succeed while these still fail. */
+    private boolean endsIn(Batch batch) {
+      return batch.records().get(0).offset() <= last && last <= lastOffset(batch);
+    }
 
     /** A retry may contain more or fewer records, so it counts if it starts inside the range. */
     private SuspectRecords merge(SuspectRecords next) {

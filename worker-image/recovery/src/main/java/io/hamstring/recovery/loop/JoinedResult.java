@@ -1,0 +1,38 @@
+package io.hamstring.recovery.loop;
+
+import io.hamstring.stage.OutputRecord;
+import io.hamstring.stage.RecordWithoutOutput;
+import io.hamstring.stage.RejectedRecord;
+import io.hamstring.stage.Result;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Joins the results of consecutive calls of the stage, in order. */
+final class JoinedResult {
+
+  private final List<OutputRecord> outputs = new ArrayList<>();
+  private final List<RecordWithoutOutput> withoutOutput = new ArrayList<>();
+  private final List<RejectedRecord> rejected = new ArrayList<>();
+  private Object state;
+
+  /** The size of the output records. */
+  static long outputBytes(Result<?> result) {
+    long bytes = 0;
+    for (var output : result.outputs()) {
+      bytes += output.size();
+    }
+    return bytes;
+  }
+
+  JoinedResult add(Result<?> next) {
+    outputs.addAll(next.outputs());
+    withoutOutput.addAll(next.recordsWithoutOutput());
+    rejected.addAll(next.rejectedRecords());
+    state = next.state();
+    return this;
+  }
+
+  Result<?> build() {
+    return new Result<>(outputs, withoutOutput, rejected, state);
+  }
+}

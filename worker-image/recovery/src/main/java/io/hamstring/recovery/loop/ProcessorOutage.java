@@ -1,0 +1,89 @@
+package io.hamstring.recovery.loop;
+
+import io.hamstring.contract.FailureKind;
+import io.hamstring.recovery.context.LoopContext;
+import io.hamstring.recovery.context.RecoveryTracker;
+import io.hamstring.recovery.partition.AssignedPartitions;
+import io.hamstring.recovery.partition.PartitionState;
+import io.hamstring.recovery.plan.OngoingRecovery;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Delays and reports partitions that wait for something that the stage depends on. Used by the loop
+ * thread only.
+ */
+final class ProcessorOutage {
+
+  private final LoopContext context;
+  private final AssignedPartitions partitions;
+  private final RecoveryTracker recoveryTracker;
+  private final Set<PartitionState> postponed = new HashSet<>();
+
+  /** Reported while partitions are postponed, in the form of a recovery without steps, or null. */
+  private OngoingRecovery ongoing;
+
+  ProcessorOutage(
+      LoopContext context, AssignedPartitions partitions, RecoveryTracker recoveryTracker) {
+    this.context = context;
+    this.partitions = partitions;
+    this.recoveryTracker = recoveryTracker;
+  }
+
+  Optional<OngoingRecovery> ongoing() {
+    return Optional.ofNullable(ongoing);
+  }
+
+  /** Handles a call that has failed because the processor is unavailable. */
+  void postpone(PartitionState partitionState, StageCaller.Outcome outcome) {
+    partitionState.batchBisection.postponed(context.nanos());
+    var reason = outcome.failure().getMessage();
+    if (outcome.processorReady()) {
+      postponed.add(partitionState);
+      report(reason);
+    } else {
+      // Another worker may have what this one lacks, such as a working sidecar.
+      recoveryTracker.fail(FailureKind.PROCESSOR_UNAVAILABLE, reason);
+    }
+  }
+
+  /** The processor was available for this partition. */
+  void resume(PartitionState partitionState) {
+    postponed.remove(partitionState);
+    endIfNothingWaits();
+  }
+
+  /** Forgets partitions that were taken away. */
+  void followAssignment() {
+    postponed.removeIf(
+        partition -> partitions.find(partition.partition, partition.epoch).isEmpty());
+    endIfNothingWaits();
+  }
+
+  private void report(String reason) {
+    boolean begins = ongoing == null;
+    ongoing =
+        new OngoingRecovery(
+            OngoingRecovery.Purpose.RECOVER,
+            FailureKind.PROCESSOR_UNAVAILABLE,
+            reason,
+            begins ? context.moment() : ongoing.since(),
+            begins ? 1 : ongoing.attempt() + 1,
+            Duration.ZERO,
+            List.of());
+    if (begins) {
+      recoveryTracker.recoveryStarted(ongoing);
+    }
+  }
+
+  private void endIfNothingWaits() {
+    if (ongoing != null && postponed.isEmpty()) {
+      var report = ongoing.report(context.moment());
+      ongoing = null;
+      recoveryTracker.recoveryEnded(report);
+    }
+  }
+}

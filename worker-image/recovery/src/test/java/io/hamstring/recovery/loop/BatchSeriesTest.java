@@ -1,0 +1,80 @@
+package io.hamstring.recovery.loop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hamstring.stage.StageProcessor;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Tests how much a processing thread does in one turn. */
+class BatchSeriesTest {
+
+  private static final int RECORDS = 3_000;
+
+  private Scenario scenario;
+
+  @Test
+  void fastBatchesShareATurnAndKeepTheirSize() {
+    var processor = CopyProcessor.everything();
+    backlog(processor);
+    var worker = scenario.start("pod");
+
+    scenario.runUntilNoLag();
+
+    assertThat(worker.turns).isLessThan(10);
+    assertThat(processor.batchSizes).allMatch(size -> size <= 10);
+    assertThat(scenario.outputs())
+        .isEqualTo(IntStream.range(0, RECORDS).mapToObj(String::valueOf).toList());
+  }
+
+  @Test
+  void aFailingBatchRepeatsNoEarlierOne() {
+    var offsets = new ArrayList<Long>();
+    backlog(
+        CopyProcessor.except(record -> offsets.add(record.offset()) && record.offset() == 1_000));
+    scenario.start("pod");
+
+    scenario.runUntilNoLag();
+
+    assertThat(offsets).filteredOn(offset -> offset < 990).hasSize(990);
+    assertThat(scenario.texts(Scenario.DEAD)).containsExactly("1000");
+    assertThat(scenario.outputs()).hasSize(RECORDS - 1);
+  }
+
+  @Test
+  void aStageThatBecomesSlowEndsItsTurnAfterOneBatch() {
+    var turns = slowFrom(100, Duration.ofMillis(1));
+
+    assertThat(turns.subList(120, 200).stream().distinct()).hasSizeGreaterThanOrEqualTo(8);
+  }
+
+  @Test
+  void slowSingleRecordsFreeTheThreadAfterEachOne() {
+    var turns = slowFrom(100, Duration.ofMillis(200));
+
+    assertThat(turns.subList(120, 200)).doesNotHaveDuplicates();
+  }
+
+  /** The turn in which each of the first 200 records was processed. */
+  private List<Integer> slowFrom(long offset, Duration perRecord) {
+    var turns = new ArrayList<Integer>();
+    backlog(
+        StageProcessor.of(
+            (record, output) -> {
+              turns.add(scenario.workers.get(0).turns);
+              scenario.kafka.advanceTime(record.offset() < offset ? Duration.ZERO : perRecord);
+            }));
+    scenario.start("pod");
+    scenario.runUntil(() -> turns.size() >= 200);
+    return turns;
+  }
+
+  private void backlog(StageProcessor<?> processor) {
+    scenario = Scenario.of(processor, "0");
+    scenario.kafka.maxFetchRecords(RECORDS);
+    scenario.write(0, IntStream.range(1, RECORDS).mapToObj(String::valueOf).toArray(String[]::new));
+  }
+}
