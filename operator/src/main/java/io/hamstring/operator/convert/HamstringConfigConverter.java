@@ -116,7 +116,7 @@ public final class HamstringConfigConverter {
         .ifPresent(
             host ->
                 result.decision(
-                    "The stages write no monitoring rows. For dashboards, set spec.monitoring.clickhouse to http://%s:8123 and a Secret with its user."
+                    "The stages write no monitoring rows. To get them, set spec.monitoring.clickhouse to http://%s:8123, a Secret with its user, and a new database such as hamstring; the sink refuses HAMSTRING's database default. Use the chart's dashboards, because HAMSTRING's do not carry over."
                         .formatted(host)));
   }
 

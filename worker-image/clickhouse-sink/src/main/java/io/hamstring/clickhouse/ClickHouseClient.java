@@ -59,6 +59,7 @@ final class ClickHouseClient {
   private final ClickHouseSinkProcessor.Settings settings;
   private final Path secrets;
   private volatile Session session;
+  private volatile String insertSettings = "";
 
   ClickHouseClient(ClickHouseSinkProcessor.Settings settings, Path secrets) {
     this.settings = settings;
@@ -140,10 +141,21 @@ final class ClickHouseClient {
     }
   }
 
+  /**
+   * An asynchronous insert waits for the server's buffer, or is acknowledged before it is stored.
+   * Servers before 21.11 refuse the setting.
+   */
+  void switchOffAsynchronousInserts(Duration timeout)
+      throws ProcessorUnavailableException, InterruptedException {
+    var known = query("SELECT count() FROM system.settings WHERE name = 'async_insert'", timeout);
+    insertSettings = known.equals("0") ? "" : "&async_insert=0";
+  }
+
   /** Inserts rows. If it fails, some of them may be inserted. */
   void insert(String sql, byte[] rows)
       throws InvalidRowsException, ProcessorUnavailableException, InterruptedException {
-    send("?query=" + URLEncoder.encode(sql, UTF_8), rows, settings.operationTimeout());
+    var query = "?query=" + URLEncoder.encode(sql, UTF_8);
+    send(query + insertSettings, rows, settings.operationTimeout());
   }
 
   private String send(String query, byte[] body, Duration timeout)

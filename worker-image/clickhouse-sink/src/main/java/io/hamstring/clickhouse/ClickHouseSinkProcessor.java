@@ -51,6 +51,7 @@ public final class ClickHouseSinkProcessor implements StageProcessor<Void> {
   public void prepare() throws ProcessorUnavailableException, InterruptedException {
     try {
       server.reconnect();
+      server.switchOffAsynchronousInserts(prepareTimeout());
       createMissingTables();
       unreadyReason = null;
     } catch (ProcessorUnavailableException failure) {
@@ -109,9 +110,12 @@ public final class ClickHouseSinkProcessor implements StageProcessor<Void> {
   }
 
   private String query(String sql) throws ProcessorUnavailableException, InterruptedException {
+    return server.query(sql, prepareTimeout());
+  }
+
+  private Duration prepareTimeout() {
     var configured = settings.operationTimeout();
-    var timeout = configured.compareTo(MAX_PREPARE_TIMEOUT) < 0 ? configured : MAX_PREPARE_TIMEOUT;
-    return server.query(sql, timeout);
+    return configured.compareTo(MAX_PREPARE_TIMEOUT) < 0 ? configured : MAX_PREPARE_TIMEOUT;
   }
 
   @Override

@@ -3,7 +3,6 @@ package io.hamstring.clickhouse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hamstring.broker.BrokerCertificates;
 import io.hamstring.broker.ClickHouseServer;
 import io.hamstring.contract.names.MonitoringTopics;
@@ -320,21 +319,7 @@ class ClickHouseSinkProcessorTest {
     for (var table : MonitoringTopics.tables()) {
       sink.process(TestMonitoringRows.batch(table, TestMonitoringRows.of(table)), null);
     }
-    var dashboard =
-        new ObjectMapper()
-            .readTree(Path.of("../../helm/hamstring-operator/files/dashboards/sink.json").toFile());
-    var queries = dashboard.path("panels").findValuesAsText("rawSql");
-
-    assertThat(queries).hasSizeGreaterThan(10);
-    for (var query : queries) {
-      var asked =
-          query
-              .replace("$database", database)
-              .replaceAll(
-                  "\\$__timeFilter\\((\\w+)\\)",
-                  "$1 >= toDateTime('2025-01-01 00:00:00') AND $1 <= toDateTime('2026-01-01"
-                      + " 00:00:00')");
-      assertThat(asked).doesNotContain("$");
+    for (var asked : DashboardQueries.of(database)) {
       assertThat(server.query(asked)).as(asked).isNotEmpty();
     }
   }
