@@ -119,6 +119,9 @@ resources:
   requests: {cpu: 100m, memory: 384Mi}
   limits: {memory: 640Mi}
 
+# Leaves the IDs of user and group out of the pods of operator and workers, so that OpenShift can assign them.
+openShift: false
+
 # These settings fulfil the pod security standard "restricted". The user can be any number except 0.
 podSecurityContext:
   runAsNonRoot: true

@@ -75,6 +75,14 @@ annotations:
 {{- end }}
 {{- end }}
 
+{{- define "hamstring.podSecurityContext" -}}
+{{- if .Values.openShift }}
+{{- omit .Values.podSecurityContext "runAsUser" "runAsGroup" "fsGroup" | toYaml }}
+{{- else }}
+{{- toYaml .Values.podSecurityContext }}
+{{- end }}
+{{- end }}
+
 {{- define "hamstring.isElected" -}}
 {{- if or (eq .Values.leaderElection "on") (and (eq .Values.leaderElection "auto") (gt (int .Values.replicaCount) 1)) }}true{{ end }}
 {{- end }}

@@ -39,7 +39,7 @@ spec:
         {{- toYaml . | nindent 8 }}
       {{- end }}
       securityContext:
-        {{- toYaml .Values.podSecurityContext | nindent 8 }}
+        {{- include "hamstring.podSecurityContext" . | nindent 8 }}
       {{- with .Values.priorityClassName }}
       priorityClassName: {{ . }}
       {{- end }}
@@ -75,6 +75,10 @@ spec:
             {{- with .Values.imagePullSecrets }}
             - name: HAMSTRING_WORKER_IMAGE_PULL_SECRETS
               value: {{ range $n, $secret := . }}{{ if $n }},{{ end }}{{ $secret.name }}{{ end }}
+            {{- end }}
+            {{- if .Values.openShift }}
+            - name: HAMSTRING_OPENSHIFT
+              value: "on"
             {{- end }}
             {{- with .Values.watchNamespaces }}
             - name: HAMSTRING_WATCH_NAMESPACES

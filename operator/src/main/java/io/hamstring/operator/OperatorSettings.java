@@ -85,6 +85,7 @@ public record OperatorSettings(
     var namespace = reader.text("HAMSTRING_POD_NAMESPACE", "");
     var pod = reader.text("HAMSTRING_POD_NAME", "");
     var isElected = reader.isOn("HAMSTRING_LEADER_ELECTION", "on");
+    var clusterAssignsUser = reader.isOn("HAMSTRING_OPENSHIFT", "off");
     var hasWebhook = reader.isOn("HAMSTRING_WEBHOOK", "off");
     reader.check(
         !image.isEmpty(), "HAMSTRING_WORKER_IMAGE is required: set the image of the workers");
@@ -109,7 +110,8 @@ public record OperatorSettings(
         new WorkerImage(
             image,
             reader.text("HAMSTRING_WORKER_IMAGE_PULL_POLICY", null),
-            reader.list("HAMSTRING_WORKER_IMAGE_PULL_SECRETS")),
+            reader.list("HAMSTRING_WORKER_IMAGE_PULL_SECRETS"),
+            clusterAssignsUser),
         interval,
         TimeScale.REAL_TIME,
         new InetSocketAddress(address, port),

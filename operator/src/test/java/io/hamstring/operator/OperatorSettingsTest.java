@@ -39,10 +39,12 @@ class OperatorSettingsTest {
                 "HAMSTRING_HTTP_PORT", "0",
                 "HAMSTRING_HTTP_ADDRESS", "127.0.0.1",
                 "HAMSTRING_STATUS_PAGE_PORT", "8090",
+                "HAMSTRING_OPENSHIFT", "on",
                 "HAMSTRING_LEADER_ELECTION", "off"));
 
     assertThat(settings.namespaces()).containsExactlyInAnyOrder("security", "dns");
     assertThat(settings.workerImage().pullSecrets()).containsExactly("a", "b");
+    assertThat(settings.workerImage().clusterAssignsUser()).isTrue();
     assertThat(settings.pollInterval()).isEqualTo(Duration.ofMillis(1500));
     assertThat(settings.httpServer()).isEqualTo(new InetSocketAddress("127.0.0.1", 0));
     assertThat(settings.statusPagePort()).hasValue(8090);

@@ -9,8 +9,10 @@ import java.util.List;
  * @param pullPolicy {@code Always}, {@code IfNotPresent}, {@code Never}, or null for the default of
  *     Kubernetes
  * @param pullSecrets names of Secrets in the pipeline's namespace
+ * @param clusterAssignsUser whether pods name no user or group, because the cluster chooses them
  */
-public record WorkerImage(String reference, String pullPolicy, List<String> pullSecrets) {
+public record WorkerImage(
+    String reference, String pullPolicy, List<String> pullSecrets, boolean clusterAssignsUser) {
 
   public WorkerImage {
     if (reference.isBlank()) {
@@ -21,6 +23,6 @@ public record WorkerImage(String reference, String pullPolicy, List<String> pull
   }
 
   public static WorkerImage of(String reference) {
-    return new WorkerImage(reference, null, List.of());
+    return new WorkerImage(reference, null, List.of(), false);
   }
 }

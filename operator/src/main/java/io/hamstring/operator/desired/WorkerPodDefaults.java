@@ -49,6 +49,7 @@ record WorkerPodDefaults(
 
   /** The pod without its containers. */
   PodSpec pod(String serviceAccount, Duration gracePeriod) {
+    Long user = image.clusterAssignsUser() ? null : USER;
     return new PodSpecBuilder()
         .withServiceAccountName(serviceAccount)
         .withAutomountServiceAccountToken(false)
@@ -57,9 +58,9 @@ record WorkerPodDefaults(
         .withImagePullSecrets(image.pullSecrets().stream().map(LocalObjectReference::new).toList())
         .withNewSecurityContext()
         .withRunAsNonRoot(true)
-        .withRunAsUser(USER)
-        .withRunAsGroup(USER)
-        .withFsGroup(USER)
+        .withRunAsUser(user)
+        .withRunAsGroup(user)
+        .withFsGroup(user)
         .withNewSeccompProfile()
         .withType("RuntimeDefault")
         .endSeccompProfile()

@@ -283,7 +283,7 @@ class DesiredResourcesTest {
 
   @Test
   void pullSecretsOfTheDefaultImageAreUsed() {
-    var image = new WorkerImage("registry.example/worker:1", "IfNotPresent", List.of("reg"));
+    var image = new WorkerImage("registry.example/worker:1", "IfNotPresent", List.of("reg"), false);
 
     var pod =
         DesiredResources.of(resolved(TestSpecs.GOOD), image, Optional.empty()).stream()
@@ -294,6 +294,18 @@ class DesiredResourcesTest {
 
     assertThat(pod.getImagePullSecrets().get(0).getName()).isEqualTo("reg");
     assertThat(pod.getContainers().get(0).getImagePullPolicy()).isEqualTo("IfNotPresent");
+  }
+
+  @Test
+  void podsNameNoUserIfTheClusterAssignsOne() {
+    var image = new WorkerImage("worker", null, List.of(), true);
+
+    assertThat(DesiredResources.of(resolved(TestSpecs.GOOD), image, Optional.empty()))
+        .filteredOn(Deployment.class::isInstance)
+        .extracting(
+            one -> ((Deployment) one).getSpec().getTemplate().getSpec().getSecurityContext())
+        .extracting("runAsNonRoot", "runAsUser", "runAsGroup", "fsGroup")
+        .containsOnly(tuple(true, null, null, null));
   }
 
   @Test

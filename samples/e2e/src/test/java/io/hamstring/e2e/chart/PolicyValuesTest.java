@@ -42,6 +42,14 @@ class PolicyValuesTest {
   }
 
   @Test
+  void onOpenShiftNoPodNamesAUser() {
+    var objects = Chart.render("{openShift: true, test: {bootstrapServers: 'kafka:9092'}}");
+
+    assertThat(objects.toString()).contains("runAsNonRoot").doesNotContain("10001");
+    assertThat(Chart.variables(objects)).containsEntry("HAMSTRING_OPENSHIFT", "on");
+  }
+
+  @Test
   void notesWarnOnlyAboutUnboundFiles() throws IOException {
     assertThat(Chart.notes(VALUES)).contains("WARNING", "file:///run/unbound");
     assertThat(Chart.notes(VALUES.replace("unbound", "token"))).doesNotContain("WARNING");
