@@ -96,7 +96,7 @@ final class WorkerReportPoller {
         .fetchReport(URI.create(pod.reportUri()))
         .handle(
             (report, failure) ->
-                observation(pod, report, failure == null ? null : WorkerClient.reasonOf(failure)))
+                observation(pod, report, failure == null ? null : reasonOf(failure, pod)))
         .thenCompose(
             observation -> {
               results.put(pod, observation);
@@ -105,6 +105,15 @@ final class WorkerReportPoller {
                   ? pollNext(next, results, began)
                   : CompletableFuture.completedFuture(null);
             });
+  }
+
+  private static String reasonOf(Throwable failure, WorkerPod pod) {
+    return WorkerClient.reasonOf(failure)
+        + (pod.hasProxy()
+            ? "; the pod is in a service mesh, and strict mTLS refuses calls to its IP address."
+                + " With Istio, set the annotation traffic.sidecar.istio.io/excludeInboundPorts to"
+                + " \"8080\" in spec.template"
+            : "");
   }
 
   private WorkerObservation observation(WorkerPod pod, WorkerReport report, String noReportReason) {

@@ -104,6 +104,17 @@ class WorkerReportPollerTest {
     }
   }
 
+  @Test
+  void aFailureBehindAProxyPointsToTheSettingOfTheMesh() {
+    var plain = pod("plain", "/fails");
+    var meshed = WorkerPods.withProxy("meshed", URI.create(plain.reportUri()));
+
+    var observed = scraper.pollAll(List.of(plain, meshed)).join();
+
+    assertThat(observed.get(meshed).noReportReason()).contains("mTLS", "excludeInboundPorts");
+    assertThat(observed.get(plain).noReportReason()).doesNotContain("mTLS");
+  }
+
   private WorkerPod pod(String name, String path) {
     var uri = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + path);
     return WorkerPods.running(name, uri);
