@@ -354,6 +354,12 @@ spec:
                             x-kubernetes-validations:
                             - message: set name and key
                               rule: (has(self.name) || has(self.secretName)) && (has(self.key) || has(self.password))
+                          extensions:
+                            additionalProperties:
+                              type: string
+                            description: "SASL extensions that clients send with their token, for oauthbearer. Confluent Cloud needs logicalCluster and identityPoolId. Names have only letters."
+                            maxProperties: 16
+                            type: object
                           keySecret:
                             description: "Secret entry with the private key of the client certificate, for tls: PEM, PKCS#8, without a password. For a Strimzi KafkaUser, key is user.key. With cert-manager, set privateKey.encoding to PKCS8."
                             properties:
@@ -595,6 +601,12 @@ spec:
                         x-kubernetes-validations:
                         - message: set name and key
                           rule: (has(self.name) || has(self.secretName)) && (has(self.key) || has(self.password))
+                      extensions:
+                        additionalProperties:
+                          type: string
+                        description: "SASL extensions that clients send with their token, for oauthbearer. Confluent Cloud needs logicalCluster and identityPoolId. Names have only letters."
+                        maxProperties: 16
+                        type: object
                       keySecret:
                         description: "Secret entry with the private key of the client certificate, for tls: PEM, PKCS#8, without a password. For a Strimzi KafkaUser, key is user.key. With cert-manager, set privateKey.encoding to PKCS8."
                         properties:
@@ -1136,6 +1148,11 @@ spec:
                           type: array
                           x-kubernetes-list-type: set
                       type: object
+                    maxRecordsPerSecond:
+                      description: "Limit for the records that each worker processes per second, including repeated attempts. It protects a service that the stage calls."
+                      maximum: 10000000
+                      minimum: 1
+                      type: integer
                     name:
                       description: Name of the stage. It is part of the names of its Deployment and consumer group.
                       maxLength: 40
@@ -1223,6 +1240,11 @@ spec:
                           type: array
                           x-kubernetes-list-type: set
                       type: object
+                    parallelRecords:
+                      description: "Number of records that a worker processes at the same time, also within a partition. Records with the same key stay in order. Only for your own processors without state."
+                      maximum: 1024
+                      minimum: 1
+                      type: integer
                     processor:
                       description: Your own code for this stage. It replaces the built-in code of the type.
                       properties:
@@ -1820,6 +1842,11 @@ spec:
                       type: integer
                     topics:
                       description: Topics that the stage reads.
+                      items:
+                        type: string
+                      type: array
+                    unavailableFeatures:
+                      description: "Optional checks that the operator leaves out, because Kafka lacks or forbids a request. The workers are not affected."
                       items:
                         type: string
                       type: array

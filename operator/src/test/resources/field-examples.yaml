@@ -18,12 +18,14 @@ context:
     {type: tls, certificateSecret: {name: s, key: k}, keySecret: {name: s, key: k}}
   (.*/authentication)/certificateAndKey.*:
     {type: tls, certificateAndKey: {secretName: s, certificate: c, key: k}}
-  (.*/authentication)/(client|scope|token).*:
+  (.*/authentication)/(client|scope|token|extensions).*:
     {type: oauthbearer, tokenEndpointUrl: "https://a", clientId: c, clientSecret: {name: s, key: k}}
   (/monitoring/clickhouse)/.*: {url: "https://a"}
   (.*Secret|.*Certificates/0)/.*: {name: s, key: k}
   (.*Secret|.*Certificates/0)/secretName: {key: k}
   (.*Secret|.*Certificates/0)/(password|certificate): {name: s}
+  (/stages/0)/parallelRecords:
+    {name: in, type: custom, processor: {className: a.B}, inputs: {topics: [in]}}
   (.*/autoscaling)/.*: {maxReplicas: 6}
   (/stages)/0/inputs/stages/0:
     - {name: in, type: collector}

@@ -7,6 +7,7 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
+import java.util.Map;
 
 /** How a client authenticates at the brokers. */
 @ValidationRule(
@@ -89,6 +90,12 @@ public class AuthenticationSpec extends ApiObject {
   @Pattern("^/[^\\s,]+$")
   @Size(min = 2, max = 1024)
   public String tokenFile;
+
+  @JsonPropertyDescription(
+      "SASL extensions that clients send with their token, for oauthbearer. Confluent Cloud needs "
+          + "logicalCluster and identityPoolId. Names have only letters.")
+  @Size(max = 16)
+  public Map<String, String> extensions;
 
   @Deprecated
   @JsonPropertyDescription("Deprecated: use certificateSecret and keySecret.")

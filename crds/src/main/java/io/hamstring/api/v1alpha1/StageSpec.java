@@ -110,6 +110,20 @@ public class StageSpec extends ApiObject {
   @Max(1024)
   public Integer concurrency;
 
+  @JsonPropertyDescription(
+      "Number of records that a worker processes at the same time, also within a partition. "
+          + "Records with the same key stay in order. Only for your own processors without state.")
+  @Min(1)
+  @Max(1024)
+  public Integer parallelRecords;
+
+  @JsonPropertyDescription(
+      "Limit for the records that each worker processes per second, including repeated "
+          + "attempts. It protects a service that the stage calls.")
+  @Min(1)
+  @Max(10_000_000)
+  public Integer maxRecordsPerSecond;
+
   @JsonPropertyDescription("What happens to a record that cannot be processed.")
   @Default("{}")
   public PoisonSpec onPoison;

@@ -53,6 +53,11 @@ public class StageStatus extends ApiObject {
   @JsonPropertyDescription("How long the oldest of these records has been waiting.")
   public String lagAge;
 
+  @JsonPropertyDescription(
+      "Optional checks that the operator leaves out, because Kafka lacks or forbids a request. "
+          + "The workers are not affected.")
+  public List<String> unavailableFeatures;
+
   @JsonPropertyDescription("The latest recovery of a worker.")
   public RecoveryStatus lastRecovery;
 

@@ -80,6 +80,7 @@ public record KafkaAccess(
   }
 
   private static ClientCredentials login(AuthenticationSpec spec, String field, SecretFiles files) {
+    Map<String, String> extensions = spec.extensions == null ? Map.of() : spec.extensions;
     return switch (spec.type) {
       case TLS ->
           ClientCredentials.certificate(
@@ -91,7 +92,7 @@ public record KafkaAccess(
               files.add("client.key", spec.keySecret, field + ".keySecret", Content.PRIVATE_KEY));
       case OAUTHBEARER ->
           spec.tokenFile != null
-              ? ClientCredentials.tokenFile(spec.tokenFile)
+              ? ClientCredentials.tokenFile(spec.tokenFile, extensions)
               : ClientCredentials.tokens(
                   spec.clientId,
                   files.add(
@@ -105,7 +106,8 @@ public record KafkaAccess(
                       files.addCertificates(
                           "token-endpoint",
                           spec.tokenEndpointTrustedCertificates,
-                          field + ".tokenEndpointTrustedCertificates")));
+                          field + ".tokenEndpointTrustedCertificates"),
+                      extensions));
       default ->
           ClientCredentials.password(
               Mechanism.valueOf(spec.type.name()),

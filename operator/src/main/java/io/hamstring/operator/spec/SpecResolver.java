@@ -24,6 +24,7 @@ import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
 import io.hamstring.contract.settings.WorkerSettings.Kafka;
 import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
 import io.hamstring.contract.settings.WorkerSettings.OnPoison;
+import io.hamstring.contract.settings.WorkerSettings.RecordLimits;
 import io.hamstring.contract.settings.WorkerSettings.Timeouts;
 import io.hamstring.operator.spec.Pipeline.AlertSettings;
 import io.hamstring.operator.spec.Pipeline.FencingSettings;
@@ -33,6 +34,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.TreeSet;
 
@@ -200,17 +202,21 @@ public final class SpecResolver {
             identity.namespace(),
             identity.name(),
             new WorkerSettings.Stage(
-                node.name(),
-                node.type(),
-                node.topicName(),
-                node.groupIn(identity),
-                graph.inputsOf(node),
-                graph.outputsOf(node),
-                stage.processor == null ? null : stage.processor.className,
-                stage.concurrency,
-                onPoison(stage.onPoison),
-                config.settings(),
-                stage.standby > 0),
+                    node.name(),
+                    node.type(),
+                    node.topicName(),
+                    node.groupIn(identity),
+                    graph.inputsOf(node),
+                    graph.outputsOf(node),
+                    stage.processor == null ? null : stage.processor.className,
+                    stage.concurrency,
+                    onPoison(stage.onPoison),
+                    config.settings(),
+                    stage.standby > 0)
+                .withRecordLimits(
+                    new RecordLimits(
+                        Objects.requireNonNullElse(stage.parallelRecords, 0),
+                        Objects.requireNonNullElse(stage.maxRecordsPerSecond, 0))),
             kafka,
             timeouts,
             batch(node).forStage(node.name(), node.type(), graph.inputsOf(node)),

@@ -41,8 +41,10 @@ record StageValidator(StageGraph graph, ProblemCollector problems) {
     var check = new StageValidator(graph, problems);
     check.settingsWithoutEffect(spec);
     new UnusedKafkaFields(problems).warn(spec.kafka);
+    new SaslExtensionValidator(problems).check(spec.kafka);
     graph.nodes().forEach(check::inputs);
     graph.nodes().forEach(check::outputs);
+    graph.nodes().forEach(check::parallelRecords);
     check.monitoring();
     check.groups(identity);
     check.cycles();
@@ -95,6 +97,21 @@ record StageValidator(StageGraph graph, ProblemCollector problems) {
       problems.warn(
           writer.path(),
           "no stage or topic receives the output of '" + writer.name() + "', so it is discarded");
+    }
+  }
+
+  private void parallelRecords(Node node) {
+    var stage = node.spec();
+    if (stage.parallelRecords == null) {
+      return;
+    }
+    if (stage.processor == null) {
+      problems.add(
+          node.path() + ".parallelRecords",
+          "is only for your own processors, because built-in stages need their records in order",
+          "remove it, and raise replicas or concurrency");
+    } else if (stage.concurrency > 1) {
+      problems.warn(node.path() + ".concurrency", "has no effect, because parallelRecords is set");
     }
   }
 

@@ -43,13 +43,14 @@ record UnusedKafkaFields(ProblemCollector problems) {
       case PLAIN, SCRAM_SHA_256, SCRAM_SHA_512 -> List.of("username", "passwordSecret");
       case OAUTHBEARER ->
           authentication.tokenFile != null
-              ? List.of("tokenFile")
+              ? List.of("tokenFile", "extensions")
               : List.of(
                   "tokenEndpointUrl",
                   "tokenEndpointTrustedCertificates",
                   "clientId",
                   "clientSecret",
-                  "scope");
+                  "scope",
+                  "extensions");
     };
   }
 }

@@ -164,6 +164,9 @@ public record StatusBuilder(TelemetryStore telemetryStore) {
     if (latest.cluster().isReachable()) {
       status.partitions = latest.partitions().size();
     }
+    if (!latest.unavailableFeatures().isEmpty()) {
+      status.unavailableFeatures = latest.unavailableFeatures();
+    }
     var lag = latest.lag();
     if (lag.isComplete()) {
       status.lag = lag.total().value();

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param topicProblems problems of input and output topics, by topic
  * @param missingPermissions Kafka permissions that the operator needs to poll the stage
  * @param fencing result of the last check for dead workers before this poll
+ * @param unavailableFeatures what the operator cannot do, because Kafka lacks or forbids a call
  */
 public record StageObservation(
     Instant at,
@@ -35,7 +36,8 @@ public record StageObservation(
     StageTransactions transactions,
     FencingStatus fencing,
     StageRetention retention,
-    StageChangelogs changelogs) {
+    StageChangelogs changelogs,
+    List<String> unavailableFeatures) {
 
   /** An observation that does not know how long Kafka keeps offsets and records. */
   public StageObservation(
@@ -61,7 +63,8 @@ public record StageObservation(
         transactions,
         fencing,
         StageRetention.UNKNOWN,
-        StageChangelogs.NOTHING_FOUND);
+        StageChangelogs.NOTHING_FOUND,
+        List.of());
   }
 
   StageObservation with(List<WorkerObservation> newWorkers, FencingStatus newFencing) {
@@ -77,7 +80,8 @@ public record StageObservation(
         transactions,
         newFencing,
         retention,
-        changelogs);
+        changelogs,
+        unavailableFeatures);
   }
 
   /** The last reports of all workers that have ever answered. */

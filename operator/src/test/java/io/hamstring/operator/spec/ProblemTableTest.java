@@ -28,6 +28,8 @@ class ProblemTableTest {
           /stages/4/processor               | {container: {image: a, env: [{name: HAMSTRING_SIDECAR_PORT, value: "1"}]}} | spec.stages[4].processor.container.env: contains 'HAMSTRING_SIDECAR_PORT', which the operator sets; remove it and set config.sidecar.port
           /stages/4/processor               | {container: {image: a, env: [{name: A, value: "1"}, {name: A, value: "2"}]}} | spec.stages[4].processor.container.env: contains 'A' twice; remove one
           /kafka/authentication             | {type: plain}    | spec: violates a rule of the CRD that this operator was released with; apply that CRD, then apply the pipeline again
+          /stages/4/parallelRecords         | 8                | spec.stages[4].parallelRecords: is only for your own processors, because built-in stages need their records in order; remove it, and raise replicas or concurrency
+          /kafka/authentication             | {type: oauthbearer, tokenFile: /a, extensions: {extension_logicalCluster: a}} | spec.kafka.authentication.extensions.extension_logicalCluster: is not a valid name of a SASL extension; use only letters, without the prefix extension_, and not the name auth
           # the graph
           /stages/5/inputs/stages           | [detekt]         | spec.stages[5].inputs.stages[0]: is 'detekt', but there is no stage with this name; use one of in, collect, filter, inspect, detect, alert
           /stages/5/inputs/stages           | [filter]         | spec.stages[5].inputs.stages[0]: is 'filter' with type prefilter, whose records a stage of type alerter cannot read; use a stage of type detector or alerter or custom

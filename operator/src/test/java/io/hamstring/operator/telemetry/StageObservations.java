@@ -152,7 +152,8 @@ public final class StageObservations {
         transactions,
         fencing,
         retention,
-        changelogs);
+        changelogs,
+        List.of());
   }
 
   /** Builds a worker's report for tests. */

@@ -29,6 +29,7 @@ import org.apache.kafka.common.errors.TransactionAbortableException;
 import org.apache.kafka.common.errors.TransactionAbortedException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.errors.WakeupException;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -136,6 +137,11 @@ final class KafkaErrorClassifier {
   static boolean isMissingPartition(Throwable failure) {
     return failure instanceof TimeoutException
         && MISSING_PARTITION.matcher(String.valueOf(failure.getMessage())).lookingAt();
+  }
+
+  /** Whether the brokers lack a request, or the version of it that a call needs. */
+  static boolean isUnsupported(Throwable failure) {
+    return causeChain(failure).stream().anyMatch(UnsupportedVersionException.class::isInstance);
   }
 
   /** Whether the group or the member to be removed does not exist. */

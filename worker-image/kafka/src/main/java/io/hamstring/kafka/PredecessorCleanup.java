@@ -39,7 +39,7 @@ record PredecessorCleanup(Admin admin, Duration timeout) {
     calls.forEach(this::await);
   }
 
-  /** Ignores members that do not exist. */
+  /** Ignores members that do not exist. If the brokers cannot remove members, they time out. */
   void removeMembers(String group, List<Incarnation> members) {
     var toRemove = new ArrayList<MemberToRemove>();
     members.forEach(member -> toRemove.add(new MemberToRemove(member.instanceId())));
@@ -103,7 +103,8 @@ record PredecessorCleanup(Admin admin, Duration timeout) {
     try {
       await(call);
     } catch (KafkaException failed) {
-      if (!KafkaErrorClassifier.isUnknownMemberOrGroup(failed.getCause())) {
+      if (!KafkaErrorClassifier.isUnknownMemberOrGroup(failed.getCause())
+          && !KafkaErrorClassifier.isUnsupported(failed)) {
         throw failed;
       }
     }

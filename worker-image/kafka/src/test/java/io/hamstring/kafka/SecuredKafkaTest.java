@@ -179,10 +179,13 @@ class SecuredKafkaTest {
       Files.writeString(folder.resolve("client-secret"), "dns-secret\n");
       Files.writeString(folder.resolve("token"), issuer.token());
 
+      var extensions = Map.of("logicalCluster", "lkc-1");
       var withEndpoint =
           ClientCredentials.tokens(
-              "dns", "client-secret", new TokenSource(issuer.url(), "kafka", List.of()));
-      var withFile = ClientCredentials.tokenFile(folder.resolve("token").toString());
+              "dns",
+              "client-secret",
+              new TokenSource(issuer.url(), "kafka", List.of(), extensions));
+      var withFile = ClientCredentials.tokenFile(folder.resolve("token").toString(), extensions);
 
       for (var credentials : List.of(withEndpoint, withFile)) {
         assertCanConnect(

@@ -17,6 +17,7 @@ import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /** Explains errors of Kafka's Admin client. Only this class knows their exception types. */
 public final class AdminErrorClassifier {
@@ -77,6 +78,21 @@ public final class AdminErrorClassifier {
             || cause instanceof InvalidReplicationFactorException
             || cause instanceof InvalidPartitionsException
             || cause instanceof InvalidTopicException);
+  }
+
+  /** Whether the brokers lack this request, or the version of it that the call needs. */
+  static boolean isUnsupported(Throwable failure) {
+    return causeOf(failure) instanceof UnsupportedVersionException;
+  }
+
+  /** Why a call will keep failing; empty if its failure can be temporary. */
+  static Optional<String> refusalOf(Throwable failure, String request, String permission) {
+    if (isUnsupported(failure)) {
+      return Optional.of("the brokers do not support " + request);
+    }
+    return isNotAuthorized(failure) || causeOf(failure) instanceof PolicyViolationException
+        ? Optional.of("the operator lacks " + permission)
+        : Optional.empty();
   }
 
   static boolean isRefusedReplicationFactor(Throwable failure) {

@@ -1,5 +1,7 @@
 package io.hamstring.operator.telemetry.runtime;
 
+import static io.hamstring.operator.telemetry.runtime.LongTransactionLister.LONG_OPEN;
+
 import io.hamstring.contract.names.Incarnation;
 import io.hamstring.operator.telemetry.Partition;
 import io.hamstring.operator.telemetry.PipelineKey;
@@ -7,24 +9,21 @@ import io.hamstring.operator.telemetry.StageKey;
 import io.hamstring.operator.telemetry.StageTransactions;
 import io.hamstring.operator.telemetry.StageTransactions.BlockedPartition;
 import io.hamstring.operator.telemetry.StageTransactions.OpenTransaction;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeProducersResult.PartitionProducerState;
 import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
-import org.apache.kafka.clients.admin.ListTransactionsOptions;
 import org.apache.kafka.clients.admin.ProducerState;
 import org.apache.kafka.clients.admin.TransactionDescription;
 import org.apache.kafka.clients.admin.TransactionListing;
-import org.apache.kafka.clients.admin.TransactionState;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -33,15 +32,13 @@ import org.apache.kafka.common.TopicPartition;
  */
 final class BlockingTransactionFinder {
 
-  /** A healthy producer commits faster than this unless its broker is down. */
-  private static final Duration LONG_OPEN = Duration.ofSeconds(5);
-
   private static final int MAX_PARTITIONS = 100;
 
   private Map<TopicPartition, StalledOffset> stalled = Map.of();
   private List<BlockedPartition> blocked = List.of();
   // Transactions that have been open for long, by producer.
   private Map<Long, TransactionListing> longOpen = Map.of();
+  private Optional<String> refusal = Optional.empty();
 
   /** A last stable offset below the end of the log, and since when it has not moved. */
   private record StalledOffset(long offset, Instant since) {}
@@ -52,20 +49,16 @@ final class BlockingTransactionFinder {
       Map<TopicPartition, ListOffsetsResultInfo> logEnds,
       Instant now) {
     updateStalled(lastStableOffsets, logEnds, now);
-    var options =
-        new ListTransactionsOptions()
-            .filterStates(
-                Set.of(
-                    TransactionState.ONGOING,
-                    TransactionState.PREPARE_COMMIT,
-                    TransactionState.PREPARE_ABORT,
-                    TransactionState.PREPARE_EPOCH_FENCE))
-            .filterOnDuration(LONG_OPEN.toMillis());
-    var asked = admin.listTransactions(options).all();
-    var listings = PartialResults.awaitAll(Map.of("", asked));
+    var listing = LongTransactionLister.list(admin, now);
+    refusal =
+        listing
+            .failure()
+            .flatMap(
+                failure ->
+                    AdminErrorClassifier.refusalOf(
+                        failure, "ListTransactions", "Describe on transactional ids"));
     longOpen =
-        listings.of("").stream()
-            .flatMap(Collection::stream)
+        listing.transactions().stream()
             .collect(
                 Collectors.toMap(TransactionListing::producerId, Function.identity(), (a, b) -> b));
     var partitions =
@@ -75,12 +68,16 @@ final class BlockingTransactionFinder {
             .toList();
     if (partitions.isEmpty()) {
       blocked = List.of();
-    } else if (listings.failureOf("").isPresent()) {
-      var reason = listings.failureMessage("");
+    } else if (listing.failure().isPresent()) {
+      var reason = AdminErrorClassifier.messageOf(listing.failure().get());
       blocked = partitions.stream().map(one -> blocked(one, List.of(), reason)).toList();
     } else {
       blocked = findBlocked(admin, partitions);
     }
+  }
+
+  Optional<String> unavailableFeature() {
+    return refusal.map("blocking transactions are not named: "::concat);
   }
 
   private void updateStalled(

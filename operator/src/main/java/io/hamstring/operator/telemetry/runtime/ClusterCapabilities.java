@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.FinalizedVersionRange;
@@ -40,6 +41,7 @@ final class ClusterCapabilities {
 
   private final Map<String, Long> values = new HashMap<>();
   private Instant askedAt = Instant.EPOCH;
+  private Optional<String> refusal = Optional.empty();
 
   void refresh(Admin admin, Instant now) {
     if (!now.isBefore(askedAt.plus(REFRESH_INTERVAL))) {
@@ -50,11 +52,25 @@ final class ClusterCapabilities {
           .flatMap(Collection::stream)
           .findFirst()
           .map(broker -> new ConfigResource(ConfigResource.Type.BROKER, broker.idString()))
-          .flatMap(
-              broker ->
-                  PartialResults.await(admin.describeConfigs(List.of(broker)).values().get(broker)))
-          .ifPresent(this::readLimits);
+          .ifPresent(broker -> askForLimits(admin, broker));
     }
+  }
+
+  private void askForLimits(Admin admin, ConfigResource broker) {
+    var answer = PartialResults.awaitAll(admin.describeConfigs(List.of(broker)).values());
+    answer.of(broker).ifPresent(this::readLimits);
+    refusal =
+        answer
+            .failureOf(broker)
+            .flatMap(
+                failure ->
+                    AdminErrorClassifier.refusalOf(
+                        failure, "DescribeConfigs", "DescribeConfigs on the cluster"));
+  }
+
+  Optional<String> unavailableFeature() {
+    return refusal.map(
+        "spec.timeouts.transaction and the expiry of offsets are not checked: "::concat);
   }
 
   private void readLimits(Config broker) {

@@ -22,6 +22,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -186,7 +187,13 @@ final class ClusterPoll {
         transactions.transactionsOf(stage.key(), stage.inputs()),
         FencingStatus.NOTHING_FOUND,
         retentions.of(pipeline, stage, offsets.keySet(), capabilities.offsetsRetention()),
-        changelogs.problemsOf(stage.key(), topicFailures, retentions));
+        changelogs.problemsOf(stage.key(), topicFailures, retentions),
+        Stream.of(
+                transactions.unavailableFeature(),
+                capabilities.unavailableFeature(),
+                retentions.unavailableFeature(stage))
+            .flatMap(Optional::stream)
+            .toList());
   }
 
   /**

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -32,6 +33,7 @@ final class RetentionPoller {
   private final Map<String, Instant> askedAt = new HashMap<>();
   private final Map<String, TopicRetention> retentions = new HashMap<>();
   private final Map<String, String> cleanupPolicies = new HashMap<>();
+  private final Map<String, String> refusals = new HashMap<>();
   private final Map<TopicPartition, Long> firstYoungOffsets = new HashMap<>();
 
   /**
@@ -52,7 +54,16 @@ final class RetentionPoller {
             .limit(MAX_TOPICS_PER_POLL)
             .collect(Collectors.toSet());
     due.forEach(topic -> askedAt.put(topic, now));
-    TopicConfigs.describe(admin, due).succeeded().forEach(this::update);
+    var configs = TopicConfigs.describe(admin, due);
+    configs.succeeded().forEach(this::update);
+    refusals.keySet().removeIf(topic -> due.contains(topic) || !topics.contains(topic));
+    configs
+        .failed()
+        .forEach(
+            (topic, failure) ->
+                AdminErrorClassifier.refusalOf(
+                        failure, "DescribeConfigs", "DescribeConfigs on topic " + topic)
+                    .ifPresent(reason -> refusals.put(topic, reason)));
 
     var searches = new HashMap<TopicPartition, OffsetSpec>();
     for (var partition : lagging.keySet()) {
@@ -85,6 +96,15 @@ final class RetentionPoller {
               Duration.ofMillis(millis),
               TopicConfigs.text(config, "message.timestamp.type").equals("LogAppendTime")));
     }
+  }
+
+  Optional<String> unavailableFeature(StagePollConfig stage) {
+    return stage.topics().stream()
+        .sorted()
+        .map(refusals::get)
+        .filter(Objects::nonNull)
+        .findFirst()
+        .map("the retention of records is not checked: "::concat);
   }
 
   /** Whether the topic is known to have another cleanup policy than {@code compact}. */

@@ -10,6 +10,7 @@ import io.hamstring.contract.settings.KafkaSecurity.Transport;
 import io.hamstring.operator.telemetry.ClusterConnectivity;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaException;
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,7 @@ class AdminErrorClassifierTest {
   /** Pipelines must not make the operator call any address. */
   @Test
   void tokenEndpointThatIsNotAllowedIsExplained() {
-    var tokens = new TokenSource("https://login.example.com/token", null, List.of());
+    var tokens = new TokenSource("https://login.example.com/token", null, List.of(), Map.of());
     var security =
         new KafkaSecurity(
             Transport.PLAINTEXT, List.of(), ClientCredentials.tokens("dns", "secret", tokens));

@@ -1,6 +1,7 @@
 package io.hamstring.contract.settings;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -122,8 +123,8 @@ public record KafkaSecurity(
           Mechanism.OAUTHBEARER, clientId, clientSecretFile, null, null, tokens);
     }
 
-    public static ClientCredentials tokenFile(String path) {
-      return tokens(null, null, new TokenSource("file://" + path, null, List.of()));
+    public static ClientCredentials tokenFile(String path, Map<String, String> extensions) {
+      return tokens(null, null, new TokenSource("file://" + path, null, List.of(), extensions));
     }
   }
 
@@ -134,11 +135,17 @@ public record KafkaSecurity(
    * @param scope scope of the tokens, or null
    * @param trustedCertificateFiles PEM files with the certificate authorities of the endpoint;
    *     empty for those that Java trusts
+   * @param extensions SASL extensions that the client sends with each token
    */
-  public record TokenSource(String url, String scope, List<String> trustedCertificateFiles) {
+  public record TokenSource(
+      String url,
+      String scope,
+      List<String> trustedCertificateFiles,
+      Map<String, String> extensions) {
 
     public TokenSource {
       trustedCertificateFiles = List.copyOf(trustedCertificateFiles);
+      extensions = Collections.unmodifiableMap(new TreeMap<>(extensions));
     }
   }
 
@@ -213,6 +220,10 @@ public record KafkaSecurity(
           "ssl.truststore.certificates",
           joined(credentials.tokens.trustedCertificateFiles, contents));
     }
+    if (isToken) {
+      credentials.tokens.extensions.forEach(
+          (name, value) -> options.put("extension_" + name, value));
+    }
     return loginModule()
         + " required"
         + options.entrySet().stream()
@@ -253,13 +264,14 @@ public record KafkaSecurity(
         put(document, "token_url", tokens.url());
         put(document, "token_scope", tokens.scope());
         put(document, "token_trusted_certificate_files", tokens.trustedCertificateFiles());
+        put(document, "token_extensions", tokens.extensions());
       }
     }
     return document;
   }
 
   private static void put(Map<String, Object> document, String key, Object value) {
-    if (value != null && !List.of().equals(value)) {
+    if (value != null && !List.of().equals(value) && !Map.of().equals(value)) {
       document.put(key, value);
     }
   }
@@ -293,7 +305,8 @@ public record KafkaSecurity(
           new TokenSource(
               url,
               security.text("token_scope", null),
-              security.texts("token_trusted_certificate_files")));
+              security.texts("token_trusted_certificate_files"),
+              security.section("token_extensions").asTexts()));
     }
     return mechanism.isSasl()
         ? ClientCredentials.password(

@@ -53,11 +53,15 @@ final class RandomSettings {
 
   private ClientCredentials tokens() {
     return random.nextBoolean()
-        ? ClientCredentials.tokenFile("/" + name())
+        ? ClientCredentials.tokenFile("/" + name(), Map.of())
         : ClientCredentials.tokens(
             name(),
             name(),
-            new TokenSource("https://" + name(), maybe(this::name), List.of(name())));
+            new TokenSource(
+                "https://" + name(),
+                maybe(this::name),
+                List.of(name()),
+                Map.of("logicalCluster", name())));
   }
 
   private KafkaSecurity security() {
