@@ -202,7 +202,9 @@ public final class LogFile {
   private byte[] next() {
     var line = nextLine();
     isZeekLog |= number == 1 && new String(line, StandardCharsets.US_ASCII).startsWith(ZEEK_LOG);
-    while (isZeekLog && line.length > 0 && ZeekColumns.isHeader(line)) {
+    while (isZeekLog
+        && line.length > 0
+        && ZeekColumns.isHeader(new String(line, StandardCharsets.UTF_8))) {
       columns = ZeekColumns.ofHeader(line).orElse(columns);
       line = nextLine();
     }

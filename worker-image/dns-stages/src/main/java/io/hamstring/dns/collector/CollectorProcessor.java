@@ -9,6 +9,7 @@ import io.hamstring.dns.format.IpAddress;
 import io.hamstring.dns.format.IpAddress.SubnetPrefixLengths;
 import io.hamstring.dns.format.LogLine;
 import io.hamstring.dns.format.LogLineBatch;
+import io.hamstring.dns.format.LogLineReader;
 import io.hamstring.dns.format.OutputLimits;
 import io.hamstring.dns.rules.LogLineRules;
 import io.hamstring.stage.Batch;
@@ -37,6 +38,7 @@ import java.util.stream.Stream;
  * @param lookBack maximum number of lines that the state repeats; the oldest are dropped first
  */
 public record CollectorProcessor(
+    LogLineReader reader,
     LogLineRules rules,
     Optional<Integer> batchSize,
     Optional<Duration> batchTimeout,
@@ -50,8 +52,10 @@ public record CollectorProcessor(
   /** The default size and timeout of a batch are HAMSTRING's. */
   public static CollectorProcessor of(ConfigSection config, List<String> topics) {
     int batchSize = config.integer("batchSize", 2_000, 1, 1_000_000);
+    var rules = LogLineRules.of(config, "requiredLogInformation");
     return new CollectorProcessor(
-        LogLineRules.of(config, "requiredLogInformation"),
+        LogLineReader.of(config, rules::isTimestamp),
+        rules,
         Optional.of(batchSize),
         Optional.of(config.duration("batchTimeout", Duration.ofSeconds(30))),
         SubnetPrefixLengths.of(config),
@@ -118,12 +122,9 @@ public record CollectorProcessor(
    * the result. It never throws, whatever the record contains.
    */
   private CollectedLine validate(InputRecord record, Result.Builder result) {
-    if (record.value() == null) {
-      return drop(record, RecordOutcome.INVALID, "value: missing", result);
-    }
-    var parsed = LogLine.parse(record.value()).orElse(null);
-    if (parsed == null) {
-      return drop(record, RecordOutcome.INVALID, "value: unknown log format", result);
+    var parsed = reader.read(record);
+    if (parsed.invalidBecause() != null) {
+      return drop(record, RecordOutcome.INVALID, parsed.invalidBecause(), result);
     }
     if (parsed.fields() == null) {
       return drop(record, RecordOutcome.FILTERED, parsed.ignoredBecause(), result);

@@ -1,6 +1,9 @@
 package io.hamstring.dns.format;
 
+import static io.hamstring.dns.format.JsonPaths.text;
+
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
 
@@ -51,9 +54,9 @@ public final class DnsFields {
   public static OptionalInt answerBytes(JsonNode line) {
     var answers = line.path(ANSWERS);
     if (answers.isArray() && !answers.isEmpty()) {
-      return OptionalInt.of(answers.valueStream().mapToInt(DnsFields::dataLength).sum());
+      return OptionalInt.of(answers(line).stream().mapToInt(String::length).sum());
     }
-    int size = line.path(SIZE).asInt(-1);
+    int size = JsonPaths.number(line.path(SIZE)).orElse(-1);
     if (size >= 0) {
       int question = HEADER_AND_QUESTION_BYTES + text(line.path(NAME)).length();
       return OptionalInt.of(Math.max(0, size - question));
@@ -61,12 +64,13 @@ public final class DnsFields {
     return answers.isArray() ? OptionalInt.of(0) : OptionalInt.empty();
   }
 
-  private static int dataLength(JsonNode answer) {
-    var text = text(answer);
-    return (text.startsWith("TXT ") ? ZEEK_TXT_PREFIX.matcher(text).replaceAll("") : text).length();
+  /** The data of the answers; empty if the log has none. */
+  public static List<String> answers(JsonNode line) {
+    return line.path(ANSWERS).valueStream().map(DnsFields::data).toList();
   }
 
-  private static String text(JsonNode value) {
-    return value.isTextual() || value.isIntegralNumber() ? value.asText() : "";
+  private static String data(JsonNode answer) {
+    var text = text(answer);
+    return text.startsWith("TXT ") ? ZEEK_TXT_PREFIX.matcher(text).replaceAll("") : text;
   }
 }

@@ -4,12 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.base.Splitter;
 import io.hamstring.support.Json;
 import java.io.ByteArrayOutputStream;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * The columns of a log that Zeek writes by default: tab-separated text with a header. A line
@@ -17,22 +19,27 @@ import java.util.Set;
  *
  * @param names of the columns, in their order; a line may have more columns
  */
-public record ZeekColumns(List<String> names) {
+public record ZeekColumns(List<String> names, char separator) {
+
+  private static final String DNS_NAMES =
+      "ts uid id.orig_h id.orig_p id.resp_h id.resp_p proto trans_id rtt query qclass qclass_name"
+          + " qtype qtype_name rcode rcode_name AA TC RD RA Z answers TTLs rejected";
 
   /** The columns of {@code dns.log}, unless a site changes them. */
-  public static final ZeekColumns DNS =
-      new ZeekColumns(
-          names(
-              "ts uid id.orig_h id.orig_p id.resp_h id.resp_p proto trans_id rtt query qclass"
-                  + " qclass_name qtype qtype_name rcode rcode_name AA TC RD RA Z answers TTLs"
-                  + " rejected"));
+  public static final ZeekColumns DNS = new ZeekColumns(names(DNS_NAMES), '\t');
 
-  private static final String FIELDS = "#fields\t";
-  private static final Set<String> HEADERS =
-      Set.copyOf(
-          names(
-              "#separator #set_separator #empty_field #unset_field #path #open #fields #types"
-                  + " #close"));
+  private static final ZeekColumns DNS_OF_BRO_2_4 =
+      new ZeekColumns(names(DNS_NAMES.replace(" rtt", "")), '\t');
+
+  private static final String FIELDS = "#fields";
+  private static final Pattern HEADER =
+      Pattern.compile(
+          "#(?:separator|set_separator|empty_field|unset_field|path|open|fields|types|close)\\b");
+  private static final Set<String> PROTOCOLS = Set.of("udp", "tcp");
+
+  /** How rsyslog writes a tab. */
+  private static final String SYSLOG_TAB = "#011";
+
   private static final String UNSET = "-";
   private static final String EMPTY = "(empty)";
 
@@ -45,39 +52,64 @@ public record ZeekColumns(List<String> names) {
     return List.of(text.split(" "));
   }
 
-  /** The columns that a header line names; empty if the line is another one. */
+  /**
+   * The columns that a header line names; empty if the line is another one. The header may also
+   * consist of the names alone, as {@code zeek-cut -m} writes it.
+   */
   public static Optional<ZeekColumns> ofHeader(byte[] line) {
     var text = new String(line, UTF_8);
-    return text.startsWith(FIELDS)
-        ? Optional.of(new ZeekColumns(List.of(text.substring(FIELDS.length()).split("\t"))))
-        : Optional.empty();
+    if (text.startsWith(FIELDS) && text.length() > FIELDS.length()) {
+      return Optional.of(of(text.substring(FIELDS.length() + 1), text.charAt(FIELDS.length())));
+    }
+    return Optional.of(of(text, '\t'))
+        .filter(columns -> columns.names.containsAll(List.of(LogLine.ZEEK_SRC_IP, "query")));
+  }
+
+  private static ZeekColumns of(String header, char separator) {
+    var names = Splitter.on(separator).trimResults().splitToList(header.strip());
+    return new ZeekColumns(names, separator);
   }
 
   /** Whether a line belongs to the header or the footer of a log. */
-  public static boolean isHeader(byte[] line) {
-    return line.length > 0
-        && line[0] == '#'
-        && HEADERS.contains(new String(line, UTF_8).split("[ \t]", 2)[0]);
+  public static boolean isHeader(String line) {
+    return HEADER.matcher(line).lookingAt();
   }
 
-  /** Whether a line can only be text of Zeek, because it starts with a header or a time. */
-  static boolean mayBeText(byte[] line) {
-    return line.length > 0 && (line[0] == '#' || (line[0] >= '0' && line[0] <= '9'));
+  /**
+   * Converts a line of a {@code dns.log} whose header is unknown. The line may follow a prefix,
+   * such as that of syslog.
+   */
+  static Optional<ObjectNode> parseDefault(String text) {
+    var line = text.indexOf('\t') < 0 ? text.replace(SYSLOG_TAB, "\t") : text;
+    int tab = line.indexOf('\t');
+    if (tab < 0) {
+      return Optional.empty();
+    }
+    boolean hasPrefix = LogTime.of(line.substring(0, tab), 0).isEmpty();
+    var values = hasPrefix ? line.substring(line.lastIndexOf(' ', tab) + 1) : line;
+    return DNS.parse(values)
+        .or(() -> DNS_OF_BRO_2_4.parse(values).filter(ZeekColumns::hasProtocol));
+  }
+
+  private static boolean hasProtocol(ObjectNode line) {
+    return PROTOCOLS.contains(line.path("proto").asText());
   }
 
   /** Converts a line to JSON; empty if its values do not belong to these columns. */
   public Optional<ObjectNode> parse(byte[] line) {
-    boolean hasCarriageReturn = line.length > 0 && line[line.length - 1] == '\r';
-    int length = hasCarriageReturn ? line.length - 1 : line.length;
-    var values = new String(line, 0, length, UTF_8).split("\t", -1);
-    if (values.length < names.size()) {
+    return parse(new String(line, UTF_8));
+  }
+
+  private Optional<ObjectNode> parse(String line) {
+    var values = Splitter.on(separator).splitToList(line);
+    if (values.size() < names.size()) {
       return Optional.empty();
     }
     var object = Json.object();
     try {
       for (int i = 0; i < names.size(); i++) {
-        if (!values[i].equals(UNSET)) {
-          put(names.get(i), values[i], object);
+        if (!values.get(i).equals(UNSET) && !values.get(i).isEmpty()) {
+          put(names.get(i), values.get(i), object);
         }
       }
     } catch (NumberFormatException otherColumns) {
@@ -99,6 +131,10 @@ public record ZeekColumns(List<String> names) {
   }
 
   private static JsonNode node(String name, String text, ObjectNode factory) {
+    if (name.equals(LogLine.TS) && !isDecimal(text)) {
+      // zeek-cut can convert times. The collector reports one that it cannot read.
+      return factory.textNode(text);
+    }
     if (NUMBERS.contains(name)) {
       if (text.length() > 40) {
         throw new NumberFormatException();
@@ -112,6 +148,10 @@ public record ZeekColumns(List<String> names) {
       return factory.booleanNode(text.equals("T"));
     }
     return factory.textNode(unescaped(text));
+  }
+
+  private static boolean isDecimal(String text) {
+    return text.chars().allMatch(c -> c == '.' || (c >= '0' && c <= '9'));
   }
 
   /** Zeek writes bytes that are not printable, and separators inside values, as {@code \x2c}. */

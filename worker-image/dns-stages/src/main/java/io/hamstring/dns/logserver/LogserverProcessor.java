@@ -2,13 +2,16 @@ package io.hamstring.dns.logserver;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.hamstring.contract.settings.ConfigSection;
 import io.hamstring.dns.format.DeterministicId;
+import io.hamstring.dns.format.DnsFields;
 import io.hamstring.dns.format.IpAddress;
 import io.hamstring.dns.format.IpAddress.SubnetPrefixLengths;
 import io.hamstring.dns.format.LogLine;
+import io.hamstring.dns.format.LogLineReader;
 import io.hamstring.stage.Batch;
+import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.RecordHeader;
 import io.hamstring.stage.Result;
 import io.hamstring.stage.StageProcessor;
@@ -27,7 +30,10 @@ import java.util.Optional;
  * @param topics receive all lines
  */
 public record LogserverProcessor(
-    boolean keyedByMessageId, SubnetPrefixLengths subnetPrefixLengths, List<String> topics)
+    boolean keyedByMessageId,
+    SubnetPrefixLengths subnetPrefixLengths,
+    LogLineReader reader,
+    List<String> topics)
     implements StageProcessor<Void> {
 
   public static LogserverProcessor of(ConfigSection config, List<String> topics) {
@@ -36,6 +42,7 @@ public record LogserverProcessor(
             .choice("keyBy", List.of("subnet", "messageId"), each -> each, "subnet")
             .equals("messageId"),
         SubnetPrefixLengths.of(config),
+        LogLineReader.of(config),
         topics);
   }
 
@@ -49,7 +56,7 @@ public record LogserverProcessor(
     var result = new Result.Builder();
     for (var record : batch.records()) {
       var id = DeterministicId.of(record.id(), "message").getBytes(UTF_8);
-      var key = key(record.value(), id);
+      var key = key(record, id);
       var headers = List.of(new RecordHeader(LogLine.MESSAGE_ID_HEADER, id));
       for (var topic : topics) {
         result.output(topic, key, record.value(), headers, record);
@@ -58,48 +65,57 @@ public record LogserverProcessor(
     return result.build();
   }
 
-  private byte[] key(byte[] line, byte[] messageId) {
-    if (keyedByMessageId || line == null) {
+  private byte[] key(InputRecord record, byte[] messageId) {
+    if (keyedByMessageId || record.value() == null) {
       return messageId;
     }
-    return client(line)
+    return clientOfPlainJson(record.value())
+        .or(
+            () ->
+                Optional.ofNullable(reader.read(record).fields())
+                    .flatMap(LogserverProcessor::client))
+        .flatMap(IpAddress::parse)
         .map(subnetPrefixLengths::of)
         .map(subnet -> subnet.getBytes(UTF_8))
         .orElse(messageId);
   }
 
+  private static Optional<String> client(JsonNode line) {
+    return Json.text(line, LogLine.SRC_IP);
+  }
+
   /**
-   * Reads the client's address. In the JSON formats of Zeek and HAMSTRING's sensor, it does not
-   * parse the rest of the line.
+   * Reads the client of a record of Zeek or HAMSTRING's sensor without parsing all of it. Only the
+   * field with the queried name shows the format: Suricata's {@code src_ip} may be the resolver.
    */
-  private static Optional<IpAddress> client(byte[] line) {
+  private Optional<String> clientOfPlainJson(byte[] line) {
+    if (reader.hasMapping() || line.length == 0 || line[0] != '{') {
+      return Optional.empty();
+    }
+    String ofZeek = null;
+    String ofSensor = null;
     try (var parser = Json.factory().createParser(line)) {
-      if (parser.nextToken() != JsonToken.START_OBJECT) {
-        return clientOfOtherFormat(line);
-      }
+      parser.nextToken();
       for (var name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
-        var value = parser.nextToken();
-        if (name.equals("event_type")) {
-          // Suricata's src_ip is the address of the server if the event is a response.
-          return clientOfOtherFormat(line);
-        }
-        if (name.equals(LogLine.SRC_IP) || name.equals(LogLine.ZEEK_SRC_IP)) {
-          return value == JsonToken.VALUE_STRING
-              ? IpAddress.parse(parser.getText())
-              : Optional.empty();
+        switch (name) {
+          case LogLine.ZEEK_SRC_IP -> ofZeek = parser.nextTextValue();
+          case LogLine.SRC_IP -> ofSensor = parser.nextTextValue();
+          case "query" -> {
+            return Optional.ofNullable(ofZeek);
+          }
+          case DnsFields.NAME -> {
+            return Optional.ofNullable(ofSensor);
+          }
+          case "event_type" -> {
+            return Optional.empty();
+          }
+          default -> parser.nextToken();
         }
         parser.skipChildren();
       }
-    } catch (IOException noJson) {
-      // The line may have another format.
+      return Optional.empty();
+    } catch (IOException broken) {
+      return Optional.ofNullable(ofSensor);
     }
-    return clientOfOtherFormat(line);
-  }
-
-  private static Optional<IpAddress> clientOfOtherFormat(byte[] line) {
-    return LogLine.parse(line)
-        .map(LogLine::fields)
-        .flatMap(fields -> Json.text(fields, LogLine.SRC_IP))
-        .flatMap(IpAddress::parse);
   }
 }

@@ -71,6 +71,11 @@ public final class LogLineRules {
     return value == null ? OptionalLong.empty() : timestamp.micros(value);
   }
 
+  /** Whether a value has the format that the rule for {@code ts} demands. */
+  public boolean isTimestamp(JsonNode value) {
+    return timestamp.test(value);
+  }
+
   /** Whether each field with relevant values has one of them. */
   public boolean isRelevant(JsonNode line) {
     for (var rule : rules) {

@@ -1,0 +1,27 @@
+package io.hamstring.dns.format;
+
+import com.fasterxml.jackson.databind.JsonNode;
+
+/** One end of a packet or flow. Both values may be missing. */
+record Endpoint(JsonNode address, JsonNode port) {
+
+  private static final int DNS_PORT = 53;
+
+  /** Operating systems choose the ports of clients from here on. */
+  private static final int FIRST_EPHEMERAL_PORT = 32_768;
+
+  /**
+   * Whether this end is the resolver. Logs name the ends of a response in either order.
+   *
+   * @param otherwise the answer if the ports do not tell
+   */
+  boolean isServerOf(Endpoint other, boolean otherwise) {
+    int own = JsonPaths.number(port).orElse(0);
+    int others = JsonPaths.number(other.port).orElse(0);
+    if ((own == DNS_PORT) != (others == DNS_PORT)) {
+      return own == DNS_PORT;
+    }
+    boolean isEphemeral = own >= FIRST_EPHEMERAL_PORT;
+    return isEphemeral == (others >= FIRST_EPHEMERAL_PORT) ? otherwise : !isEphemeral;
+  }
+}

@@ -1,0 +1,55 @@
+package io.hamstring.dns.format;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.hamstring.support.Timestamps;
+import java.util.OptionalLong;
+
+/**
+ * What the wrappers around a record tell about its time. Times are microseconds since 1970.
+ *
+ * @param received the time of the Kafka record
+ * @param time the time of the innermost wrapper that has one
+ * @param depth the number of wrappers
+ */
+record Envelope(long received, OptionalLong time, int depth) {
+
+  /** Where log shippers and container runtimes put the time. */
+  private static final String[] TIME_FIELDS = {
+    "time", "@timestamp", "timestamp", "_time", "date", "__REALTIME_TIMESTAMP", "_write_ts"
+  };
+
+  /** The envelope of the records inside a JSON object. */
+  Envelope inside(JsonNode wrapper) {
+    return with(LogTime.of(JsonPaths.first(wrapper, TIME_FIELDS), received));
+  }
+
+  /** The envelope of the record that follows a text. */
+  Envelope after(String prefix) {
+    return with(LogTime.inPrefix(prefix, received));
+  }
+
+  private Envelope with(OptionalLong inner) {
+    return new Envelope(received, inner.isPresent() ? inner : time, depth + 1);
+  }
+
+  /**
+   * The time of a record in the sensor's format. A value that is no time stays unchanged, so that
+   * the collector's rules report it. A shipper that parses a record often moves its time away.
+   *
+   * @param own the value of the record's own field; may be missing
+   */
+  JsonNode timeOf(JsonNode record, JsonNode own) {
+    var micros = own.isMissingNode() ? inside(record).time : LogTime.of(own, received);
+    return micros.isPresent() ? text(micros.getAsLong()) : own;
+  }
+
+  /** The time of a record whose format has none. */
+  JsonNode timeOrReceived() {
+    return text(time.orElse(received));
+  }
+
+  private static JsonNode text(long micros) {
+    return TextNode.valueOf(Timestamps.text(micros));
+  }
+}

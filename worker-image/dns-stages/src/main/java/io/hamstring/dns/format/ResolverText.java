@@ -1,0 +1,73 @@
+package io.hamstring.dns.format;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Reads the text log of a resolver. Its lines have no time, except in what precedes them.
+ *
+ * @param response finds a response, with a named group for each field
+ * @param other finds the resolver's other lines, which are ignored
+ */
+record ResolverText(String resolver, Pattern response, Pattern other) {
+
+  /** Longer than any line of a resolver. It limits the work of the patterns. */
+  private static final int MAX_LENGTH = 4_096;
+
+  /** The plugin {@code log}. Versions before 1.2 wrote a time before the id. */
+  private static final ResolverText CORE_DNS =
+      new ResolverText(
+          "CoreDNS",
+          Pattern.compile(
+              "(?<!\\S)\\[?(?<client>[\\p{XDigit}:.]{2,45}(?:%[\\w.-]{1,20})?)]?:(?<port>\\d{1,5})"
+                  + " - (?:\\[[^]]{1,40}] )?\\d{1,5} +\"(?<type>\\w+) \\w+ (?<name>.{1,1020}?)"
+                  + " (?:udp|tcp) \\d+ (?:true|false) \\d+\" +(?<code>\\S+)"
+                  + "(?: \\S* (?<size>\\d+) )?"),
+          Pattern.compile("\\[(?:INFO|WARNING|ERROR)] plugin/"));
+
+  /** The option {@code log-replies}. */
+  private static final ResolverText UNBOUND =
+      new ResolverText(
+          "Unbound",
+          Pattern.compile(
+              "(?:info|reply): (?<client>[\\p{XDigit}:.]{2,45})(?:@(?<port>\\d{1,5}))?"
+                  + " (?<name>\\S+) (?<type>\\w+) \\w+ (?<code>\\w+) \\d+\\.\\d+ [01] (?<size>\\d+)"),
+          Pattern.compile("\\[\\d+:\\p{XDigit}+] (?:info|query|notice|warning|error|debug): "));
+
+  private static final List<ResolverText> ALL = List.of(CORE_DNS, UNBOUND);
+
+  /** Converts a line; empty if no known resolver wrote it. */
+  static Optional<LogLine> readAny(String line, Envelope envelope) {
+    return line.length() > MAX_LENGTH
+        ? Optional.empty()
+        : ALL.stream().flatMap(format -> format.read(line, envelope).stream()).findFirst();
+  }
+
+  private Optional<LogLine> read(String line, Envelope envelope) {
+    var parts = response.matcher(line);
+    if (!parts.find()) {
+      return other.matcher(line).find()
+          ? Optional.of(LogLine.ignored("line of " + resolver + " without a response"))
+          : Optional.empty();
+    }
+    // The client chooses the name, so a time in it must not count.
+    var beforeName = line.substring(0, parts.start("name"));
+    return Optional.of(
+        new LineBuilder(envelope.after(beforeName).timeOrReceived())
+            .client(group(parts, "client"), group(parts, "port"))
+            .question(group(parts, "name"), group(parts, "type"))
+            .responseCode(group(parts, "code"))
+            .responseSize(group(parts, "size"))
+            .build());
+  }
+
+  private static JsonNode group(Matcher parts, String name) {
+    var text = parts.group(name);
+    return text == null ? MissingNode.getInstance() : TextNode.valueOf(text);
+  }
+}
