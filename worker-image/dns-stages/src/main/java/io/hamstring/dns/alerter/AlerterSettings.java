@@ -1,18 +1,10 @@
 package io.hamstring.dns.alerter;
 
 import io.hamstring.contract.settings.ConfigSection;
-import io.hamstring.dns.detector.Finding;
-import io.hamstring.dns.detector.RegisteredDomain;
-import io.hamstring.dns.format.IpAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * The settings of an alerter. Those of the file have HAMSTRING's names.
@@ -91,97 +83,5 @@ public record AlerterSettings(
 
   public boolean deliversOutsideKafka() {
     return logToFile || webhook.isPresent();
-  }
-
-  /**
-   * Clients and domains that never cause an alert.
-   *
-   * @param domains registered domains or names below them, in lower case
-   */
-  record AllowList(List<Subnet> clients, Set<String> domains) {
-
-    static AllowList of(ConfigSection config) {
-      var subnets = new HashSet<Subnet>();
-      var texts = config.texts("allowedClients");
-      for (int i = 0; i < texts.size(); i++) {
-        var subnet = Subnet.parse(texts.get(i));
-        if (subnet.isEmpty()) {
-          config.problem(
-              "allowedClients[" + i + "]",
-              "must be an address or a subnet such as 10.0.0.0/8, was '" + texts.get(i) + "'");
-        }
-        subnet.ifPresent(subnets::add);
-      }
-      return new AllowList(
-          List.copyOf(subnets),
-          config.texts("allowedDomains").stream()
-              .map(domain -> domain.toLowerCase(Locale.ROOT))
-              .collect(Collectors.toSet()));
-    }
-
-    /** An address, or all addresses that begin with the same bits. */
-    record Subnet(String network, int prefix) {
-
-      static Optional<Subnet> parse(String text) {
-        int slash = text.indexOf('/');
-        var address = IpAddress.parse(slash < 0 ? text : text.substring(0, slash));
-        try {
-          return address.flatMap(
-              ip -> {
-                int bits = 8 * ip.octets().length;
-                int prefix = slash < 0 ? bits : Integer.parseInt(text.substring(slash + 1));
-                return prefix < 0 || prefix > bits
-                    ? Optional.empty()
-                    : Optional.of(new Subnet(ip.subnet(prefix, prefix), prefix));
-              });
-        } catch (NumberFormatException noPrefix) {
-          return Optional.empty();
-        }
-      }
-
-      boolean contains(IpAddress address) {
-        return address.subnet(prefix, prefix).equals(network);
-      }
-    }
-
-    /**
-     * The finding without the allowed domains; empty if most of its names are allowed, because the
-     * others alone are not suspicious.
-     */
-    Optional<Finding> withoutAllowed(Finding finding) {
-      if (clients.isEmpty() && domains.isEmpty()) {
-        return Optional.of(finding);
-      }
-      var client = IpAddress.parse(finding.client());
-      if (client.isPresent()
-          && clients.stream().anyMatch(subnet -> subnet.contains(client.get()))) {
-        return Optional.empty();
-      }
-      var kept = finding.names().stream().filter(name -> !isAllowed(name)).toList();
-      if (kept.size() == finding.names().size()) {
-        return Optional.of(finding);
-      }
-      var keptDomains =
-          kept.stream()
-              .flatMap(name -> RegisteredDomain.of(name).stream())
-              .map(RegisteredDomain::toString)
-              .collect(Collectors.toSet());
-      var remaining = finding.domains().stream().filter(keptDomains::contains).toList();
-      return 2 * kept.size() < finding.names().size() || kept.isEmpty()
-          ? Optional.empty()
-          : Optional.of(finding.with(remaining, kept));
-    }
-
-    private boolean isAllowed(String name) {
-      var rest = name.toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
-      while (!rest.isEmpty()) {
-        if (domains.contains(rest)) {
-          return true;
-        }
-        int dot = rest.indexOf('.');
-        rest = dot < 0 ? "" : rest.substring(dot + 1);
-      }
-      return false;
-    }
   }
 }
