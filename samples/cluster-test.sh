@@ -300,8 +300,9 @@ run_program() {
   shift 2
   if [ -n "$pipeline" ]; then
     volume='projected: {sources: ['
-    for map in $(kubectl -n "$namespace" get configmaps -l "app.kubernetes.io/instance=$pipeline" -o name); do
-      volume+="{configMap: {name: ${map#*/}, items: [{key: config.yaml, path: ${map#*/}.yaml}]}}, "
+    for map in $(kubectl -n "$namespace" get deployments -l "app.kubernetes.io/instance=$pipeline" \
+      -o 'jsonpath={.items[*].spec.template.spec.volumes[?(@.name=="config")].configMap.name}'); do
+      volume+="{configMap: {name: $map, items: [{key: config.yaml, path: $map.yaml}]}}, "
     done
     volume+=']}'
   fi

@@ -20,6 +20,7 @@ import io.hamstring.operator.resources.WorkerPodCache;
 import io.hamstring.operator.rollout.DrainPlanner;
 import io.hamstring.operator.rollout.PipelineApplier;
 import io.hamstring.operator.rollout.RolloutPlanner;
+import io.hamstring.operator.rollout.RolloutTracker;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.standby.runtime.StandbyController;
 import io.hamstring.operator.status.AppliedSpec;
@@ -158,7 +159,13 @@ final class PipelineController
   private PipelineSupervisor newSupervisor(PipelineKey key) {
     var drain = new DrainPlanner(ownedResources, pods, telemetry);
     return new PipelineSupervisor(
-        key, evaluator, drain, new TakeoverHistory(key, telemetry), this, clock);
+        key,
+        evaluator,
+        drain,
+        new RolloutTracker(pods, telemetry, clock),
+        new TakeoverHistory(key, telemetry),
+        this,
+        clock);
   }
 
   @Override

@@ -30,6 +30,8 @@ public record StageWorkerStatus(
     IN_PROGRESS,
     /** The operator has halted the rollout until the latest new worker processes records. */
     HALTED,
+    /** The new version does not work, or there is no room for it. */
+    FAILED,
     /** The stage was removed from the spec and runs until no record waits for it. */
     DRAINING
   }
@@ -64,6 +66,11 @@ public record StageWorkerStatus(
             "rollout halted: %s; the old workers continue; correct the spec".formatted(reason));
   }
 
+  /** The same with a rollout that has failed. */
+  public StageWorkerStatus withRolloutFailed(String reason) {
+    return with(Rollout.FAILED, reason);
+  }
+
   private StageWorkerStatus with(Rollout otherRollout, String otherDetail) {
     return new StageWorkerStatus(
         stage, wanted, ready, standby, otherRollout, progressedAt, otherDetail);
@@ -77,7 +84,7 @@ public record StageWorkerStatus(
   }
 
   public ObservedCondition symptom(Instant now) {
-    if (rollout != Rollout.HALTED && ready >= wanted) {
+    if (rollout != Rollout.HALTED && rollout != Rollout.FAILED && ready >= wanted) {
       return SymptomType.WORKERS_NOT_READY.healthy();
     }
     if (detail.isEmpty()
@@ -86,7 +93,11 @@ public record StageWorkerStatus(
       return SymptomType.WORKERS_NOT_READY.healthy().keepingEarlier();
     }
     return ObservedCondition.alert(
-            rollout == Rollout.HALTED ? "RolloutHalted" : "PodsNotReady",
+            switch (rollout) {
+              case HALTED -> "RolloutHalted";
+              case FAILED -> SummaryConditions.ROLLOUT_FAILED;
+              default -> "PodsNotReady";
+            },
             Math.max(1, wanted - ready),
             "stage "
                 + describe()

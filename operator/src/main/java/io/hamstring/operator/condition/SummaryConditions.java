@@ -30,13 +30,14 @@ record SummaryConditions(
   static final String SPEC_VALID = "SpecValid";
 
   static final String SPEC_INVALID = "SpecInvalid";
+  static final String ROLLOUT_FAILED = "RolloutFailed";
   private static final String APPLY_FAILED = "ApplyFailed";
   private static final String PAUSED = "Paused";
   private static final String DRAINING = "Draining";
 
   /** Reasons of {@link #PROGRESSING} that last until a person changes something. */
   private static final Set<String> PERMANENT =
-      Set.of(SPEC_INVALID, APPLY_FAILED, SymptomType.IDENTITY_CONFLICT.id());
+      Set.of(SPEC_INVALID, APPLY_FAILED, ROLLOUT_FAILED, SymptomType.IDENTITY_CONFLICT.id());
 
   /** Reasons of {@link #PROGRESSING} that users must see although all is well. */
   private static final Set<String> NOTABLE = Set.of(PAUSED, DRAINING);
@@ -101,6 +102,10 @@ record SummaryConditions(
     }
     if (!isRolledOut && look.isApplyPending()) {
       return applyPending(TRUE);
+    }
+    var failed = describe(workers -> workers.rollout() == Rollout.FAILED);
+    if (!failed.isEmpty()) {
+      return ObservedCondition.of(FALSE, ROLLOUT_FAILED, failed);
     }
     var draining = describe(workers -> workers.rollout() == Rollout.DRAINING);
     if (!draining.isEmpty()) {

@@ -166,7 +166,11 @@ public final class HamstringPipelineReconciler implements Reconciler<HamstringPi
       return new Attempt(resolution, blocker, null, ApplyResult.SUCCESS);
     }
     var result =
-        applier.apply(resource, supervisor.withDecisions(resource, pipeline), supervisor.drain());
+        applier.apply(
+            resource,
+            supervisor.withDecisions(resource, pipeline),
+            supervisor.drain(),
+            supervisor.rollouts());
     return new Attempt(resolution, ReconcileBlocker.NONE, pipeline, result);
   }
 

@@ -2,6 +2,7 @@ package io.hamstring.operator.controller;
 
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.operator.rollout.DrainPlanner;
+import io.hamstring.operator.rollout.RolloutTracker;
 import io.hamstring.operator.runtime.ErrorBoundary;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.status.AppliedSpec;
@@ -26,6 +27,7 @@ public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoC
   private final PipelineKey key;
   private final StateEvaluator evaluator;
   private final DrainPlanner drain;
+  private final RolloutTracker rollouts;
   private final TakeoverHistory takeovers;
   private final SharedServices services;
   private final Clock clock;
@@ -54,12 +56,14 @@ public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoC
       PipelineKey key,
       StateEvaluator evaluator,
       DrainPlanner drain,
+      RolloutTracker rollouts,
       TakeoverHistory takeovers,
       SharedServices services,
       Clock clock) {
     this.key = key;
     this.evaluator = evaluator;
     this.drain = drain;
+    this.rollouts = rollouts;
     this.takeovers = takeovers;
     this.services = services;
     this.clock = clock;
@@ -77,6 +81,10 @@ public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoC
 
   DrainPlanner drain() {
     return drain;
+  }
+
+  RolloutTracker rollouts() {
+    return rollouts;
   }
 
   TakeoverHistory takeovers() {
@@ -113,6 +121,7 @@ public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoC
     ErrorBoundary.run(key, takeovers::onPolled);
     reconcileIf(this::evaluate);
     reconcileIf(this::hasDrained);
+    reconcileIf(this::hasRolloutMoved);
   }
 
   /** A Deployment reports other numbers of workers. */
@@ -143,6 +152,13 @@ public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoC
     return known != null
         && known.outcome().isApplied()
         && drain.onPolled(known.outcome().runningPipeline());
+  }
+
+  private boolean hasRolloutMoved() {
+    var known = state;
+    return known != null
+        && known.outcome().isApplied()
+        && rollouts.onPolled(known.outcome().runningPipeline());
   }
 
   @Override

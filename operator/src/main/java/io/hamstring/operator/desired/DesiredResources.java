@@ -47,9 +47,6 @@ public final class DesiredResources {
   /** Annotation: changes with the configuration and so restarts the pods. */
   private static final String CONFIG_HASH = "hamstring.io/config-hash";
 
-  /** Annotation: changes with the referenced Secret keys and so restarts the pods. */
-  private static final String SECRETS_HASH = "hamstring.io/secrets-hash";
-
   /** For leaving the group and closing both Kafka clients, at most 5 s each. */
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
@@ -132,9 +129,15 @@ public final class DesiredResources {
 
   private ConfigMap configMap(PipelineStage stage, String config) {
     return new ConfigMapBuilder()
-        .withMetadata(metadata(stage.objectName(), stage.selector()))
+        .withMetadata(metadata(configName(stage, config), stage.selector()))
+        .withImmutable(true)
         .addToData(WorkerPodConstants.CONFIG_FILE, config)
         .build();
+  }
+
+  /** The name contains a hash of the content, so an old worker restarts with its own settings. */
+  private static String configName(PipelineStage stage, String config) {
+    return stage.objectName() + "." + ContentHash.of(config).substring(0, 10);
   }
 
   private Deployment deployment(PipelineStage stage, String config) {
@@ -151,8 +154,8 @@ public final class DesiredResources {
         .withNewStrategy()
         .withType("RollingUpdate")
         .withNewRollingUpdate()
-        .withMaxSurge(new IntOrString(0))
-        .withMaxUnavailable(new IntOrString(1))
+        .withMaxSurge(new IntOrString(1))
+        .withMaxUnavailable(new IntOrString(0))
         .endRollingUpdate()
         .endStrategy()
         .withTemplate(podTemplate(stage, config))
@@ -245,10 +248,11 @@ public final class DesiredResources {
     var annotations = new TreeMap<>(template.annotations());
     annotations.put(CONFIG_HASH, ContentHash.of(config));
     if (!stage.secretsHash().isEmpty()) {
-      annotations.put(SECRETS_HASH, stage.secretsHash());
+      annotations.put(ReservedPodNames.SECRETS_HASH, stage.secretsHash());
     }
     var roles = stage.keepsStandbys() ? roleToken.map(this::roleSecret).orElse(null) : null;
-    var defaults = new WorkerPodDefaults(stage, pipeline.access(), image, roles);
+    var defaults =
+        new WorkerPodDefaults(stage, pipeline.access(), image, configName(stage, config), roles);
     var pod = defaults.pod(serviceAccount(), gracePeriod(pipeline.timeouts()));
     return new PodTemplateSpecBuilder()
         .withNewMetadata()

@@ -22,6 +22,7 @@ import io.fabric8.kubernetes.api.model.VolumeProjectionBuilder;
 import io.hamstring.contract.names.WorkerPodConstants;
 import io.hamstring.operator.spec.KafkaAccess;
 import io.hamstring.operator.spec.PipelineStage;
+import io.hamstring.operator.spec.ReservedPodNames;
 import io.hamstring.operator.spec.SecretKeyReference;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,10 +35,15 @@ import java.util.TreeMap;
 /**
  * Builds the pod of a stage's workers, before the templates of the spec are applied.
  *
+ * @param configMap name of the ConfigMap with the configuration
  * @param roleSecret name of the Secret with the role token, or null if the workers get none
  */
 record WorkerPodDefaults(
-    PipelineStage stage, KafkaAccess access, WorkerImage image, String roleSecret) {
+    PipelineStage stage,
+    KafkaAccess access,
+    WorkerImage image,
+    String configMap,
+    String roleSecret) {
 
   /** The pod security standard "restricted" forbids user 0. No image defines this user. */
   private static final long USER = 10_001;
@@ -46,6 +52,7 @@ record WorkerPodDefaults(
   private static final int SECRET_FILE_MODE = 0440;
 
   private static final String TERMINATION_LOG = "/dev/termination-log";
+  private static final String ROLLOUT_VOLUME = "hamstring-rollout";
 
   /** The pod without its containers. */
   PodSpec pod(String serviceAccount, Duration gracePeriod) {
@@ -133,6 +140,11 @@ record WorkerPodDefaults(
     variables.add(fromPod(WorkerPodConstants.POD_NAME, "metadata.name"));
     variables.add(fromPod(WorkerPodConstants.POD_NAMESPACE, "metadata.namespace"));
     variables.add(fromPod(WorkerPodConstants.POD_IP, "status.podIP"));
+    variables.add(
+        fromPod(
+            WorkerPodConstants.TEMPLATE,
+            "metadata.annotations['" + ReservedPodNames.TEMPLATE_HASH + "']"));
+    variables.add(variable(WorkerPodConstants.ROLLOUT_DIR, WorkerPodConstants.ROLLOUT_PATH));
     if (!secretFiles().isEmpty()) {
       variables.add(variable(WorkerPodConstants.SECRETS_DIR, WorkerPodConstants.SECRETS_PATH));
     }
@@ -152,7 +164,18 @@ record WorkerPodDefaults(
   private List<Volume> volumes() {
     var volumes = new ArrayList<Volume>();
     volumes.add(
-        volume("config").withNewConfigMap().withName(stage.objectName()).endConfigMap().build());
+        volume(ReservedPodNames.CONFIG_VOLUME)
+            .withNewConfigMap()
+            .withName(configMap)
+            .endConfigMap()
+            .build());
+    volumes.add(
+        volume(ROLLOUT_VOLUME)
+            .withNewConfigMap()
+            .withName(stage.rolloutStateName())
+            .withOptional(true)
+            .endConfigMap()
+            .build());
     if (!secretFiles().isEmpty()) {
       volumes.add(
           volume("kafka-secrets")
@@ -183,7 +206,11 @@ record WorkerPodDefaults(
 
   private List<VolumeMount> mounts() {
     var mounts = new ArrayList<VolumeMount>();
-    mounts.add(mount("config", WorkerPodConstants.CONFIG_DIR).withReadOnly(true).build());
+    mounts.add(
+        mount(ReservedPodNames.CONFIG_VOLUME, WorkerPodConstants.CONFIG_DIR)
+            .withReadOnly(true)
+            .build());
+    mounts.add(mount(ROLLOUT_VOLUME, WorkerPodConstants.ROLLOUT_PATH).withReadOnly(true).build());
     if (!secretFiles().isEmpty()) {
       mounts.add(
           mount("kafka-secrets", WorkerPodConstants.SECRETS_PATH).withReadOnly(true).build());

@@ -4,11 +4,13 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.informers.cache.ItemStore;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.contract.names.WorkerPodConstants;
 import io.hamstring.operator.spec.ReservedPodNames;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
@@ -117,6 +119,14 @@ public final class OwnedResourceCache {
 
   public <R extends HasMetadata> Optional<R> find(Class<R> kind, String namespace, String name) {
     return informer(kind).get(new ResourceID(name, namespace)).map(kind::cast);
+  }
+
+  /** The text of the configuration that the worker of a pod reads. */
+  public Optional<String> configOf(String namespace, PodSpec pod) {
+    return ReservedPodNames.configOf(pod)
+        .flatMap(name -> find(ConfigMap.class, namespace, name))
+        .map(ConfigMap::getData)
+        .map(data -> data.get(WorkerPodConstants.CONFIG_FILE));
   }
 
   /** The Deployments of a pipeline, including those of removed stages. */

@@ -28,6 +28,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -146,11 +147,23 @@ public final class ResourceApplier {
   private void prune(
       HamstringPipeline owner, Set<String> wanted, Set<String> kept, ApplyRun applyRun) {
     var isApplied = applyRun.result().isSuccess();
-    for (var child : ownedResourceCache.ownedBy(owner)) {
-      var mayBeInUse = child instanceof ConfigMap || child instanceof ServiceAccount;
-      if (!wanted.contains(idOf(child))
-          && !kept.contains(child.getMetadata().getName())
-          && (isApplied || !mayBeInUse)) {
+    Predicate<HasMetadata> stays =
+        child -> wanted.contains(idOf(child)) || kept.contains(child.getMetadata().getName());
+    var leftOver = ownedResourceCache.ownedBy(owner).stream().filter(stays.negate()).toList();
+    var configMapsInUse =
+        isApplied && leftOver.stream().anyMatch(ConfigMap.class::isInstance)
+            ? new ConfigMapUsers(client)
+                .namesInUse(
+                    owner, ownedResourceCache.deploymentsOf(owner).stream().filter(stays).toList())
+            : Optional.<Set<String>>empty();
+    for (var child : leftOver) {
+      var mayBeInUse =
+          child instanceof ConfigMap
+              ? configMapsInUse
+                  .map(names -> names.contains(child.getMetadata().getName()))
+                  .orElse(true)
+              : child instanceof ServiceAccount && !isApplied;
+      if (!mayBeInUse) {
         applyRun.attempt(
             "delete",
             child,
@@ -282,6 +295,15 @@ public final class ResourceApplier {
       live.ifPresent(there -> LiveDeploymentFields.keepReplicas(there, deployment));
     }
     return kind.cast(copy);
+  }
+
+  /** The hash that the pods of a desired Deployment will have. */
+  public String templateHashOf(Deployment desired) {
+    var metadata = desired.getMetadata();
+    var live =
+        ownedResourceCache.find(Deployment.class, metadata.getNamespace(), metadata.getName());
+    return ReservedPodNames.templateOf(
+        withAppliedHash(desired, Deployment.class, live).getSpec().getTemplate().getMetadata());
   }
 
   private String hashOf(Object content) {

@@ -179,6 +179,13 @@ public final class WorkerPodCache implements PodLookup, StagePodSource {
         .orElse("");
   }
 
+  /** The Deployment of a stage with its pods; empty if there is none. */
+  public Optional<StageDeployment> stageDeploymentOf(Pipeline pipeline, PipelineStage stage) {
+    var pods = of(TelemetryConfig.keyOf(pipeline).stage(stage.name()));
+    return deploymentOf(pipeline, stage)
+        .map(deployment -> new StageDeployment(deployment, pods, ownedResourceCache));
+  }
+
   /** Whether the Deployment of a stage replaces no pods at present. */
   public boolean isPaused(Pipeline pipeline, PipelineStage stage) {
     return deploymentOf(pipeline, stage).map(live -> live.getSpec().getPaused()).orElse(false);
@@ -234,7 +241,8 @@ public final class WorkerPodCache implements PodLookup, StagePodSource {
       PipelineStage stage, Deployment deployment, String podTrouble) {
     var status = Optional.ofNullable(deployment.getStatus());
     int wanted = replicasOf(deployment);
-    int ready = status.map(s -> s.getReadyReplicas()).orElse(0);
+    // A rollout has one more pod.
+    int ready = Math.min(wanted, status.map(s -> s.getReadyReplicas()).orElse(0));
     int updated = status.map(s -> s.getUpdatedReplicas()).orElse(0);
     int all = status.map(s -> s.getReplicas()).orElse(0);
     long observed = status.map(s -> s.getObservedGeneration()).orElse(0L);

@@ -3,12 +3,10 @@ package io.hamstring.operator.rollout;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
-import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.contract.names.Incarnation;
-import io.hamstring.contract.names.WorkerPodConstants;
 import io.hamstring.contract.settings.InvalidSettingsException;
 import io.hamstring.contract.settings.WorkerConfigFormat;
 import io.hamstring.operator.observer.TelemetryConfig;
@@ -112,10 +110,8 @@ public final class DrainPlanner {
   private Optional<PipelineStage> removedStage(Deployment deployment) {
     var metadata = deployment.getMetadata();
     var settings =
-        ownedResourceCache
-            .find(ConfigMap.class, metadata.getNamespace(), metadata.getName())
-            .map(ConfigMap::getData)
-            .map(data -> data.get(WorkerPodConstants.CONFIG_FILE));
+        ownedResourceCache.configOf(
+            metadata.getNamespace(), deployment.getSpec().getTemplate().getSpec());
     if (settings.isEmpty()) {
       return Optional.empty();
     }

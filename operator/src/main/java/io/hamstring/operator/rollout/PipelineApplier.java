@@ -30,9 +30,12 @@ public final class PipelineApplier {
   }
 
   /** Applies all objects and deletes the others, except those of draining stages. */
-  public ApplyResult apply(HamstringPipeline owner, Pipeline pipeline, DrainPlanner drain) {
-    return resourceApplier.apply(
-        owner, desired(pipeline, drain), namesOf(pipeline, PipelineStage::isDraining));
+  public ApplyResult apply(
+      HamstringPipeline owner, Pipeline pipeline, DrainPlanner drain, RolloutTracker rollouts) {
+    var desired =
+        rollouts.complete(
+            owner, pipeline, desired(pipeline, drain), resourceApplier::templateHashOf);
+    return resourceApplier.apply(owner, desired, namesOf(pipeline, PipelineStage::isDraining));
   }
 
   /** Applies only the operator's own decisions: autoscaling, and halting or resuming a rollout. */

@@ -52,6 +52,23 @@ public final class RolloutPlanner {
     return halts;
   }
 
+  /** The workers of a stage, with the failure of its rollout if there is one. */
+  public StageWorkerStatus withFailure(
+      Pipeline pipeline, PipelineStage stage, StageWorkerStatus workers, Instant now) {
+    if (workers.isComplete()) {
+      return workers;
+    }
+    var reports =
+        telemetryStore
+            .of(TelemetryConfig.keyOf(pipeline).stage(stage.name()))
+            .map(window -> window.latest().reports().toList())
+            .orElse(List.of());
+    return pods.stageDeploymentOf(pipeline, stage)
+        .flatMap(live -> RolloutFailure.of(stage.name(), live, reports, now))
+        .map(workers::withRolloutFailed)
+        .orElse(workers);
+  }
+
   private String haltReason(Pipeline pipeline, PipelineStage stage, String before, Instant now) {
     var byTemplate = pods.podsByTemplateOf(pipeline, stage);
     var newest = byTemplate.get(true);

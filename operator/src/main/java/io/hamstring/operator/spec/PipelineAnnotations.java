@@ -24,13 +24,19 @@ public record PipelineAnnotations(Map<String, String> annotations) {
    */
   public static final String DROP_RECORDS = "hamstring.io/drop-records";
 
+  /**
+   * {@code <stage>[,…]}, or {@code *} for all: a rollout stops an old worker before it starts a new
+   * one, because there is no room for both.
+   */
+  public static final String STOP_FIRST = "hamstring.io/stop-first";
+
   /** Annotation of a pod template: the token of the last restart. */
   public static final String RESTARTED = "hamstring.io/restarted-for";
 
   /** Reads the annotations, which may be null. */
   public static PipelineAnnotations of(Map<String, String> annotations) {
     var asked = new TreeMap<String, String>();
-    for (var key : List.of(PAUSE, RESTART, DROP_RECORDS)) {
+    for (var key : List.of(PAUSE, RESTART, DROP_RECORDS, STOP_FIRST)) {
       if (annotations != null && annotations.get(key) != null) {
         asked.put(key, annotations.get(key).strip());
       }
@@ -45,6 +51,12 @@ public record PipelineAnnotations(Map<String, String> annotations) {
   /** The stages whose records in former input topics are given up. */
   public List<String> droppedStages() {
     return List.of(annotations.getOrDefault(DROP_RECORDS, "").split("\\s*,\\s*"));
+  }
+
+  /** Whether a rollout of this stage stops an old worker first. */
+  public boolean stopsFirst(String stage) {
+    var stages = List.of(annotations.getOrDefault(STOP_FIRST, "").split("\\s*,\\s*"));
+    return stages.contains(stage) || stages.contains("*");
   }
 
   /** Applies requested restarts to the pipeline. Invalid values become warnings. */

@@ -114,7 +114,14 @@ public record PipelineStage(
     return settings.stage().name();
   }
 
-  /** The name of its Deployment, ConfigMap and PodDisruptionBudget. */
+  /** The name of the ConfigMap with its {@code RolloutState}. No other name has a dot. */
+  public String rolloutStateName() {
+    return objectName() + ".rollout";
+  }
+
+  /**
+   * The name of its Deployment and PodDisruptionBudget, and the start of those of its ConfigMaps.
+   */
   public String objectName() {
     return KubernetesNames.of(settings.pipeline(), name());
   }

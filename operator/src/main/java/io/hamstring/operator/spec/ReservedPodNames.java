@@ -1,8 +1,11 @@
 package io.hamstring.operator.spec;
 
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.hamstring.contract.names.WorkerPodConstants;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Names of labels, volumes, paths and variables in a worker's pod that the operator sets and users
@@ -12,6 +15,9 @@ public final class ReservedPodNames {
 
   /** Annotation of pods and templates: hash of the template, which tells new pods from old ones. */
   public static final String TEMPLATE_HASH = "hamstring.io/template";
+
+  /** Annotation: changes with the referenced Secret keys and so restarts the pods. */
+  public static final String SECRETS_HASH = "hamstring.io/secrets-hash";
 
   public static final String NAME = "app.kubernetes.io/name";
 
@@ -31,12 +37,20 @@ public final class ReservedPodNames {
 
   static final Set<String> LABELS = Set.of(NAME, INSTANCE, COMPONENT, MANAGED_BY);
   static final Set<String> VOLUMES =
-      Set.of("config", "kafka-secrets", "role-token", "state", "tmp", "sidecar-tmp");
+      Set.of(
+          "config",
+          "kafka-secrets",
+          "role-token",
+          "state",
+          "tmp",
+          "sidecar-tmp",
+          "hamstring-rollout");
   static final Set<String> PATHS =
       Set.of(
           WorkerPodConstants.CONFIG_DIR,
           WorkerPodConstants.SECRETS_PATH,
           WorkerPodConstants.ROLE_PATH,
+          WorkerPodConstants.ROLLOUT_PATH,
           WorkerPodConstants.STATE_PATH,
           "/tmp");
   static final Set<String> VARIABLES =
@@ -44,6 +58,8 @@ public final class ReservedPodNames {
           WorkerPodConstants.CONFIG,
           WorkerPodConstants.SECRETS_DIR,
           WorkerPodConstants.ROLE_TOKEN_FILE,
+          WorkerPodConstants.TEMPLATE,
+          WorkerPodConstants.ROLLOUT_DIR,
           WorkerPodConstants.STATE_DIR,
           WorkerPodConstants.TERMINATION_LOG,
           WorkerPodConstants.POD_NAME,
@@ -51,7 +67,25 @@ public final class ReservedPodNames {
           WorkerPodConstants.POD_IP,
           WorkerPodConstants.HTTP_PORT);
 
+  /** The volume with the worker's configuration. */
+  public static final String CONFIG_VOLUME = "config";
+
   private ReservedPodNames() {}
+
+  /** The names of the ConfigMaps that a pod mounts as volumes. */
+  public static Stream<String> configMapsOf(PodSpec pod) {
+    return pod.getVolumes().stream()
+        .filter(volume -> volume.getConfigMap() != null)
+        .map(volume -> volume.getConfigMap().getName());
+  }
+
+  /** The name of the ConfigMap with the configuration of a pod's worker. */
+  public static Optional<String> configOf(PodSpec pod) {
+    return pod.getVolumes().stream()
+        .filter(volume -> volume.getName().equals(CONFIG_VOLUME) && volume.getConfigMap() != null)
+        .map(volume -> volume.getConfigMap().getName())
+        .findFirst();
+  }
 
   /** The template hash in the annotations of an object; empty if there is none. */
   public static String templateOf(ObjectMeta metadata) {

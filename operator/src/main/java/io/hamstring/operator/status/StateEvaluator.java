@@ -27,6 +27,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * Computes the next state of a pipeline from a reconciliation or from new observations. It stores
@@ -148,12 +149,11 @@ public final class StateEvaluator {
       Instant now) {
     var pipeline = outcome.runningPipeline();
     var workers =
-        counted.stream()
-            .map(
-                stage ->
-                    stage.rollout() == Rollout.DRAINING
-                        ? draining(pipeline, stage)
-                        : stage.withRolloutHalted(scalingPlan.rolloutHaltReason(stage.stage())))
+        IntStream.range(0, counted.size())
+            .mapToObj(
+                i ->
+                    withRollout(
+                        pipeline, pipeline.stages().get(i), counted.get(i), scalingPlan, now))
             .toList();
     var conditions =
         before.afterObservation(
@@ -170,6 +170,18 @@ public final class StateEvaluator {
             telemetryConfig.timeScale(),
             now);
     return new PipelineState(outcome, workers, scalingPlan, conditions, written);
+  }
+
+  private StageWorkerStatus withRollout(
+      Pipeline pipeline,
+      PipelineStage stage,
+      StageWorkerStatus workers,
+      ScalingPlan plan,
+      Instant now) {
+    return workers.rollout() == Rollout.DRAINING
+        ? draining(pipeline, workers)
+        : rolloutPlanner.withFailure(
+            pipeline, stage, workers.withRolloutHalted(plan.rolloutHaltReason(stage.name())), now);
   }
 
   private static Activity activity(Pipeline pipeline, List<StageWorkerStatus> workers) {

@@ -115,24 +115,12 @@ class ApiFaultsTest {
 
     editReplicas(5);
     if (path.contains("configmaps")) {
-      api.client
-          .configMaps()
-          .inNamespace(MockApiServer.NAMESPACE)
-          .withName(name + "-alerter")
-          .delete();
+      api.client.resource(api.configsOf(name + "-alerter").get(0)).delete();
     }
 
     isAppliedAndSaid(5);
     eventually(() -> assertThat(api.dispatcher.failuresLeft()).isZero());
-    eventually(
-        () ->
-            assertThat(
-                    api.client
-                        .configMaps()
-                        .inNamespace(MockApiServer.NAMESPACE)
-                        .withName(name + "-alerter")
-                        .get())
-                .isNotNull());
+    eventually(() -> assertThat(api.configsOf(name + "-alerter")).hasSize(1));
     assertThat(eventsOfApply()).isEmpty();
     assertThat(api.pipeline(name).getSpec().toJson().at("/stages/0/replicas").asInt()).isEqualTo(5);
     assertThat(api.dispatcher.writes().size() - before)

@@ -102,7 +102,7 @@ class HamstringPipelineReconcilerTest {
     var uid = api.pipeline(name).getMetadata().getUid();
     for (var kind :
         Map.of(
-                ConfigMap.class, child(),
+                ConfigMap.class, api.configsOf(child()).get(0).getMetadata().getName(),
                 Deployment.class, child(),
                 PodDisruptionBudget.class, child(),
                 ServiceAccount.class, name + "-workers")
@@ -244,21 +244,21 @@ class HamstringPipelineReconcilerTest {
 
       eventually(() -> assertThat(api.deployment(name + "-second")).isNull());
       assertThat(api.deployment(child()).getSpec().getReplicas()).isEqualTo(2);
-      assertThat(configMap(name + "-second"))
+      assertThat(api.configsOf(name + "-second"))
           .as("a Deployment that could not be changed may need its ConfigMap")
-          .isNotNull();
+          .hasSize(1);
     } finally {
       api.dispatcher.refuse("");
     }
     api.apply(name, SPEC.replace("replicas: 2", "replicas: 4"));
 
-    eventually(() -> assertThat(configMap(name + "-second")).isNull());
+    eventually(() -> assertThat(api.configsOf(name + "-second")).isEmpty());
   }
 
   @Test
   void resourceOfAnotherOwnerIsNotDeleted() {
     create(SPEC);
-    var foreign = configMap(child());
+    var foreign = api.configsOf(child()).get(0);
     foreign.getMetadata().setName(name + "-foreign");
     foreign.getMetadata().setResourceVersion(null);
     foreign.getMetadata().getOwnerReferences().get(0).setUid("an earlier pipeline of this name");
@@ -326,9 +326,7 @@ class HamstringPipelineReconcilerTest {
           () -> assertThat(api.condition(name, "Progressing")).isEqualTo("False ApplyFailed"));
       assertThat(api.full(name, "Progressing").message)
           .contains("Deployment/" + child(), "exceeded quota");
-      assertThat(
-              api.client.configMaps().inNamespace(MockApiServer.NAMESPACE).withName(child()).get())
-          .isNotNull();
+      assertThat(api.configsOf(child())).hasSize(1);
     } finally {
       api.dispatcher.refuse("");
     }

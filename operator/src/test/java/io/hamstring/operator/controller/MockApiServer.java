@@ -1,5 +1,6 @@
 package io.hamstring.operator.controller;
 
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
@@ -153,6 +154,13 @@ final class MockApiServer implements AutoCloseable {
 
   Deployment deployment(String name) {
     return client.apps().deployments().inNamespace(NAMESPACE).withName(name).get();
+  }
+
+  /** The ConfigMaps with configurations of a Deployment's workers. */
+  List<ConfigMap> configsOf(String deployment) {
+    return client.configMaps().inNamespace(NAMESPACE).list().getItems().stream()
+        .filter(map -> map.getMetadata().getName().matches(deployment + "\\.[0-9a-f]+"))
+        .toList();
   }
 
   /** Sets all replicas to ready, like the Deployment controller. */

@@ -112,7 +112,11 @@ class UntouchedPipelinesTest {
     for (var kind :
         List.<Class<? extends HasMetadata>>of(
             ConfigMap.class, Deployment.class, PodDisruptionBudget.class)) {
-      api.client.resources(kind).inNamespace(MockApiServer.NAMESPACE).withName(child).delete();
+      api.client
+          .resources(kind)
+          .inNamespace(MockApiServer.NAMESPACE)
+          .withLabel("app.kubernetes.io/instance", name)
+          .delete();
     }
 
     eventually(
@@ -140,7 +144,7 @@ class UntouchedPipelinesTest {
     var theirs =
         new ConfigMapBuilder()
             .withNewMetadata()
-            .withName(name + "-alerter")
+            .withName(name + "-alerter.rollout")
             .withNamespace(MockApiServer.NAMESPACE)
             .endMetadata()
             .addToData("theirs", "kept")

@@ -5,6 +5,7 @@ import static org.assertj.core.groups.Tuple.tuple;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -146,11 +147,11 @@ class DesiredResourcesTest {
   }
 
   @Test
-  void rolloutNeverRunsMoreWorkersThanWanted() {
+  void rolloutStartsANewWorkerBeforeItStopsAnOldOne() {
     var rolling = deployment(resolved(TestSpecs.GOOD), "detect").getSpec().getStrategy();
 
-    assertThat(rolling.getRollingUpdate().getMaxSurge().getIntVal()).isZero();
-    assertThat(rolling.getRollingUpdate().getMaxUnavailable().getIntVal()).isEqualTo(1);
+    assertThat(rolling.getRollingUpdate().getMaxSurge().getIntVal()).isEqualTo(1);
+    assertThat(rolling.getRollingUpdate().getMaxUnavailable().getIntVal()).isZero();
   }
 
   @Test
@@ -268,7 +269,7 @@ class DesiredResourcesTest {
     assertThat(pod.getSpec().getRuntimeClassName()).isEqualTo("gvisor");
     assertThat(pod.getSpec().getVolumes())
         .extracting(volume -> volume.getName())
-        .containsExactly("config", "state", "tmp", "models");
+        .containsExactly("config", "hamstring-rollout", "state", "tmp", "models");
     assertThat(pod.getSpec().getSecurityContext().getRunAsUser()).isEqualTo(2000);
     assertThat(pod.getSpec().getSecurityContext().getRunAsNonRoot()).isTrue();
     assertThat(worker.getImage()).isEqualTo("mine:1");
@@ -376,7 +377,9 @@ class DesiredResourcesTest {
 
   private static void assertLegal(Pipeline pipeline) {
     for (var object : DesiredResources.of(pipeline, IMAGE, Optional.empty())) {
-      assertThat(object.getMetadata().getName())
+      // The name of a ConfigMap may have dots, and ends with the hash of its content.
+      var suffix = object instanceof ConfigMap ? "\\.[0-9a-f]{10}$" : "$";
+      assertThat(object.getMetadata().getName().replaceFirst(suffix, ""))
           .hasSizeLessThanOrEqualTo(52)
           .matches("[a-z0-9]([-a-z0-9]*[a-z0-9])?");
       assertThat(object.getMetadata().getLabels().values())

@@ -30,7 +30,8 @@ class DiagnosticSymptomsTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  // A failed trial is reported with its rollout.
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "TRIAL_FAILED")
   void problemOfWorkerIsReported(WorkerProblem.Kind kind) {
     var report =
         Report.of("w-0", 1)

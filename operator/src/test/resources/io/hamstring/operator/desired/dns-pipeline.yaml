@@ -29,7 +29,7 @@ metadata:
     app.kubernetes.io/instance: "dns"
     app.kubernetes.io/managed-by: "hamstring-operator"
     app.kubernetes.io/name: "hamstring-worker"
-  name: "dns-logserver"
+  name: "dns-logserver.f1a5a9e43b"
   namespace: "security"
   ownerReferences:
   - apiVersion: "hamstring.io/v1alpha1"
@@ -85,6 +85,7 @@ data:
           max_attempts: 3
           then: "stop"
         config: {}
+immutable: true
 ---
 apiVersion: "apps/v1"
 kind: "Deployment"
@@ -116,8 +117,8 @@ spec:
       app.kubernetes.io/name: "hamstring-worker"
   strategy:
     rollingUpdate:
-      maxSurge: 0
-      maxUnavailable: 1
+      maxSurge: 1
+      maxUnavailable: 0
     type: "RollingUpdate"
   template:
     metadata:
@@ -152,6 +153,12 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: "status.podIP"
+        - name: "HAMSTRING_TEMPLATE"
+          valueFrom:
+            fieldRef:
+              fieldPath: "metadata.annotations['hamstring.io/template']"
+        - name: "HAMSTRING_ROLLOUT_DIR"
+          value: "/etc/hamstring-rollout"
         image: "hamstring-worker:test"
         livenessProbe:
           failureThreshold: 3
@@ -197,6 +204,9 @@ spec:
         - mountPath: "/etc/hamstring"
           name: "config"
           readOnly: true
+        - mountPath: "/etc/hamstring-rollout"
+          name: "hamstring-rollout"
+          readOnly: true
         - mountPath: "/var/lib/hamstring"
           name: "state"
         - mountPath: "/tmp"
@@ -213,8 +223,12 @@ spec:
       terminationGracePeriodSeconds: 65
       volumes:
       - configMap:
-          name: "dns-logserver"
+          name: "dns-logserver.f1a5a9e43b"
         name: "config"
+      - configMap:
+          name: "dns-logserver.rollout"
+          optional: true
+        name: "hamstring-rollout"
       - emptyDir: {}
         name: "state"
       - emptyDir: {}
@@ -258,7 +272,7 @@ metadata:
     app.kubernetes.io/instance: "dns"
     app.kubernetes.io/managed-by: "hamstring-operator"
     app.kubernetes.io/name: "hamstring-worker"
-  name: "dns-dga-collector"
+  name: "dns-dga-collector.f1df501d45"
   namespace: "security"
   ownerReferences:
   - apiVersion: "hamstring.io/v1alpha1"
@@ -316,6 +330,7 @@ data:
         config:
           batchSize: 2000
           batchTimeout: "2s"
+immutable: true
 ---
 apiVersion: "apps/v1"
 kind: "Deployment"
@@ -347,8 +362,8 @@ spec:
       app.kubernetes.io/name: "hamstring-worker"
   strategy:
     rollingUpdate:
-      maxSurge: 0
-      maxUnavailable: 1
+      maxSurge: 1
+      maxUnavailable: 0
     type: "RollingUpdate"
   template:
     metadata:
@@ -383,6 +398,12 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: "status.podIP"
+        - name: "HAMSTRING_TEMPLATE"
+          valueFrom:
+            fieldRef:
+              fieldPath: "metadata.annotations['hamstring.io/template']"
+        - name: "HAMSTRING_ROLLOUT_DIR"
+          value: "/etc/hamstring-rollout"
         image: "hamstring-worker:test"
         livenessProbe:
           failureThreshold: 3
@@ -428,6 +449,9 @@ spec:
         - mountPath: "/etc/hamstring"
           name: "config"
           readOnly: true
+        - mountPath: "/etc/hamstring-rollout"
+          name: "hamstring-rollout"
+          readOnly: true
         - mountPath: "/var/lib/hamstring"
           name: "state"
         - mountPath: "/tmp"
@@ -444,8 +468,12 @@ spec:
       terminationGracePeriodSeconds: 65
       volumes:
       - configMap:
-          name: "dns-dga-collector"
+          name: "dns-dga-collector.f1df501d45"
         name: "config"
+      - configMap:
+          name: "dns-dga-collector.rollout"
+          optional: true
+        name: "hamstring-rollout"
       - emptyDir: {}
         name: "state"
       - emptyDir: {}
@@ -489,7 +517,7 @@ metadata:
     app.kubernetes.io/instance: "dns"
     app.kubernetes.io/managed-by: "hamstring-operator"
     app.kubernetes.io/name: "hamstring-worker"
-  name: "dns-dga-filter"
+  name: "dns-dga-filter.3b64d3b165"
   namespace: "security"
   ownerReferences:
   - apiVersion: "hamstring.io/v1alpha1"
@@ -546,6 +574,7 @@ data:
           then: "stop"
         config:
           relevanceMethod: "no_relevance_check"
+immutable: true
 ---
 apiVersion: "apps/v1"
 kind: "Deployment"
@@ -577,8 +606,8 @@ spec:
       app.kubernetes.io/name: "hamstring-worker"
   strategy:
     rollingUpdate:
-      maxSurge: 0
-      maxUnavailable: 1
+      maxSurge: 1
+      maxUnavailable: 0
     type: "RollingUpdate"
   template:
     metadata:
@@ -613,6 +642,12 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: "status.podIP"
+        - name: "HAMSTRING_TEMPLATE"
+          valueFrom:
+            fieldRef:
+              fieldPath: "metadata.annotations['hamstring.io/template']"
+        - name: "HAMSTRING_ROLLOUT_DIR"
+          value: "/etc/hamstring-rollout"
         image: "hamstring-worker:test"
         livenessProbe:
           failureThreshold: 3
@@ -658,6 +693,9 @@ spec:
         - mountPath: "/etc/hamstring"
           name: "config"
           readOnly: true
+        - mountPath: "/etc/hamstring-rollout"
+          name: "hamstring-rollout"
+          readOnly: true
         - mountPath: "/var/lib/hamstring"
           name: "state"
         - mountPath: "/tmp"
@@ -674,8 +712,12 @@ spec:
       terminationGracePeriodSeconds: 65
       volumes:
       - configMap:
-          name: "dns-dga-filter"
+          name: "dns-dga-filter.3b64d3b165"
         name: "config"
+      - configMap:
+          name: "dns-dga-filter.rollout"
+          optional: true
+        name: "hamstring-rollout"
       - emptyDir: {}
         name: "state"
       - emptyDir: {}
@@ -719,7 +761,7 @@ metadata:
     app.kubernetes.io/instance: "dns"
     app.kubernetes.io/managed-by: "hamstring-operator"
     app.kubernetes.io/name: "hamstring-worker"
-  name: "dns-dga-inspector"
+  name: "dns-dga-inspector.4e8ffbe253"
   namespace: "security"
   ownerReferences:
   - apiVersion: "hamstring.io/v1alpha1"
@@ -778,6 +820,7 @@ data:
           then: "stop"
         config:
           inspectorClassName: "NoInspector"
+immutable: true
 ---
 apiVersion: "apps/v1"
 kind: "Deployment"
@@ -809,8 +852,8 @@ spec:
       app.kubernetes.io/name: "hamstring-worker"
   strategy:
     rollingUpdate:
-      maxSurge: 0
-      maxUnavailable: 1
+      maxSurge: 1
+      maxUnavailable: 0
     type: "RollingUpdate"
   template:
     metadata:
@@ -845,6 +888,12 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: "status.podIP"
+        - name: "HAMSTRING_TEMPLATE"
+          valueFrom:
+            fieldRef:
+              fieldPath: "metadata.annotations['hamstring.io/template']"
+        - name: "HAMSTRING_ROLLOUT_DIR"
+          value: "/etc/hamstring-rollout"
         image: "hamstring-worker:test"
         livenessProbe:
           failureThreshold: 3
@@ -890,6 +939,9 @@ spec:
         - mountPath: "/etc/hamstring"
           name: "config"
           readOnly: true
+        - mountPath: "/etc/hamstring-rollout"
+          name: "hamstring-rollout"
+          readOnly: true
         - mountPath: "/var/lib/hamstring"
           name: "state"
         - mountPath: "/tmp"
@@ -906,8 +958,12 @@ spec:
       terminationGracePeriodSeconds: 65
       volumes:
       - configMap:
-          name: "dns-dga-inspector"
+          name: "dns-dga-inspector.4e8ffbe253"
         name: "config"
+      - configMap:
+          name: "dns-dga-inspector.rollout"
+          optional: true
+        name: "hamstring-rollout"
       - emptyDir: {}
         name: "state"
       - emptyDir: {}
@@ -951,7 +1007,7 @@ metadata:
     app.kubernetes.io/instance: "dns"
     app.kubernetes.io/managed-by: "hamstring-operator"
     app.kubernetes.io/name: "hamstring-worker"
-  name: "dns-dga-detector"
+  name: "dns-dga-detector.40082cebc2"
   namespace: "security"
   ownerReferences:
   - apiVersion: "hamstring.io/v1alpha1"
@@ -1011,6 +1067,7 @@ data:
         config:
           detectorClassName: "DGADetector"
           threshold: 0.5
+immutable: true
 ---
 apiVersion: "apps/v1"
 kind: "Deployment"
@@ -1042,8 +1099,8 @@ spec:
       app.kubernetes.io/name: "hamstring-worker"
   strategy:
     rollingUpdate:
-      maxSurge: 0
-      maxUnavailable: 1
+      maxSurge: 1
+      maxUnavailable: 0
     type: "RollingUpdate"
   template:
     metadata:
@@ -1078,6 +1135,12 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: "status.podIP"
+        - name: "HAMSTRING_TEMPLATE"
+          valueFrom:
+            fieldRef:
+              fieldPath: "metadata.annotations['hamstring.io/template']"
+        - name: "HAMSTRING_ROLLOUT_DIR"
+          value: "/etc/hamstring-rollout"
         image: "hamstring-worker:test"
         livenessProbe:
           failureThreshold: 3
@@ -1123,6 +1186,9 @@ spec:
         - mountPath: "/etc/hamstring"
           name: "config"
           readOnly: true
+        - mountPath: "/etc/hamstring-rollout"
+          name: "hamstring-rollout"
+          readOnly: true
         - mountPath: "/var/lib/hamstring"
           name: "state"
         - mountPath: "/tmp"
@@ -1139,8 +1205,12 @@ spec:
       terminationGracePeriodSeconds: 65
       volumes:
       - configMap:
-          name: "dns-dga-detector"
+          name: "dns-dga-detector.40082cebc2"
         name: "config"
+      - configMap:
+          name: "dns-dga-detector.rollout"
+          optional: true
+        name: "hamstring-rollout"
       - emptyDir: {}
         name: "state"
       - emptyDir: {}
@@ -1184,7 +1254,7 @@ metadata:
     app.kubernetes.io/instance: "dns"
     app.kubernetes.io/managed-by: "hamstring-operator"
     app.kubernetes.io/name: "hamstring-worker"
-  name: "dns-domainator"
+  name: "dns-domainator.6955ee22a9"
   namespace: "security"
   ownerReferences:
   - apiVersion: "hamstring.io/v1alpha1"
@@ -1244,6 +1314,7 @@ data:
         config:
           detectorClassName: "DomainatorDetector"
           threshold: 0.5
+immutable: true
 ---
 apiVersion: "apps/v1"
 kind: "Deployment"
@@ -1275,8 +1346,8 @@ spec:
       app.kubernetes.io/name: "hamstring-worker"
   strategy:
     rollingUpdate:
-      maxSurge: 0
-      maxUnavailable: 1
+      maxSurge: 1
+      maxUnavailable: 0
     type: "RollingUpdate"
   template:
     metadata:
@@ -1311,6 +1382,12 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: "status.podIP"
+        - name: "HAMSTRING_TEMPLATE"
+          valueFrom:
+            fieldRef:
+              fieldPath: "metadata.annotations['hamstring.io/template']"
+        - name: "HAMSTRING_ROLLOUT_DIR"
+          value: "/etc/hamstring-rollout"
         image: "hamstring-worker:test"
         livenessProbe:
           failureThreshold: 3
@@ -1356,6 +1433,9 @@ spec:
         - mountPath: "/etc/hamstring"
           name: "config"
           readOnly: true
+        - mountPath: "/etc/hamstring-rollout"
+          name: "hamstring-rollout"
+          readOnly: true
         - mountPath: "/var/lib/hamstring"
           name: "state"
         - mountPath: "/tmp"
@@ -1372,8 +1452,12 @@ spec:
       terminationGracePeriodSeconds: 65
       volumes:
       - configMap:
-          name: "dns-domainator"
+          name: "dns-domainator.6955ee22a9"
         name: "config"
+      - configMap:
+          name: "dns-domainator.rollout"
+          optional: true
+        name: "hamstring-rollout"
       - emptyDir: {}
         name: "state"
       - emptyDir: {}
@@ -1417,7 +1501,7 @@ metadata:
     app.kubernetes.io/instance: "dns"
     app.kubernetes.io/managed-by: "hamstring-operator"
     app.kubernetes.io/name: "hamstring-worker"
-  name: "dns-alerter"
+  name: "dns-alerter.a426018fb0"
   namespace: "security"
   ownerReferences:
   - apiVersion: "hamstring.io/v1alpha1"
@@ -1475,6 +1559,7 @@ data:
           max_attempts: 3
           then: "stop"
         config: {}
+immutable: true
 ---
 apiVersion: "apps/v1"
 kind: "Deployment"
@@ -1506,8 +1591,8 @@ spec:
       app.kubernetes.io/name: "hamstring-worker"
   strategy:
     rollingUpdate:
-      maxSurge: 0
-      maxUnavailable: 1
+      maxSurge: 1
+      maxUnavailable: 0
     type: "RollingUpdate"
   template:
     metadata:
@@ -1542,6 +1627,12 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: "status.podIP"
+        - name: "HAMSTRING_TEMPLATE"
+          valueFrom:
+            fieldRef:
+              fieldPath: "metadata.annotations['hamstring.io/template']"
+        - name: "HAMSTRING_ROLLOUT_DIR"
+          value: "/etc/hamstring-rollout"
         image: "hamstring-worker:test"
         livenessProbe:
           failureThreshold: 3
@@ -1587,6 +1678,9 @@ spec:
         - mountPath: "/etc/hamstring"
           name: "config"
           readOnly: true
+        - mountPath: "/etc/hamstring-rollout"
+          name: "hamstring-rollout"
+          readOnly: true
         - mountPath: "/var/lib/hamstring"
           name: "state"
         - mountPath: "/tmp"
@@ -1603,8 +1697,12 @@ spec:
       terminationGracePeriodSeconds: 65
       volumes:
       - configMap:
-          name: "dns-alerter"
+          name: "dns-alerter.a426018fb0"
         name: "config"
+      - configMap:
+          name: "dns-alerter.rollout"
+          optional: true
+        name: "hamstring-rollout"
       - emptyDir: {}
         name: "state"
       - emptyDir: {}

@@ -29,7 +29,7 @@ metadata:
     app.kubernetes.io/instance: "minimal"
     app.kubernetes.io/managed-by: "hamstring-operator"
     app.kubernetes.io/name: "hamstring-worker"
-  name: "minimal-alerter"
+  name: "minimal-alerter.3a8107d314"
   namespace: "default"
   ownerReferences:
   - apiVersion: "hamstring.io/v1alpha1"
@@ -87,6 +87,7 @@ data:
           max_attempts: 3
           then: "stop"
         config: {}
+immutable: true
 ---
 apiVersion: "apps/v1"
 kind: "Deployment"
@@ -117,8 +118,8 @@ spec:
       app.kubernetes.io/name: "hamstring-worker"
   strategy:
     rollingUpdate:
-      maxSurge: 0
-      maxUnavailable: 1
+      maxSurge: 1
+      maxUnavailable: 0
     type: "RollingUpdate"
   template:
     metadata:
@@ -153,6 +154,12 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: "status.podIP"
+        - name: "HAMSTRING_TEMPLATE"
+          valueFrom:
+            fieldRef:
+              fieldPath: "metadata.annotations['hamstring.io/template']"
+        - name: "HAMSTRING_ROLLOUT_DIR"
+          value: "/etc/hamstring-rollout"
         image: "hamstring-worker:test"
         livenessProbe:
           failureThreshold: 3
@@ -198,6 +205,9 @@ spec:
         - mountPath: "/etc/hamstring"
           name: "config"
           readOnly: true
+        - mountPath: "/etc/hamstring-rollout"
+          name: "hamstring-rollout"
+          readOnly: true
         - mountPath: "/var/lib/hamstring"
           name: "state"
         - mountPath: "/tmp"
@@ -214,8 +224,12 @@ spec:
       terminationGracePeriodSeconds: 65
       volumes:
       - configMap:
-          name: "minimal-alerter"
+          name: "minimal-alerter.3a8107d314"
         name: "config"
+      - configMap:
+          name: "minimal-alerter.rollout"
+          optional: true
+        name: "hamstring-rollout"
       - emptyDir: {}
         name: "state"
       - emptyDir: {}

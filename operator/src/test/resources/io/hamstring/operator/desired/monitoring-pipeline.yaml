@@ -29,7 +29,7 @@ metadata:
     app.kubernetes.io/instance: "monitored"
     app.kubernetes.io/managed-by: "hamstring-operator"
     app.kubernetes.io/name: "hamstring-worker"
-  name: "monitored-logserver"
+  name: "monitored-logserver.4eba38ba73"
   namespace: "default"
   ownerReferences:
   - apiVersion: "hamstring.io/v1alpha1"
@@ -87,6 +87,7 @@ data:
           max_attempts: 3
           then: "stop"
         config: {}
+immutable: true
 ---
 apiVersion: "apps/v1"
 kind: "Deployment"
@@ -117,8 +118,8 @@ spec:
       app.kubernetes.io/name: "hamstring-worker"
   strategy:
     rollingUpdate:
-      maxSurge: 0
-      maxUnavailable: 1
+      maxSurge: 1
+      maxUnavailable: 0
     type: "RollingUpdate"
   template:
     metadata:
@@ -153,6 +154,12 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: "status.podIP"
+        - name: "HAMSTRING_TEMPLATE"
+          valueFrom:
+            fieldRef:
+              fieldPath: "metadata.annotations['hamstring.io/template']"
+        - name: "HAMSTRING_ROLLOUT_DIR"
+          value: "/etc/hamstring-rollout"
         image: "hamstring-worker:test"
         livenessProbe:
           failureThreshold: 3
@@ -198,6 +205,9 @@ spec:
         - mountPath: "/etc/hamstring"
           name: "config"
           readOnly: true
+        - mountPath: "/etc/hamstring-rollout"
+          name: "hamstring-rollout"
+          readOnly: true
         - mountPath: "/var/lib/hamstring"
           name: "state"
         - mountPath: "/tmp"
@@ -214,8 +224,12 @@ spec:
       terminationGracePeriodSeconds: 65
       volumes:
       - configMap:
-          name: "monitored-logserver"
+          name: "monitored-logserver.4eba38ba73"
         name: "config"
+      - configMap:
+          name: "monitored-logserver.rollout"
+          optional: true
+        name: "hamstring-rollout"
       - emptyDir: {}
         name: "state"
       - emptyDir: {}
@@ -259,7 +273,7 @@ metadata:
     app.kubernetes.io/instance: "monitored"
     app.kubernetes.io/managed-by: "hamstring-operator"
     app.kubernetes.io/name: "hamstring-worker"
-  name: "monitored-collector"
+  name: "monitored-collector.c32364c22f"
   namespace: "default"
   ownerReferences:
   - apiVersion: "hamstring.io/v1alpha1"
@@ -317,6 +331,7 @@ data:
           max_attempts: 3
           then: "stop"
         config: {}
+immutable: true
 ---
 apiVersion: "apps/v1"
 kind: "Deployment"
@@ -347,8 +362,8 @@ spec:
       app.kubernetes.io/name: "hamstring-worker"
   strategy:
     rollingUpdate:
-      maxSurge: 0
-      maxUnavailable: 1
+      maxSurge: 1
+      maxUnavailable: 0
     type: "RollingUpdate"
   template:
     metadata:
@@ -383,6 +398,12 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: "status.podIP"
+        - name: "HAMSTRING_TEMPLATE"
+          valueFrom:
+            fieldRef:
+              fieldPath: "metadata.annotations['hamstring.io/template']"
+        - name: "HAMSTRING_ROLLOUT_DIR"
+          value: "/etc/hamstring-rollout"
         image: "hamstring-worker:test"
         livenessProbe:
           failureThreshold: 3
@@ -428,6 +449,9 @@ spec:
         - mountPath: "/etc/hamstring"
           name: "config"
           readOnly: true
+        - mountPath: "/etc/hamstring-rollout"
+          name: "hamstring-rollout"
+          readOnly: true
         - mountPath: "/var/lib/hamstring"
           name: "state"
         - mountPath: "/tmp"
@@ -444,8 +468,12 @@ spec:
       terminationGracePeriodSeconds: 65
       volumes:
       - configMap:
-          name: "monitored-collector"
+          name: "monitored-collector.c32364c22f"
         name: "config"
+      - configMap:
+          name: "monitored-collector.rollout"
+          optional: true
+        name: "hamstring-rollout"
       - emptyDir: {}
         name: "state"
       - emptyDir: {}
@@ -489,7 +517,7 @@ metadata:
     app.kubernetes.io/instance: "monitored"
     app.kubernetes.io/managed-by: "hamstring-operator"
     app.kubernetes.io/name: "hamstring-worker"
-  name: "monitored-monitoring"
+  name: "monitored-monitoring.3838ea3642"
   namespace: "default"
   ownerReferences:
   - apiVersion: "hamstring.io/v1alpha1"
@@ -565,6 +593,7 @@ data:
           passwordFile: "clickhouse-password"
           url: "http://clickhouse:8123"
           username: "hamstring"
+immutable: true
 ---
 apiVersion: "apps/v1"
 kind: "Deployment"
@@ -596,8 +625,8 @@ spec:
       app.kubernetes.io/name: "hamstring-worker"
   strategy:
     rollingUpdate:
-      maxSurge: 0
-      maxUnavailable: 1
+      maxSurge: 1
+      maxUnavailable: 0
     type: "RollingUpdate"
   template:
     metadata:
@@ -632,6 +661,12 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: "status.podIP"
+        - name: "HAMSTRING_TEMPLATE"
+          valueFrom:
+            fieldRef:
+              fieldPath: "metadata.annotations['hamstring.io/template']"
+        - name: "HAMSTRING_ROLLOUT_DIR"
+          value: "/etc/hamstring-rollout"
         - name: "HAMSTRING_SECRETS_DIR"
           value: "/etc/hamstring-secrets"
         image: "hamstring-worker:test"
@@ -679,6 +714,9 @@ spec:
         - mountPath: "/etc/hamstring"
           name: "config"
           readOnly: true
+        - mountPath: "/etc/hamstring-rollout"
+          name: "hamstring-rollout"
+          readOnly: true
         - mountPath: "/etc/hamstring-secrets"
           name: "kafka-secrets"
           readOnly: true
@@ -698,8 +736,12 @@ spec:
       terminationGracePeriodSeconds: 65
       volumes:
       - configMap:
-          name: "monitored-monitoring"
+          name: "monitored-monitoring.3838ea3642"
         name: "config"
+      - configMap:
+          name: "monitored-monitoring.rollout"
+          optional: true
+        name: "hamstring-rollout"
       - name: "kafka-secrets"
         projected:
           defaultMode: 288

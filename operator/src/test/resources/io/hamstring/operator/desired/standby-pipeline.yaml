@@ -29,7 +29,7 @@ metadata:
     app.kubernetes.io/instance: "warm"
     app.kubernetes.io/managed-by: "hamstring-operator"
     app.kubernetes.io/name: "hamstring-worker"
-  name: "warm-collector"
+  name: "warm-collector.4dbd90766f"
   namespace: "default"
   ownerReferences:
   - apiVersion: "hamstring.io/v1alpha1"
@@ -86,6 +86,7 @@ data:
           then: "stop"
         config: {}
         starts_warm: true
+immutable: true
 ---
 apiVersion: "apps/v1"
 kind: "Deployment"
@@ -117,8 +118,8 @@ spec:
       app.kubernetes.io/name: "hamstring-worker"
   strategy:
     rollingUpdate:
-      maxSurge: 0
-      maxUnavailable: 1
+      maxSurge: 1
+      maxUnavailable: 0
     type: "RollingUpdate"
   template:
     metadata:
@@ -153,6 +154,12 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: "status.podIP"
+        - name: "HAMSTRING_TEMPLATE"
+          valueFrom:
+            fieldRef:
+              fieldPath: "metadata.annotations['hamstring.io/template']"
+        - name: "HAMSTRING_ROLLOUT_DIR"
+          value: "/etc/hamstring-rollout"
         image: "hamstring-worker:test"
         livenessProbe:
           failureThreshold: 3
@@ -198,6 +205,9 @@ spec:
         - mountPath: "/etc/hamstring"
           name: "config"
           readOnly: true
+        - mountPath: "/etc/hamstring-rollout"
+          name: "hamstring-rollout"
+          readOnly: true
         - mountPath: "/var/lib/hamstring"
           name: "state"
         - mountPath: "/tmp"
@@ -214,8 +224,12 @@ spec:
       terminationGracePeriodSeconds: 65
       volumes:
       - configMap:
-          name: "warm-collector"
+          name: "warm-collector.4dbd90766f"
         name: "config"
+      - configMap:
+          name: "warm-collector.rollout"
+          optional: true
+        name: "hamstring-rollout"
       - emptyDir: {}
         name: "state"
       - emptyDir: {}

@@ -245,6 +245,12 @@ public class KafkaClientFactory implements ClientFactory {
     }
   }
 
+  /** For a worker whose version is on trial. */
+  public PartitionHandover partitionHandover() {
+    return new PartitionHandover(
+        this::newAdmin, settings.stage().group(), settings.timeouts().transactionApi());
+  }
+
   private Admin newAdmin() {
     try {
       return Admin.create(clientProperties.admin());

@@ -45,6 +45,7 @@ class ArchitectureTest {
                       InSyncReplicas.class,
                       ReleasedPartitions.class,
                       PredecessorCleanup.class,
+                      PartitionHandover.class,
                       ChangelogAdmin.class,
                       ClientProperties.class)))
           .should()

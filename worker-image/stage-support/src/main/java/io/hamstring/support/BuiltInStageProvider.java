@@ -42,6 +42,14 @@ public interface BuiltInStageProvider {
    */
   StageProcessor<?> create(Stage stage, StageEnvironment environment);
 
+  /**
+   * Checks the settings of a stage as {@link #create} does. The operator calls it, so it loads no
+   * model and opens no file or connection.
+   *
+   * @throws InvalidSettingsException with every problem of the stage's settings
+   */
+  default void check(Stage stage) {}
+
   /** Whether its processors write rows to the monitoring topics. */
   default boolean writesMonitoringRows() {
     return false;

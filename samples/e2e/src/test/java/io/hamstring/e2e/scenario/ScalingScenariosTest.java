@@ -114,18 +114,18 @@ class ScalingScenariosTest {
 
     rolled.awaitCondition(
         "Progressing",
-        "True",
-        "RolloutHalted",
-        "rollout halted: the new worker",
-        "has committed no records although records wait in rolled-in-");
+        "False",
+        "RolloutFailed",
+        "the change of the setting stage.config.stuck has failed: the new worker",
+        "has committed no record within");
     await()
         .during(LONGER_THAN_A_WORKER_REPLACEMENT)
         .atMost(LONGER_THAN_A_WORKER_REPLACEMENT.multipliedBy(2))
         .untilAsserted(
             () ->
                 assertThat(rolled.podNames())
-                    .as("an old worker keeps running")
-                    .containsAnyElementsOf(before));
+                    .as("all old workers keep running")
+                    .containsAll(before));
 
     rolled.edit("stage: {config: {stuck: false}}");
     rolled.awaitCondition("Progressing", "False", "Settled");

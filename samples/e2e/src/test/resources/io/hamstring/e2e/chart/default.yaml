@@ -130,6 +130,12 @@ rules:
   - "patch"
   - "delete"
 - apiGroups:
+  - "apps"
+  resources:
+  - "replicasets"
+  verbs:
+  - "list"
+- apiGroups:
   - "policy"
   resources:
   - "poddisruptionbudgets"

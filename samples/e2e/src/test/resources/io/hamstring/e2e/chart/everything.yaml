@@ -220,6 +220,12 @@ rules:
   - "patch"
   - "delete"
 - apiGroups:
+  - "apps"
+  resources:
+  - "replicasets"
+  verbs:
+  - "list"
+- apiGroups:
   - "policy"
   resources:
   - "poddisruptionbudgets"

@@ -84,6 +84,12 @@ rules:
   - "patch"
   - "delete"
 - apiGroups:
+  - "apps"
+  resources:
+  - "replicasets"
+  verbs:
+  - "list"
+- apiGroups:
   - "policy"
   resources:
   - "poddisruptionbudgets"
@@ -166,6 +172,12 @@ rules:
   - "create"
   - "patch"
   - "delete"
+- apiGroups:
+  - "apps"
+  resources:
+  - "replicasets"
+  verbs:
+  - "list"
 - apiGroups:
   - "policy"
   resources:

@@ -1,11 +1,14 @@
 package io.hamstring.localrun.kubelet;
 
+import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStatus;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStatusBuilder;
+import io.fabric8.kubernetes.api.model.apps.DeploymentStrategy;
+import io.fabric8.kubernetes.api.model.apps.RollingUpdateDeployment;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
@@ -42,23 +45,36 @@ record DeploymentController(KubernetesClient client, Instant now) {
     var isPaused = Boolean.TRUE.equals(spec.getPaused());
     var minReady = Duration.ofSeconds(Objects.requireNonNullElse(spec.getMinReadySeconds(), 0));
     var isWaiting = pods.stream().anyMatch(pod -> isReady(pod) && !isReadyFor(pod, minReady));
-    for (var i = pods.size(); i < spec.getReplicas(); i++) {
+    int surge = old.isEmpty() ? 0 : surgeOf(deployment);
+    int current = pods.size() - old.size();
+    int wanted =
+        isPaused ? spec.getReplicas() : spec.getReplicas() == 0 ? 0 : spec.getReplicas() + surge;
+    for (var i = pods.size(); i < wanted; i++) {
       // A paused Deployment is scaled with its old template.
       client.resource(isPaused && !old.isEmpty() ? copy(old.get(0)) : newPod(deployment)).create();
     }
-    if (pods.size() > spec.getReplicas()) {
+
+    if (pods.size() > spec.getReplicas() + surge || spec.getReplicas() == 0) {
       pods.stream()
           .sorted(Comparator.comparing(pod -> !old.contains(pod)))
-          .limit(pods.size() - spec.getReplicas())
+          .limit(spec.getReplicas() == 0 ? pods.size() : pods.size() - spec.getReplicas() - surge)
           .forEach(pod -> client.resource(pod).delete());
     } else if (!isPaused
         && !old.isEmpty()
-        && pods.size() == spec.getReplicas()
+        && pods.size() == spec.getReplicas() + surge
         && pods.stream().allMatch(pod -> old.contains(pod) || isReadyFor(pod, minReady))) {
       client.resource(old.get(0)).delete();
     }
-    writeStatus(deployment, pods, pods.size() - old.size());
+    writeStatus(deployment, pods, current);
     return isWaiting;
+  }
+
+  private static int surgeOf(Deployment deployment) {
+    return Optional.ofNullable(deployment.getSpec().getStrategy())
+        .map(DeploymentStrategy::getRollingUpdate)
+        .map(RollingUpdateDeployment::getMaxSurge)
+        .map(IntOrString::getIntVal)
+        .orElse(0);
   }
 
   private static boolean isActive(Pod pod, Deployment deployment) {

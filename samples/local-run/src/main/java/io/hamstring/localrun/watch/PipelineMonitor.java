@@ -5,9 +5,11 @@ import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.api.v1alpha1.HamstringPipelineStatus;
 import io.hamstring.api.v1alpha1.PipelineCondition;
 import io.hamstring.contract.names.WorkerPodConstants;
+import io.hamstring.operator.spec.ReservedPodNames;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Reads the state of one pipeline from the API server.
@@ -17,10 +19,20 @@ import java.util.Optional;
 public record PipelineMonitor(
     KubernetesClient client, String namespace, String pipeline, List<String> stages) {
 
-  /** Returns the settings of those stages for which the operator has created a ConfigMap. */
+  /**
+   * Returns the current settings of those stages for which the operator has created a Deployment.
+   */
   public PipelineSettings settings() {
     return new PipelineSettings(
-        client.configMaps().inNamespace(namespace).list().getItems().stream()
+        client.apps().deployments().inNamespace(namespace).list().getItems().stream()
+            .flatMap(
+                deployment ->
+                    ReservedPodNames.configOf(deployment.getSpec().getTemplate().getSpec())
+                        .stream())
+            .flatMap(
+                name ->
+                    Stream.ofNullable(
+                        client.configMaps().inNamespace(namespace).withName(name).get()))
             .map(configMap -> configMap.getData())
             .filter(data -> data != null && data.containsKey(WorkerPodConstants.CONFIG_FILE))
             .map(data -> PipelineSettings.parse(data.get(WorkerPodConstants.CONFIG_FILE)))

@@ -39,6 +39,12 @@ public final class WorkerPodConstants {
   /** Overrides the message timeout, in milliseconds. */
   public static final String MESSAGE_TIMEOUT_MS = "KAFKA_PRODUCER_MESSAGE_TIMEOUT_MS";
 
+  /** Hash of the pod's template, which identifies the worker's version in a rollout. */
+  public static final String TEMPLATE = "HAMSTRING_TEMPLATE";
+
+  /** Folder with the files of a {@code RolloutState}. */
+  public static final String ROLLOUT_DIR = "HAMSTRING_ROLLOUT_DIR";
+
   public static final String CONTAINER = "worker";
   public static final String CONFIG_DIR = "/etc/hamstring";
   public static final String CONFIG_FILE = "config.yaml";
@@ -46,6 +52,7 @@ public final class WorkerPodConstants {
   public static final String SECRETS_PATH = "/etc/hamstring-secrets";
   public static final String ROLE_PATH = "/etc/hamstring-role";
   public static final String ROLE_TOKEN = "token";
+  public static final String ROLLOUT_PATH = "/etc/hamstring-rollout";
   public static final String STATE_PATH = "/var/lib/hamstring";
 
   /**

@@ -22,6 +22,8 @@ public record WorkerProblem(Kind kind, String detail, Instant since) {
      * A record has used up its attempts while no other record succeeded, which looks like an
      * outage.
      */
-    NO_RECORD_SUCCEEDS
+    NO_RECORD_SUCCEEDS,
+    /** The worker has a new version that does not work, so it leaves the records to the old one. */
+    TRIAL_FAILED
   }
 }

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The state of a worker at one moment ({@code GET /report}). Metrics and logs use the same names.
@@ -133,6 +134,43 @@ public record WorkerReport(
    */
   public String processId() {
     return pod + "/" + startedAt;
+  }
+
+  /** This report with another readiness, and with additional problems. */
+  public WorkerReport with(boolean isReady, List<WorkerProblem> moreProblems) {
+    return new WorkerReport(
+        version,
+        namespace,
+        pipeline,
+        stage,
+        pod,
+        restart,
+        instanceId,
+        transactionalId,
+        at,
+        startedAt,
+        state,
+        live,
+        isReady,
+        recovery,
+        assignmentEpoch,
+        memberId,
+        generation,
+        partitions,
+        rebalances,
+        latencies,
+        counters,
+        lastCommitAt,
+        recoveries,
+        role,
+        memory,
+        lastPoisonRecord,
+        lastBrokenRule,
+        new Diagnostics(
+            Stream.concat(diagnostics.problems().stream(), moreProblems.stream()).toList(),
+            diagnostics.offsetJumps(),
+            diagnostics.recordAgeMax(),
+            diagnostics.state()));
   }
 
   /** The memory for records that are not committed, and for their results, in bytes. */

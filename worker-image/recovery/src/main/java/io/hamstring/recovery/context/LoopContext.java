@@ -34,6 +34,11 @@ public interface LoopContext {
 
   MemoryBudget memoryBudget();
 
+  /** False while the worker's version is on trial. A poison record then blocks its partition. */
+  default boolean mayGiveUpRecords() {
+    return true;
+  }
+
   /** Processes a batch on a pool thread. Returns an action that interrupts it. */
   Runnable submitBatch(Runnable batch);
 

@@ -93,7 +93,8 @@ public final class PoisonRecordHandler implements AbortHandler {
 
   /** Whether poison records may be removed without a person. */
   public boolean canGiveUp() {
-    return onPoison.deadLetterTopic() != null || onPoison.then() == OnPoison.Then.SKIP;
+    return (onPoison.deadLetterTopic() != null || onPoison.then() == OnPoison.Then.SKIP)
+        && context.mayGiveUpRecords();
   }
 
   /** The reason to give up the only record of a batch without another attempt, if there is one. */

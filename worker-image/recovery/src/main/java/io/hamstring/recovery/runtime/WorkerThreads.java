@@ -31,6 +31,7 @@ public final class WorkerThreads implements LoopContext, AutoCloseable {
       Executors.newSingleThreadExecutor(named("transaction"));
   private final LinkedBlockingQueue<Runnable> events = new LinkedBlockingQueue<>();
   private volatile Runnable onPost;
+  private volatile boolean mayGiveUpRecords = true;
   private volatile Thread.UncaughtExceptionHandler uncaughtHandler;
 
   /**
@@ -102,6 +103,16 @@ public final class WorkerThreads implements LoopContext, AutoCloseable {
   @Override
   public BackOffPolicy backOff() {
     return backOff;
+  }
+
+  @Override
+  public boolean mayGiveUpRecords() {
+    return mayGiveUpRecords;
+  }
+
+  /** Allows or forbids dead letters and skipped records. Safe to call from any thread. */
+  public void allowGivingUpRecords(boolean isAllowed) {
+    mayGiveUpRecords = isAllowed;
   }
 
   @Override

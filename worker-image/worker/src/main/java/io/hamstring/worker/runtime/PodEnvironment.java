@@ -3,6 +3,7 @@ package io.hamstring.worker.runtime;
 import io.hamstring.contract.names.Incarnation;
 import io.hamstring.contract.names.WorkerPodConstants;
 import io.hamstring.contract.settings.InvalidSettingsException;
+import io.hamstring.contract.settings.RolloutState;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.support.Json;
 import java.io.IOException;
@@ -32,6 +33,24 @@ public record PodEnvironment(Map<String, String> variables) {
 
   public Path secretsFolder() {
     return path(WorkerPodConstants.SECRETS_DIR, WorkerPodConstants.SECRETS_PATH);
+  }
+
+  /** The hash of the pod's template; empty outside a pod of the operator. */
+  String template() {
+    return variables.getOrDefault(WorkerPodConstants.TEMPLATE, "");
+  }
+
+  /** What the operator has last said about the stage's rollout. */
+  RolloutState rollout() {
+    var folder = path(WorkerPodConstants.ROLLOUT_DIR, WorkerPodConstants.ROLLOUT_PATH);
+    return RolloutState.read(
+        entry -> {
+          try {
+            return Files.readString(folder.resolve(entry));
+          } catch (IOException none) {
+            return "";
+          }
+        });
   }
 
   private Path path(String variable, String defaultValue) {

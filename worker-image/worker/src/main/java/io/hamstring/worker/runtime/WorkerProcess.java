@@ -1,5 +1,6 @@
 package io.hamstring.worker.runtime;
 
+import io.hamstring.contract.settings.BatchSettings.BatchLimits;
 import io.hamstring.contract.settings.InvalidSettingsException;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.kafka.KafkaClientFactory;
@@ -10,6 +11,7 @@ import io.hamstring.recovery.client.ClientFactory;
 import io.hamstring.recovery.context.WorkerEvent;
 import io.hamstring.recovery.loop.ProcessingLoop;
 import io.hamstring.recovery.runtime.WorkerThreads;
+import io.hamstring.stage.StageProcessor;
 import io.hamstring.worker.http.WorkerHttpServer;
 import io.hamstring.worker.http.WorkerHttpServer.RoleRequests;
 import io.hamstring.worker.stage.StageProcessorFactory;
@@ -82,16 +84,30 @@ public record WorkerProcess(
                 cluster,
                 processor,
                 workerThreads,
-                new RecoveryLogger().andThen(event -> warmUpWhileStandby(event, standbyWarmUp)));
-        try (var http =
-            new WorkerHttpServer(
-                address,
-                processingLoop::report,
-                processor::unreadyReason,
-                roleRequests(processingLoop),
-                processingLoop::searchReleasedPartitions,
-                registry,
-                httpThreads())) {
+                new RecoveryLogger()
+                    .andThen(
+                        event -> {
+                          // A version that has failed its trial has nothing to warm up.
+                          if (workerThreads.mayGiveUpRecords()) {
+                            warmUpWhileStandby(event, standbyWarmUp);
+                          }
+                        }));
+        try (var trial =
+                new TrialRunner(
+                    pod,
+                    batchTimeout(processor),
+                    processingLoop,
+                    workerThreads,
+                    clientFactory.partitionHandover());
+            var http =
+                new WorkerHttpServer(
+                    address,
+                    trial::report,
+                    processor::unreadyReason,
+                    roleRequests(trial),
+                    processingLoop::searchReleasedPartitions,
+                    registry,
+                    httpThreads())) {
           LOG.atInfo()
               .addKeyValue("instanceId", incarnation.instanceId())
               .addKeyValue("address", http.address())
@@ -143,6 +159,11 @@ public record WorkerProcess(
     }
   }
 
+  private Duration batchTimeout(StageProcessor<?> processor) {
+    var own = new BatchLimits(null, processor.batchTimeout().orElse(null));
+    return settings.effectiveBatchLimits(own).timeout();
+  }
+
   private static void warmUpWhileStandby(WorkerEvent event, StandbyWarmUp standbyWarmUp) {
     if (event instanceof WorkerEvent.RoleChanged taken) {
       switch (taken.role()) {
@@ -153,9 +174,9 @@ public record WorkerProcess(
     }
   }
 
-  private Optional<RoleRequests> roleRequests(ProcessingLoop processingLoop) {
+  private Optional<RoleRequests> roleRequests(TrialRunner trial) {
     return settings.stage().startsAsStandby()
-        ? Optional.of(new RoleRequests(pod::roleToken, processingLoop::assignRole))
+        ? Optional.of(new RoleRequests(pod::roleToken, trial::assignRole))
         : Optional.empty();
   }
 

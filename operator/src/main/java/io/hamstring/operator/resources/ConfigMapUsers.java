@@ -1,0 +1,77 @@
+package io.hamstring.operator.resources;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.contract.names.KubernetesNames;
+import io.hamstring.operator.spec.ReservedPodNames;
+import java.net.HttpURLConnection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds the ConfigMaps that pods of a pipeline use or may use again. Kubernetes starts pods from
+ * the templates of old ReplicaSets during a rollout, and after {@code kubectl rollout undo}.
+ */
+record ConfigMapUsers(KubernetesClient client) {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ConfigMapUsers.class);
+
+  /**
+   * Asks the API server, so that the operator needs no cache of ReplicaSets.
+   *
+   * @param deployments the Deployments that stay
+   * @return empty if the answer is unknown
+   */
+  Optional<Set<String>> namesInUse(HamstringPipeline owner, List<Deployment> deployments) {
+    var namespace = owner.getMetadata().getNamespace();
+    var labels =
+        Map.of(
+            ReservedPodNames.NAME,
+            ReservedPodNames.WORKER,
+            ReservedPodNames.INSTANCE,
+            KubernetesNames.ofPipeline(owner.getMetadata().getName()));
+    var stages = deployments.stream().map(ConfigMapUsers::stageOf).collect(Collectors.toSet());
+    var users = new ArrayList<PodSpec>();
+    deployments.forEach(deployment -> users.add(deployment.getSpec().getTemplate().getSpec()));
+    try {
+      client.pods().inNamespace(namespace).withLabels(labels).list().getItems().stream()
+          .filter(pod -> stages.contains(stageOf(pod)))
+          .forEach(pod -> users.add(pod.getSpec()));
+      client
+          .apps()
+          .replicaSets()
+          .inNamespace(namespace)
+          .withLabels(labels)
+          .list()
+          .getItems()
+          .stream()
+          .filter(set -> stages.contains(stageOf(set)))
+          .forEach(set -> users.add(set.getSpec().getTemplate().getSpec()));
+    } catch (KubernetesClientException failed) {
+      // The API server of the local run has no ReplicaSets.
+      if (failed.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
+        LOG.atWarn()
+            .addKeyValue("namespace", namespace)
+            .addKeyValue("because", ApiErrors.messageOf(failed))
+            .log("cannot list pods and ReplicaSets, so the operator keeps earlier configurations");
+        return Optional.empty();
+      }
+    }
+    return Optional.of(
+        users.stream().flatMap(ReservedPodNames::configMapsOf).collect(Collectors.toSet()));
+  }
+
+  private static String stageOf(HasMetadata object) {
+    return object.getMetadata().getLabels().getOrDefault(ReservedPodNames.COMPONENT, "");
+  }
+}

@@ -1,0 +1,102 @@
+package io.hamstring.kafka;
+
+import io.hamstring.recovery.client.KafkaCallException;
+import io.hamstring.stage.Partition;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.MemberToRemove;
+import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
+import org.apache.kafka.common.GroupState;
+import org.apache.kafka.common.KafkaException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gets partitions for a new member of a group in which each partition has its own member. Kafka
+ * gives such a member nothing, so it could not show that it works.
+ *
+ * @param admins creates a client for each call
+ */
+public record PartitionHandover(Supplier<Admin> admins, String group, Duration timeout) {
+
+  private static final Logger LOG = LoggerFactory.getLogger(PartitionHandover.class);
+
+  /** The committed offsets of the group; empty if the brokers do not answer. */
+  public Optional<Map<Partition, Long>> committedOffsets() {
+    return call(
+        admin ->
+            await(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata())
+                .entrySet()
+                .stream()
+                .filter(entry -> entry.getValue() != null)
+                .collect(
+                    Collectors.toMap(
+                        entry -> KafkaTypeConverter.fromKafka(entry.getKey()),
+                        entry -> entry.getValue().offset())));
+  }
+
+  /**
+   * Removes the owner of a partition from the group, unless partitions are being moved already. It
+   * aborts its transaction and joins again, and by then the member without partitions has its own.
+   */
+  public void removeOwnerOf(Partition partition) {
+    call(
+        admin -> {
+          var description = await(admin.describeConsumerGroups(List.of(group)).all()).get(group);
+          var owners =
+              description.members().stream()
+                  .filter(
+                      member ->
+                          member
+                              .assignment()
+                              .topicPartitions()
+                              .contains(KafkaTypeConverter.toKafka(partition)))
+                  .flatMap(member -> member.groupInstanceId().stream())
+                  .map(MemberToRemove::new)
+                  .toList();
+          if (description.groupState() == GroupState.STABLE && !owners.isEmpty()) {
+            var options = new RemoveMembersFromConsumerGroupOptions(owners);
+            options.reason("a new version needs a partition for its trial");
+            await(admin.removeMembersFromConsumerGroup(group, options).all());
+            LOG.info("the worker takes {} from its owner, to try its new version", partition);
+          }
+          return owners;
+        });
+  }
+
+  private <T> Optional<T> call(Function<Admin, T> request) {
+    Admin admin = null;
+    try {
+      admin = admins.get();
+      return Optional.of(request.apply(admin));
+    } catch (KafkaException | KafkaCallException failed) {
+      LOG.warn("cannot get a partition for the trial: {}", failed.toString());
+      return Optional.empty();
+    } finally {
+      if (admin != null) {
+        admin.close(Duration.ZERO);
+      }
+    }
+  }
+
+  private <T> T await(Future<T> answer) {
+    try {
+      return answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (ExecutionException | TimeoutException failed) {
+      throw new KafkaException(failed);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw new KafkaException(interrupted);
+    }
+  }
+}
