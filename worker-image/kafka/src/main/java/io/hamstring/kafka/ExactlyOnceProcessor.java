@@ -288,7 +288,7 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
       return this;
     }
 
-    /** Receives the metrics of the Kafka clients. */
+    /** Receives the metrics of the Kafka clients, and those of latencies, pauses and rebalances. */
     public Builder metrics(MeterRegistry registry) {
       metrics = registry;
       return this;
@@ -352,6 +352,7 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
               processor,
               workerThreads,
               new RecoveryLogger());
+      loop.observe(new LoopMeters(metrics, loop.report()));
       var started =
           new ExactlyOnceProcessor(
               settings, loop, workerThreads, processor, instance, failureListener);

@@ -6,6 +6,10 @@ import io.hamstring.contract.report.WorkerReport.Latencies;
 import io.hamstring.contract.report.WorkerReport.PoisonRecord;
 import io.hamstring.contract.report.WorkerReport.Rebalances;
 import io.hamstring.contract.report.WorkerReport.RecoveryReport;
+import io.hamstring.recovery.context.LoopObserver.Latency;
+import io.hamstring.recovery.context.LoopObserver.PauseReason;
+import io.hamstring.recovery.context.LoopObserver.RebalanceReason;
+import io.hamstring.stage.Partition;
 import io.hamstring.stage.RecordWithoutOutput;
 import io.hamstring.stage.RejectedRecord;
 import java.time.Duration;
@@ -43,6 +47,8 @@ public final class LoopMetrics {
   private long skipped;
   private long batchMax;
   private long lastPoll;
+  private LoopObserver observer = LoopObserver.NONE;
+  private RebalanceReason nextRebalance = RebalanceReason.JOINED;
 
   public final OffsetJumps offsetJumps = new OffsetJumps();
 
@@ -68,8 +74,28 @@ public final class LoopMetrics {
     batchLatencies = new LatencyPercentiles(maxAge);
   }
 
+  public void observe(LoopObserver next) {
+    observer = next;
+  }
+
+  public void recordPause(Partition partition, PauseReason reason, long nanos) {
+    observer.paused(partition, reason, nanos);
+  }
+
+  /** The worker itself causes the next assignment. */
+  public void expectRebalance(RebalanceReason reason) {
+    nextRebalance = reason;
+  }
+
+  public void recordAssignment(Instant at) {
+    recordRebalance("assigned", false, false, at);
+    observer.rebalanced(nextRebalance);
+    nextRebalance = RebalanceReason.GROUP_CHANGED;
+  }
+
   public void recordPoll(long now) {
     if (lastPoll != 0) {
+      observer.took(Latency.POLL_INTERVAL, now - lastPoll);
       pollIntervals.add(now - lastPoll, now);
     }
     lastPoll = now;
@@ -80,12 +106,14 @@ public final class LoopMetrics {
   }
 
   public void recordBatch(long duration, long now) {
+    observer.took(Latency.BATCH, duration);
     batchLatencies.add(duration, now);
     batchMax = Math.max(batchMax, duration);
   }
 
   public void recordCommit(long startedAt, Instant at, long now) {
     commitCount++;
+    observer.took(Latency.COMMIT, now - startedAt);
     commitLatencies.add(now - startedAt, now);
     lastCommitAt = at;
   }
@@ -101,8 +129,9 @@ public final class LoopMetrics {
   /** Whole seconds are exact enough, and keep the number of remembered values small. */
   public void recordAge(long timestamp, Instant at, long now) {
     if (timestamp >= 0) {
-      recordAges.add(
-          TimeUnit.SECONDS.toNanos(Math.max(0, at.toEpochMilli() - timestamp) / 1_000), now);
+      long millis = Math.max(0, at.toEpochMilli() - timestamp);
+      observer.took(Latency.RECORD_AGE, TimeUnit.MILLISECONDS.toNanos(millis));
+      recordAges.add(TimeUnit.SECONDS.toNanos(millis / 1_000), now);
     }
   }
 

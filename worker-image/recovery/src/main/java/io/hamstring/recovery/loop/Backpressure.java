@@ -2,6 +2,9 @@ package io.hamstring.recovery.loop;
 
 import io.hamstring.recovery.client.ConsumerClient;
 import io.hamstring.recovery.commit.TransactionBuilder;
+import io.hamstring.recovery.context.LoopContext;
+import io.hamstring.recovery.context.LoopMetrics;
+import io.hamstring.recovery.context.LoopObserver.PauseReason;
 import io.hamstring.recovery.partition.AssignedPartitions;
 import io.hamstring.recovery.partition.PartitionState;
 import io.hamstring.recovery.state.StateManager;
@@ -26,6 +29,8 @@ final class Backpressure {
 
   private final AssignedPartitions assignedPartitions;
   private final TransactionBuilder transactionBuilder;
+  private final LoopContext context;
+  private final LoopMetrics metrics;
   private final StageExecutor executor;
   private final StateManager stateManager;
   private final int maxQueueRecords;
@@ -34,9 +39,12 @@ final class Backpressure {
   final long limit;
 
   private boolean exhausted;
+  private long updatedAt;
 
   Backpressure(
       ExecutorParts parts, StageExecutor executor, StateManager stateManager, int parallelRecords) {
+    this.context = parts.context();
+    this.metrics = parts.metrics();
     this.executor = executor;
     this.stateManager = stateManager;
     this.assignedPartitions = parts.partitions();
@@ -45,7 +53,7 @@ final class Backpressure {
         Math.max(
             Math.max(2 * assignedPartitions.batchSize, MIN_QUEUE_RECORDS),
             QUEUE_RECORDS_PER_THREAD * parallelRecords);
-    this.limit = parts.context().memoryBudget().records();
+    this.limit = context.memoryBudget().records();
   }
 
   /** The size of all records that are not committed, and of their results. */
@@ -59,17 +67,14 @@ final class Backpressure {
 
   /** Pauses and resumes partitions. Must be called after each poll, also during a recovery. */
   void update(ConsumerClient consumerClient) {
+    countPauses();
     long used = used() + Math.min(limit, stateManager.usedBytes()) / 2;
     exhausted = used >= limit || (exhausted && used > limit - limit / 8);
     long maxQueueBytes = maxQueueBytes(used);
     var toPause = new TreeSet<Partition>();
     var toResume = new TreeSet<Partition>();
     for (var partitionState : assignedPartitions.all()) {
-      boolean pause =
-          exhausted
-              || partitionState.isWaiting()
-              || partitionState.fetchRetry.isDelayed()
-              || isFull(partitionState, maxQueueBytes);
+      boolean pause = exhausted || waits(partitionState) || isFull(partitionState, maxQueueBytes);
       if (pause != partitionState.isPaused()) {
         partitionState.setPaused(pause);
         (pause ? toPause : toResume).add(partitionState.partition);
@@ -84,6 +89,22 @@ final class Backpressure {
     if (exhausted) {
       dropRecordsThatWait(consumerClient);
     }
+  }
+
+  private static boolean waits(PartitionState partitionState) {
+    return partitionState.isWaiting() || partitionState.fetchRetry.isDelayed();
+  }
+
+  private void countPauses() {
+    long now = context.nanos();
+    var unlessWaiting = exhausted ? PauseReason.MEMORY : PauseReason.QUEUE_FULL;
+    for (var partitionState : assignedPartitions.all()) {
+      if (partitionState.isPaused()) {
+        var reason = waits(partitionState) ? PauseReason.WAITING : unlessWaiting;
+        metrics.recordPause(partitionState.partition, reason, now - updatedAt);
+      }
+    }
+    updatedAt = now;
   }
 
   /** A paused partition stays full until half of its queue is free. */

@@ -17,6 +17,7 @@ import io.hamstring.recovery.commit.TransactionalWriter;
 import io.hamstring.recovery.context.ConsumerHolder;
 import io.hamstring.recovery.context.LoopContext;
 import io.hamstring.recovery.context.LoopMetrics;
+import io.hamstring.recovery.context.LoopObserver;
 import io.hamstring.recovery.context.RecoveryTracker;
 import io.hamstring.recovery.context.WorkerEvent;
 import io.hamstring.recovery.membership.RebalanceHandler;
@@ -221,7 +222,7 @@ public final class ProcessingLoop implements Runnable {
         new RoleController(settings, context, recoveryTracker, recoveryRunner, work);
     this.shutdownController =
         new ShutdownController(timeouts.shutdown(), work, recoveryTracker, recoveryRunner);
-    this.rejoinController = new RejoinController(work, context.nanos());
+    this.rejoinController = new RejoinController(work, loopMetrics, context.nanos());
     this.latestWorkerReport =
         new LatestWorkerReport(
             settings,
@@ -245,6 +246,11 @@ public final class ProcessingLoop implements Runnable {
     this.nextConnectionCheckAt = context.nanos();
     this.lastIterationAt = context.nanos();
     publish();
+  }
+
+  /** Passes single measurements to {@code observer}. Call it before {@link #run}. */
+  public void observe(LoopObserver observer) {
+    loopMetrics.observe(observer);
   }
 
   /** Whether the loop is running, also during an outage of Kafka. */

@@ -8,9 +8,11 @@ import io.hamstring.recovery.commit.TransactionBuilder;
 import io.hamstring.recovery.context.ConsumerHolder;
 import io.hamstring.recovery.context.LoopContext;
 import io.hamstring.recovery.context.LoopMetrics;
+import io.hamstring.recovery.context.LoopObserver.RebalanceReason;
 import io.hamstring.recovery.context.RecoveryTracker;
 import io.hamstring.recovery.partition.AssignedPartitions;
 import io.hamstring.recovery.partition.StartOffsetResolver;
+import io.hamstring.recovery.plan.OngoingRecovery;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
 import java.util.Set;
@@ -79,6 +81,8 @@ public final class RebalanceHandler implements RebalanceListener {
     startOffsetResolver.clear();
     metrics.recordStaleBatches(transactions.clear());
     hasAssignment = false;
+    boolean hasFailed = recoveryTracker.state().ongoing().map(OngoingRecovery::cause).isPresent();
+    metrics.expectRebalance(hasFailed ? RebalanceReason.RECOVERY : RebalanceReason.JOINED);
   }
 
   @Override
@@ -90,7 +94,7 @@ public final class RebalanceHandler implements RebalanceListener {
         consumer -> startOffsetResolver.requestIfNeeded(consumer, context.nanos()));
     hasAssignment = true;
     assignedAt = context.nanos();
-    metrics.recordRebalance("assigned", false, false, context.now());
+    metrics.recordAssignment(context.now());
     recoveryTracker.partitionsAssigned();
   }
 

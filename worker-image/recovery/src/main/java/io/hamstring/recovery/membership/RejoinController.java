@@ -1,6 +1,8 @@
 package io.hamstring.recovery.membership;
 
 import io.hamstring.recovery.client.ConsumerClient;
+import io.hamstring.recovery.context.LoopMetrics;
+import io.hamstring.recovery.context.LoopObserver.RebalanceReason;
 import java.time.Duration;
 
 /**
@@ -16,12 +18,14 @@ public final class RejoinController {
   private static final Duration HEARTBEAT_WAIT = Duration.ofSeconds(10);
 
   private final UncommittedWork work;
+  private final LoopMetrics metrics;
   private boolean joiningAgain;
   private long joinAgainDeadline;
   private long joinAgainEpoch;
   private long nextJoinAgainAt;
 
-  public RejoinController(UncommittedWork work, long now) {
+  public RejoinController(UncommittedWork work, LoopMetrics metrics, long now) {
+    this.metrics = metrics;
     this.work = work;
     this.nextJoinAgainAt = now;
   }
@@ -49,6 +53,7 @@ public final class RejoinController {
       joiningAgain = false;
     } else if (work.hasCommittedEverything()) {
       joiningAgain = false;
+      metrics.expectRebalance(RebalanceReason.TAKEOVER);
       consumer.joinAgain();
     } else if (now - joinAgainDeadline >= 0) {
       // The batches take too long, so the worker waits for its heartbeat.

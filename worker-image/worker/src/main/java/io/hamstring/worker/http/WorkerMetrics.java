@@ -5,6 +5,7 @@ import io.hamstring.contract.report.StateReport;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
 import io.hamstring.contract.report.WorkerReport.WorkerState;
+import io.hamstring.kafka.LoopMeters;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MultiGauge;
@@ -40,12 +41,7 @@ final class WorkerMetrics {
     this.registry = registry;
     this.reports = reports;
     this.report = reports.get();
-    this.tags =
-        Tags.of(
-            "namespace", report.namespace(),
-            "pipeline", report.pipeline(),
-            "stage", report.stage(),
-            "pod", report.pod());
+    this.tags = LoopMeters.tagsOf(report);
     registerCounters();
     registerGauges();
     registerPartitionGauges();
