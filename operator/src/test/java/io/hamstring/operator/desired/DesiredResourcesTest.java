@@ -277,7 +277,7 @@ class DesiredResourcesTest {
     assertThat(worker.getResources().getLimits()).containsOnlyKeys("memory");
     assertThat(worker.getEnv()).extracting(EnvVar::getName).contains("JAVA_TOOL_OPTIONS");
     assertThat(worker.getEnvFrom()).hasSize(1);
-    assertThat(worker.getVolumeMounts()).hasSize(4);
+    assertThat(worker.getVolumeMounts()).hasSize(5);
     assertThat(worker.getSecurityContext().getReadOnlyRootFilesystem()).isFalse();
     assertThat(worker.getSecurityContext().getAllowPrivilegeEscalation()).isFalse();
   }
