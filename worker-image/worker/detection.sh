@@ -8,7 +8,7 @@
 #   detection.sh log FILE           a DNS log (plain or .gz)
 set -euo pipefail
 cd "$(dirname "$0")"
-../../mvnw -B -q -f ../../pom.xml -pl worker-image/bench -am process-classes
+../../mvnw -B -q -f ../../pom.xml -pl worker-image/bench -am process-test-classes
 run() {
   java -Xmx2g -XX:+UseSerialGC -Dlogback.configurationFile=logback-bench.xml \
     -cp "../bench/target/classes:$(cat ../bench/target/bench-classpath.txt)" "$@"

@@ -266,7 +266,7 @@ public final class StageObservations {
               List.of(),
               Duration.ZERO,
               new StateReport(
-                  1, 100, 1, 0, Duration.ZERO, changelogProblem, loss == null ? 0 : 1, loss)));
+                  1, 100, 1, 0, 0, Duration.ZERO, changelogProblem, loss == null ? 0 : 1, loss)));
     }
 
     public Report diagnostics(Diagnostics noticed) {

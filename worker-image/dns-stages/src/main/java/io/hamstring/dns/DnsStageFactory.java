@@ -16,6 +16,7 @@ import io.hamstring.dns.alerter.AlerterProcessor;
 import io.hamstring.dns.alerter.AlerterSettings;
 import io.hamstring.dns.collector.CollectorProcessor;
 import io.hamstring.dns.detector.DetectorOutputWriter;
+import io.hamstring.dns.detector.DetectorSettings;
 import io.hamstring.dns.detector.DgaDetectorProcessor;
 import io.hamstring.dns.detector.ModelFile;
 import io.hamstring.dns.detector.NameModel;
@@ -31,6 +32,7 @@ import io.hamstring.stage.StageProcessor;
 import io.hamstring.support.StageEnvironment;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -44,49 +46,48 @@ final class DnsStageFactory {
   private static final String DGA = "DGADetector";
   private static final String TUNNEL = "DomainatorDetector";
 
-  private final StageEnvironment environment;
   private final Stage stage;
   private final List<String> topics;
   private final List<String> problems = new ArrayList<>();
   private final ConfigSection config;
 
-  DnsStageFactory(Stage stage, StageEnvironment environment) {
-    this.environment = environment;
+  DnsStageFactory(Stage stage) {
     this.stage = stage;
     this.topics = stage.outputTopics(reader -> true);
     this.config = ConfigSection.at("config", stage.config(), problems);
   }
 
-  StageProcessor<?> processor() {
-    var processor = builtIn();
-    requireNoProblems();
-    return processor;
-  }
-
-  private void requireNoProblems() {
+  /** Checks the settings, and returns what loads the models and creates the processor. */
+  Function<StageEnvironment, StageProcessor<?>> checked() {
+    var creation = builtIn();
     config.rejectUnknownKeys();
     if (!problems.isEmpty()) {
       throw new InvalidSettingsException(problems);
     }
+    return creation;
   }
 
-  private StageProcessor<?> builtIn() {
+  private static Function<StageEnvironment, StageProcessor<?>> ready(StageProcessor<?> processor) {
+    return environment -> processor;
+  }
+
+  private Function<StageEnvironment, StageProcessor<?>> builtIn() {
     return switch (stage.type()) {
       case LOGSERVER -> {
         requireReaders(COLLECTOR, CUSTOM);
-        yield LogserverProcessor.of(config, topics);
+        yield ready(LogserverProcessor.of(config, topics));
       }
       case COLLECTOR -> {
         requireReaders(BATCH_READERS);
-        yield CollectorProcessor.of(config, topics);
+        yield ready(CollectorProcessor.of(config, topics));
       }
       case PREFILTER -> {
         requireReaders(BATCH_READERS);
-        yield PrefilterProcessor.of(config, topics);
+        yield ready(PrefilterProcessor.of(config, topics));
       }
       case INSPECTOR -> {
         requireReaders(BATCH_READERS);
-        yield InspectorProcessor.of(config, topics);
+        yield ready(InspectorProcessor.of(config, topics));
       }
       case DETECTOR -> detector();
       case ALERTER -> alerter();
@@ -95,35 +96,39 @@ final class DnsStageFactory {
     };
   }
 
-  private StageProcessor<?> detector() {
+  private Function<StageEnvironment, StageProcessor<?>> detector() {
     requireReaders(ALERTER, DETECTOR, CUSTOM);
     var outputs =
         new DetectorOutputWriter(
             stage.topicName(),
             OutputLimits.of(config),
             stage.outputTopics(reader -> reader != DETECTOR),
-            stage.outputTopics(reader -> reader == DETECTOR));
+            stage.outputTopics(reader -> reader == DETECTOR),
+            config.flag("reportEnd", true)
+                ? stage.outputTopics(reader -> reader == ALERTER)
+                : List.of());
     var name = config.choice("detectorClassName", List.of(DGA, TUNNEL), each -> each, DGA);
-    double threshold = config.decimal("threshold", 0.5, 0, 1);
+    var limit =
+        name.equals(DGA) ? StateLimit.ofBytes(config) : TunnelDetectorProcessor.limit(config);
+    var settings = DetectorSettings.of(config, limit);
     var file = config.has("model") ? ModelFile.of(config.section("model")) : null;
     if (name.equals(DGA)) {
-      var limit = StateLimit.ofBytes(config.bytes("maxStateBytes", StateLimit.DEFAULT_BYTES));
-      requireNoProblems();
-      var builtIn = NameModel.load();
-      var scorer = file == null ? builtIn : NameScorer.of(file.load(NameScorer.FEATURES));
-      return new DgaDetectorProcessor(scorer, builtIn, threshold, limit, outputs);
+      return environment -> {
+        var builtIn = NameModel.load();
+        var scorer = file == null ? builtIn : NameScorer.of(file.load(NameScorer.FEATURES));
+        return new DgaDetectorProcessor(scorer, builtIn, settings, outputs);
+      };
     }
-    var ignoredDomains = TunnelDetectorProcessor.ignoredDomains(config);
-    var limit = TunnelDetectorProcessor.limit(config);
-    requireNoProblems();
-    var scorer =
-        file == null
-            ? new TunnelScorer.EncodedCharacters(NameModel.load())
-            : new TunnelScorer.Similarities(file.load(TunnelScorer.SIMILARITIES));
-    return new TunnelDetectorProcessor(scorer, threshold, ignoredDomains, limit, outputs);
+    return environment -> {
+      var scorer =
+          file == null
+              ? new TunnelScorer.EncodedCharacters(NameModel.load())
+              : new TunnelScorer.Similarities(file.load(TunnelScorer.SIMILARITIES));
+      return new TunnelDetectorProcessor(scorer, settings, outputs);
+    };
   }
 
-  private StageProcessor<?> alerter() {
+  private Function<StageEnvironment, StageProcessor<?>> alerter() {
     var settings = AlerterSettings.of(config);
     if (!settings.deliversOutsideKafka()) {
       if (topics.isEmpty()) {
@@ -131,14 +136,15 @@ final class DnsStageFactory {
             "outputs: an alerter needs an output topic, config.logToFile: true or"
                 + " config.webhook");
       }
-      return AlerterProcessor.of(settings, topics);
+      return ready(AlerterProcessor.of(settings, topics));
     }
     if (!topics.isEmpty()) {
       problems.add(
           "outputs: an alerter with config.webhook or config.logToFile cannot also write to"
               + " Kafka; use two stages, as the operator does");
     }
-    return new AlertDeliveryProcessor(settings, environment.clock(), environment.secretsFolder());
+    return environment ->
+        new AlertDeliveryProcessor(settings, environment.clock(), environment.secretsFolder());
   }
 
   /** Adds a problem if there is no output, or if a stage of another type reads an output. */

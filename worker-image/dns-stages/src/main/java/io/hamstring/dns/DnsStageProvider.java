@@ -24,12 +24,17 @@ public final class DnsStageProvider implements BuiltInStageProvider {
 
   @Override
   public StageProcessor<?> create(Stage stage, StageEnvironment environment) {
-    var processor = new DnsStageFactory(stage, environment).processor();
+    var processor = new DnsStageFactory(stage).checked().apply(environment);
     var topics = environment.monitoringTopics();
     return topics.isEnabled()
         ? new MonitoredProcessor<>(
             processor, stage.type(), stage.topicName(), topics, environment.clock())
         : processor;
+  }
+
+  @Override
+  public void check(Stage stage) {
+    new DnsStageFactory(stage).checked();
   }
 
   @Override

@@ -3,7 +3,6 @@ package io.hamstring.bench.training;
 import io.hamstring.dns.detector.NameModel;
 import io.hamstring.dns.detector.NameModel.KnownSites;
 import io.hamstring.dns.detector.NameModel.NameFeatures;
-import io.hamstring.dns.detector.RegisteredDomain;
 import io.hamstring.traffic.DomainNames;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -71,7 +70,7 @@ public final class NameModelTraining {
   private static void add(
       List<String> names, boolean generated, double weight, List<Example> examples) {
     for (var name : names) {
-      RegisteredDomain.of(name)
+      TrainingDomains.of(name)
           .map(domain -> NameFeatures.of(domain.label(), domain.suffix()))
           .ifPresent(
               features -> examples.add(new Example(features, generated, weight / names.size())));

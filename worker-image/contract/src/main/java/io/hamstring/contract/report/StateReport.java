@@ -10,6 +10,7 @@ import java.time.Instant;
  * @param limit memory that they may use
  * @param entries number of keys
  * @param evictions keys that the stage has dropped to stay below its size, since the worker started
+ * @param lateEvents events that came later than the stage allows, since the worker started
  * @param restoreTime how long the latest assignment waited for its stores
  * @param changelogProblem why a changelog cannot be used and what to do, or null
  * @param losses how often a store could not be restored, since the worker started
@@ -20,6 +21,7 @@ public record StateReport(
     long limit,
     long entries,
     long evictions,
+    long lateEvents,
     Duration restoreTime,
     String changelogProblem,
     long losses,

@@ -4,13 +4,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import io.hamstring.dns.format.DnsFields;
 import io.hamstring.dns.format.LogLineBatch;
 import io.hamstring.dns.format.OutputLimits;
+import io.hamstring.dns.state.BoundedStore;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.RecordOutcome;
 import io.hamstring.stage.Result;
 import io.hamstring.support.Json;
 import io.hamstring.support.Timestamps;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 /**
@@ -20,9 +24,14 @@ import java.util.List;
  * @param limits the limits of one output record; {@code maxEvents} counts findings
  * @param alertTopics receive an alert in HAMSTRING's format for each batch with findings
  * @param detectorTopics receive the findings as a batch
+ * @param endTopics receive the last finding about a client again when no more follow
  */
 public record DetectorOutputWriter(
-    String detector, OutputLimits limits, List<String> alertTopics, List<String> detectorTopics) {
+    String detector,
+    OutputLimits limits,
+    List<String> alertTopics,
+    List<String> detectorTopics,
+    List<String> endTopics) {
 
   private static final int MAX_DOMAINS = 50;
   private static final int MAX_IDS = 100;
@@ -33,17 +42,34 @@ public record DetectorOutputWriter(
    */
   public record Detection(Finding finding, List<JsonNode> items) {}
 
+  /** A writer that does not report the end of a behavior. */
+  public DetectorOutputWriter(
+      String detector, OutputLimits limits, List<String> alertTopics, List<String> detectorTopics) {
+    this(detector, limits, alertTopics, detectorTopics, List.of());
+  }
+
+  /** Remembers the detections, and returns the findings that have ended at this log time. */
+  List<Finding> ended(
+      BoundedStore store, List<Detection> detections, long now, Duration allowedLateness) {
+    if (endTopics.isEmpty()) {
+      return List.of();
+    }
+    var findings = detections.stream().map(Detection::finding).toList();
+    var period = allowedLateness.plus(EvidenceClock.WINDOW, ChronoUnit.MICROS);
+    return OpenFinding.ended(store, findings, now, period);
+  }
+
   /**
-   * @param detections at most one for each client and registered domain
    * @param checksum the SHA-256 of the detector's model
    */
-  public void write(
+  void write(
       InputRecord record,
       LogLineBatch document,
       List<Detection> detections,
+      List<Finding> ended,
       String checksum,
       Result.Builder result) {
-    if (detections.isEmpty()) {
+    if (detections.isEmpty() && ended.isEmpty()) {
       result.withoutOutput(record, RecordOutcome.FILTERED, "below threshold");
     }
     for (var detection : detections) {
@@ -53,7 +79,7 @@ public record DetectorOutputWriter(
         var warnings =
             detection.items().stream().map(item -> warning(item, finding, checksum)).toList();
         for (var part : split(warnings)) {
-          var alert = alert(record, document, finding, part);
+          var alert = alert(record, document, finding, part, finding.toJson());
           alertTopics.forEach(topic -> result.output(topic, key, alert, record));
         }
       }
@@ -63,6 +89,16 @@ public record DetectorOutputWriter(
           detectorTopics.forEach(topic -> result.output(topic, key, value, record));
         }
       }
+    }
+    for (var finding : ended) {
+      // Readers that do not know the mark must get a complete alert.
+      var lines =
+          finding.names().stream().<JsonNode>map(name -> Json.object().put(DnsFields.NAME, name));
+      var warnings = List.of(warning(Json.list(lines.toList()), finding, checksum));
+      var alert =
+          alert(record, document, finding, warnings, finding.toJson().put(Finding.ENDED, true));
+      endTopics.forEach(
+          topic -> result.output(topic, finding.client().getBytes(UTF_8), alert, record));
     }
   }
 
@@ -93,7 +129,11 @@ public record DetectorOutputWriter(
   }
 
   private static byte[] alert(
-      InputRecord record, LogLineBatch document, Finding finding, List<JsonNode> warnings) {
+      InputRecord record,
+      LogLineBatch document,
+      Finding finding,
+      List<JsonNode> warnings,
+      JsonNode findingJson) {
     var alert = Json.object().put("overall_score", rounded(finding.score()));
     alert.putArray("result").addAll(warnings);
     return Json.bytes(
@@ -102,7 +142,7 @@ public record DetectorOutputWriter(
             .put("alert_timestamp", Timestamps.textOfMillis(record.timestamp()))
             .put("suspicious_batch_id", document.batchId())
             .put("detector_name", finding.detector())
-            .set(Finding.FIELD, finding.toJson()));
+            .set(Finding.FIELD, findingJson));
   }
 
   /** Rounds to six digits, which every Java version writes in the same way. */

@@ -2,6 +2,7 @@ package io.hamstring.dns.detector;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hamstring.dns.detector.DetectorOutputWriter.Detection;
+import io.hamstring.dns.detector.DnsQuery.Response;
 import io.hamstring.dns.format.LogLineBatch;
 import io.hamstring.dns.format.LogLineBatch.MalformedBatchException;
 import io.hamstring.dns.state.BoundedStore;
@@ -12,90 +13,151 @@ import io.hamstring.stage.StateStore;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * The detector stage for generated domain names (DGA). It judges each client by the domains that it
- * asked for in the last five minutes and that do not exist.
+ * asked for within five minutes and that do not exist.
  *
  * @param sites knows real sites, which do not count when they cannot be reached
  */
 public record DgaDetectorProcessor(
-    NameScorer scorer,
-    NameModel sites,
-    double threshold,
-    StateLimit limit,
-    DetectorOutputWriter outputs)
+    NameScorer scorer, NameModel sites, DetectorSettings settings, DetectorOutputWriter outputs)
     implements LogLineBatch.StatefulProcessor {
 
   /** How many batches fill a store that cannot be restored. */
   static final int LOOK_BACK = 1_000;
 
+  /** A detector with the default lateness and the built-in look-up domains. */
+  public DgaDetectorProcessor(
+      NameScorer scorer,
+      NameModel sites,
+      double threshold,
+      StateLimit limit,
+      DetectorOutputWriter outputs) {
+    this(
+        scorer,
+        sites,
+        DetectorSettings.of(threshold, DomainSet.of(DomainSet.lookupDomains()), limit),
+        outputs);
+  }
+
   @Override
   public void process(
       InputRecord record, LogLineBatch document, StateStore store, Result.Builder result)
       throws MalformedBatchException {
-    var clients = new BoundedStore(store, limit);
+    var bounded = new BoundedStore(store, settings.limit());
     var detections = new ArrayList<Detection>();
+    long now = Long.MIN_VALUE;
     for (var client : document.linesByClient().entrySet()) {
-      var key = "missing " + client.getKey();
-      var known = clients.get(key, MissingDomains::read);
-      var domains = known.orElseGet(MissingDomains::new);
-      double probability = 0;
-      var suspicious = domains;
+      var analysis = new Analysis(client.getKey(), bounded);
       for (var line : client.getValue()) {
-        double latest = domains.add(DnsQuery.of(line), scorer, sites);
-        probability = Math.max(probability, latest);
-        if (latest > threshold) {
-          suspicious = domains.copy();
-        }
+        var query = DnsQuery.of(line);
+        analysis.add(query);
+        now = Math.max(now, query.time());
       }
-      if (!domains.domains().isEmpty()) {
-        clients.put(key, domains);
-      } else if (known.isPresent()) {
-        clients.delete(key);
-      }
-      if (probability > threshold) {
-        // A batch can cover more than the five minutes after which domains are forgotten.
-        var reported = domains.probability() > threshold ? domains : suspicious;
-        detections.add(detection(client, reported, probability));
-      }
+      analysis.save();
+      detections.addAll(analysis.findings.detections());
     }
-    outputs.write(record, document, detections, scorer.checksum(), result);
-  }
-
-  private Detection detection(
-      Map.Entry<String, List<JsonNode>> client, MissingDomains missing, double probability) {
-    var domains = new ArrayList<>(missing.domains());
-    domains.sort(Comparator.comparingDouble(MissingDomains.Domain::logOdds).reversed());
-    var finding =
-        new Finding(
-            Finding.Kind.GENERATED_DOMAINS,
-            client.getKey(),
-            outputs.detector(),
-            DetectorOutputWriter.rounded(probability),
-            domains.stream().map(domain -> domain.domain().toString()).toList(),
-            domains.stream().map(MissingDomains.Domain::name).toList(),
-            domains.size(),
-            domains.size(),
-            (int) domains.stream().mapToInt(domain -> domain.name().length()).average().orElse(0),
-            DnsQuery.instant(
-                domains.stream().mapToLong(MissingDomains.Domain::first).min().orElse(0)),
-            DnsQuery.instant(
-                domains.stream().mapToLong(MissingDomains.Domain::last).max().orElse(0)),
-            domains.stream().map(MissingDomains.Domain::uid).toList());
-    return new Detection(
-        finding, client.getValue().stream().filter(line -> isAmong(domains, line)).toList());
-  }
-
-  private static boolean isAmong(List<MissingDomains.Domain> domains, JsonNode line) {
-    return RegisteredDomain.of(DnsQuery.of(line).name())
-        .filter(domain -> domains.stream().anyMatch(each -> each.domain().equals(domain)))
-        .isPresent();
+    var ended = outputs.ended(bounded, detections, now, settings.allowedLateness());
+    outputs.write(record, document, detections, ended, scorer.checksum(), result);
   }
 
   @Override
   public int lookBack() {
     return LOOK_BACK;
+  }
+
+  private record DomainLine(RegisteredDomain domain, JsonNode line) {}
+
+  /** Analyzes the lines of one client in one batch. */
+  private final class Analysis {
+
+    private final String client;
+    private final BoundedStore store;
+    private final MissingDomains missing;
+    private final List<DomainLine> lines = new ArrayList<>();
+    private final PendingFindings findings = new PendingFindings();
+
+    Analysis(String client, BoundedStore store) {
+      this.client = client;
+      this.store = store;
+      this.missing =
+          store
+              .get(key(), in -> MissingDomains.read(in, settings.allowedLateness()))
+              .orElseGet(() -> new MissingDomains(settings.allowedLateness()));
+    }
+
+    private String key() {
+      return "missing " + client;
+    }
+
+    void add(DnsQuery query) {
+      boolean exists = query.response() == Response.EXISTS;
+      if (exists ? missing.domains().isEmpty() : !query.mayBeMissing()) {
+        return;
+      }
+      var domain = RegisteredDomain.of(query.name()).orElse(null);
+      if (domain == null) {
+        return;
+      }
+      if (exists || sites.isKnownSite(domain)) {
+        missing.addSite(domain, query);
+      } else if (!settings.ignores(query.name())) {
+        lines.add(new DomainLine(domain, query.line()));
+        if (missing.addMissing(domain, query, scorer)) {
+          missing.windowsAt(query.time()).forEach(this::judge);
+        }
+      }
+    }
+
+    private void judge(MissingDomains.Window window) {
+      if (window.probability() > settings.threshold()) {
+        findings.add(
+            window.domains().get(0).first(),
+            window.end(),
+            DetectorOutputWriter.rounded(window.probability()),
+            missing.report(window),
+            () -> detection(window));
+      }
+    }
+
+    void save() {
+      store.countLate(missing.lateQueries());
+      if (!missing.isChanged()) {
+        return;
+      }
+      missing.forgetOutdated();
+      if (missing.domains().isEmpty()) {
+        store.delete(key());
+      } else {
+        store.put(key(), missing);
+      }
+    }
+
+    private Detection detection(MissingDomains.Window window) {
+      var domains = new ArrayList<>(window.domains());
+      domains.sort(Comparator.comparingDouble(MissingDomain::logOdds).reversed());
+      var finding =
+          new Finding(
+              Finding.Kind.GENERATED_DOMAINS,
+              client,
+              outputs.detector(),
+              DetectorOutputWriter.rounded(window.probability()),
+              domains.stream().map(domain -> domain.domain().toString()).toList(),
+              domains.stream().map(MissingDomain::name).toList(),
+              domains.size(),
+              domains.size(),
+              (int) domains.stream().mapToInt(domain -> domain.name().length()).average().orElse(0),
+              DnsQuery.instant(window.domains().get(0).first()),
+              DnsQuery.instant(domains.stream().mapToLong(MissingDomain::last).max().orElse(0)),
+              domains.stream().map(MissingDomain::uid).toList(),
+              List.of());
+      var among = domains.stream().map(MissingDomain::domain).collect(Collectors.toSet());
+      var evidence =
+          lines.stream().filter(each -> among.contains(each.domain)).map(DomainLine::line).toList();
+      // A full window may have dropped the domain whose line caused the finding.
+      return new Detection(finding, evidence.isEmpty() ? List.of(lines.get(0).line) : evidence);
+    }
   }
 }

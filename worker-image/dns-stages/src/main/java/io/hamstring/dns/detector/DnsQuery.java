@@ -1,6 +1,7 @@
 package io.hamstring.dns.detector;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.hamstring.dns.format.DnsFields;
 import io.hamstring.support.Json;
 import io.hamstring.support.Timestamps;
 import java.time.Instant;
@@ -12,8 +13,10 @@ import java.util.Set;
  * @param recordType such as {@code AAAA}; empty if the line has none
  * @param time microseconds since 1970
  * @param uid Zeek's id of the connection; may be empty
+ * @param line all fields of the log line
  */
-public record DnsQuery(String name, String recordType, Response response, long time, String uid) {
+public record DnsQuery(
+    String name, String recordType, Response response, long time, String uid, JsonNode line) {
 
   /** DNS names have at most 255 bytes, and Zeek writes some bytes as four characters. */
   static final int MAX_NAME_LENGTH = 1_020;
@@ -45,10 +48,11 @@ public record DnsQuery(String name, String recordType, Response response, long t
   public static DnsQuery of(JsonNode line) {
     return new DnsQuery(
         Json.text(line, "domain_name").filter(name -> name.length() <= MAX_NAME_LENGTH).orElse(""),
-        Json.text(line, "record_type").orElse(""),
-        Response.of(Json.text(line, "status_code").orElse("")),
+        DnsFields.recordType(line),
+        Response.of(DnsFields.responseCode(line)),
         Json.text(line, "ts").map(Timestamps::ofIso).map(time -> time.orElse(0)).orElse(0L),
-        Json.text(line, "uid").filter(uid -> uid.length() <= MAX_NAME_LENGTH).orElse(""));
+        Json.text(line, "uid").filter(uid -> uid.length() <= MAX_NAME_LENGTH).orElse(""),
+        line);
   }
 
   public static Instant instant(long micros) {
@@ -57,7 +61,10 @@ public record DnsQuery(String name, String recordType, Response response, long t
 
   /** Whether the client wanted to connect to the name, and could not. */
   boolean mayBeMissing() {
-    return (response == Response.NOT_FOUND || response == Response.FAILED)
-        && ADDRESS_TYPES.contains(recordType);
+    return (response == Response.NOT_FOUND || response == Response.FAILED) && asksForAddress();
+  }
+
+  boolean asksForAddress() {
+    return ADDRESS_TYPES.contains(recordType);
   }
 }

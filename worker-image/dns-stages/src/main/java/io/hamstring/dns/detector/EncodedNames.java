@@ -1,126 +1,190 @@
 package io.hamstring.dns.detector;
 
+import static io.hamstring.dns.detector.EvidenceClock.WINDOW;
+
 import io.hamstring.dns.state.StateValue;
 import io.hamstring.dns.state.ValueReader;
 import io.hamstring.dns.state.ValueWriter;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
-import java.util.function.IntPredicate;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToIntFunction;
 
 /**
- * The names that a client asked for below one registered domain, counted in bins of ten seconds of
- * log time. A late line counts in its own bin, so the order of the lines does not matter. That
- * order changes when an earlier stage restarts.
+ * The suspicious queries of a client below one domain. Each counts at its own log time, so neither
+ * batches nor the order of the lines change a window.
  */
 final class EncodedNames implements StateValue {
 
-  private static final long BIN_MICROS = 10_000_000;
+  static final int MAX_QUERIES = 1_000;
 
-  /** The distance between the first and the last bin of a window: five minutes. */
-  private static final int WINDOW_BINS = 30;
+  /** An idle tunnel polls rarely, so polls are also counted over this longer time. */
+  private static final long POLL_WINDOW = TimeUnit.MINUTES.toMicros(30);
 
-  /** A window, and 15 minutes by which a line may be late. */
-  private static final int RETAINED_BINS = WINDOW_BINS + 90;
+  /** In that time, each polled name weighs this much. */
+  private static final int WEIGHT_OF_POLL = 20;
 
-  /** How many names are remembered, so that each counts once. */
-  private static final int MAX_NAMES = 500;
+  /** The weight of a name that was asked for before, and now has another answer. */
+  private static final int WEIGHT_OF_NEW_ANSWER = 8;
+
+  /** So many queries are kept beyond the allowed lateness. */
+  private static final int ALWAYS_KEPT = 64;
 
   /** How many names are remembered with their log lines, as in HAMSTRING. */
   private static final int MAX_LINES = 10;
 
   /** In the order of time. */
-  private final List<Bin> bins;
+  private final List<WeighedQuery> queries;
 
-  // Both are in the order of arrival.
-  private final List<Name> names;
+  /** In the order of arrival. */
   private final List<EvidenceLine> lines;
 
+  private final EvidenceClock clock;
   private double score;
+  private int lateQueries;
 
-  EncodedNames() {
-    this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+  EncodedNames(Duration allowedLateness) {
+    this(
+        new ArrayList<>(),
+        new ArrayList<>(),
+        new EvidenceClock(EvidenceClock.UNSET, allowedLateness));
   }
 
-  private EncodedNames(List<Bin> bins, List<Name> names, List<EvidenceLine> lines) {
-    this.bins = bins;
-    this.names = names;
+  private EncodedNames(List<WeighedQuery> queries, List<EvidenceLine> lines, EvidenceClock clock) {
+    this.queries = queries;
     this.lines = lines;
+    this.clock = clock;
   }
 
-  static EncodedNames read(ValueReader in) {
-    return new EncodedNames(
-        in.getList(Bin::read), in.getList(Name::read), in.getList(EvidenceLine::read));
+  static EncodedNames read(ValueReader in, Duration allowedLateness) {
+    boolean isBinned = in.version() == 1;
+    var queries = isBinned ? BinnedNames.read(in) : in.getList(WeighedQuery::read);
+    var lines = in.getList(EvidenceLine::read);
+    long newest = isBinned ? lines.get(lines.size() - 1).time() : in.getLong();
+    return new EncodedNames(queries, lines, new EvidenceClock(newest, allowedLateness));
+  }
+
+  @Override
+  public int version() {
+    return 2;
   }
 
   @Override
   public void writeTo(ValueWriter out) {
-    out.putList(bins, Bin::writeTo)
-        .putList(names, Name::writeTo)
-        .putList(lines, EvidenceLine::writeTo);
-  }
-
-  /** Whether the name was counted within five minutes of this time. Collectors repeat lines. */
-  boolean contains(String prefix, long time) {
-    int hash = prefix.hashCode();
-    for (var name : names) {
-      if (name.hash == hash && Math.abs((long) name.bin - binOf(time)) <= WINDOW_BINS) {
-        return true;
-      }
-    }
-    return false;
+    out.putList(queries, WeighedQuery::writeTo)
+        .putList(lines, EvidenceLine::writeTo)
+        .putLong(clock.newest());
   }
 
   /**
-   * Counts a name, and returns the window with the most characters that contains it.
-   *
-   * @param prefix the part of the name before its registered domain
+   * Counts a query, and returns the heaviest window that contains it. Empty if the same content was
+   * counted within five minutes; collectors repeat lines.
    */
-  NameWindow add(String prefix, EvidenceLine line) {
-    int number = binOf(line.time());
-    if (!lines.isEmpty()) {
-      forgetFarFrom(number, binOf(latest()));
-    }
-    append(names, new Name(prefix.hashCode(), number), MAX_NAMES);
-    append(lines, line, MAX_LINES);
-    var added = new Bin(1, prefix.length(), line.time(), line.time());
-    int found = Collections.binarySearch(bins, added, Comparator.comparingInt(Bin::number));
-    int index = found < 0 ? -found - 1 : found;
-    if (found < 0) {
-      bins.add(index, added);
-    } else {
-      bins.set(index, bins.get(index).plus(added));
-    }
-    return fullestWindow(index);
-  }
-
-  /** Two lines must agree, so that one line with a wrong time erases nothing. */
-  private void forgetFarFrom(long current, long previous) {
-    IntPredicate isFar =
-        bin -> Math.abs(bin - current) > RETAINED_BINS && Math.abs(bin - previous) > RETAINED_BINS;
-    if (bins.removeIf(bin -> isFar.test(bin.number()))) {
-      names.removeIf(name -> isFar.test(name.bin));
-      lines.removeIf(line -> isFar.test(binOf(line.time())));
-    }
-  }
-
-  private NameWindow fullestWindow(int index) {
-    var fullest = bins.get(index);
-    for (int last = index; last < bins.size() && fitInWindow(index, last); last++) {
-      var sum = bins.get(last);
-      for (int first = last - 1; first >= 0 && fitInWindow(first, last); first--) {
-        sum = sum.plus(bins.get(first));
+  Optional<NameWindow> add(QueriedName name, QueryWeight weight, EvidenceLine line) {
+    long time = line.time();
+    int nameHash = Finding.hash(name.text());
+    int content = Finding.hash(weight.content());
+    int contentOfVersion1 = name.data().hashCode();
+    boolean isKnownName = false;
+    for (var each :
+        queries.subList(countBefore(time - POLL_WINDOW), countBefore(time + POLL_WINDOW))) {
+      if ((each.content == content || each.content == contentOfVersion1)
+          && Math.abs(each.time - time) <= WINDOW) {
+        clock.add(time);
+        return Optional.empty();
       }
-      fullest = sum.characters > fullest.characters ? sum : fullest;
+      isKnownName |= each.name == nameHash;
     }
-    return new NameWindow(
-        fullest.count, fullest.characters, fullest.first, fullest.last, List.copyOf(lines));
+    boolean isNewAnswer = isKnownName && weight.polls();
+    insert(
+        new WeighedQuery(
+            time,
+            nameHash,
+            content,
+            name.data().length(),
+            isNewAnswer ? Math.max(WEIGHT_OF_NEW_ANSWER, name.data().length()) : weight.weight(),
+            weight.polls() && !isKnownName));
+    if (lines.size() == MAX_LINES) {
+      lines.remove(0);
+    }
+    lines.add(line);
+    return Optional.of(heaviestWindow(time, weight.polls()));
   }
 
-  private boolean fitInWindow(int first, int last) {
-    return (long) bins.get(last).number() - bins.get(first).number() <= WINDOW_BINS;
+  private void insert(WeighedQuery query) {
+    if (queries.size() == MAX_QUERIES) {
+      // The collector's repetitions of dropped queries look new, so they do not count as late.
+      boolean isInOlderHalf = countBefore(query.time) < MAX_QUERIES / 2;
+      queries.remove(isInOlderHalf ? MAX_QUERIES - 1 : 0);
+    } else if (clock.isLate(query.time)) {
+      lateQueries++;
+    }
+    clock.add(query.time);
+    queries.add(countBefore(query.time + 1), query);
+  }
+
+  private NameWindow heaviestWindow(long time, boolean polls) {
+    var recent = heaviest(time, WINDOW, query -> query.weight);
+    var slow =
+        polls ? heaviest(time, POLL_WINDOW, query -> query.polls ? WEIGHT_OF_POLL : 0) : recent;
+    var span = slow.weight > recent.weight ? slow : recent;
+    return new NameWindow(
+        span.weight, new ArrayList<>(queries.subList(span.start, span.end)), List.copyOf(lines));
+  }
+
+  /** The queries from the index {@code start} to before {@code end}. */
+  private record Span(long weight, int start, int end) {}
+
+  private Span heaviest(long time, long length, ToIntFunction<WeighedQuery> weight) {
+    var heaviest = new Span(-1, 0, 0);
+    int start = countBefore(time - length);
+    int limit = countBefore(time + length + 1);
+    long sum = 0;
+    for (int last = start; last < limit; last++) {
+      var query = queries.get(last);
+      sum += weight.applyAsInt(query);
+      while (queries.get(start).time < query.time - length) {
+        sum -= weight.applyAsInt(queries.get(start++));
+      }
+      if (query.time >= time && sum > heaviest.weight) {
+        heaviest = new Span(sum, start, last + 1);
+      }
+    }
+    return heaviest;
+  }
+
+  private int countBefore(long time) {
+    int low = 0;
+    int high = queries.size();
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      if (queries.get(middle).time < time) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    return low;
+  }
+
+  /** Forgets what no line within the allowed lateness can need. */
+  void forgetOutdated() {
+    queries
+        .subList(0, Math.max(0, queries.size() - ALWAYS_KEPT))
+        .removeIf(
+            query -> !clock.needs(query.time, query.time, query.polls ? POLL_WINDOW : WINDOW));
+  }
+
+  /** The lines need most of the room, and only a finding shows them. */
+  void forgetLines() {
+    lines.clear();
+  }
+
+  /** How many of the added queries were later than allowed. */
+  int lateQueries() {
+    return lateQueries;
   }
 
   /** Sets the probability of a tunnel, which is the priority in a full store. */
@@ -135,56 +199,11 @@ final class EncodedNames implements StateValue {
 
   @Override
   public long latest() {
-    return lines.get(lines.size() - 1).time();
+    return clock.newest();
   }
 
   @Override
   public Duration retention() {
-    return Duration.ofNanos(RETAINED_BINS * BIN_MICROS * 1_000);
-  }
-
-  private static int binOf(long time) {
-    return (int) Math.floorDiv(time, BIN_MICROS);
-  }
-
-  private static <T> void append(List<T> list, T item, int maxSize) {
-    if (list.size() == maxSize) {
-      list.remove(0);
-    }
-    list.add(item);
-  }
-
-  private record Name(int hash, int bin) {
-
-    static Name read(ValueReader in) {
-      return new Name(in.getInt(), in.getInt());
-    }
-
-    void writeTo(ValueWriter out) {
-      out.putInt(hash).putInt(bin);
-    }
-  }
-
-  private record Bin(int count, long characters, long first, long last) {
-
-    static Bin read(ValueReader in) {
-      return new Bin(in.getInt(), in.getLong(), in.getLong(), in.getLong());
-    }
-
-    void writeTo(ValueWriter out) {
-      out.putInt(count).putLong(characters).putLong(first).putLong(last);
-    }
-
-    int number() {
-      return binOf(first);
-    }
-
-    Bin plus(Bin other) {
-      return new Bin(
-          count + other.count,
-          characters + other.characters,
-          Math.min(first, other.first),
-          Math.max(last, other.last));
-    }
+    return clock.retention(queries.stream().anyMatch(query -> query.polls) ? POLL_WINDOW : WINDOW);
   }
 }

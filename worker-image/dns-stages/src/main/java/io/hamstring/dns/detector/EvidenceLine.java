@@ -2,11 +2,13 @@ package io.hamstring.dns.detector;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.base.Suppliers;
 import io.hamstring.dns.format.LogLine;
 import io.hamstring.dns.state.ValueReader;
 import io.hamstring.dns.state.ValueWriter;
 import io.hamstring.support.Json;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** A log line that the tunnel detector keeps for a finding. It is parsed only when it is needed. */
 final class EvidenceLine {
@@ -19,31 +21,33 @@ final class EvidenceLine {
   private static final int MAX_BYTES = 16 << 10;
 
   private final long time;
-  private final byte[] text;
-  private JsonNode fields;
 
-  private EvidenceLine(long time, byte[] text, JsonNode fields) {
+  // A new line is converted only if it is stored or reported, which most lines are not.
+  private final Supplier<byte[]> text;
+  private final Supplier<JsonNode> fields;
+
+  private EvidenceLine(long time, Supplier<byte[]> text, Supplier<JsonNode> fields) {
     this.time = time;
     this.text = text;
     this.fields = fields;
   }
 
-  /** Keeps what a finding needs. */
-  static EvidenceLine reportedFields(JsonNode line, long time) {
-    var kept = copy(line, REPORTED_FIELDS);
-    return new EvidenceLine(time, Json.bytes(kept), kept);
+  /**
+   * @param forNextDetector whether all fields are kept, or only those that a finding needs
+   */
+  static EvidenceLine of(DnsQuery query, boolean forNextDetector) {
+    var line = query.line();
+    Supplier<JsonNode> fields =
+        Suppliers.memoize(() -> forNextDetector ? allFields(line) : copy(line, REPORTED_FIELDS));
+    return new EvidenceLine(query.time(), () -> Json.bytes(fields.get()), fields);
   }
 
-  /** Keeps the line for the next detector. Of an oversized line, it keeps what detectors read. */
-  static EvidenceLine allFields(JsonNode line, long time) {
-    var text = Json.bytes(line);
-    if (text.length <= MAX_BYTES) {
-      return new EvidenceLine(time, text, line);
-    }
-    JsonNode kept =
-        copy(line, List.of(LogLine.TS, LogLine.SRC_IP, "record_type", "status_code"))
+  /** Of an oversized line, it keeps what detectors read. */
+  private static JsonNode allFields(JsonNode line) {
+    return Json.bytes(line).length <= MAX_BYTES
+        ? line
+        : copy(line, List.of(LogLine.TS, LogLine.SRC_IP, "record_type", "status_code"))
             .setAll(copy(line, REPORTED_FIELDS));
-    return new EvidenceLine(time, Json.bytes(kept), kept);
   }
 
   private static ObjectNode copy(JsonNode line, List<String> names) {
@@ -57,11 +61,14 @@ final class EvidenceLine {
   }
 
   static EvidenceLine read(ValueReader in) {
-    return new EvidenceLine(in.getLong(), in.getBytes(), null);
+    long time = in.getLong();
+    var text = in.getBytes();
+    return new EvidenceLine(
+        time, () -> text, Suppliers.memoize(() -> Json.document(text).orElseThrow()));
   }
 
   void writeTo(ValueWriter out) {
-    out.putLong(time).putBytes(text);
+    out.putLong(time).putBytes(text.get());
   }
 
   /** Microseconds since 1970. */
@@ -70,9 +77,6 @@ final class EvidenceLine {
   }
 
   JsonNode fields() {
-    if (fields == null) {
-      fields = Json.document(text).orElseThrow();
-    }
-    return fields;
+    return fields.get();
   }
 }

@@ -1,6 +1,10 @@
 package io.hamstring.dns.detector;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.hash.Hashing;
+import io.hamstring.dns.state.ValueReader;
+import io.hamstring.dns.state.ValueWriter;
 import io.hamstring.support.Json;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -8,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What a detector knows about one client at this moment. The detector writes it into the field
@@ -20,6 +25,8 @@ import java.util.Optional;
  * @param domainCount the number of registered domains; can be greater than the size of the list
  * @param nameLength the mean length of the names, in characters
  * @param uids Zeek's ids of the connections of these names; empty if the log has none
+ * @param unlisted the {@link #hash hashes} of what it counts for the first time and does not list,
+ *     so that an alerter can count all names of an alert
  */
 public record Finding(
     Kind kind,
@@ -33,11 +40,15 @@ public record Finding(
     int nameLength,
     Instant firstQuery,
     Instant lastQuery,
-    List<String> uids) {
+    List<String> uids,
+    List<Integer> unlisted) {
 
   public static final String FIELD = "finding";
 
   public static final int MAX_TEXTS = 50;
+
+  /** The field of a finding that is repeated to say that no more findings follow. */
+  static final String ENDED = "ended";
 
   /** The behavior, with its sub-technique in MITRE ATT&amp;CK. */
   public enum Kind {
@@ -92,7 +103,84 @@ public record Finding(
         nameLength,
         firstQuery,
         lastQuery,
-        uids);
+        uids,
+        unlisted);
+  }
+
+  /** The finding with the same counts and shorter lists, for a state store. */
+  public Finding shortened(int maxNames, int maxOthers) {
+    return new Finding(
+        kind,
+        client,
+        detector,
+        score,
+        domains.stream().limit(maxOthers).toList(),
+        names.stream().limit(maxNames).toList(),
+        domainCount,
+        nameCount,
+        nameLength,
+        firstQuery,
+        lastQuery,
+        uids.stream().limit(maxOthers).toList(),
+        List.of());
+  }
+
+  /** The finding about a longer time, with all names of it. */
+  public Finding withTotals(List<String> allDomains, int total, Instant first, Instant last) {
+    return new Finding(
+        kind,
+        client,
+        detector,
+        score,
+        allDomains,
+        names,
+        kind == Kind.TUNNEL ? Math.max(domainCount, allDomains.size()) : total,
+        total,
+        nameLength,
+        first,
+        last,
+        uids,
+        unlisted);
+  }
+
+  /**
+   * The finding together with earlier windows.
+   *
+   * @param newNames the hashes of the names of all windows that no earlier finding has counted
+   */
+  Finding extended(Instant first, double highestScore, Set<Integer> newNames) {
+    var listed = Set.copyOf(listedHashes());
+    int count = Math.max(nameCount, newNames.size());
+    return new Finding(
+        kind,
+        client,
+        detector,
+        highestScore,
+        domains,
+        names,
+        kind == Kind.TUNNEL ? domainCount : count,
+        count,
+        nameLength,
+        first,
+        lastQuery,
+        uids,
+        newNames.stream().filter(hash -> !listed.contains(hash)).toList());
+  }
+
+  /** The hashes of what it counts and lists: the names of a tunnel, or else the domains. */
+  public List<Integer> listedHashes() {
+    return (kind == Kind.TUNNEL ? names : domains).stream().map(Finding::hash).toList();
+  }
+
+  /** The hash of a name in any letter case. It is stored and written, so it must not change. */
+  static int hash(String name) {
+    var text = RegisteredDomain.withoutDots(name).toLowerCase(Locale.ROOT);
+    return Hashing.murmur3_32_fixed().hashUnencodedChars(text).asInt();
+  }
+
+  /** Whether the alert only repeats the last finding, to say that the behavior has ended. */
+  public static boolean hasEnded(JsonNode alert) {
+    return alert.path(FIELD).path(ENDED).asBoolean();
   }
 
   /** Reads the finding of an alert; empty if another program wrote the alert. */
@@ -113,7 +201,8 @@ public record Finding(
                   json.path("name_length").asInt(),
                   Instant.parse(json.path("first_query").asText()),
                   Instant.parse(json.path("last_query").asText()),
-                  texts(json.path("uids"))))
+                  texts(json.path("uids")),
+                  json.path("unlisted").valueStream().map(JsonNode::asInt).toList()))
           : Optional.empty();
     } catch (DateTimeException | IllegalArgumentException otherFormat) {
       return Optional.empty();
@@ -121,18 +210,45 @@ public record Finding(
   }
 
   /** The value of the alert's field. The client and the detector are fields of the alert. */
-  JsonNode toJson() {
-    return Json.object()
-        .put("kind", kind.name().toLowerCase(Locale.ROOT))
-        .put("score", score)
-        .putPOJO("domains", domains)
-        .putPOJO("names", names)
-        .put("domain_count", domainCount)
-        .put("name_count", nameCount)
-        .put("name_length", nameLength)
-        .put("first_query", firstQuery.toString())
-        .put("last_query", lastQuery.toString())
-        .putPOJO("uids", uids);
+  ObjectNode toJson() {
+    var json =
+        Json.object()
+            .put("kind", kind.name().toLowerCase(Locale.ROOT))
+            .put("score", score)
+            .putPOJO("domains", domains)
+            .putPOJO("names", names)
+            .put("domain_count", domainCount)
+            .put("name_count", nameCount)
+            .put("name_length", nameLength)
+            .put("first_query", firstQuery.toString())
+            .put("last_query", lastQuery.toString())
+            .putPOJO("uids", uids);
+    return unlisted.isEmpty() ? json : json.putPOJO("unlisted", unlisted);
+  }
+
+  /** Reads a stored finding. */
+  public static Finding read(ValueReader in) {
+    return new Finding(
+        Kind.valueOf(in.getText()),
+        in.getText(),
+        in.getText(),
+        in.getDouble(),
+        in.getList(ValueReader::getText),
+        in.getList(ValueReader::getText),
+        in.getInt(),
+        in.getInt(),
+        in.getInt(),
+        in.getInstant(),
+        in.getInstant(),
+        in.getList(ValueReader::getText),
+        List.of());
+  }
+
+  /** Stores all but {@link #unlisted}. */
+  public void writeTo(ValueWriter out) {
+    out.putText(kind.name()).putText(client).putText(detector).putDouble(score);
+    out.putTexts(domains).putTexts(names).putInt(domainCount).putInt(nameCount).putInt(nameLength);
+    out.putInstant(firstQuery).putInstant(lastQuery).putTexts(uids);
   }
 
   private static List<String> texts(JsonNode array) {

@@ -1,310 +1,229 @@
 package io.hamstring.dns.detector;
 
+import static io.hamstring.dns.detector.EvidenceClock.WINDOW;
+
 import io.hamstring.dns.detector.DnsQuery.Response;
 import io.hamstring.dns.state.StateValue;
 import io.hamstring.dns.state.ValueReader;
 import io.hamstring.dns.state.ValueWriter;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /**
- * The registered domains that a client asked for in the last five minutes and that do not exist,
- * and how many domains existed in the meantime. The time is that of the log, so the result does not
- * depend on batches.
+ * The registered domains that a client asked for and that do not exist, and the real sites that it
+ * asked for in the meantime. Each query counts at its own log time, so neither batches nor the
+ * order of the lines change a window.
  */
-public final class MissingDomains implements StateValue {
+final class MissingDomains implements StateValue {
 
-  /** The maximum number of missing domains that are remembered per client. */
+  /** The maximum number of missing domains in a window. */
   static final int MAX_DOMAINS = 100;
 
-  static final long WINDOW = 300_000_000L;
+  private static final int MAX_STORED = 5 * MAX_DOMAINS;
 
-  private static final List<Response> RESPONSES = List.of(Response.values());
+  /** So many names that look generated are kept beyond the allowed lateness. */
+  private static final int ALWAYS_KEPT = 8;
 
-  /** One name proves little, so its log-odds count only up to this value. */
-  private static final double MAX_LOG_ODDS = 3;
+  /** In the order of their first queries. */
+  private final List<MissingDomain> missing;
 
-  /** A server can also fail for names that exist. */
-  private static final double WEIGHT_OF_FAILURE = 0.7;
-
-  /** In an outage, names that look chosen do not count, because they probably exist. */
-  private static final double MIN_LOG_ODDS_IN_OUTAGE = -1.5;
-
-  /** Possible shares of generated names among the missing domains. */
-  private static final double[] SHARES = {0.05, 0.2, 0.5, 0.8, 0.95};
-
-  // Many algorithms generate names of one length, or of two or three. About one in eight chosen
-  // names has a given length, and one in three has a length that differs by at most one.
-  private static final double FACTOR_OF_SAME_LENGTH = 8;
-  private static final double FACTOR_OF_SIMILAR_LENGTH = 2.7;
-
-  private static final int MIN_FOR_LENGTH = 4;
-
-  /** What the choice of a length costs, because some length always fits best. */
-  private static final double COST_OF_LENGTH = 3;
-
-  /** The log-odds before any evidence. Few clients are infected. */
-  private static final double PRIOR = -4;
-
-  // A client without malware rarely asks for more missing domains than this, in addition to half as
-  // many as exist.
-  private static final double NORMAL_MISSING = 8;
-  private static final double NORMAL_PER_MISSING = 2;
-  private static final double LOG_ODDS_PER_SURPLUS = 0.5;
-
-  private static final int MAX_SITES = 200;
-
-  /** The network has an outage if at least one in this many sites cannot be reached. */
-  private static final int SITES_PER_FAILURE = 10;
-
-  private final List<Domain> missing;
+  private final VisitedSites sites;
+  private final EvidenceClock clock;
+  private boolean changed;
+  private int lateQueries;
 
   /**
-   * The sites that the client asked for since the first missing domain, ordered by the time of the
-   * last query.
+   * The missing domains of five minutes, the newest last.
+   *
+   * @param end the time of the first query for the newest
    */
-  private final List<Site> sites;
+  record Window(List<MissingDomain> domains, long end, double probability) {}
 
-  private long latest;
-
-  public MissingDomains() {
-    this(List.of(), List.of(), 0);
+  MissingDomains(Duration allowedLateness) {
+    this(
+        new ArrayList<>(),
+        new VisitedSites(),
+        new EvidenceClock(EvidenceClock.UNSET, allowedLateness));
   }
 
-  private MissingDomains(List<Domain> missing, List<Site> sites, long latest) {
-    this.missing = new ArrayList<>(missing);
-    this.sites = new ArrayList<>(sites);
-    this.latest = latest;
+  private MissingDomains(List<MissingDomain> missing, VisitedSites sites, EvidenceClock clock) {
+    this.missing = missing;
+    this.sites = sites;
+    this.clock = clock;
   }
 
-  static MissingDomains read(ValueReader in) {
-    return new MissingDomains(in.getList(Domain::read), in.getList(Site::read), in.getLong());
+  static MissingDomains read(ValueReader in, Duration allowedLateness) {
+    var missing = in.getList(MissingDomain::read);
+    if (in.version() == 1) {
+      missing.sort(Comparator.comparingLong(MissingDomain::first));
+    }
+    return new MissingDomains(
+        missing, VisitedSites.read(in), new EvidenceClock(in.getLong(), allowedLateness));
+  }
+
+  @Override
+  public int version() {
+    return 2;
   }
 
   @Override
   public void writeTo(ValueWriter out) {
-    out.putList(missing, Domain::writeTo).putList(sites, Site::writeTo).putLong(latest);
+    out.putList(missing, MissingDomain::writeTo);
+    sites.writeTo(out);
+    out.putLong(clock.newest());
   }
 
-  MissingDomains copy() {
-    return new MissingDomains(missing, sites, latest);
+  /** Adds a query for a real site. It counts as one even if its server failed. */
+  void addSite(RegisteredDomain domain, DnsQuery query) {
+    long time = query.time();
+    changed |=
+        missing.removeIf(
+            each -> each.overlaps(time - WINDOW, time) && each.domain().equals(domain));
+    if (missing.stream().anyMatch(each -> clock.isWithinReach(time, each.first(), each.last()))) {
+      changed |= sites.add(domain, time, query.response() == Response.FAILED);
+    } else {
+      changed |= missing.stream().anyMatch(each -> each.last() < time && !looksGenerated(each));
+    }
+    clock.add(time);
   }
 
-  /**
-   * @param hash a hash of its domain
-   * @param second the time of the last query, in seconds since 1970
-   * @param failed whether the server failed or did not respond
-   */
-  private record Site(int hash, int second, boolean failed) {
-
-    static Site read(ValueReader in) {
-      return new Site(in.getInt(), in.getInt(), in.getByte() != 0);
+  /** Adds a query for a domain that does not exist. Returns whether it changes the evidence. */
+  boolean addMissing(RegisteredDomain domain, DnsQuery query, NameScorer names) {
+    long time = query.time();
+    if (sites.contains(domain, time, time + WINDOW)) {
+      return false;
     }
-
-    void writeTo(ValueWriter out) {
-      out.putInt(hash).putInt(second).putByte(failed ? 1 : 0);
+    var known =
+        missing.stream()
+            .filter(each -> each.overlaps(time - WINDOW, time + WINDOW))
+            .filter(each -> each.domain().equals(domain))
+            .toList();
+    double logOdds = known.isEmpty() ? names.logOdds(domain) : known.get(0).logOdds();
+    var added = MissingDomain.of(domain, query, logOdds);
+    for (var each : known) {
+      added = each.plus(added);
     }
+    boolean isNew = known.size() != 1 || !known.get(0).equals(added);
+    if (isNew) {
+      missing.removeAll(known);
+      // A full window drops domains, so the collector's repetitions would look new.
+      boolean wasFull = makeRoom(time);
+      lateQueries += clock.isLate(time) && !wasFull && missing.size() < MAX_DOMAINS ? 1 : 0;
+      missing.add(countUpTo(added.first()), added);
+      changed = true;
+    }
+    clock.add(time);
+    return isNew;
   }
 
-  /**
-   * @param name the first queried name in the domain
-   * @param logOdds the log-odds that the domain is generated, judged by its name alone
-   */
-  record Domain(
-      RegisteredDomain domain,
-      String name,
-      double logOdds,
-      Response response,
-      long first,
-      long last,
-      String uid) {
-
-    private static Domain read(ValueReader in) {
-      return new Domain(
-          new RegisteredDomain(in.getText(), in.getText()),
-          in.getText(),
-          in.getDouble(),
-          RESPONSES.get(in.getByte()),
-          in.getLong(),
-          in.getLong(),
-          in.getText());
+  private boolean makeRoom(long time) {
+    var before = missing.stream().filter(each -> each.overlaps(time - WINDOW, time)).toList();
+    if (before.size() >= MAX_DOMAINS) {
+      return missing.remove(before.get(0));
     }
-
-    private void writeTo(ValueWriter out) {
-      out.putText(domain.label()).putText(domain.suffix()).putText(name).putDouble(logOdds);
-      out.putByte(response.ordinal()).putLong(first).putLong(last).putText(uid);
+    if (missing.size() >= MAX_STORED) {
+      boolean isInOlderHalf = countUpTo(time) < missing.size() / 2;
+      missing.remove(isInOlderHalf ? missing.size() - 1 : 0);
+      return true;
     }
-
-    private Domain again(DnsQuery query) {
-      return new Domain(
-          domain,
-          name,
-          logOdds,
-          query.response() == Response.NOT_FOUND ? Response.NOT_FOUND : response,
-          Math.min(first, query.time()),
-          Math.max(last, query.time()),
-          uid);
-    }
-
-    private double likelihoodRatio() {
-      return Math.exp(weight() * Math.min(MAX_LOG_ODDS, logOdds));
-    }
-
-    private boolean counts(boolean outage) {
-      return !outage || response == Response.NOT_FOUND || logOdds > MIN_LOG_ODDS_IN_OUTAGE;
-    }
-
-    private double weight() {
-      return response == Response.NOT_FOUND ? 1 : WEIGHT_OF_FAILURE;
-    }
+    return false;
   }
 
   /**
-   * Adds a query and returns the new probability that malware generates the missing names; 0 if the
-   * query adds no evidence.
-   *
-   * @param sites knows real sites; they are normal also when they cannot be reached
+   * The windows that contain this time and end with the first query for a domain. A sorted log has
+   * the same windows.
    */
-  public double add(DnsQuery query, NameScorer names, NameModel sites) {
-    boolean exists = query.response() == Response.EXISTS;
-    if (exists ? missing.isEmpty() : !query.mayBeMissing()) {
-      return 0;
+  List<Window> windowsAt(long time) {
+    var windows = new ArrayList<Window>();
+    int limit = countUpTo(time + WINDOW);
+    for (int newest = countUpTo(time - 1); newest < limit; newest++) {
+      windows.add(windowEndingWith(newest));
     }
-    var domain = RegisteredDomain.of(query.name()).orElse(null);
-    if (domain == null) {
-      return 0;
-    }
-    if (exists || sites.isKnownSite(domain)) {
-      addSite(domain, query);
-      return 0;
-    }
-    return addMissing(domain, query, names) ? probability() : 0;
+    return windows;
   }
 
-  private void addSite(RegisteredDomain domain, DnsQuery query) {
-    moveTo(query.time());
-    missing.removeIf(each -> each.domain.equals(domain));
-    // The hash is stored, and that of a record may differ between Java versions.
-    int hash = 31 * domain.label().hashCode() + domain.suffix().hashCode();
-    sites.removeIf(site -> site.hash == hash);
-    if (sites.size() == MAX_SITES) {
-      sites.remove(0);
-    }
-    int second = (int) (query.time() / 1_000_000);
-    sites.add(new Site(hash, second, query.response() == Response.FAILED));
+  private Window windowEndingWith(int newest) {
+    long end = missing.get(newest).first();
+    var all = new ArrayList<>(missing.subList(0, newest + 1));
+    all.removeIf(each -> each.last() < end - WINDOW);
+    var domains = all.subList(Math.max(0, all.size() - MAX_DOMAINS), all.size());
+    long start = Math.max(end - WINDOW, domains.get(0).first());
+    return new Window(domains, end, DgaScore.probability(domains, () -> sites.count(start, end)));
   }
 
-  /** Remembers a domain that does not exist. Returns whether it is a new one. */
-  private boolean addMissing(RegisteredDomain domain, DnsQuery query, NameScorer names) {
-    moveTo(query.time());
-    for (int i = 0; i < missing.size(); i++) {
-      if (missing.get(i).domain.equals(domain)) {
-        missing.set(i, missing.get(i).again(query));
-        return false;
+  /** The number of domains whose first query is not after this time. */
+  private int countUpTo(long time) {
+    int count = missing.size();
+    while (count > 0 && missing.get(count - 1).first() > time) {
+      count--;
+    }
+    return count;
+  }
+
+  /** Returns the hashes of the window's domains that no finding has counted, and marks them. */
+  List<Integer> report(Window window) {
+    var hashes = new ArrayList<Integer>();
+    for (var domain : window.domains()) {
+      int index = domain.reported() ? -1 : missing.indexOf(domain);
+      if (index >= 0) {
+        missing.set(index, domain.asReported());
+        hashes.add(Finding.hash(domain.domain().toString()));
       }
     }
-    if (missing.isEmpty()) {
-      sites.clear();
-    }
-    if (missing.size() == MAX_DOMAINS) {
-      missing.remove(0);
-    }
-    missing.add(
-        new Domain(
-            domain,
-            query.name(),
-            names.logOdds(domain),
-            query.response(),
-            query.time(),
-            query.time(),
-            query.uid()));
-    return true;
+    return hashes;
   }
 
-  /**
-   * Forgets what is more than five minutes away from this time. The time goes back if the collector
-   * repeats old lines, or if a sensor's clock was ahead.
-   */
-  private void moveTo(long time) {
-    if (time <= latest && time >= latest - WINDOW) {
-      return;
-    }
-    latest = time;
-    missing.removeIf(domain -> Math.abs(domain.last - time) > WINDOW);
-    sites.removeIf(
-        site ->
-            site.second < (time - WINDOW) / 1_000_000 || site.second > (time + WINDOW) / 1_000_000);
-  }
-
-  /**
-   * The probability that malware generates the missing names, from 0 to 1. It combines how the
-   * names look with how many they are.
-   */
-  double probability() {
-    double names = evidence(0, Integer.MAX_VALUE, 1);
-    if (missing.size() >= MIN_FOR_LENGTH) {
-      int length = missing.get(missing.size() - 1).domain.label().length();
-      names = Math.max(names, evidence(length, 0, FACTOR_OF_SAME_LENGTH) - COST_OF_LENGTH);
-      for (int middle = length - 1; middle <= length + 1; middle++) {
-        names = Math.max(names, evidence(middle, 1, FACTOR_OF_SIMILAR_LENGTH) - COST_OF_LENGTH);
+  /** Forgets what no line within the allowed lateness can need. */
+  void forgetOutdated() {
+    int generated = 0;
+    for (int i = missing.size() - 1; i >= 0; i--) {
+      var each = missing.get(i);
+      boolean isKept = looksGenerated(each) && ++generated <= ALWAYS_KEPT;
+      if (!isKept && !clock.needs(each.first(), each.last(), WINDOW)) {
+        missing.remove(i);
       }
     }
-    // Without any site, nothing speaks against an outage.
-    boolean outage =
-        sites.stream().filter(Site::failed).count() * SITES_PER_FAILURE >= sites.size();
-    double count =
-        missing.stream().filter(each -> each.counts(outage)).mapToDouble(Domain::weight).sum();
-    double surplus = count - NORMAL_MISSING - sites.size() / NORMAL_PER_MISSING;
-    double logOdds = PRIOR + names + LOG_ODDS_PER_SURPLUS * Math.max(0, surplus);
-    return 1 / (1 + Math.exp(-logOdds));
+    sites.forgetOutdated(clock);
   }
 
-  /**
-   * The logarithm of the likelihood ratio if some of the names are generated and have a certain
-   * length, for the most likely share of such names.
-   *
-   * @param factor how much less often chosen names have such a length
-   */
-  private double evidence(int length, int tolerance, double factor) {
-    var ratios = new double[missing.size()];
-    for (int i = 0; i < ratios.length; i++) {
-      var domain = missing.get(i);
-      boolean fits = Math.abs(domain.domain.label().length() - length) <= tolerance;
-      ratios[i] = fits ? factor * domain.likelihoodRatio() : 0;
-    }
-    double highest = 0;
-    for (double share : SHARES) {
-      double sum = 0;
-      for (double ratio : ratios) {
-        sum += Math.log(1 - share + share * ratio);
-      }
-      highest = Math.max(highest, sum);
-    }
-    return highest;
+  private static boolean looksGenerated(MissingDomain domain) {
+    return domain.logOdds() > 0;
   }
 
   /** The missing domains, oldest first. */
-  List<Domain> domains() {
+  List<MissingDomain> domains() {
     return missing;
+  }
+
+  /** Whether the value differs from the stored one. */
+  boolean isChanged() {
+    return changed;
+  }
+
+  /** How many of the added queries were later than allowed. */
+  int lateQueries() {
+    return lateQueries;
   }
 
   @Override
   public Duration retention() {
-    return Duration.ofNanos(WINDOW * 1_000);
+    return clock.retention(WINDOW);
   }
 
+  /** Only the newest window counts, so that old evidence does not displace what can still grow. */
   @Override
   public double priority() {
-    double evidence = 0;
-    for (var domain : missing) {
-      evidence += LOG_ODDS_PER_SURPLUS + Math.max(0, Math.min(MAX_LOG_ODDS, domain.logOdds));
-    }
-    return evidence;
+    long start = clock.newest() - WINDOW;
+    return missing.stream()
+        .filter(each -> each.last() >= start)
+        .mapToDouble(DgaScore::suspicion)
+        .sum();
   }
 
   @Override
   public long latest() {
-    return latest;
+    return clock.newest();
   }
 }

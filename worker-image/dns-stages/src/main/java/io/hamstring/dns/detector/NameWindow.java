@@ -1,23 +1,54 @@
 package io.hamstring.dns.detector;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The distinct names that a client asked for below one registered domain within five minutes.
+ * The suspicious queries of a client below one domain within a span of time.
  *
- * @param characters of all names, without the registered domain
- * @param first the time of the first query, in microseconds since 1970
+ * @param weight their sum, in characters of encoded data
+ * @param queries in the order of their times; at least one
  * @param recentLines the lines that arrived last, also those of other windows
  */
-record NameWindow(
-    int count, long characters, long first, long last, List<EvidenceLine> recentLines) {
+record NameWindow(long weight, List<WeighedQuery> queries, List<EvidenceLine> recentLines) {
+
+  /** The time of the first query, in microseconds since 1970. */
+  long first() {
+    return queries.get(0).time;
+  }
+
+  long last() {
+    return queries.get(queries.size() - 1).time;
+  }
+
+  /** The number of different names. */
+  int count() {
+    return (int) queries.stream().mapToInt(query -> query.name).distinct().count();
+  }
+
+  /** The mean length of the names, without their domain. */
+  int meanLength() {
+    return (int) queries.stream().mapToInt(query -> query.length).average().orElse(0);
+  }
 
   /** The lines of this window that arrived last. */
   List<JsonNode> newest() {
     return recentLines.stream()
-        .filter(line -> line.time() >= first && line.time() <= last)
+        .filter(line -> line.time() >= first() && line.time() <= last())
         .map(EvidenceLine::fields)
         .toList();
+  }
+
+  /** Returns the hashes of the names that no finding has counted, and marks them. */
+  List<Integer> report() {
+    var hashes = new ArrayList<Integer>();
+    for (var query : queries) {
+      if (!query.reported) {
+        query.reported = true;
+        hashes.add(query.name);
+      }
+    }
+    return hashes;
   }
 }

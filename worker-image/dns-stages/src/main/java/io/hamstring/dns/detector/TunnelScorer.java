@@ -1,23 +1,26 @@
 package io.hamstring.dns.detector;
 
 import java.util.List;
-import java.util.Locale;
+import java.util.Optional;
 
 /** Estimates how likely the names of a client below one domain carry data. Thread-safe. */
 public interface TunnelScorer {
 
   int SIMILARITIES = StringSimilarity.MEASURES;
 
-  /** Whether a name can be part of a tunnel. Other names are ignored. */
-  boolean counts(String prefix);
+  /** How much a query speaks for a tunnel; empty if it is ignored. */
+  Optional<QueryWeight> weigh(QueriedName name, DnsQuery query, DomainSet lookupDomains);
 
   /** Returns a probability from 0 to 1. */
-  double probability(NameWindow names, RegisteredDomain domain, int clients);
+  double probability(NameWindow names, String domain, int clients);
+
+  /** Whether the probability depends on the log lines of the window. */
+  boolean readsLines();
 
   /** The SHA-256 of the model, in lower-case hexadecimal. */
   String checksum();
 
-  /** The built-in scorer: it counts the characters of all names that look like encoded data. */
+  /** The built-in scorer: it adds up the weights of the queries, in characters of encoded data. */
   record EncodedCharacters(NameModel model) implements TunnelScorer {
 
     /** With this many characters, the probability is 0.5. */
@@ -27,45 +30,26 @@ public interface TunnelScorer {
     private static final double FEW_CLIENTS = 10;
 
     private static final double FACTOR_OF_KNOWN_SITE = 5;
-    private static final int MIN_LABEL = 5;
-    private static final int MAX_HOST_LABEL = 40;
 
     @Override
-    public boolean counts(String prefix) {
-      var label = longestLabel(prefix);
-      boolean letters = false;
-      for (int i = 0; i < label.length(); i++) {
-        char c = label.charAt(i);
-        letters |= c >= 'a' && c <= 'z';
-        if (!(c >= 'a' && c <= 'z' || c >= '0' && c <= '9' || c == '-' || c == '_')) {
-          return true;
-        }
-      }
-      return letters
-          && label.length() >= MIN_LABEL
-          && (label.length() >= MAX_HOST_LABEL || model.looksEncoded(label));
-    }
-
-    private static String longestLabel(String prefix) {
-      var longest = "";
-      for (int start = 0; start <= prefix.length(); ) {
-        int dot = prefix.indexOf('.', start);
-        int end = dot < 0 ? prefix.length() : dot;
-        longest = end - start > longest.length() ? prefix.substring(start, end) : longest;
-        start = end + 1;
-      }
-      return longest.toLowerCase(Locale.ROOT);
+    public Optional<QueryWeight> weigh(QueriedName name, DnsQuery query, DomainSet lookupDomains) {
+      return new QueryWeigher(model, lookupDomains).weigh(name, query);
     }
 
     @Override
-    public double probability(NameWindow names, RegisteredDomain domain, int clients) {
+    public boolean readsLines() {
+      return false;
+    }
+
+    @Override
+    public double probability(NameWindow names, String domain, int clients) {
       double popularity = Math.max(1, clients / FEW_CLIENTS);
       double usual =
           CHARACTERS
               * popularity
               * popularity
               * (model.isKnownSite(domain) ? FACTOR_OF_KNOWN_SITE : 1);
-      return names.characters() / (names.characters() + usual);
+      return names.weight() / (names.weight() + usual);
     }
 
     @Override
@@ -80,14 +64,24 @@ public interface TunnelScorer {
     private static final int MIN_NAMES = 3;
 
     @Override
-    public boolean counts(String prefix) {
+    public Optional<QueryWeight> weigh(QueriedName name, DnsQuery query, DomainSet lookupDomains) {
+      return name.scope() == QueriedName.Scope.PUBLIC
+          ? Optional.of(new QueryWeight(name.data().length(), name.data(), false))
+          : Optional.empty();
+    }
+
+    @Override
+    public boolean readsLines() {
       return true;
     }
 
     @Override
-    public double probability(NameWindow names, RegisteredDomain domain, int clients) {
+    public double probability(NameWindow names, String domain, int clients) {
       var prefixes =
-          names.newest().stream().map(line -> domain.prefixOf(DnsQuery.of(line).name())).toList();
+          names.newest().stream()
+              .map(line -> RegisteredDomain.withoutDots(DnsQuery.of(line).name()))
+              .map(name -> name.substring(0, Math.max(0, name.length() - domain.length() - 1)))
+              .toList();
       return prefixes.size() < MIN_NAMES
           ? 0
           : model.probability(StringSimilarity.meanOfPairs(prefixes));

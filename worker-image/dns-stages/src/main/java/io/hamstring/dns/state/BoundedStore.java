@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -17,7 +18,8 @@ import java.util.function.Function;
  */
 public record BoundedStore(StateStore store, StateLimit limit) {
 
-  static final byte VERSION = 1;
+  /** The latest version of a value that this release can read. */
+  static final byte VERSION = 2;
 
   private static final int MAX_KEY_BYTES = 512;
 
@@ -38,9 +40,24 @@ public record BoundedStore(StateStore store, StateLimit limit) {
     return Optional.of(reader.apply(in));
   }
 
+  /** Visits the values whose keys begin with a prefix. It does not see the visitor's changes. */
+  <V> void forEach(String prefix, Function<ValueReader, V> reader, Consumer<V> visitor) {
+    store.forEach(
+        bytes(prefix),
+        (key, value) -> {
+          var in = new ValueReader(value);
+          readHeader(in).ifPresent(header -> visitor.accept(reader.apply(in)));
+        });
+  }
+
+  /** Counts lines that came later than the stage allows. */
+  public void countLate(int lines) {
+    store.countLate(lines);
+  }
+
   /** Writes a value, and evicts others if the store is full. */
   public void put(String key, StateValue value) {
-    var out = new ValueWriter().putByte(VERSION);
+    var out = new ValueWriter().putByte(value.version());
     ValueHeader.of(value).writeTo(out);
     value.writeTo(out);
     store.put(bytes(key), out.toBytes());
@@ -89,7 +106,10 @@ public record BoundedStore(StateStore store, StateLimit limit) {
   }
 
   private static Optional<ValueHeader> readHeader(ValueReader in) {
-    return in.getByte() == VERSION ? Optional.of(ValueHeader.read(in)) : Optional.empty();
+    byte version = in.getByte();
+    return version >= 1 && version <= VERSION
+        ? Optional.of(ValueHeader.read(in))
+        : Optional.empty();
   }
 
   /** Keys contain text from records, which must not make a changelog record too large. */

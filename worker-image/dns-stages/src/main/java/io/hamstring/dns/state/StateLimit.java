@@ -1,5 +1,6 @@
 package io.hamstring.dns.state;
 
+import io.hamstring.contract.settings.ConfigSection;
 import io.hamstring.stage.StateStore;
 
 /** How large the state of one partition may become. */
@@ -15,6 +16,11 @@ public record StateLimit(int entries, long bytes) {
 
   public static StateLimit ofBytes(long bytes) {
     return new StateLimit(Integer.MAX_VALUE, bytes);
+  }
+
+  /** The limit of the setting {@code maxStateBytes}. */
+  public static StateLimit ofBytes(ConfigSection config) {
+    return ofBytes(config.bytes("maxStateBytes", DEFAULT_BYTES));
   }
 
   boolean isExceededBy(StateStore store) {

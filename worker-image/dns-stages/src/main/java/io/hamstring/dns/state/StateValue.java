@@ -16,6 +16,14 @@ public interface StateValue {
     return 0;
   }
 
-  /** Writes the content. A change of the layout needs a new {@link BoundedStore#VERSION}. */
+  /**
+   * The version of its layout, up to {@link BoundedStore#VERSION}. Earlier releases evict later
+   * ones.
+   */
+  default int version() {
+    return 1;
+  }
+
+  /** Writes the content. A change needs a new version, unless it only appends fields. */
   void writeTo(ValueWriter out);
 }

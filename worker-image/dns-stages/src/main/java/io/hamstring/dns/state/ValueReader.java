@@ -16,6 +16,31 @@ public final class ValueReader {
     buffer = ByteBuffer.wrap(value);
   }
 
+  /** The version of the value's layout, which is its first byte. */
+  public int version() {
+    return buffer.get(0);
+  }
+
+  /** Whether more fields follow. An earlier release may have written fewer. */
+  public boolean hasMore() {
+    return buffer.hasRemaining();
+  }
+
+  public boolean getFlag() {
+    return buffer.get() != 0;
+  }
+
+  public int getShort() {
+    return buffer.getShort();
+  }
+
+  public long[] getLongs() {
+    var values = new long[getInt()];
+    buffer.asLongBuffer().get(values);
+    buffer.position(buffer.position() + values.length * Long.BYTES);
+    return values;
+  }
+
   public byte getByte() {
     return buffer.get();
   }

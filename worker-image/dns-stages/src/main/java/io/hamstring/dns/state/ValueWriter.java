@@ -19,6 +19,26 @@ public final class ValueWriter {
     return this;
   }
 
+  public ValueWriter putFlag(boolean value) {
+    return putByte(value ? 1 : 0);
+  }
+
+  public ValueWriter putShort(int value) {
+    room(Short.BYTES).putShort((short) value);
+    return this;
+  }
+
+  /** Writes the first {@code count} values. */
+  public ValueWriter putLongs(long[] values, int count) {
+    room(Integer.BYTES + count * Long.BYTES).putInt(count).asLongBuffer().put(values, 0, count);
+    buffer.position(buffer.position() + count * Long.BYTES);
+    return this;
+  }
+
+  public ValueWriter putTexts(List<String> texts) {
+    return putList(texts, (text, out) -> out.putText(text));
+  }
+
   public ValueWriter putInt(int value) {
     room(Integer.BYTES).putInt(value);
     return this;

@@ -154,7 +154,9 @@ class DgaDetectorProcessorTest {
 
     assertThat(
             new BoundedStore(state.open(), LIMIT)
-                .get("missing 10.0.0.1", MissingDomains::read)
+                .get(
+                    "missing 10.0.0.1",
+                    in -> MissingDomains.read(in, DetectorSettings.DEFAULT_LATENESS))
                 .orElseThrow()
                 .domains())
         .hasSize(MissingDomains.MAX_DOMAINS);

@@ -104,6 +104,11 @@ class BoundedStoreTest {
   private record Value(long second, double priority, String text) implements StateValue {
 
     @Override
+    public int version() {
+      return BoundedStore.VERSION;
+    }
+
+    @Override
     public long latest() {
       return second * 1_000_000;
     }

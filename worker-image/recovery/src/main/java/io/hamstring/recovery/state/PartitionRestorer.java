@@ -21,6 +21,7 @@ final class PartitionRestorer {
   private LookBackSearch search;
   private boolean finished;
   private long countedEvictions;
+  private long countedLateEvents;
 
   PartitionRestorer(
       PartitionState partition, KeptState kept, int lookBack, StateReporter reporter, long now) {
@@ -115,11 +116,13 @@ final class PartitionRestorer {
     if (partition.hasState() && partition.committedStageState() instanceof StateSnapshot store) {
       if (finished) {
         reporter.evicted(store.totals().evictions() - countedEvictions);
+        reporter.cameLate(store.lateEvents() - countedLateEvents);
       } else {
         reporter.restored(assignedAt);
       }
       finished = true;
       countedEvictions = store.totals().evictions();
+      countedLateEvents = store.lateEvents();
     }
   }
 }

@@ -16,6 +16,7 @@ final class StateReporter {
   private final LoopContext context;
   private final Consumer<WorkerEvent> events;
   private long evictions;
+  private long lateEvents;
   private Duration restoreTime = Duration.ZERO;
   private long losses;
   private StateReport.Loss lastLoss;
@@ -27,6 +28,10 @@ final class StateReporter {
 
   void evicted(long keys) {
     evictions += keys;
+  }
+
+  void cameLate(long events) {
+    lateEvents += events;
   }
 
   void restored(long assignedAt) {
@@ -58,6 +63,7 @@ final class StateReporter {
         context.memoryBudget().state(),
         entries,
         evictions,
+        lateEvents,
         restoreTime,
         changelogProblem,
         losses,

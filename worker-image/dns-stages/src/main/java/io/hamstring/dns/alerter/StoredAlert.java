@@ -1,0 +1,193 @@
+package io.hamstring.dns.alerter;
+
+import io.hamstring.dns.alerter.AlerterProcessor.OngoingAlert;
+import io.hamstring.dns.detector.Finding;
+import io.hamstring.dns.state.Deadlines;
+import io.hamstring.dns.state.QuietTimer;
+import io.hamstring.dns.state.StateValue;
+import io.hamstring.dns.state.ValueReader;
+import io.hamstring.dns.state.ValueWriter;
+import io.hamstring.support.Timestamps;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * An ongoing alert in the state store, with the totals of all its findings.
+ *
+ * @param unwritten the latest finding, if the last update does not have it
+ * @param retention the quiet period
+ */
+record StoredAlert(
+    OngoingAlert alert,
+    Totals totals,
+    QuietTimer timer,
+    Optional<Finding> unwritten,
+    Duration retention)
+    implements StateValue {
+
+  /** An alert lists no more names. */
+  private static final int MAX_NAMES = 10;
+
+  /** A finding with more text would come near Kafka's limit for a changelog record. */
+  private static final int MAX_STORED_CHARACTERS = 200_000;
+
+  /**
+   * What all findings of an alert have counted.
+   *
+   * @param distinct the number of different hashes
+   * @param largest the highest count of a single finding; earlier detectors send no hashes
+   * @param recent the last hashes, so that each counts once
+   * @param domains of all its tunnels
+   */
+  record Totals(int distinct, int largest, List<Integer> recent, List<String> domains) {
+
+    static final Totals NONE = new Totals(0, 0, List.of(), List.of());
+
+    /** More than the new and the repeated lines of a collector's default batch. */
+    private static final int MAX_RECENT = 4_096;
+
+    private static final int MAX_DOMAIN = 1_020;
+
+    static Totals read(ValueReader in) {
+      return new Totals(
+          in.getInt(),
+          in.getInt(),
+          in.getList(ValueReader::getInt),
+          in.getList(ValueReader::getText));
+    }
+
+    void writeTo(ValueWriter out) {
+      out.putInt(distinct).putInt(largest).putList(recent, (hash, to) -> to.putInt(hash));
+      out.putTexts(domains);
+    }
+
+    Totals plus(Finding finding) {
+      var hashes = new LinkedHashSet<>(recent);
+      hashes.addAll(finding.unlisted());
+      hashes.addAll(finding.listedHashes());
+      var all = new ArrayList<>(hashes);
+      return new Totals(
+          distinct + all.size() - recent.size(),
+          Math.max(largest, finding.nameCount()),
+          all.subList(Math.max(0, all.size() - MAX_RECENT), all.size()),
+          finding.kind() == Finding.Kind.TUNNEL ? withDomainsOf(finding) : List.of());
+    }
+
+    private List<String> withDomainsOf(Finding finding) {
+      return Stream.concat(finding.domains().stream(), domains.stream())
+          .filter(domain -> domain.length() <= MAX_DOMAIN)
+          .distinct()
+          .limit(Finding.MAX_TEXTS)
+          .toList();
+    }
+
+    int names() {
+      return Math.max(distinct, largest);
+    }
+  }
+
+  static StoredAlert start(Finding finding, Duration quietPeriod) {
+    var totals = Totals.NONE.plus(finding);
+    var timer = QuietTimer.startedAt(Timestamps.of(finding.lastQuery()));
+    return new StoredAlert(
+        OngoingAlert.start(finding, totals.names()), totals, timer, Optional.empty(), quietPeriod);
+  }
+
+  /** Earlier releases wrote only the first fields, and ignore the others. */
+  static StoredAlert read(ValueReader in, Duration quietPeriod) {
+    var alert =
+        new OngoingAlert(
+            in.getText(),
+            in.getInstant(),
+            in.getInstant(),
+            OngoingAlert.Severity.valueOf(in.getText()),
+            in.getInstant(),
+            in.getInt());
+    if (!in.hasMore()) {
+      var timer = QuietTimer.startedAt(Timestamps.of(alert.lastQuery()));
+      return new StoredAlert(alert, Totals.NONE, timer, Optional.empty(), quietPeriod);
+    }
+    return new StoredAlert(
+        alert,
+        Totals.read(in),
+        QuietTimer.read(in),
+        in.getFlag() ? Optional.of(Finding.read(in)) : Optional.empty(),
+        quietPeriod);
+  }
+
+  @Override
+  public void writeTo(ValueWriter out) {
+    out.putText(alert.id()).putInstant(alert.firstQuery()).putInstant(alert.lastQuery());
+    out.putText(alert.severity().name()).putInstant(alert.writtenAt()).putInt(alert.updates());
+    totals.writeTo(out);
+    timer.writeTo(out);
+    out.putFlag(unwritten.isPresent());
+    unwritten.ifPresent(finding -> finding.writeTo(out));
+  }
+
+  /** The alert with another finding, which is not written yet. */
+  StoredAlert plus(Finding finding) {
+    var more = totals.plus(finding);
+    var longer = alert.with(finding, retention);
+    boolean isNews =
+        unwritten.isPresent() || more.names() > totals.names() || !longer.equals(alert);
+    return new StoredAlert(
+        longer,
+        more,
+        timer.restartedAt(Timestamps.of(finding.lastQuery()), retention),
+        isNews ? Optional.of(finding.shortened(MAX_NAMES, Finding.MAX_TEXTS)) : Optional.empty(),
+        retention);
+  }
+
+  boolean mustBeWritten(Duration updateInterval) {
+    return unwritten.isPresent()
+        && (alert.mustBeWritten(totals.names(), updateInterval) || isTooLarge(unwritten.get()));
+  }
+
+  private static boolean isTooLarge(Finding finding) {
+    return Stream.of(
+                finding.domains(),
+                finding.names(),
+                finding.uids(),
+                List.of(finding.client(), finding.detector()))
+            .flatMap(List::stream)
+            .mapToLong(String::length)
+            .sum()
+        > MAX_STORED_CHARACTERS;
+  }
+
+  /** The alert after an update. */
+  StoredAlert updated() {
+    return new StoredAlert(
+        alert.updated(totals.names()), totals, timer, Optional.empty(), retention);
+  }
+
+  StoredAlert firedAt(long time) {
+    return new StoredAlert(alert, totals, timer.firedAt(time), unwritten, retention);
+  }
+
+  /** When the last update is due; never if all is written. */
+  long deadline() {
+    return unwritten.isPresent() ? timer.deadline(retention) : Deadlines.NEVER;
+  }
+
+  /** A finding with the counts and the times of the whole alert. */
+  Finding summary(Finding latest) {
+    var domains = totals.domains.isEmpty() ? latest.domains() : totals.domains;
+    return latest.withTotals(domains, totals.names(), alert.firstQuery(), alert.lastQuery());
+  }
+
+  @Override
+  public long latest() {
+    return Timestamps.of(alert.lastQuery());
+  }
+
+  @Override
+  public double priority() {
+    return unwritten.isPresent() ? 1 : 0;
+  }
+}

@@ -1,0 +1,42 @@
+package io.hamstring.dns.detector;
+
+import io.hamstring.dns.state.ValueReader;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reads version 1 of {@link EncodedNames}, which counted the names in bins of ten seconds. */
+final class BinnedNames {
+
+  private static final long BIN_MICROS = 10_000_000;
+
+  private BinnedNames() {}
+
+  private record Bin(int count, long characters, long first, long last) {}
+
+  private record Name(int hash, int bin) {}
+
+  /**
+   * Returns a query for each counted name, in the order of time. Its content is the {@link
+   * String#hashCode()} of the name without its domain, as far as version 1 remembered it.
+   */
+  static List<WeighedQuery> read(ValueReader in) {
+    var bins = in.getList(each -> new Bin(in.getInt(), in.getLong(), in.getLong(), in.getLong()));
+    var names = in.getList(each -> new Name(in.getInt(), in.getInt()));
+    var queries = new ArrayList<WeighedQuery>();
+    for (var bin : bins) {
+      long number = Math.floorDiv(bin.first, BIN_MICROS);
+      var hashes = names.stream().filter(name -> name.bin == number).map(Name::hash).toList();
+      int length = (int) (bin.characters / bin.count);
+      for (int i = 0; i < Math.min(bin.count, EncodedNames.MAX_QUERIES); i++) {
+        int hash = i < hashes.size() ? hashes.get(i) : queries.size();
+        var query =
+            new WeighedQuery(i == 0 ? bin.first : bin.last, hash, hash, length, length, false);
+        // Findings use another hash, so an alerter would count these names twice.
+        query.reported = true;
+        queries.add(query);
+      }
+    }
+    queries.subList(0, Math.max(0, queries.size() - EncodedNames.MAX_QUERIES)).clear();
+    return queries;
+  }
+}

@@ -1,0 +1,197 @@
+package io.hamstring.dns.detector;
+
+import com.google.common.base.CharMatcher;
+import com.google.common.base.Splitter;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * Judges the labels before a domain: which look like encoded data, and which have a harmless form.
+ */
+final class DataLabels {
+
+  /** The model cannot judge shorter labels one by one. */
+  private static final int MIN_LABEL = 5;
+
+  /** People choose no longer labels. */
+  static final int MAX_HOST_LABEL = 40;
+
+  /** Short labels in a row are judged together if they have this many characters. */
+  private static final int MIN_JOINED = 8;
+
+  private static final int MANY_SHORT_LABELS = 5;
+  private static final int MAX_SERVICE_LABEL = 20;
+  private static final int IPV4_LABELS = 4;
+  private static final int IPV6_LABELS = 32;
+
+  private static final Splitter DOTS = Splitter.on('.').omitEmptyStrings();
+  private static final CharMatcher DIGIT = CharMatcher.inRange('0', '9');
+  private static final CharMatcher LETTER = CharMatcher.inRange('a', 'z');
+  private static final CharMatcher HEX = DIGIT.or(CharMatcher.inRange('a', 'f')).precomputed();
+  private static final CharMatcher SEPARATOR = CharMatcher.anyOf("-_.");
+  private static final CharMatcher HOST = DIGIT.or(LETTER).or(SEPARATOR).precomputed();
+
+  private static final Pattern GUID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
+  private static final Pattern HOST_BY_ADDRESS =
+      Pattern.compile("([a-z][a-z0-9]{0,9}-)?(\\d{1,3}-){3}\\d{1,3}");
+
+  private final NameModel model;
+  private final List<String> labels;
+  private final boolean namesService;
+  private final boolean namesAddress;
+
+  /**
+   * @param data in lower case
+   */
+  DataLabels(String data, NameModel model) {
+    this.model = model;
+    this.labels = new ArrayList<>(DOTS.splitToList(data));
+    this.namesService =
+        labels.stream()
+            .anyMatch(each -> each.startsWith("_") && each.length() <= MAX_SERVICE_LABEL);
+    if (labels.contains("_msdcs")) {
+      // Active Directory names its domains and controllers by their GUIDs.
+      labels.removeIf(label -> GUID.matcher(label).matches());
+    }
+    this.namesAddress = removeAddress();
+  }
+
+  /** Whether the name has a label such as {@code _domainkey} or {@code _tcp}. */
+  boolean namesService() {
+    return namesService;
+  }
+
+  /** Whether the name contains an IP address, as the queries for block lists do. */
+  boolean namesAddress() {
+    return namesAddress;
+  }
+
+  /** The names inside, from each label to each later one of the next two: a.b, a.b.c, b.c. */
+  List<String> innerNames() {
+    var names = new ArrayList<String>();
+    for (int first = 0; first < labels.size() - 1; first++) {
+      for (int last = first + 1; last <= Math.min(first + 2, labels.size() - 1); last++) {
+        names.add(String.join(".", labels.subList(first, last + 1)));
+      }
+    }
+    return names;
+  }
+
+  /** The largest number of characters without a dot, a hyphen or an underscore between them. */
+  int longestRun() {
+    int longest = 0;
+    for (var label : labels) {
+      int run = 0;
+      for (int i = 0; i < label.length(); i++) {
+        run = SEPARATOR.matches(label.charAt(i)) ? 0 : run + 1;
+        longest = Math.max(longest, run);
+      }
+    }
+    return longest;
+  }
+
+  boolean longestLooksEncoded() {
+    return labels.stream()
+        .max(Comparator.comparingInt(String::length))
+        .filter(this::looksEncoded)
+        .isPresent();
+  }
+
+  /** The labels that look like encoded data, alone or with their short neighbors, without dots. */
+  String encoded() {
+    var encoded = new StringBuilder();
+    int start = 0;
+    for (int i = 0; i <= labels.size(); i++) {
+      if (i < labels.size() && labels.get(i).length() < MIN_LABEL) {
+        continue;
+      }
+      var shortLabels = labels.subList(start, i);
+      if (looksEncoded(shortLabels)) {
+        shortLabels.forEach(encoded::append);
+      }
+      if (i < labels.size() && looksEncoded(labels.get(i))) {
+        encoded.append(labels.get(i));
+      }
+      start = i + 1;
+    }
+    return encoded.toString();
+  }
+
+  /** Whether the first label is too short to judge, but unlike a word or a numbered host. */
+  boolean beginsWithShortCode() {
+    if (labels.isEmpty() || labels.get(0).length() >= MIN_LABEL) {
+      return false;
+    }
+    var first = labels.get(0);
+    return DIGIT.matchesAllOf(first)
+        || hasLetterAfterDigit(first)
+        || first.length() >= 3 && LETTER.matchesAllOf(first) && model.looksEncoded(first);
+  }
+
+  private boolean looksEncoded(String label) {
+    if (!HOST.matchesAllOf(label)) {
+      return true;
+    }
+    if (label.length() < MIN_LABEL) {
+      return false;
+    }
+    return label.length() >= MAX_HOST_LABEL
+        || LETTER.matchesNoneOf(label)
+        || label.length() >= MIN_JOINED && HEX.matchesAllOf(label)
+        || !isNumberedHost(label) && model.looksEncoded(label);
+  }
+
+  private boolean looksEncoded(List<String> shortLabels) {
+    if (shortLabels.size() < 2) {
+      return false;
+    }
+    var joined = String.join("", shortLabels);
+    if (joined.length() < MIN_JOINED) {
+      return false;
+    }
+    // Hosts such as db01.fra1.prod have few labels, with digits only at their ends.
+    boolean isUnlikeHost =
+        shortLabels.size() >= MANY_SHORT_LABELS
+            || shortLabels.stream().anyMatch(DataLabels::hasLetterAfterDigit)
+            || shortLabels.size() > 2 && DIGIT.matchesNoneOf(joined);
+    return HEX.matchesAllOf(joined) || isUnlikeHost && model.looksEncoded(joined);
+  }
+
+  /** Whether it is a short word or abbreviation with a number, such as node17 or srv-042. */
+  private static boolean isNumberedHost(String label) {
+    var stem = DIGIT.trimTrailingFrom(label);
+    int digits = label.length() - stem.length();
+    return digits >= 2 && digits <= 4 && stem.length() <= MIN_LABEL && DIGIT.matchesNoneOf(stem);
+  }
+
+  private static boolean hasLetterAfterDigit(String label) {
+    return DIGIT.matchesAnyOf(DIGIT.trimTrailingFrom(label));
+  }
+
+  /** Removes the labels of an IPv4 or IPv6 address, and returns whether there was one. */
+  private boolean removeAddress() {
+    int start = 0;
+    for (int i = 0; i <= labels.size(); i++) {
+      if (i < labels.size() && isPartOfAddress(labels.get(i))) {
+        continue;
+      }
+      var run = labels.subList(start, i);
+      if (run.size() == IPV4_LABELS && run.stream().allMatch(DIGIT::matchesAllOf)
+          || run.size() == IPV6_LABELS && run.stream().allMatch(each -> each.length() == 1)) {
+        run.clear();
+        return true;
+      }
+      start = i + 1;
+    }
+    return labels.removeIf(
+        label -> label.indexOf('-') > 0 && HOST_BY_ADDRESS.matcher(label).matches());
+  }
+
+  private static boolean isPartOfAddress(String label) {
+    return label.length() == 1
+        ? HEX.matchesAllOf(label)
+        : label.length() <= 3 && DIGIT.matchesAllOf(label) && Integer.parseInt(label) <= 255;
+  }
+}

@@ -1,0 +1,47 @@
+package io.hamstring.dns.detector;
+
+import io.hamstring.contract.settings.ConfigSection;
+import io.hamstring.dns.state.StateLimit;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * The settings that both detectors have.
+ *
+ * @param allowedLateness how far a line may be behind later lines of its client
+ * @param ignoredDomains the user's own domains
+ * @param lookupDomains domains under which harmless software asks for encoded names
+ */
+public record DetectorSettings(
+    double threshold,
+    Duration allowedLateness,
+    DomainSet ignoredDomains,
+    DomainSet lookupDomains,
+    StateLimit limit) {
+
+  static final Duration DEFAULT_LATENESS = Duration.ofMinutes(15);
+
+  private static final Duration MAX_LATENESS = Duration.ofHours(12);
+
+  public static DetectorSettings of(ConfigSection config, StateLimit limit) {
+    return new DetectorSettings(
+        config.decimal("threshold", 0.5, 0, 1),
+        config.duration("allowedLateness", DEFAULT_LATENESS, Duration.ZERO, MAX_LATENESS),
+        DomainSet.of(config.texts("ignoredDomains")),
+        DomainSet.of(
+            config.has("lookupDomains")
+                ? config.texts("lookupDomains")
+                : DomainSet.lookupDomains()),
+        limit);
+  }
+
+  /** The default lateness, and no domains of the user. */
+  static DetectorSettings of(double threshold, DomainSet lookupDomains, StateLimit limit) {
+    return new DetectorSettings(
+        threshold, DEFAULT_LATENESS, DomainSet.of(List.of()), lookupDomains, limit);
+  }
+
+  boolean ignores(String name) {
+    return lookupDomains.covers(name) || !ignoredDomains.isEmpty() && ignoredDomains.covers(name);
+  }
+}

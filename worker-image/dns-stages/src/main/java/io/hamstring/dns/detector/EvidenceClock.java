@@ -1,0 +1,72 @@
+package io.hamstring.dns.detector;
+
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The log time of one stored value while a record is processed. It decides which queries are late,
+ * and which evidence a query that is not late can still need. Each value has its own time, because
+ * the clients of a partition can be far apart. Times are in microseconds since 1970.
+ */
+final class EvidenceClock {
+
+  /** The detectors judge each client over five minutes. */
+  static final long WINDOW = TimeUnit.MINUTES.toMicros(5);
+
+  /** The time of a value that has no evidence yet. */
+  static final long UNSET = 0;
+
+  /** A query that is further behind shows that a sensor's clock was wrong. */
+  private static final long CLOCK_CORRECTION = TimeUnit.DAYS.toMicros(1);
+
+  private final long lateness;
+  private final long stored;
+  private long newest;
+  private long earliestAdded = Long.MAX_VALUE;
+  private long latestAdded = Long.MIN_VALUE;
+
+  EvidenceClock(long newest, Duration allowedLateness) {
+    this.lateness = TimeUnit.MICROSECONDS.convert(allowedLateness);
+    this.stored = newest;
+    this.newest = newest;
+  }
+
+  long newest() {
+    return newest;
+  }
+
+  boolean isLate(long time) {
+    return time < newest - lateness;
+  }
+
+  void add(long time) {
+    if (time > newest || time < newest - CLOCK_CORRECTION) {
+      newest = time;
+    }
+    earliestAdded = Math.min(earliestAdded, time);
+    latestAdded = Math.max(latestAdded, time);
+  }
+
+  /**
+   * Whether evidence from {@code first} to {@code last} must be kept. The stored time counts too,
+   * so that one line with a wrong time erases nothing. So do all lines of this record, because the
+   * collector repeats them.
+   */
+  boolean needs(long first, long last, long window) {
+    long from = first - lateness - window;
+    long to = last + lateness + window;
+    return from <= newest && newest <= to
+        || from <= stored && stored <= to
+        || from <= latestAdded && earliestAdded <= to;
+  }
+
+  /** Whether a late line could put this time and that evidence into one window. */
+  boolean isWithinReach(long time, long first, long last) {
+    return first - lateness - WINDOW <= time && time <= last + lateness + WINDOW;
+  }
+
+  /** For how long a query that is not late can need evidence. */
+  Duration retention(long window) {
+    return Duration.ofNanos(TimeUnit.MICROSECONDS.toNanos(lateness + window));
+  }
+}

@@ -1,0 +1,68 @@
+package io.hamstring.dns.detector;
+
+import io.hamstring.dns.state.BoundedStore;
+import io.hamstring.dns.state.Deadlines;
+import io.hamstring.dns.state.QuietTimer;
+import io.hamstring.dns.state.StateValue;
+import io.hamstring.dns.state.ValueWriter;
+import io.hamstring.support.Timestamps;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The last finding about a client, until the log shows that no more follow. An alerter reads only
+ * findings, so it needs the detector to learn that the log's time has moved on.
+ *
+ * @param retention the time without findings after which the behavior has ended
+ */
+record OpenFinding(Finding finding, QuietTimer timer, Duration retention) implements StateValue {
+
+  private static final String PREFIX = "open ";
+
+  /** Remembers new findings, and returns those that have ended at the log time {@code now}. */
+  static List<Finding> ended(
+      BoundedStore store, List<Finding> findings, long now, Duration period) {
+    var open =
+        new Deadlines<>(
+            store,
+            PREFIX,
+            in -> new OpenFinding(Finding.read(in), QuietTimer.read(in), period),
+            (OpenFinding each) -> each.timer.deadline(period));
+    for (var finding : findings) {
+      long last = Timestamps.of(finding.lastQuery());
+      var key = PREFIX + finding.client();
+      var timer =
+          open.get(key)
+              .map(known -> known.timer.restartedAt(last, period))
+              .orElseGet(() -> QuietTimer.startedAt(last));
+      open.put(key, new OpenFinding(finding.shortened(1, 1), timer, period));
+    }
+    var ended = new ArrayList<Finding>();
+    open.forEachOverdue(
+        now,
+        each -> {
+          ended.add(each.finding);
+          var fired = new OpenFinding(each.finding, each.timer.firedAt(now), period);
+          open.put(PREFIX + each.finding.client(), fired);
+        });
+    return ended;
+  }
+
+  @Override
+  public void writeTo(ValueWriter out) {
+    finding.writeTo(out);
+    timer.writeTo(out);
+  }
+
+  @Override
+  public long latest() {
+    return timer.last() + timer.lead();
+  }
+
+  /** While it is open, it ranks above all evidence that has not led to a finding. */
+  @Override
+  public double priority() {
+    return timer.isRunning() ? Double.MAX_VALUE : 0;
+  }
+}

@@ -1,0 +1,64 @@
+package io.hamstring.dns.detector;
+
+import com.google.common.base.CharMatcher;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * A name in lower case, split into the part that can carry data and the part that all names of a
+ * tunnel share.
+ *
+ * @param data not empty
+ * @param domain the registered domain, the last two labels of a private name, or a tag
+ */
+record QueriedName(String text, String data, String domain, Scope scope) {
+
+  /** The domain of names that consist only of data. */
+  static final String NO_DOMAIN = "(no domain)";
+
+  private static final int MIN_TAGGED_DATA = 16;
+  private static final CharMatcher HEX = CharMatcher.anyOf("0123456789abcdef");
+  private static final CharMatcher DIGIT = CharMatcher.inRange('0', '9');
+
+  /** Where the name leads. */
+  enum Scope {
+    /** It lies below a registered domain. */
+    PUBLIC,
+    /** Its top-level domain exists only in a private network. */
+    PRIVATE,
+    /** It has no domain, only a tag before the data. The client asks the tunnel's server itself. */
+    TAGGED
+  }
+
+  /** Empty for a name that has no room for data, and for reverse look-ups. */
+  static Optional<QueriedName> of(String name) {
+    var text = RegisteredDomain.withoutDots(name).toLowerCase(Locale.ROOT);
+    int firstDot = text.indexOf('.');
+    if (firstDot < 0 || text.endsWith(".arpa")) {
+      return Optional.empty();
+    }
+    var registered = RegisteredDomain.of(text);
+    var split =
+        registered.isPresent()
+            ? new QueriedName(
+                text, registered.get().prefixOf(text), registered.get().toString(), Scope.PUBLIC)
+            : withoutRegisteredDomain(text, firstDot);
+    return split.data.isEmpty() ? Optional.empty() : Optional.of(split);
+  }
+
+  private static QueriedName withoutRegisteredDomain(String text, int firstDot) {
+    int lastDot = text.lastIndexOf('.');
+    var last = text.substring(lastDot + 1);
+    boolean endsWithData =
+        last.length() >= MIN_TAGGED_DATA || DIGIT.matchesAnyOf(last) || HEX.matchesAllOf(last);
+    if (endsWithData && text.length() - firstDot > MIN_TAGGED_DATA) {
+      return firstDot < MIN_TAGGED_DATA
+          ? new QueriedName(
+              text, text.substring(firstDot + 1), text.substring(0, firstDot), Scope.TAGGED)
+          : new QueriedName(text, text, NO_DOMAIN, Scope.TAGGED);
+    }
+    int dot = text.lastIndexOf('.', lastDot - 1);
+    return new QueriedName(
+        text, text.substring(0, Math.max(0, dot)), text.substring(dot + 1), Scope.PRIVATE);
+  }
+}

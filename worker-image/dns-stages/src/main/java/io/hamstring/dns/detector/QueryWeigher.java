@@ -1,0 +1,135 @@
+package io.hamstring.dns.detector;
+
+import io.hamstring.dns.detector.DnsQuery.Response;
+import io.hamstring.dns.format.DnsFields;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * Weighs how much one query speaks for a tunnel, by its name, its record type and its answer. The
+ * unit is one character of encoded data.
+ */
+record QueryWeigher(NameModel model, DomainSet lookupDomains) {
+
+  /** A tunnel with short names needs many queries, so each encoded name weighs at least this. */
+  private static final int MIN_OF_ENCODED = 12;
+
+  /** A single short label such as 4f1c. Hosts have such names too. */
+  private static final int OF_SHORT_CODE = 8;
+
+  // Record types whose answers can carry data.
+  private static final int OF_RAW_TYPE = 40;
+  private static final int OF_TEXT_TYPE = 20;
+  private static final int OF_NAME_TYPE = 10;
+  private static final Set<String> RAW_TYPES = Set.of("NULL", "KEY", "PRIVATE");
+  private static final Set<String> NAME_TYPES = Set.of("CNAME", "MX", "SRV", "ANY");
+
+  /** The types from 65280 on are for private use, and iodine takes one of them. */
+  private static final Pattern PRIVATE_TYPE = Pattern.compile("TYPE65\\d{3}");
+
+  private static final int OF_LARGE_ANSWER = 40;
+
+  /** The large answer of a service such as DKIM. A domain has only a few of them. */
+  private static final int OF_LARGE_SERVICE_ANSWER = 10;
+
+  private static final int LARGE_TEXT = 100;
+
+  /** The mail servers of a domain can have long names. */
+  private static final int LARGE_NAMES = 160;
+
+  /** The longest random part that clouds put into a host name. */
+  private static final int MAX_CLOUD_RUN = 47;
+
+  /** SPF, DKIM, DMARC and proofs of ownership begin with a key. Base64 only ends with "=". */
+  private static final Pattern SETTINGS = Pattern.compile("[A-Za-z_-]{1,40}=[^=]");
+
+  private static final Pattern GENERIC_DOMAIN = Pattern.compile(".+\\.(com|net|org)");
+
+  /** Empty if the query says nothing about a tunnel. */
+  Optional<QueryWeight> weigh(QueriedName name, DnsQuery query) {
+    var labels = new DataLabels(name.data(), model);
+    var ofName = weighName(name, labels);
+    int ofType = weighType(query.recordType());
+    if (ofName.weight() == 0 && ofType == 0 || hasSearchSuffix(labels, query)) {
+      return Optional.empty();
+    }
+    var total = ofType == 0 ? ofName : withAnswer(ofName, ofType, labels, query);
+    boolean counts =
+        name.scope() != QueriedName.Scope.PRIVATE
+            || !labels.namesService()
+                && (total.polls() || labels.longestRun() >= DataLabels.MAX_HOST_LABEL);
+    return counts && total.weight() > 0 ? Optional.of(total) : Optional.empty();
+  }
+
+  private static QueryWeight weighName(QueriedName name, DataLabels labels) {
+    var data = name.data();
+    if (labels.longestLooksEncoded()) {
+      return new QueryWeight(Math.max(MIN_OF_ENCODED, data.length()), data, false);
+    }
+    var encoded = labels.encoded();
+    if (labels.beginsWithShortCode()) {
+      return new QueryWeight(
+          encoded.isEmpty() ? OF_SHORT_CODE : Math.max(MIN_OF_ENCODED, data.length()), data, false);
+    }
+    // Many hosts can share one random label, which then counts once.
+    return encoded.isEmpty()
+        ? new QueryWeight(0, data, false)
+        : new QueryWeight(Math.max(MIN_OF_ENCODED, data.length()), encoded, false);
+  }
+
+  private static int weighType(String type) {
+    if ("TXT".equals(type)) {
+      return OF_TEXT_TYPE;
+    }
+    if (RAW_TYPES.contains(type)
+        || type.startsWith("TYPE") && PRIVATE_TYPE.matcher(type).matches()) {
+      return OF_RAW_TYPE;
+    }
+    return NAME_TYPES.contains(type) ? OF_NAME_TYPE : 0;
+  }
+
+  private QueryWeight withAnswer(
+      QueryWeight ofName, int ofType, DataLabels labels, DnsQuery query) {
+    boolean isAnswered = query.response() == Response.EXISTS || query.response() == Response.FAILED;
+    if (!isAnswered || labels.namesAddress() || containsDomain(labels)) {
+      return ofName;
+    }
+    var answers = DnsFields.answers(query.line());
+    boolean isLarge =
+        DnsFields.answerBytes(query.line()).orElse(0)
+            >= (ofType == OF_NAME_TYPE ? LARGE_NAMES : LARGE_TEXT);
+    if (labels.namesService()
+        || answers.stream().anyMatch(each -> SETTINGS.matcher(each).lookingAt())) {
+      return isLarge
+          ? new QueryWeight(ofName.weight() + OF_LARGE_SERVICE_ANSWER, query.name(), false)
+          : ofName;
+    }
+    if (isLarge) {
+      // The sum, because servers shuffle their answers.
+      var content = query.name() + answers.stream().mapToInt(String::hashCode).sum();
+      return new QueryWeight(ofName.weight() + ofType + OF_LARGE_ANSWER, content, true);
+    }
+    return ofType == OF_NAME_TYPE && ofName.weight() == 0
+        ? ofName
+        : new QueryWeight(ofName.weight() + ofType, query.name(), true);
+  }
+
+  /** Whether a resolver has tried a complete name with the network's own domain after it. */
+  private boolean hasSearchSuffix(DataLabels labels, DnsQuery query) {
+    return query.asksForAddress()
+        && (query.response() != Response.EXISTS
+            || DnsFields.answerBytes(query.line()).orElse(1) == 0)
+        && labels.longestRun() <= MAX_CLOUD_RUN
+        && containsDomain(labels);
+  }
+
+  private boolean containsDomain(DataLabels labels) {
+    return labels.innerNames().stream()
+        .anyMatch(
+            inner ->
+                lookupDomains.covers(inner)
+                    || GENERIC_DOMAIN.matcher(inner).matches()
+                    || RegisteredDomain.of(inner).filter(model::isKnownSite).isPresent());
+  }
+}

@@ -1,0 +1,10 @@
+package io.hamstring.dns.detector;
+
+/**
+ * How much a query speaks for a tunnel.
+ *
+ * @param weight in characters of encoded data
+ * @param content what the query transports; the same content counts once in five minutes
+ * @param polls whether its answer can carry data, so that it can keep an idle tunnel open
+ */
+record QueryWeight(int weight, String content, boolean polls) {}

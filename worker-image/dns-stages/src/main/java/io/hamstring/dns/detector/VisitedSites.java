@@ -1,0 +1,124 @@
+package io.hamstring.dns.detector;
+
+import io.hamstring.dns.state.ValueReader;
+import io.hamstring.dns.state.ValueWriter;
+import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The real sites that a client asked for in each minute. An entry is one number: the minute, a hash
+ * of the domain, and a bit that says whether the server failed. The entries are sorted.
+ */
+final class VisitedSites {
+
+  private static final long MINUTE = TimeUnit.MINUTES.toMicros(1);
+
+  /** So many sites excuse as many missing domains as a window can hold. */
+  private static final int MAX_PER_MINUTE = 200;
+
+  private static final int MAX_ENTRIES = 30 * MAX_PER_MINUTE;
+  private static final long FAILED = 1;
+
+  private long[] entries;
+  private int size;
+
+  /** The number of different sites, and of those among them that could not be reached. */
+  record Count(int sites, int failed) {}
+
+  VisitedSites() {
+    this(new long[0]);
+  }
+
+  private VisitedSites(long[] entries) {
+    this.entries = entries;
+    this.size = entries.length;
+  }
+
+  static VisitedSites read(ValueReader in) {
+    if (in.version() > 1) {
+      return new VisitedSites(in.getLongs());
+    }
+    var sites = new VisitedSites();
+    for (int left = in.getInt(); left > 0; left--) {
+      sites.add(in.getInt(), TimeUnit.SECONDS.toMicros(in.getInt()), in.getByte() != 0);
+    }
+    return sites;
+  }
+
+  void writeTo(ValueWriter out) {
+    out.putLongs(entries, size);
+  }
+
+  /** Returns whether the visit is new. */
+  boolean add(RegisteredDomain domain, long time, boolean failed) {
+    return add(hash(domain), time, failed);
+  }
+
+  private boolean add(int hash, long time, boolean failed) {
+    long entry = entry(time, hash) | (failed ? FAILED : 0);
+    int index = -Arrays.binarySearch(entries, 0, size, entry) - 1;
+    if (index < 0 || size == MAX_ENTRIES || start(time + MINUTE) - start(time) >= MAX_PER_MINUTE) {
+      return false;
+    }
+    if (size == entries.length) {
+      entries = Arrays.copyOf(entries, size + size / 2 + 8);
+    }
+    System.arraycopy(entries, index, entries, index + 1, size++ - index);
+    entries[index] = entry;
+    return true;
+  }
+
+  /** Whether the domain existed in one of the minutes from {@code from} to {@code to}. */
+  boolean contains(RegisteredDomain domain, long from, long to) {
+    for (long time = from; time < to + MINUTE; time += MINUTE) {
+      if (Arrays.binarySearch(entries, 0, size, entry(time, hash(domain))) >= 0) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Counts the sites of the minutes from {@code from} to {@code to}. */
+  Count count(long from, long to) {
+    int start = start(from);
+    var visits = new int[start(to + MINUTE) - start];
+    Arrays.setAll(visits, i -> (int) entries[start + i]);
+    Arrays.sort(visits);
+    int sites = 0;
+    int failed = 0;
+    for (int i = 0; i < visits.length; i++) {
+      if (i == visits.length - 1 || visits[i] >> 1 != visits[i + 1] >> 1) {
+        sites++;
+        failed += (int) (visits[i] & FAILED);
+      }
+    }
+    return new Count(sites, failed);
+  }
+
+  /** Forgets what the clock no longer needs, and the oldest visits if there is little room. */
+  void forgetOutdated(EvidenceClock clock) {
+    int kept = 0;
+    for (int i = Math.max(0, size - MAX_ENTRIES + MAX_ENTRIES / 4); i < size; i++) {
+      long time = (entries[i] >> Integer.SIZE) * MINUTE;
+      if (clock.needs(time, time + MINUTE, EvidenceClock.WINDOW)) {
+        entries[kept++] = entries[i];
+      }
+    }
+    size = kept;
+  }
+
+  /** The index of the first entry that is not before the minute of this time. */
+  private int start(long time) {
+    int found = Arrays.binarySearch(entries, 0, size, entry(time, 0));
+    return found < 0 ? -found - 1 : found;
+  }
+
+  private static long entry(long time, int hash) {
+    return Math.floorDiv(time, MINUTE) << Integer.SIZE | Integer.toUnsignedLong(hash << 1);
+  }
+
+  /** The hash is stored, and that of a record may differ between Java versions. */
+  private static int hash(RegisteredDomain domain) {
+    return 31 * domain.label().hashCode() + domain.suffix().hashCode();
+  }
+}
