@@ -16,6 +16,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -27,6 +28,7 @@ import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.NoOffsetForPartitionException;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
@@ -251,6 +253,18 @@ final class KafkaGroupConsumer implements ConsumerClient {
         metadata.generationId(),
         metadata.memberId(),
         metadata.groupInstanceId().orElse(null));
+  }
+
+  @Override
+  public OptionalLong lag(Partition partition) {
+    try {
+      // A paused partition can have a position behind its end, see PausedPartitions.
+      var lag = consumer.currentLag(KafkaTypeConverter.toKafka(partition));
+      return lag.orElse(0) < 0 ? OptionalLong.empty() : lag;
+    } catch (IllegalStateException | KafkaException unknown) {
+      // The partition was just taken away, or the next poll reports the failure.
+      return OptionalLong.empty();
+    }
   }
 
   @Override

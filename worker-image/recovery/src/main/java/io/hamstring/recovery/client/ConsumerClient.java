@@ -2,6 +2,7 @@ package io.hamstring.recovery.client;
 
 import io.hamstring.stage.Partition;
 import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -58,6 +59,14 @@ public interface ConsumerClient {
 
   /** The group membership after the latest poll. */
   GroupMembership membership();
+
+  /**
+   * How many offsets of a partition follow the consumer's position, as of the last fetch. Empty if
+   * that is unknown. It does not wait for a broker and never throws.
+   */
+  default OptionalLong lag(Partition partition) {
+    return OptionalLong.empty();
+  }
 
   /** Stops fetching from partitions; ignores those that are not assigned. */
   void pause(Set<Partition> partitions);

@@ -1,5 +1,6 @@
 package io.hamstring.recovery.partition;
 
+import io.hamstring.contract.StageType;
 import io.hamstring.contract.names.Incarnation;
 import io.hamstring.contract.settings.BatchSettings;
 import io.hamstring.contract.settings.BatchSettings.BatchLimits;
@@ -13,16 +14,21 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
  * The assigned partitions with their queues. It takes batches from the partitions in turn, so that
- * a partition with a long backlog does not delay the others. Used by the loop thread only.
+ * a partition with a long backlog does not delay the others. A logserver takes the oldest records
+ * first instead, because it merges partitions without keys for the detectors. Used by the loop
+ * thread only.
  */
 public final class AssignedPartitions {
 
@@ -37,6 +43,9 @@ public final class AssignedPartitions {
   private final Supplier<CrashTracker> newCrashTracker;
   private final TreeMap<Partition, PartitionState> partitions = new TreeMap<>();
   private final ArrayDeque<Partition> rotation = new ArrayDeque<>();
+
+  /** Null if the partitions take turns. */
+  private TimestampOrder timestampOrder;
 
   /** A local counter that increases with every change of the assignment. */
   private long latestEpoch;
@@ -78,13 +87,24 @@ public final class AssignedPartitions {
     boolean allowsPartialBatches = groupCommit.enabled() && !hasStageLimits && !hasOwnTimeout;
     int firstBatchSize = allowsPartialBatches ? BatchBisection.FIRST_BATCH_SIZE : batch.size();
     int maxAttempts = settings.stage().onPoison().maxAttempts();
-    return new AssignedPartitions(
-        batch.size(),
-        batch.timeout(),
-        allowsPartialBatches,
-        processor::initialState,
-        () -> new BatchBisection(maxAttempts, firstBatchSize, settings.stage().onPoison().retry()),
-        () -> new CrashTracker(incarnation.instanceId(), maxAttempts));
+    var assigned =
+        new AssignedPartitions(
+            batch.size(),
+            batch.timeout(),
+            allowsPartialBatches,
+            processor::initialState,
+            () ->
+                new BatchBisection(
+                    maxAttempts, firstBatchSize, settings.stage().onPoison().retry()),
+            () -> new CrashTracker(incarnation.instanceId(), maxAttempts));
+    if (settings.stage().type() == StageType.LOGSERVER) {
+      assigned.takeOldestFirst();
+    }
+    return assigned;
+  }
+
+  void takeOldestFirst() {
+    timestampOrder = new TimestampOrder();
   }
 
   public long latestEpoch() {
@@ -143,6 +163,9 @@ public final class AssignedPartitions {
     removed.forEach(partition -> find(partition).ifPresent(this::rememberOffset));
     partitions.keySet().removeAll(removed);
     rotation.removeAll(removed);
+    if (timestampOrder != null) {
+      timestampOrder.forget(removed);
+    }
   }
 
   private void rememberOffset(PartitionState state) {
@@ -183,6 +206,14 @@ public final class AssignedPartitions {
                 find(partition).ifPresent(partitionState -> partitionState.moveTo(next)));
   }
 
+  /** Notes after a poll which partitions have more records to fetch, if the order needs that. */
+  public void noteLag(PollResult pollResult, Function<Partition, OptionalLong> lag) {
+    if (timestampOrder != null) {
+      int records = pollResult.records().values().stream().mapToInt(List::size).sum();
+      timestampOrder.polled(records, all(), lag);
+    }
+  }
+
   /**
    * Chooses the next partition whose first record may have crashed a worker, unless one is being
    * tried. No other batch runs meanwhile, so that a crash has a single possible cause. Between two
@@ -218,6 +249,16 @@ public final class AssignedPartitions {
 
   public Optional<PartitionState> takeNextBatch(int maxSize, long now) {
     int size = Math.min(batchSize, maxSize);
+    if (timestampOrder != null && suspect == null) {
+      var turn =
+          timestampOrder.next(
+              all(),
+              each -> each.isBatchDue(size, batchTimeout, allowsPartialBatches, now),
+              size,
+              now);
+      turn.ifPresent(each -> each.partition().takeBatch(each.size(), now));
+      return turn.map(TimestampOrder.Turn::partition);
+    }
     for (int i = rotation.size(); i > 0; i--) {
       var partition = rotation.pollFirst();
       rotation.addLast(partition);
