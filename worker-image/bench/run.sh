@@ -1,6 +1,7 @@
 #!/bin/sh
 # Compares the speed of the recovery core with other implementations. Builds the modules first if their
 # sources have changed. For the arguments see --help.
+# BENCH_BUILD=no uses the classes as they are. BENCH_JAVA_OPTIONS adds JVM options, for example for a profiler.
 set -eu
 
 bench=$(CDPATH= cd -- "$(dirname -- "$0")" && pwd -P)
@@ -37,7 +38,9 @@ build() {
   mv "$stamp.new" "$stamp"
 }
 
-up_to_date || build
+[ "${BENCH_BUILD:-}" = no ] || up_to_date || build
 
-exec "$java" -Xms1g -Xmx1g -Xmn640m -XX:+UseSerialGC -XX:-UsePerfData -Dlogback.configurationFile=logback-bench.xml \
-  -cp "$bench/target/classes:$(cat "$path")" io.hamstring.bench.BenchmarkMain "$@"
+# The candidates have the heap of a worker in a pod with the default memory limit.
+# shellcheck disable=SC2086
+exec "$java" -XX:MaxRAM=384m -XX:MaxRAMPercentage=66 -XX:+UseSerialGC -XX:-UsePerfData ${BENCH_JAVA_OPTIONS:-} \
+  -Dlogback.configurationFile=logback-bench.xml -cp "$bench/target/classes:$(cat "$path")" io.hamstring.bench.BenchmarkMain "$@"

@@ -1,14 +1,13 @@
 package io.hamstring.bench;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import io.hamstring.bench.Benchmark.Latency;
-import io.hamstring.bench.Benchmark.Throughput;
-import io.hamstring.bench.Candidate.PlainLoop;
-import io.hamstring.bench.Candidate.RecoveryCore;
-import io.hamstring.bench.Candidate.Streams;
+import io.hamstring.bench.candidate.Candidate;
+import io.hamstring.bench.candidate.ClientSettings;
+import io.hamstring.bench.candidate.PlainLoop;
+import io.hamstring.bench.candidate.PythonSidecar;
+import io.hamstring.bench.measure.Latency;
+import io.hamstring.bench.support.BenchBroker;
+import io.hamstring.bench.workload.Input;
 import io.hamstring.broker.BrokerOptions;
-import io.hamstring.broker.BrokerProcess;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -16,16 +15,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Help.Visibility;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
 /**
  * Compares the speed of the recovery core with other ways to process records. This is the command
@@ -55,49 +59,65 @@ public final class BenchmarkMain implements Callable<Integer> {
   private static final List<String> BROKER_JVM =
       List.of("-Xms384m", "-Xmx384m", "-XX:+UseSerialGC", "-XX:-UsePerfData");
 
-  /** More than any candidate has processed, so that the input is always long enough. */
-  private static final long MOST_BYTES_PER_SECOND = 500_000_000;
-
-  private static final long MOST_RECORDS_PER_SECOND = 1_500_000;
-
-  private static final int WARM_UP_ROUNDS = 6;
-
-  /** Time for the start and for the records before the measurement. */
-  private static final Duration BEFORE_WINDOW = Duration.ofMillis(700);
-
-  /** A run fails below half of the published ratios. The short form reaches 1.91 and 0.74. */
+  /** A smoke run fails if the transform is slower than this, compared with these candidates. */
   private static final Map<String, Double> MINIMUM_RATIOS =
-      Map.of("streams1", 0.73, "serial100", 0.35);
+      Map.of("streams1", 0.73, PlainLoop.SERIAL_100, 0.35);
 
-  private static final List<String> LATENCY_CANDIDATES = List.of("core", "serial100", "streams1");
+  private static final double MIN_SECONDS = 0.1;
 
-  /** Records per second. */
-  private static final double LATENCY_RATE = 2_000;
+  @Option(
+      names = "--workloads",
+      split = ",",
+      paramLabel = "NAME",
+      showDefaultValue = Visibility.NEVER,
+      description =
+          "The only workloads to run: ${COMPLETION-CANDIDATES}. The default is all of them; with"
+              + " --size or --only, it is transform and latency.")
+  private List<Workload> workloads = List.of();
+
+  @Option(
+      names = "--only",
+      split = ",",
+      paramLabel = "NAME",
+      showDefaultValue = Visibility.NEVER,
+      description = "Names of the only candidates to run; see README.md.")
+  private List<String> only = List.of();
 
   @Option(names = "--size", description = "Size of a record's value in bytes.")
-  private int size = 100;
+  private int size = Benchmark.DEFAULT_SIZE;
 
-  @Option(names = "--seconds", description = "How long each candidate is measured in each round.")
-  private double seconds = 3;
+  @Option(
+      names = "--seconds",
+      description =
+          "How long each candidate is measured in each round; twice as long with slow calls.")
+  private double seconds = 2;
 
-  @Option(names = "--rounds", description = "Number of measured rounds.")
+  @Option(
+      names = "--rounds",
+      description = "Number of measured rounds; half as many for latency and slow calls.")
   private int rounds = 5;
 
-  @Option(names = "--only", split = ",", description = "Names of the only candidates to run.")
-  private List<String> only = List.of();
+  @Option(
+      names = "--warm-up-rounds",
+      showDefaultValue = Visibility.NEVER,
+      description = "Rounds that do not count. The default depends on the workload.")
+  private Integer warmUpRounds;
 
   @Option(
       names = "--smoke",
       description =
-          "Short run with three candidates and without latency; fails if the core is too slow.")
+          "Short run that checks the outputs, and fails if the transform is far too slow. Its"
+              + " figures are those of a cold JVM.")
   private boolean smoke;
 
   @Option(names = "--report", description = "Folder for report.json.")
   private Path report;
 
+  @Spec private CommandSpec command;
+
   private final PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
 
-  private BenchmarkMain() {}
+  BenchmarkMain() {}
 
   public static void main(String[] arguments) {
     System.exit(new CommandLine(new BenchmarkMain()).execute(arguments));
@@ -105,28 +125,24 @@ public final class BenchmarkMain implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
+    checkOptions();
     if (smoke) {
-      seconds = Math.min(seconds, 2);
+      seconds = Math.min(seconds, 1);
       rounds = Math.min(rounds, 2);
-      only = only.isEmpty() ? List.of("core", "serial100", "streams1") : only;
+    }
+    if (report != null) {
+      Files.createDirectories(report);
     }
     var folder = Files.createTempDirectory("hamstring-bench");
-    try (var broker =
-            BrokerProcess.start(
-                BrokerOptions.withDefaults(folder.resolve("broker"))
-                    .with("group.initial.rebalance.delay.ms", "0")
-                    .with("log.retention.ms", "-1")
-                    .withJvmOptions(BROKER_JVM));
-        var benchmark = new Benchmark(broker.bootstrapServers(), folder, size)) {
-      var result = measure(benchmark);
+    try (var broker = BenchBroker.start(brokerOptions(folder))) {
+      var result = measure(broker, folder);
       result.lines().forEach(out::println);
       if (report != null) {
-        Files.createDirectories(report);
-        var json = report.resolve("report.json").toFile();
-        new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT).writeValue(json, result);
+        var json = report.resolve("report.json");
+        result.writeJson(json);
         out.println("written: " + json);
       }
-      return smoke && !isFastEnough(result) ? 1 : 0;
+      return smoke && !result.transform().map(this::isFastEnough).orElse(true) ? 1 : 0;
     } catch (IllegalStateException | CompletionException failed) {
       out.println("run.sh: " + failed.getMessage());
       if (failed.getCause() != null) {
@@ -138,64 +154,105 @@ public final class BenchmarkMain implements Callable<Integer> {
     }
   }
 
-  private List<Candidate> candidates() {
-    var all =
-        new ArrayList<Candidate>(
-            List.of(
-                new RecoveryCore("core"),
-                new PlainLoop("serial50", true, 50, Duration.ZERO, 100),
-                new PlainLoop("serial100", true, 2_000, Duration.ofMillis(100), 2),
-                new PlainLoop("atLeastOnce", false, 2_000, Duration.ofMillis(100), 100),
-                new Streams("streams1", 1),
-                new Streams("streams2", 2)));
-    all.removeIf(candidate -> !only.isEmpty() && !only.contains(candidate.name()));
-    return all;
-  }
-
-  private BenchmarkReport measure(Benchmark benchmark) {
-    double perSecond = Math.min(MOST_RECORDS_PER_SECOND, (double) MOST_BYTES_PER_SECOND / size);
-    long records = (long) (perSecond * (seconds + BEFORE_WINDOW.toMillis() / 1e3));
-    print("writing %,d input records of %d bytes", records, size);
-    benchmark.writeInput(records);
-    var candidates = candidates();
-    var all = new ArrayList<List<Throughput>>();
-    int warmUps = smoke ? 1 : WARM_UP_ROUNDS;
-    for (int round = 0; round < warmUps + rounds; round++) {
-      var results = new ArrayList<Throughput>();
-      for (var candidate : candidates) {
-        var window = Duration.ofMillis((long) (seconds * 1_000));
-        var result = benchmark.throughput(candidate, window, round == 0);
-        print(
-            "%-12s %,12.0f records/s %s",
-            candidate.name(), result.recordsPerSecond(), round < warmUps ? "(warm-up)" : "");
-        results.add(result);
-      }
-      if (round >= warmUps) {
-        all.add(results);
-      }
-      Collections.rotate(candidates, 1);
+  private void checkOptions() {
+    require(size >= Input.MIN_VALUE_SIZE, "--size must be at least " + Input.MIN_VALUE_SIZE);
+    require(seconds >= MIN_SECONDS, "--seconds must be at least " + MIN_SECONDS);
+    require(rounds >= 1, "--rounds must be at least 1");
+    require(warmUpRounds == null || warmUpRounds >= 0, "--warm-up-rounds must not be negative");
+    var noSettings = new ClientSettings(Map.of(), Map.of());
+    var known =
+        selectedWorkloads().stream()
+            .flatMap(workload -> Candidates.of(workload, noSettings).all())
+            .map(Candidate::name)
+            .distinct()
+            .toList();
+    for (var name : only) {
+      require(
+          known.contains(name),
+          "--only: %s is no candidate of the workloads %s; choose from %s, or change --workloads"
+              .formatted(name, selectedWorkloads(), known));
     }
-    return new BenchmarkReport(size, all, smoke ? List.of() : latencies(benchmark));
   }
 
-  private List<Latency> latencies(Benchmark benchmark) {
-    var results = new ArrayList<Latency>();
-    for (var candidate : candidates()) {
-      if (LATENCY_CANDIDATES.contains(candidate.name())) {
-        results.add(benchmark.latency(candidate, LATENCY_RATE, Duration.ofSeconds((long) seconds)));
+  private void require(boolean condition, String problem) {
+    if (!condition) {
+      throw new ParameterException(command.commandLine(), problem);
+    }
+  }
+
+  private Set<Workload> selectedWorkloads() {
+    if (!workloads.isEmpty()) {
+      return EnumSet.copyOf(workloads);
+    }
+    if (!only.isEmpty() || command.commandLine().getParseResult().hasMatchedOption("--size")) {
+      return EnumSet.of(Workload.TRANSFORM, Workload.LATENCY);
+    }
+    return smoke
+        ? EnumSet.complementOf(EnumSet.of(Workload.LARGE, Workload.SIDECAR))
+        : EnumSet.allOf(Workload.class);
+  }
+
+  private static BrokerOptions brokerOptions(Path folder) {
+    return BrokerOptions.withDefaults(folder.resolve("broker"))
+        // Long enough for all threads of a candidate to join in one rebalance.
+        .with("group.initial.rebalance.delay.ms", "50")
+        .with("log.retention.ms", "-1")
+        // The disk need not write the outputs of earlier runs.
+        .with("log.segment.delete.delay.ms", "1000")
+        .with("log.initial.task.delay.ms", "1000")
+        .withJvmOptions(BROKER_JVM);
+  }
+
+  private BenchmarkReport measure(BenchBroker broker, Path folder) throws IOException {
+    var clients =
+        ClientSettings.ofLibrary(
+            broker.servers(), broker.newTopic("empty", 1), folder.resolve("settings"));
+    var benchmark = new Benchmark(broker, folder, size, out);
+    var results = new ArrayList<WorkloadResult>();
+    List<List<Latency>> latencies = List.of();
+    for (var workload : selectedWorkloads()) {
+      var candidates = Candidates.of(workload, clients).select(candidateNames(workload));
+      var schedule = schedule(workload, !results.isEmpty());
+      if (candidates.isEmpty()) {
+        print("skip: %s has none of the chosen candidates", workload);
+      } else if (workload == Workload.SIDECAR && !PythonSidecar.isPythonInstalled()) {
+        print("skip: the sidecar needs python3");
+      } else if (workload == Workload.LATENCY) {
+        latencies = benchmark.latency(candidates, schedule);
+      } else {
+        results.add(benchmark.throughput(workload, candidates, schedule));
       }
     }
-    return results;
+    return new BenchmarkReport(size, Runtime.getRuntime().maxMemory(), clients, results, latencies);
   }
 
-  private boolean isFastEnough(BenchmarkReport result) {
+  private List<String> candidateNames(Workload workload) {
+    if (!smoke || !only.isEmpty()) {
+      return only;
+    }
+    return switch (workload) {
+      case TRANSFORM -> List.of("default", "streams1", PlainLoop.SERIAL_100);
+      case LARGE, STATEFUL, LATENCY -> List.of("default", "streams1");
+      case SKEWED -> List.of("parallel");
+      case SLOW, SIDECAR -> List.of();
+    };
+  }
+
+  private Schedule schedule(Workload workload, boolean isJvmWarm) {
+    var window = Duration.ofMillis((long) (seconds * 1_000));
+    var full = Schedule.of(workload, rounds, window, isJvmWarm);
+    var schedule = smoke ? full.forSmokeRun(workload) : full;
+    return warmUpRounds == null ? schedule : schedule.withWarmUpRounds(warmUpRounds);
+  }
+
+  private boolean isFastEnough(WorkloadResult result) {
     boolean enough = true;
     for (var minimum : MINIMUM_RATIOS.entrySet()) {
       double ratio = result.ratio(minimum.getKey());
       if (!(ratio >= minimum.getValue())) {
         print(
-            "run.sh: core/%s is %.2f, but must be at least %.2f",
-            minimum.getKey(), ratio, minimum.getValue());
+            "run.sh: %s/%s is %.2f, but must be at least %.2f",
+            result.ours(), minimum.getKey(), ratio, minimum.getValue());
         enough = false;
       }
     }

@@ -1,94 +1,155 @@
 package io.hamstring.bench;
 
-import io.hamstring.bench.Benchmark.Latency;
-import io.hamstring.bench.Benchmark.Throughput;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import io.hamstring.bench.candidate.ClientSettings;
+import io.hamstring.bench.measure.Latency;
+import io.hamstring.bench.measure.Throughput;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.ToDoubleFunction;
-import java.util.stream.DoubleStream;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * The results of a benchmark.
  *
  * @param size size of a record value in bytes
- * @param rounds results of each round, in the order of the runs
- * @param latencies latency results; may be empty
+ * @param heap maximum heap of the candidates in bytes
+ * @param clientSettings the settings that all candidates share
+ * @param latencyRounds the latency results of each round; may be empty
  */
-record BenchmarkReport(int size, List<List<Throughput>> rounds, List<Latency> latencies) {
+record BenchmarkReport(
+    int size,
+    long heap,
+    ClientSettings clientSettings,
+    List<WorkloadResult> workloads,
+    List<List<Latency>> latencyRounds) {
 
-  /** The candidate that is compared with the others. */
-  static final String CORE = "core";
-
-  /** The median of a value over all runs of a candidate; NaN if there are none. */
-  double median(String candidate, ToDoubleFunction<Throughput> value) {
-    return median(runs(candidate).mapToDouble(value));
+  Optional<WorkloadResult> transform() {
+    return workloads.stream().filter(one -> one.workload() == Workload.TRANSFORM).findFirst();
   }
 
-  /** The throughput of the core divided by that of another candidate: the median of all rounds. */
-  double ratio(String other) {
-    return median(rounds.stream().mapToDouble(round -> rate(round, CORE) / rate(round, other)));
+  @JsonProperty
+  Map<String, Double> ratios() {
+    var values = new LinkedHashMap<String, Double>();
+    Ratio.of(workloads, latencyRuns()).forEach(ratio -> values.put(ratio.name(), ratio.value()));
+    return values;
   }
 
-  /** The report as Markdown tables, for the terminal and for the README. */
+  /** The rounds of the transform, where readers of released reports expect them. */
+  @JsonProperty
+  List<List<Throughput>> rounds() {
+    return transform().map(WorkloadResult::rounds).orElse(List.of());
+  }
+
+  /** The medians of each candidate. */
+  @JsonProperty
+  List<Latency> latencies() {
+    var runs = latencyRuns();
+    return runs.candidates().stream()
+        .map(
+            name ->
+                new Latency(
+                    name,
+                    runs.median(name, Latency::recordsPerSecond),
+                    runs.median(name, Latency::p50),
+                    runs.median(name, Latency::p99),
+                    runs.median(name, Latency::transactionsPerSecond)))
+        .toList();
+  }
+
+  private Rounds<Latency> latencyRuns() {
+    return new Rounds<>(latencyRounds, Latency::candidate);
+  }
+
+  void writeJson(Path file) throws IOException {
+    new ObjectMapper()
+        .enable(
+            SerializationFeature.INDENT_OUTPUT, SerializationFeature.WRITE_ENUMS_USING_TO_STRING)
+        .writeValue(file.toFile(), this);
+  }
+
+  /** The report as Markdown tables, for the terminal and for the manual. */
   List<String> lines() {
     var lines = new ArrayList<String>();
-    lines.add(
-        "| "
-            + size
-            + "-byte records | records/s, median (min - max) | core is | start s | bytes/record |");
-    lines.add("|---|---|---|---|---|");
-    for (var candidate : candidates()) {
-      var rates = runs(candidate).mapToDouble(Throughput::recordsPerSecond).summaryStatistics();
-      lines.add(
-          format(
-              "| %s | %,.0f (%,.0f - %,.0f) | %s | %.1f | %,.0f |",
-              candidate,
-              median(candidate, Throughput::recordsPerSecond),
-              rates.getMin(),
-              rates.getMax(),
-              candidate.equals(CORE) ? "" : format("%.2f ×", ratio(candidate)),
-              median(candidate, Throughput::startSeconds),
-              median(candidate, Throughput::bytesPerRecord)));
+    for (var result : workloads) {
+      var title = result.workload().description() + format(", %,d bytes", result.size());
+      lines.addAll(
+          table(
+              List.of(
+                  title,
+                  "records/s, median (min - max)",
+                  result.ours() + " is",
+                  "start s",
+                  "bytes/record",
+                  "CPU µs/record",
+                  "broker µs/record"),
+              result.statistics().candidates().stream().map(name -> row(result, name)).toList()));
     }
-    if (!latencies.isEmpty()) {
-      lines.add("");
-      lines.add("| end to end | at records/s | p50 ms | p99 ms |");
-      lines.add("|---|---|---|---|");
-      for (var run : latencies) {
-        lines.add(
-            format(
-                "| %s | %,.0f | %.1f | %.1f |",
-                run.candidate(), run.recordsPerSecond(), run.p50(), run.p99()));
-      }
-    }
+    lines.addAll(
+        table(
+            List.of("end to end", "at records/s", "p50 ms", "p99 ms", "transactions/s"),
+            latencies().stream().map(BenchmarkReport::row).toList()));
+    lines.addAll(
+        table(
+            List.of("ratio", "measured", "compared with", "goal", "result"),
+            Ratio.of(workloads, latencyRuns()).stream().map(BenchmarkReport::row).toList()));
     return lines;
   }
 
-  private List<String> candidates() {
-    return rounds.stream().flatMap(List::stream).map(Throughput::candidate).distinct().toList();
+  private static List<String> row(WorkloadResult result, String name) {
+    var runs = result.statistics();
+    var rates = runs.values(name, Throughput::recordsPerSecond).summaryStatistics();
+    return List.of(
+        name,
+        format(
+            "%,.0f (%,.0f - %,.0f)",
+            runs.median(name, Throughput::recordsPerSecond), rates.getMin(), rates.getMax()),
+        name.equals(result.ours()) ? "" : number("%.2f ×", result.ratio(name)),
+        number("%.1f", runs.median(name, Throughput::startSeconds)),
+        number("%,.0f", runs.median(name, Throughput::bytesPerRecord)),
+        number("%.2f", runs.median(name, Throughput::cpuMicros)),
+        number("%.2f", runs.median(name, Throughput::brokerCpuMicros)));
   }
 
-  private Stream<Throughput> runs(String candidate) {
-    return rounds.stream().flatMap(List::stream).filter(run -> run.candidate().equals(candidate));
+  private static List<String> row(Latency latency) {
+    return List.of(
+        latency.candidate(),
+        number("%,.0f", latency.recordsPerSecond()),
+        number("%.1f", latency.p50()),
+        number("%.1f", latency.p99()),
+        number("%.0f", latency.transactionsPerSecond()));
   }
 
-  private static double rate(List<Throughput> round, String candidate) {
-    return round.stream()
-        .filter(run -> run.candidate().equals(candidate))
-        .mapToDouble(Throughput::recordsPerSecond)
-        .findFirst()
-        .orElse(Double.NaN);
+  private static List<String> row(Ratio ratio) {
+    return List.of(
+        "`" + ratio.name() + "`",
+        number("%.2f", ratio.value()),
+        ratio.reference(),
+        ratio.goal().toString(),
+        ratio.goal().isMetBy(ratio.value()) ? "met" : "missed");
   }
 
-  private static double median(DoubleStream values) {
-    var sorted = values.sorted().toArray();
-    int middle = sorted.length / 2;
-    if (sorted.length == 0) {
-      return Double.NaN;
+  private static List<String> table(List<String> header, List<List<String>> rows) {
+    if (rows.isEmpty()) {
+      return List.of();
     }
-    return sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
+    var lines = new ArrayList<>(List.of("", line(header), "|---".repeat(header.size()) + "|"));
+    rows.forEach(cells -> lines.add(line(cells)));
+    return lines;
+  }
+
+  private static String line(List<String> cells) {
+    return "| " + String.join(" | ", cells) + " |";
+  }
+
+  private static String number(String format, double value) {
+    return Double.isNaN(value) ? "" : format(format, value);
   }
 
   private static String format(String format, Object... values) {

@@ -1,56 +1,117 @@
 package io.hamstring.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.entry;
 
-import io.hamstring.bench.Benchmark.Latency;
-import io.hamstring.bench.Benchmark.Sample;
-import io.hamstring.bench.Benchmark.Throughput;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.hamstring.bench.candidate.ClientSettings;
+import io.hamstring.bench.measure.Latency;
+import io.hamstring.bench.measure.Throughput;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class BenchmarkReportTest {
 
-  private final BenchmarkReport report =
-      new BenchmarkReport(
+  private final WorkloadResult transform =
+      new WorkloadResult(
+          Workload.TRANSFORM,
           100,
           List.of(
-              List.of(run("core", 900), run("serial50", 3), run("streams1", 300)),
-              List.of(run("streams1", 500), run("core", 1_000), run("serial50", 5)),
-              List.of(run("core", 800), run("streams1", 800), run("serial50", 4))),
-          List.of(new Latency("core", 2_000, 5, 40)));
+              List.of(run("default", 900), run("serial50", 3), run("streams1", 300)),
+              List.of(run("streams1", 500), run("default", 1_000), run("serial50", 5)),
+              List.of(run("default", 800), run("streams1", 800), run("serial50", 4))));
+
+  private final BenchmarkReport report =
+      report(
+          List.of(
+              transform,
+              oneRound(
+                  Workload.STATEFUL,
+                  run("default", 300),
+                  run("streams1", 100),
+                  run("streams2", 400)),
+              oneRound(Workload.SLOW, run("parallel", 6_400), run("parallel-consumer", 9_000)),
+              oneRound(Workload.SKEWED, run("parallel", 8_000))),
+          List.of(
+              List.of(
+                  new Latency("default", 2_000, 5, 40, 150),
+                  new Latency("streams1", 2_000, 10, 50, 100),
+                  new Latency("streams2", 2_000, 20, 30, 200))));
 
   private static Throughput run(String candidate, double rate) {
-    return new Throughput(candidate, rate, 0.5, 320);
+    return new Throughput(candidate, rate, 0.5, 320, 2, 1);
+  }
+
+  private static WorkloadResult oneRound(Workload workload, Throughput... runs) {
+    return new WorkloadResult(workload, 100, List.of(List.of(runs)));
+  }
+
+  private static BenchmarkReport report(List<WorkloadResult> results, List<List<Latency>> rounds) {
+    return new BenchmarkReport(
+        100, 1 << 28, new ClientSettings(Map.of(), Map.of()), results, rounds);
   }
 
   @Test
   void theRatioIsTheMedianOverAllRounds() {
-    assertThat(report.ratio("streams1")).isEqualTo(2);
-    assertThat(report.ratio("serial50")).isEqualTo(200);
-    assertThat(report.ratio("absent")).isNaN();
+    assertThat(transform.ratio("streams1")).isEqualTo(2);
+    assertThat(transform.ratio("serial50")).isEqualTo(200);
+    assertThat(transform.ratio("absent")).isNaN();
   }
 
   @Test
   void tablesContainEveryCandidate() {
     assertThat(report.lines())
         .contains(
-            "| core | 900 (800 - 1,000) |  | 0.5 | 320 |",
-            "| streams1 | 500 (300 - 800) | 2.00 × | 0.5 | 320 |",
-            "| core | 2,000 | 5.0 | 40.0 |");
+            "| default | 900 (800 - 1,000) |  | 0.5 | 320 | 2.00 | 1.00 |",
+            "| streams1 | 500 (300 - 800) | 2.00 × | 0.5 | 320 | 2.00 | 1.00 |",
+            "| default | 2,000 | 5.0 | 40.0 | 150 |");
   }
 
   @Test
-  void theRateIsMeasuredBetweenTheFirstAndLastCommit() {
-    var samples =
-        List.of(
-            new Sample(0, 7_000),
-            new Sample(1_000_000_000, 10_000),
-            new Sample(2_000_000_000, 40_000),
-            new Sample(3_000_000_000L, 50_000));
+  void ratiosCompareWithTheBestStreamsOrTheLimit() {
+    assertThat(report.lines())
+        .contains(
+            "| `default/streams` | 2.00 | streams1 | at least 1.5 | met |",
+            "| `stateful/streams` | 0.75 | streams2 | at least 1.2 | missed |",
+            "| `slow/limit` | 0.50 | 12,800 records/s | at least 0.85 | missed |",
+            "| `skewed/limit` | 0.78 | 10,323 records/s | at least 0.7 | met |",
+            "| `latency/streams` | 0.50 | streams1 | at most 1.0 | met |",
+            "| `transactions/streams` | 1.50 | streams1 | at most 1.0 | missed |");
+  }
 
-    assertThat(Benchmark.rate(samples)).isEqualTo(20_000);
-    assertThatThrownBy(() -> Benchmark.rate(samples.subList(0, 2)))
-        .hasMessageContaining("use more --seconds");
+  @Test
+  void theNonBlockingProcessorNeverStandsInForTheDefault() {
+    var onlyCore = oneRound(Workload.TRANSFORM, run("core", 900), run("streams1", 300));
+
+    assertThat(onlyCore.ratio("streams1")).isEqualTo(3);
+    assertThat(report(List.of(onlyCore), List.of()).ratios()).isEmpty();
+  }
+
+  @Test
+  void largeRecordsHaveTheirOwnRatio() {
+    var large = new WorkloadResult(Workload.TRANSFORM, 1024, transform.rounds());
+
+    assertThat(report(List.of(large), List.of()).ratios())
+        .containsOnly(entry("large/streams", 2.0));
+  }
+
+  @Test
+  void theFileHasTheRatiosAndTheReleasedFields(@TempDir Path folder) throws IOException {
+    report.writeJson(folder.resolve("report.json"));
+
+    var json = new ObjectMapper().readTree(folder.resolve("report.json").toFile());
+    assertThat(json.path("ratios").fieldNames())
+        .toIterable()
+        .contains(
+            "default/streams", "stateful/streams", "latency/streams", "slow/limit", "skewed/limit");
+    assertThat(json.at("/ratios/default~1streams").doubleValue()).isEqualTo(2);
+    assertThat(json.at("/workloads/1/workload").textValue()).isEqualTo("stateful");
+    assertThat(json.at("/size").intValue()).isEqualTo(100);
+    assertThat(json.at("/rounds/1/0/recordsPerSecond").doubleValue()).isEqualTo(500);
+    assertThat(json.at("/latencies/0/p99").doubleValue()).isEqualTo(40);
   }
 }

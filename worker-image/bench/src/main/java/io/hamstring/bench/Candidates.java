@@ -1,0 +1,110 @@
+package io.hamstring.bench;
+
+import io.hamstring.bench.candidate.Candidate;
+import io.hamstring.bench.candidate.ClientSettings;
+import io.hamstring.bench.candidate.LibraryCandidate;
+import io.hamstring.bench.candidate.ParallelConsumerCandidate;
+import io.hamstring.bench.candidate.PlainLoop;
+import io.hamstring.bench.candidate.PythonSidecar;
+import io.hamstring.bench.candidate.StreamsCandidate;
+import io.hamstring.bench.candidate.StreamsCandidate.Step;
+import io.hamstring.bench.workload.Input;
+import io.hamstring.bench.workload.SlowService;
+import io.hamstring.bench.workload.Work;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The candidates of a workload.
+ *
+ * @param standard those that run by default
+ * @param optional those that run only if they are named
+ */
+record Candidates(List<Candidate> standard, List<Candidate> optional) {
+
+  /** The default of Streams with {@code exactly_once_v2}, and of parallel-consumer. */
+  private static final Duration COMMIT_INTERVAL = Duration.ofMillis(100);
+
+  private static final Duration LOW_LATENCY_COMMIT_INTERVAL = Duration.ofMillis(10);
+
+  static Candidates of(Workload workload, ClientSettings clients) {
+    return switch (workload) {
+      case TRANSFORM, LARGE -> transforming(COMMIT_INTERVAL, clients);
+      case LATENCY -> transforming(LOW_LATENCY_COMMIT_INTERVAL, clients);
+      case STATEFUL -> counting(clients);
+      case SLOW -> calling(SlowService.even(), clients);
+      case SKEWED -> calling(SlowService.skewed(), clients);
+      case SIDECAR -> new Candidates(List.of(new PythonSidecar("python")), List.of());
+    };
+  }
+
+  Stream<Candidate> all() {
+    return Stream.concat(standard.stream(), optional.stream());
+  }
+
+  /** Those with these names, or the standard ones if there are no names. */
+  List<Candidate> select(Collection<String> names) {
+    return names.isEmpty() ? standard : all().filter(one -> names.contains(one.name())).toList();
+  }
+
+  private static Candidates transforming(Duration commitInterval, ClientSettings clients) {
+    var standard = new ArrayList<>(List.of(LibraryCandidate.mapping(Work::transform)));
+    standard.addAll(
+        streams("", commitInterval, StreamsCandidate.mapping(Work::transform), clients));
+    return new Candidates(
+        standard,
+        List.of(
+            LibraryCandidate.nonBlocking(),
+            PlainLoop.serial50(clients),
+            PlainLoop.serial100(clients),
+            PlainLoop.atLeastOnce(clients)));
+  }
+
+  private static Candidates counting(ClientSettings clients) {
+    var standard = new ArrayList<>(List.of(LibraryCandidate.counting()));
+    standard.addAll(streams("", COMMIT_INTERVAL, StreamsCandidate.counting(false), clients));
+    return new Candidates(
+        standard, streams("-cached", COMMIT_INTERVAL, StreamsCandidate.counting(true), clients));
+  }
+
+  private static Candidates calling(SlowService service, ClientSettings clients) {
+    return new Candidates(
+        List.of(
+            LibraryCandidate.parallel(service::call, SlowService.MAX_CALLS),
+            new ParallelConsumerCandidate(
+                "parallel-consumer",
+                service::call,
+                SlowService.MAX_CALLS,
+                COMMIT_INTERVAL,
+                clients)),
+        List.of(
+            LibraryCandidate.mapping(service::call),
+            new StreamsCandidate(
+                StreamsCandidate.PREFIX + Input.PARTITIONS,
+                Input.PARTITIONS,
+                COMMIT_INTERVAL,
+                StreamsCandidate.mapping(service::call),
+                clients)));
+  }
+
+  /** Streams with one thread, with two, and with one for each core that can have a partition. */
+  private static List<Candidate> streams(
+      String suffix, Duration commitInterval, Step step, ClientSettings clients) {
+    return IntStream.of(
+            1, 2, Math.min(Runtime.getRuntime().availableProcessors(), Input.PARTITIONS))
+        .distinct()
+        .<Candidate>mapToObj(
+            threads ->
+                new StreamsCandidate(
+                    StreamsCandidate.PREFIX + threads + suffix,
+                    threads,
+                    commitInterval,
+                    step,
+                    clients))
+        .toList();
+  }
+}

@@ -1,0 +1,30 @@
+package io.hamstring.bench;
+
+import java.util.Locale;
+
+/** The workloads of the benchmark, in the order in which they run. */
+enum Workload {
+  TRANSFORM("transform"),
+  LARGE("transform"),
+  STATEFUL("count per key"),
+  LATENCY("end to end"),
+  SLOW("calls of 20 ms"),
+  SKEWED("calls of 20 ms, 1 % of 500 ms"),
+  SIDECAR("transform in Python");
+
+  private final String description;
+
+  Workload(String description) {
+    this.description = description;
+  }
+
+  String description() {
+    return description;
+  }
+
+  /** The name on the command line and in the report. */
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,45 @@
+package io.hamstring.bench.candidate;
+
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** An implementation that is measured. */
+public interface Candidate {
+
+  String name();
+
+  RunningTask start(CopyTask task) throws IOException;
+
+  /** Whether it also commits outputs of records that come after its committed offsets. */
+  default boolean commitsLaterOutputs() {
+    return false;
+  }
+
+  /** Whether it runs in the JVM of the benchmark, which can then count its allocations. */
+  default boolean runsInThisJvm() {
+    return true;
+  }
+
+  /**
+   * The work of a candidate: read all records of a topic, process them and write the results to
+   * another topic.
+   *
+   * @param group a new consumer group
+   * @param folder an empty folder for the candidate
+   */
+  record CopyTask(
+      String bootstrapServers, String inputTopic, String outputTopic, String group, Path folder) {}
+
+  /** A task that runs until it is closed. */
+  interface RunningTask extends AutoCloseable {
+
+    /** Whether all of its threads have their partitions. */
+    default boolean isBalanced() {
+      return true;
+    }
+
+    /** Stops the task. Open transactions are committed or aborted first. */
+    @Override
+    void close();
+  }
+}

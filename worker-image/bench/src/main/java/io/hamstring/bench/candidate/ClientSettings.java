@@ -1,0 +1,104 @@
+package io.hamstring.bench.candidate;
+
+import static org.awaitility.Awaitility.await;
+
+import io.hamstring.kafka.ExactlyOnceProcessor;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import org.apache.kafka.common.metrics.KafkaMetric;
+import org.apache.kafka.common.metrics.MetricsReporter;
+
+/**
+ * The settings of the recovery core's Kafka clients that affect speed. All other candidates get
+ * them too. They are read from running clients, so a changed default reaches every candidate.
+ */
+public record ClientSettings(Map<String, String> consumer, Map<String, String> producer) {
+
+  private static final String REPORTERS = "metric.reporters";
+  private static final String GROUP_ID = "group.id";
+  private static final String TRANSACTIONAL_ID = "transactional.id";
+
+  private static final Pattern AFFECTS_SPEED =
+      Pattern.compile(
+          ".*(fetch|buffer|batch|linger|backoff|compression|partitioner|flight|crcs|heartbeat).*"
+              + "|max\\.poll\\.records|enable\\.metrics\\.push");
+
+  /** The settings of each client, by a setting that only this kind of client has. */
+  private static final Map<String, Map<String, String>> OBSERVED = new ConcurrentHashMap<>();
+
+  /** Starts a processor with default settings on an empty topic, and reads those of its clients. */
+  public static ClientSettings ofLibrary(String servers, String topic, Path folder)
+      throws IOException {
+    var processor =
+        ExactlyOnceProcessor.builder(servers, topic)
+            .from(topic)
+            .stateFolder(folder)
+            .clientProperties(Map.of(REPORTERS, Observer.class.getName()))
+            .start((record, output) -> {});
+    try (processor) {
+      await().atMost(Duration.ofMinutes(1)).until(() -> OBSERVED.size() == 2);
+    }
+    return new ClientSettings(OBSERVED.get(GROUP_ID), OBSERVED.get(TRANSACTIONAL_ID));
+  }
+
+  /** The properties of a consumer that commits its offsets itself. */
+  Map<String, Object> consumerOf(Candidate.CopyTask task) {
+    var properties = new HashMap<String, Object>(consumer);
+    properties.put("bootstrap.servers", task.bootstrapServers());
+    properties.put(GROUP_ID, task.group());
+    properties.put("enable.auto.commit", false);
+    properties.put("isolation.level", "read_committed");
+    properties.put("auto.offset.reset", "earliest");
+    return properties;
+  }
+
+  Map<String, Object> producerOf(Candidate.CopyTask task, boolean transactional) {
+    var properties = new HashMap<String, Object>(producer);
+    properties.put("bootstrap.servers", task.bootstrapServers());
+    if (transactional) {
+      properties.put(TRANSACTIONAL_ID, task.group());
+    }
+    return properties;
+  }
+
+  /** A client passes its settings to each of its metrics reporters. */
+  public static final class Observer implements MetricsReporter {
+
+    @Override
+    public void configure(Map<String, ?> settings) {
+      var relevant = new TreeMap<String, String>();
+      settings.forEach(
+          (name, value) -> {
+            if (AFFECTS_SPEED.matcher(name).matches()) {
+              relevant.put(name, value.toString());
+            }
+          });
+      // The default of the recovery core, which this reporter has replaced.
+      relevant.put(REPORTERS, "");
+      for (var kind : List.of(GROUP_ID, TRANSACTIONAL_ID)) {
+        if (settings.containsKey(kind)) {
+          OBSERVED.put(kind, relevant);
+        }
+      }
+    }
+
+    @Override
+    public void init(List<KafkaMetric> metrics) {}
+
+    @Override
+    public void metricChange(KafkaMetric metric) {}
+
+    @Override
+    public void metricRemoval(KafkaMetric metric) {}
+
+    @Override
+    public void close() {}
+  }
+}

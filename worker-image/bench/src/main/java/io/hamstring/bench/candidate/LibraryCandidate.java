@@ -1,0 +1,96 @@
+package io.hamstring.bench.candidate;
+
+import io.hamstring.bench.workload.Work;
+import io.hamstring.contract.report.WorkerReport.WorkerState;
+import io.hamstring.kafka.ExactlyOnceProcessor;
+import io.hamstring.kafka.ExactlyOnceProcessor.Builder;
+import io.hamstring.stage.Batch;
+import io.hamstring.stage.RecordProcessor;
+import io.hamstring.stage.Result;
+import io.hamstring.stage.StageProcessor;
+import java.io.IOException;
+import java.util.function.UnaryOperator;
+
+/** The recovery core, through the public API of the library. */
+public record LibraryCandidate(String name, Starter starter) implements Candidate {
+
+  public static final String DEFAULT = "default";
+  public static final String PARALLEL = "parallel";
+  public static final String CORE = "core";
+
+  /** Starts a processor whose topics are set. */
+  public interface Starter {
+    ExactlyOnceProcessor start(Builder builder, CopyTask task) throws IOException;
+  }
+
+  /** A {@link RecordProcessor} with default settings. */
+  public static Candidate mapping(UnaryOperator<byte[]> function) {
+    return new LibraryCandidate(DEFAULT, (builder, task) -> builder.start(processor(function)));
+  }
+
+  /** A {@link RecordProcessor} that processes up to {@code records} records at the same time. */
+  public static Candidate parallel(UnaryOperator<byte[]> function, int records) {
+    return new LibraryCandidate(
+        PARALLEL, (builder, task) -> builder.parallelRecords(records).start(processor(function)));
+  }
+
+  /** Counts the records of each key in the state store, with default settings. */
+  public static Candidate counting() {
+    return new LibraryCandidate(
+        DEFAULT,
+        (builder, task) ->
+            builder.startWithState(
+                (record, store, output) -> {
+                  var count = Work.increment(store.get(record.key()));
+                  store.put(record.key(), count);
+                  output.send(record.key(), count);
+                }));
+  }
+
+  /** A processor that runs on the thread of the loop. Stages of users must not do this. */
+  public static Candidate nonBlocking() {
+    return new LibraryCandidate(
+        CORE,
+        (builder, task) ->
+            builder.consumerProtocol().startBatches(new NonBlockingTransform(task.outputTopic())));
+  }
+
+  private static RecordProcessor processor(UnaryOperator<byte[]> function) {
+    return (record, output) -> output.send(record.key(), function.apply(record.value()));
+  }
+
+  @Override
+  public RunningTask start(CopyTask task) throws IOException {
+    var builder =
+        ExactlyOnceProcessor.builder(task.bootstrapServers(), task.group())
+            .from(task.inputTopic())
+            .to(task.outputTopic())
+            .stateFolder(task.folder());
+    var processor = starter.start(builder, task);
+    return () -> {
+      processor.close();
+      if (processor.report().state() != WorkerState.STOPPED) {
+        throw new IllegalStateException(
+            "it failed or does not stop", processor.failure().orElse(null));
+      }
+    };
+  }
+
+  private record NonBlockingTransform(String topic) implements StageProcessor<Void> {
+
+    @Override
+    public boolean isNonBlocking() {
+      return true;
+    }
+
+    @Override
+    public Result<Void> process(Batch batch, Void state) {
+      var result = new Result.Builder();
+      for (var record : batch.records()) {
+        result.output(
+            topic, record.key(), Work.transform(record.value()), record.headers(), record);
+      }
+      return result.build();
+    }
+  }
+}

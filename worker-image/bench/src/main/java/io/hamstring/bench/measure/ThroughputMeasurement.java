@@ -1,0 +1,156 @@
+package io.hamstring.bench.measure;
+
+import io.hamstring.bench.candidate.Candidate;
+import io.hamstring.bench.support.BenchBroker;
+import io.hamstring.bench.workload.Input;
+import io.hamstring.bench.workload.OutputCheck;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+
+/** Writes a backlog once, and measures how fast each candidate processes it. */
+public final class ThroughputMeasurement implements AutoCloseable {
+
+  /** For the records before the first commit is seen. */
+  private static final Duration START = Duration.ofMillis(400);
+
+  /** Above this rate, a reader of the output would take CPU time from the candidate. */
+  private static final double MAX_READ_RATE = 20_000;
+
+  /** The offset at the start, and two commits. */
+  private static final int MIN_SAMPLES = 3;
+
+  private static final Duration MAX_EXTENSION = Duration.ofSeconds(30);
+
+  private final BenchBroker broker;
+  private final Path folder;
+  private final Duration warmUp;
+  private final Duration window;
+  private final boolean countsOutputs;
+  private final int records;
+  private final String topic;
+
+  /**
+   * @param maxRate more records per second than any candidate processes
+   * @param warmUp time from the first commit of a run to its window
+   */
+  public ThroughputMeasurement(
+      BenchBroker broker,
+      Path folder,
+      Input input,
+      double maxRate,
+      Duration warmUp,
+      Duration window) {
+    this.broker = broker;
+    this.folder = folder;
+    this.warmUp = warmUp;
+    this.window = window;
+    countsOutputs = maxRate <= MAX_READ_RATE;
+    records = (int) (maxRate * START.plus(warmUp).plus(window).toMillis() / 1e3);
+    topic = broker.newTopic("input", Input.PARTITIONS);
+    broker.write(records, number -> input.record(topic, number));
+  }
+
+  /**
+   * Runs a candidate once.
+   *
+   * @throws IllegalStateException if the candidate failed or its output is wrong
+   */
+  public Throughput measure(Candidate candidate, OutputCheck check) throws IOException {
+    var run = CandidateRun.prepare(broker, candidate, topic, folder);
+    Throughput result;
+    long startedAt = System.nanoTime();
+    try (var running = run.start()) {
+      CandidateRun.awaitThat("it commits", () -> run.committedRecords() > 0);
+      double startSeconds = (System.nanoTime() - startedAt) / 1e9;
+      CandidateRun.awaitThat("all its threads have partitions", running::isBalanced);
+      result =
+          countsOutputs
+              ? measureOutputs(run, startSeconds)
+              : measureProgress(candidate, startSeconds, run::committedRecords);
+    }
+    run.finish(check);
+    return result;
+  }
+
+  /** Unlike the offsets, the outputs also show what a candidate has committed out of order. */
+  private Throughput measureOutputs(CandidateRun run, double startSeconds) {
+    var outputs = new AtomicLong();
+    try (var reader = broker.reader(run.task().outputTopic(), Duration.ofMillis(100))) {
+      return measureProgress(
+          run.candidate(),
+          startSeconds,
+          () -> outputs.addAndGet(reader.poll(CandidateRun.POLL_INTERVAL).count()));
+    }
+  }
+
+  private Throughput measureProgress(
+      Candidate candidate, double startSeconds, LongSupplier progress) {
+    watch(progress, warmUp, 0);
+    var before = ResourceUsage.now(broker.pid());
+    long began = System.nanoTime();
+    double rate = rate(watch(progress, window, MIN_SAMPLES));
+    double processed = rate * (System.nanoTime() - began) / 1e9;
+    var used = ResourceUsage.now(broker.pid()).since(before);
+    return new Throughput(
+        candidate.name(),
+        rate,
+        startSeconds,
+        candidate.runsInThisJvm() ? used.allocatedBytes() / processed : Double.NaN,
+        used.cpuNanos() / 1e3 / processed,
+        used.brokerCpuNanos() / 1e3 / processed);
+  }
+
+  /** A number of committed records that was seen at a monotonic time. */
+  record Sample(long nanos, long records) {}
+
+  /**
+   * Notes each change until the time is over or the whole input is committed. The time is extended
+   * for a candidate that commits too rarely.
+   */
+  private List<Sample> watch(LongSupplier progress, Duration time, int minSamples) {
+    var samples = new ArrayList<Sample>();
+    long startedAt = System.nanoTime();
+    long last = -1;
+    while (last < records) {
+      var limit = samples.size() < minSamples ? time.plus(MAX_EXTENSION) : time;
+      if (System.nanoTime() - startedAt >= limit.toNanos()) {
+        break;
+      }
+      long now = progress.getAsLong();
+      if (now != last) {
+        samples.add(new Sample(System.nanoTime(), now));
+        last = now;
+      }
+      if (!countsOutputs) {
+        LockSupport.parkNanos(CandidateRun.POLL_INTERVAL.toNanos());
+      }
+    }
+    return samples;
+  }
+
+  /**
+   * The records per second between the first and the last commit, so that neither the start nor the
+   * end of the measurement matters.
+   *
+   * @param samples the first one shows the offset at the start, not a new commit
+   */
+  static double rate(List<Sample> samples) {
+    if (samples.size() < MIN_SAMPLES) {
+      throw new IllegalStateException("there were too few commits; use more --seconds");
+    }
+    var first = samples.get(1);
+    var last = samples.get(samples.size() - 1);
+    return (last.records - first.records) * 1e9 / (last.nanos - first.nanos);
+  }
+
+  @Override
+  public void close() {
+    broker.deleteTopics(List.of(topic));
+  }
+}

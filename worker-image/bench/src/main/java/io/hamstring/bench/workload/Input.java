@@ -1,0 +1,68 @@
+package io.hamstring.bench.workload;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.SplittableRandom;
+import org.apache.kafka.clients.producer.ProducerRecord;
+
+/**
+ * The input records of a workload. Each follows from its partition and offset, so that outputs can
+ * be checked without a copy of the input.
+ *
+ * @param valueSize in bytes
+ * @param keys number of different keys, which appear in random order; 0 for records without a key
+ */
+public record Input(int valueSize, int keys) {
+
+  public static final int PARTITIONS = 6;
+
+  /** A value begins with its position. */
+  public static final int MIN_VALUE_SIZE = 2 * Integer.BYTES;
+
+  /** Where a record is in the input topic. */
+  public record Position(int partition, int offset) {
+
+    /** The position of the record that is written after {@code number} others. */
+    public static Position of(int number) {
+      return new Position(number % PARTITIONS, number / PARTITIONS);
+    }
+
+    /** The position that an input value contains. */
+    public static Position in(byte[] value) {
+      var content = ByteBuffer.wrap(value);
+      return new Position(content.getInt(), content.getInt());
+    }
+
+    public int number() {
+      return offset * PARTITIONS + partition;
+    }
+  }
+
+  public ProducerRecord<byte[], byte[]> record(String topic, int number) {
+    var position = Position.of(number);
+    return new ProducerRecord<>(topic, position.partition(), key(position), value(position));
+  }
+
+  byte[] key(Position position) {
+    return keys == 0 ? null : String.valueOf(keyNumber(position)).getBytes(US_ASCII);
+  }
+
+  /** Each key belongs to one partition. */
+  int keyNumber(Position position) {
+    int keysOfPartition = (keys - position.partition() + PARTITIONS - 1) / PARTITIONS;
+    int index = new SplittableRandom(position.number()).nextInt(keysOfPartition);
+    return index * PARTITIONS + position.partition();
+  }
+
+  static int keyNumber(byte[] key) {
+    return Integer.parseInt(new String(key, US_ASCII));
+  }
+
+  byte[] value(Position position) {
+    var value = new byte[valueSize];
+    Arrays.fill(value, (byte) position.number());
+    return ByteBuffer.wrap(value).putInt(position.partition()).putInt(position.offset()).array();
+  }
+}
