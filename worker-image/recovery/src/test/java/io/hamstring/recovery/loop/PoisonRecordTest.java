@@ -2,6 +2,7 @@ package io.hamstring.recovery.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.stage.Batch;
 import io.hamstring.stage.OutputRecord;
 import io.hamstring.stage.RecordOutcome;
@@ -45,6 +46,30 @@ class PoisonRecordTest {
             .map(header -> header.name() + "=" + text(header.value()))
             .toList();
     assertThat(headers.toString()).contains("in", "=1", "=2", "IllegalArgumentException");
+  }
+
+  @Test
+  void aWorkerOnTrialGivesUpNoRecordUntilItsTrialEnds() {
+    var scenario =
+        Scenario.of(
+            CopyProcessor.except(record -> text(record.value()).equals("bad")),
+            "good",
+            "bad",
+            "last");
+    var worker = scenario.start("pod");
+    worker.isOnTrial = true;
+
+    scenario.runUntil(
+        () ->
+            worker.processingLoop.report().partitions().stream()
+                .anyMatch(partition -> partition.waitsFor(WaitReason.POISON_RECORD)));
+    assertThat(scenario.texts(Scenario.DEAD)).isEmpty();
+
+    worker.isOnTrial = false;
+    scenario.runUntilNoLag();
+
+    assertThat(scenario.outputs()).containsExactly("good", "last");
+    assertThat(scenario.texts(Scenario.DEAD)).containsExactly("bad");
   }
 
   @Test

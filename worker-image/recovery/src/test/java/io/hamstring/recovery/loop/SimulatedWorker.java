@@ -22,6 +22,8 @@ import java.util.Optional;
 /** Runs the real processing loop step by step, without threads. */
 final class SimulatedWorker implements LoopContext {
 
+  boolean isOnTrial;
+
   final Incarnation incarnation;
   final SimulatedClientFactory client;
   final ProcessingLoop processingLoop;
@@ -288,6 +290,11 @@ final class SimulatedWorker implements LoopContext {
   @Override
   public BackOffPolicy backOff() {
     return BackOffPolicy.DEFAULT;
+  }
+
+  @Override
+  public boolean mayGiveUpRecords() {
+    return !isOnTrial;
   }
 
   @Override
