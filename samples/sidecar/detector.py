@@ -38,4 +38,5 @@ class Detector(BaseHTTPRequestHandler):
         pass  # the worker reports failures
 
 signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))  # the first process of a container would ignore it
+ThreadingHTTPServer.request_queue_size = 1024  # with parallelRecords, many connections open at once
 ThreadingHTTPServer(("127.0.0.1", int(os.environ["HAMSTRING_SIDECAR_PORT"])), Detector).serve_forever()

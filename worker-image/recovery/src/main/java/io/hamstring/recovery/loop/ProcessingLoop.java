@@ -436,6 +436,7 @@ public final class ProcessingLoop implements Runnable {
       }
       var pollResult = poll(consumer.get(), timeout);
       assignedPartitions.addRecords(pollResult, context.nanos());
+      assignedPartitions.noteLag(pollResult, consumer.get()::lag);
       assignedPartitions.addFetchFailures(pollResult.failures(), context.now(), context.nanos());
       startOffsetResolver.addOutOfRange(pollResult.outOfRange());
     } catch (KafkaCallException failed) {

@@ -12,8 +12,8 @@ import java.time.Duration;
 
 /**
  * Counts equal values and writes {@code value=count}. {@code -a} deletes the count of {@code a},
- * {@code ~a} evicts it, {@code +500} stores 500 bytes, and {@code reject} and {@code throw} fail
- * after they have changed the store.
+ * {@code ~a} evicts it, {@code +500} stores 500 bytes, {@code late} counts two late events, and
+ * {@code reject} and {@code throw} fail after they have changed the store.
  */
 record CountingProcessor(int lookBack, boolean isNonBlocking) implements StatefulStageProcessor {
 
@@ -33,6 +33,8 @@ record CountingProcessor(int lookBack, boolean isNonBlocking) implements Statefu
       store.evict(text.substring(1).getBytes(UTF_8));
     } else if (text.startsWith("+")) {
       store.put(record.id(), new byte[Integer.parseInt(text)]);
+    } else if ("late".equals(text)) {
+      store.countLate(2);
     } else if ("throw".equals(text)) {
       store.putText("a", "1000");
       throw new IllegalArgumentException("bad record");

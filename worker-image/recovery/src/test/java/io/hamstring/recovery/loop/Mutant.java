@@ -135,6 +135,14 @@ enum Mutant {
       LostOffsetsTest.class,
       "recordsFetchedBeforeAnOffsetBecameUnstableAreProcessedOnce",
       new Edit("partition/StartOffsetResolver", "partitionState.dropFetched();", "")),
+  A_RECORD_OVERTAKES_ITS_KEY(
+      ParallelRecordsTest.class,
+      "aRecordWaitsOnlyForItsKey",
+      new Edit("loop/RecordWindow", "if (previous == null) {", "if (slot != null) {")),
+  RESULTS_BEHIND_A_SLOW_RECORD_HAVE_NO_LIMIT(
+      ParallelRecordsTest.class,
+      "resultsThatWaitStayWithinTheMemory",
+      new Edit("loop/ParallelExecutor", "hasMemory ? Integer.MAX_VALUE : 1", "Integer.MAX_VALUE")),
   A_RETRYING_PARTITION_KEEPS_THE_MEMORY(
       BackpressureTest.class,
       "partitionsThatRetryLeaveMemoryToTheOthers",

@@ -318,6 +318,14 @@ class StateRestoreTest {
     assertThat(report().evictions()).isOne();
   }
 
+  @Test
+  void lateEventsAreCounted() {
+    start(0);
+
+    assertThat(process("a", "late", "a")).containsExactly("a=1", "a=2");
+    assertThat(report().lateEvents()).isEqualTo(2);
+  }
+
   private void start(int lookBack) {
     scenario = Scenario.of(new CountingProcessor(lookBack, false), new String[0]);
     recreateChangelog();

@@ -147,6 +147,10 @@ final class WorkerMetrics {
         "Keys dropped to keep a state store below its size",
         ofState(StateReport::evictions));
     counter(
+        "state.late.events",
+        "Events that arrived later than the stage allows",
+        ofState(StateReport::lateEvents));
+    counter(
         "state.losses", "State stores that could not be restored", ofState(StateReport::losses));
   }
 

@@ -1,11 +1,13 @@
 package io.hamstring.worker.stage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.settings.InvalidSettingsException;
 import io.hamstring.contract.settings.WorkerSettings.Output;
+import io.hamstring.contract.settings.WorkerSettings.RecordLimits;
 import io.hamstring.stage.Batch;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.RecordOutput;
@@ -223,6 +225,22 @@ class StageProcessorFactoryTest {
     var driver = StageTestDriver.ofBatches(TestProcessors.factory().create(settings));
 
     assertThat(driver.process("a", "b").outputs().get(1).text()).isEqualTo("ab");
+  }
+
+  @Test
+  void parallelRecordsAreOnlyForOwnStagesWithoutState() {
+    assertThat(createParallel(StageType.CUSTOM, Own.class.getName())).isInstanceOf(Own.class);
+    assertThatThrownBy(() -> createParallel(StageType.CUSTOM, Joining.class.getName()))
+        .isInstanceOf(InvalidSettingsException.class)
+        .hasMessageStartingWith("parallelRecords cannot be used for a stage with state");
+    assertThatThrownBy(() -> createParallel(StageType.PREFILTER, null))
+        .isInstanceOf(InvalidSettingsException.class)
+        .hasMessageStartingWith("parallelRecords: is only for stages with a className");
+  }
+
+  private static StageProcessor<?> createParallel(StageType type, String className) {
+    var settings = TestStageSettings.of(type, className, Map.of(), OUT);
+    return TestProcessors.factory().create(settings.withRecordLimits(new RecordLimits(8, 0)));
   }
 
   public static final class Joining implements StatefulRecordProcessor {

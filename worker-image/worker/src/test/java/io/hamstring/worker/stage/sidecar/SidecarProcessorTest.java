@@ -178,6 +178,20 @@ class SidecarProcessorTest {
         .isInstanceOf(ProcessorUnavailableException.class);
   }
 
+  @Test
+  void laterRecordsThatSucceedInParallelDoNotExcuseInvalidResponses() throws Exception {
+    sidecar.respondsWith(id -> id.startsWith("in-3-101") ? dropping(id, 101) : "nonsense");
+    var processor = sidecar.processor(Map.of(), "out");
+    for (int i = 0; i < 2; i++) {
+      assertThatThrownBy(() -> processor.process(batchAt(100, "1"), null))
+          .isInstanceOf(ProcessorUnavailableException.class);
+      processor.process(batchAt(101, "2"), null);
+    }
+
+    assertThatThrownBy(() -> processor.process(batchAt(100, "1"), null))
+        .isInstanceOf(BatchRejectedException.class);
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {400, 413, 422})
   void aRejectedBatchIsReported(int status) {
