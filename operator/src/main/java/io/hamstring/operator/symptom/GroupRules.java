@@ -36,8 +36,12 @@ final class GroupRules {
   static ObservedCondition repeatedMembershipLoss(StageEvidence evidence) {
     var thresholds = evidence.thresholds();
     var losses =
-        evidence.recoveriesWithin(
-            thresholds.alerts().membershipLossWindow(), FailureKind.MEMBERSHIP_LOST);
+        evidence
+            .window()
+            .recoveriesAfter(evidence.now().minus(thresholds.alerts().membershipLossWindow()))
+            .stream()
+            .filter(WorkerRecovery::lostMembership)
+            .toList();
     if (losses.size() < thresholds.alerts().membershipLosses()) {
       return evidence.healthyIfAllReported(SymptomType.REPEATED_MEMBERSHIP_LOSS);
     }

@@ -1,6 +1,5 @@
 package io.hamstring.operator.telemetry;
 
-import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.WorkerReport;
 import java.time.Duration;
 import java.time.Instant;
@@ -101,8 +100,11 @@ public record ObservationWindow(
         .flatMap(WorkerRecovery::in)
         .forEach(
             recovery -> {
+              boolean wasLoss =
+                  known.stream()
+                      .anyMatch(one -> one.lostMembership() && one.isSameRecoveryAs(recovery));
               known.removeIf(recovery::isSameRecoveryAs);
-              known.add(recovery);
+              known.add(wasLoss ? recovery.afterLostMembership() : recovery);
             });
     return known;
   }
@@ -179,7 +181,7 @@ public record ObservationWindow(
     return new PersistedWindow(
         commits.noCommitSince(),
         recoveries.stream()
-            .filter(recovery -> recovery.cause() == FailureKind.MEMBERSHIP_LOST)
+            .filter(WorkerRecovery::lostMembership)
             .map(loss -> loss.instanceId() + "@" + loss.startedAt())
             .toList(),
         commits.committedSumToPersist(),

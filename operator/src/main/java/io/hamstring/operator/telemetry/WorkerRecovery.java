@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  * @param duration time until the worker processed records again, or null if the recovery is not
  *     finished
  * @param detail the worker's error message, or null
+ * @param lostMembership whether that is its cause, or was before a worse failure followed
  */
 public record WorkerRecovery(
     String instanceId,
@@ -23,7 +24,18 @@ public record WorkerRecovery(
     Instant startedAt,
     FailureKind cause,
     Duration duration,
-    String detail) {
+    String detail,
+    boolean lostMembership) {
+
+  WorkerRecovery(
+      String instanceId,
+      String pod,
+      Instant startedAt,
+      FailureKind cause,
+      Duration duration,
+      String detail) {
+    this(instanceId, pod, startedAt, cause, duration, detail, cause == FailureKind.MEMBERSHIP_LOST);
+  }
 
   public WorkerRecovery {
     detail = detail == null ? null : ReportedText.shortened(detail);
@@ -52,6 +64,11 @@ public record WorkerRecovery(
     } catch (DateTimeParseException unreadable) {
       return Optional.empty();
     }
+  }
+
+  /** This later report of a recovery that began with a lost membership. */
+  WorkerRecovery afterLostMembership() {
+    return new WorkerRecovery(instanceId, pod, startedAt, cause, duration, detail, true);
   }
 
   /** The instance ID says nothing here: it changes when a living worker is fenced. */

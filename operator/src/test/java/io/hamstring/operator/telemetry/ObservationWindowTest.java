@@ -207,6 +207,23 @@ class ObservationWindowTest {
   }
 
   @Test
+  void aLostMembershipCountsAlthoughAWorseFailureFollows() {
+    var report =
+        Report.of("w-0", 1)
+            .recovered(FailureKind.MEMBERSHIP_LOST, 0)
+            .recovering(FailureKind.TRANSPORT_LOST, 0)
+            .report();
+
+    var window = window(StageObservations.at(5).worker(report).build());
+
+    assertThat(window.recoveries())
+        .singleElement()
+        .returns(FailureKind.TRANSPORT_LOST, WorkerRecovery::cause)
+        .returns(true, WorkerRecovery::lostMembership);
+    assertThat(window.toPersistedWindow().losses()).hasSize(1);
+  }
+
+  @Test
   void historyIsLimited() {
     var window = window(StageObservations.at(0).partition(0, 0, 0).build());
     for (int second = 1; second < 20_000; second++) {

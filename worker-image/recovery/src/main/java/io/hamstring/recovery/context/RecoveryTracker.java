@@ -109,13 +109,18 @@ public final class RecoveryTracker {
   public void handle(RecoveryEvent event) {
     // Steps of a plan may take long.
     loopRuns();
-    var previousCause = state.unfinished().map(OngoingRecovery::cause).orElse(null);
+    var previous = state.unfinished();
+    var previousCause = previous.map(OngoingRecovery::cause).orElse(null);
     var decision = core.next(state, event);
     state = decision.state();
     if (decision.startsStep()) {
       stepPending = true;
       var recovery = state.recovery();
       if (recovery.cause() != null && recovery.cause() != previousCause) {
+        // The operator counts lost memberships, so a worse failure must not hide one.
+        if (previousCause == FailureKind.MEMBERSHIP_LOST) {
+          metrics.recordRecoveryEnd(previous.orElseThrow().report(context.moment()));
+        }
         recoveryStarted(recovery);
       }
     }

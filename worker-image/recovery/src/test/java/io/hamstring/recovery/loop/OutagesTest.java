@@ -217,6 +217,29 @@ class OutagesTest {
     assertThat(frozen.endedRecoveries.get(0).detail()).contains("lost its partitions: [in-");
   }
 
+  @Test
+  void aLostMembershipStaysInTheReportIfAnOutageFollows() {
+    var scenario = Scenario.of(CopyProcessor.everything(), "a");
+    var worker = scenario.start("pod");
+    scenario.runUntilNoLag();
+
+    worker.paused = true;
+    worker.client.stopped(true);
+    scenario.runFor(Duration.ofMinutes(1));
+    worker.paused = false;
+    worker.client.stopped(false);
+    scenario.runUntil(() -> worker.processingLoop.recoveryState().unfinished().isPresent());
+    worker.client.cutOff(true);
+    scenario.runFor(Duration.ofMinutes(2));
+
+    var report = worker.processingLoop.report();
+    assertThat(report.recovery().cause()).isEqualTo(FailureKind.TRANSPORT_LOST);
+    assertThat(report.recoveries())
+        .singleElement()
+        .satisfies(loss -> assertThat(loss.cause()).isEqualTo(FailureKind.MEMBERSHIP_LOST))
+        .satisfies(loss -> assertThat(loss.at()).isEqualTo(report.recovery().since()));
+  }
+
   @ParameterizedTest
   @EnumSource
   void revokedPartitionsAreCommittedFirst(RebalanceProtocol rebalanceProtocol) {
