@@ -21,6 +21,15 @@ public final class ClickHouseSinkProvider implements BuiltInStageProvider {
 
   @Override
   public StageProcessor<?> create(Stage stage, StageEnvironment environment) {
+    return new ClickHouseSinkProcessor(settingsOf(stage), environment.secretsFolder());
+  }
+
+  @Override
+  public void check(Stage stage) {
+    settingsOf(stage);
+  }
+
+  private static ClickHouseSinkProcessor.Settings settingsOf(Stage stage) {
     var problems = new ArrayList<String>();
     if (!stage.outputs().isEmpty()) {
       problems.add("outputs: a monitoring stage writes to ClickHouse only; leave them out");
@@ -38,6 +47,6 @@ public final class ClickHouseSinkProvider implements BuiltInStageProvider {
     if (!problems.isEmpty()) {
       throw new InvalidSettingsException(problems);
     }
-    return new ClickHouseSinkProcessor(settings, environment.secretsFolder());
+    return settings;
   }
 }
