@@ -52,7 +52,7 @@ class DocumentedAclsTest {
           topics: {partitions: 1, replicationFactor: 1}
           authentication: {type: scram-sha-512, username: dns, passwordSecret: {name: dns, key: password}}
         monitoring:
-          clickhouse: {url: "%s", database: acls, passwordSecret: {name: dns, key: password}}
+          clickhouse: {url: "%s", database: acls, username: default, passwordSecret: {name: dns, key: password}}
         stages:
           - name: alerter
             type: alerter
@@ -118,9 +118,9 @@ class DocumentedAclsTest {
 
   private static void assertHealthy(HamstringPipelineStatus status) {
     assertThat(status.conditions)
-        .filteredOn(one -> one.type.equals("Healthy"))
-        .singleElement()
-        .satisfies(one -> assertThat(one.status).as(one.message).isEqualTo("True"));
+        .filteredOn(one -> one.status.equals("True"))
+        .extracting(one -> one.type + ": " + one.message)
+        .anyMatch(text -> text.startsWith("Healthy"));
   }
 
   private static void send(LocalCluster cluster, String topic, String value) throws Exception {

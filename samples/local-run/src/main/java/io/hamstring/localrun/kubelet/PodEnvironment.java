@@ -131,7 +131,7 @@ record PodEnvironment(JsonNode pod, KubernetesClient client, int sidecarPort) {
     var entries = new LinkedHashMap<String, byte[]>();
     paths(reference, data, binaryData)
         .forEach(
-            (key, path) -> {
+            (path, key) -> {
               var value = data.has(key) ? data.path(key) : binaryData.path(key);
               if (!value.isMissingNode()) {
                 boolean isText = !isSecret && data.has(key);
@@ -147,11 +147,11 @@ record PodEnvironment(JsonNode pod, KubernetesClient client, int sidecarPort) {
     return entries;
   }
 
-  /** Returns the keys that {@code reference} selects, each with its name in the container. */
+  /** Returns the keys that {@code reference} selects, by their names in the container. */
   private static Map<String, String> paths(JsonNode reference, JsonNode data, JsonNode binaryData) {
     var paths = new LinkedHashMap<String, String>();
     for (var item : reference.path("items")) {
-      paths.put(item.path("key").asText(), item.path("path").asText());
+      paths.put(item.path("path").asText(), item.path("key").asText());
     }
     if (reference.has("key")) {
       paths.put(reference.path("key").asText(), reference.path("key").asText());
