@@ -24,6 +24,8 @@ enum StatefulStage {
   DGA_DETECTOR(StageType.DETECTOR, Map.of("maxStateBytes", "40k")),
   TUNNEL_DETECTOR(
       StageType.DETECTOR, Map.of("detectorClassName", "DomainatorDetector", "maxWindows", 60)),
+  /** Its findings end after five minutes, which the input passes. */
+  DETECTOR_FOR_ALERTER(StageType.DETECTOR, Map.of("maxStateBytes", "60k", "allowedLateness", "0s")),
   ALERTER(
       StageType.ALERTER,
       Map.of("maxOngoingAlerts", 200, "updateInterval", "1m", "quietPeriod", "3m"));
@@ -43,7 +45,8 @@ enum StatefulStage {
   record Input(String key, String value) {}
 
   StageProcessor<Object> processor(String outputTopic) {
-    return TestStageSettings.processor(type, config, new Output(outputTopic, StageType.CUSTOM));
+    var reader = this == DETECTOR_FOR_ALERTER ? StageType.ALERTER : StageType.CUSTOM;
+    return TestStageSettings.processor(type, config, new Output(outputTopic, reader));
   }
 
   /** Records of a few busy and many rare clients, slightly out of order; some are invalid. */
@@ -51,6 +54,8 @@ enum StatefulStage {
     var input = new ArrayList<Input>();
     for (int i = 0; i < RECORDS; i++) {
       int number = random.nextInt(random.nextBoolean() ? BUSY_CLIENTS : 2_000);
+      // The busy clients change, so that their findings end.
+      number += this == DETECTOR_FOR_ALERTER && i > RECORDS / 5 ? BUSY_CLIENTS : 0;
       var client = "10.0." + number / 250 + "." + number % 250;
       int second = i / 3 + random.nextInt(30);
       var value =

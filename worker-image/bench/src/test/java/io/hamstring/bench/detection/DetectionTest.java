@@ -7,6 +7,7 @@ import io.hamstring.traffic.DomainNames;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A small version of {@link DetectionMain}, with families that the model was not trained on. */
@@ -40,6 +41,18 @@ class DetectionTest {
         DetectionMain.run(MODEL, Duration.ofSeconds(30), clients.infected(families, 8, 5), 5);
 
     assertThat(DetectionMain.total(infected).share()).as("%s", infected).isGreaterThan(0.7);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"SORTED", "SIX_PARTITIONS", "TWO_SENSORS"})
+  void quietTunnelsAreReportedAndTheirLookalikesAreNot(Arrival arrival) throws Exception {
+    var length = Duration.ofSeconds(30);
+
+    var tunnels = DetectionMain.run(MODEL, length, clients.quietTunnels(false, 1), 8, arrival);
+    var benign = DetectionMain.run(MODEL, length, clients.lookalikes(false, 12), 8, arrival);
+
+    assertThat(DetectionMain.total(tunnels).share()).as("%s", tunnels).isGreaterThan(0.9);
+    assertThat(DetectionMain.total(benign).reported()).as("%s", benign).isZero();
   }
 
   @Test
