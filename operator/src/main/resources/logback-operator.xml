@@ -14,7 +14,8 @@
   </appender>
   <appender name="text" class="ch.qos.logback.core.ConsoleAppender">
     <encoder>
-      <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{0} %msg %kvp%n</pattern>
+      <!-- Errors may quote records. These can neither control a terminal nor begin a line of the log. -->
+      <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{0} %replace(%replace(%msg %kvp%n%ex){'[\p{Cc}\p{Cf}\p{Zl}\p{Zp}&amp;&amp;[^\n\t]]','?'}){'\n(?=.)','$0    '}%nopex</pattern>
     </encoder>
   </appender>
   <root level="${HAMSTRING_LOG_LEVEL:-INFO}">

@@ -2,7 +2,8 @@
   <appender name="file" class="ch.qos.logback.core.FileAppender">
     <file>${hamstring.run.log:-local-run.log}</file>
     <encoder>
-      <pattern>%d{HH:mm:ss.SSS} %-5level [%thread] %logger{36} %msg %kvp%n%ex</pattern>
+      <!-- Errors may quote records. These can neither control a terminal nor begin a line of the log. -->
+      <pattern>%d{HH:mm:ss.SSS} %-5level [%thread] %logger{36} %replace(%replace(%msg %kvp%n%ex){'[\p{Cc}\p{Cf}\p{Zl}\p{Zp}&amp;&amp;[^\n\t]]','?'}){'\n(?=.)','$0    '}%nopex</pattern>
     </encoder>
   </appender>
   <logger name="io.hamstring" level="INFO" />

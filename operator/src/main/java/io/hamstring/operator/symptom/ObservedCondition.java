@@ -3,6 +3,7 @@ package io.hamstring.operator.symptom;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.hamstring.contract.PrintableText;
 import java.util.Set;
 
 /**
@@ -30,6 +31,8 @@ public record ObservedCondition(
     boolean stopsStage) {
 
   public ObservedCondition {
+    // Messages quote errors of stages, and these may quote records.
+    message = message == null ? null : PrintableText.of(message);
     endedReasons = endedReasons == null ? Set.of() : endedReasons;
   }
 

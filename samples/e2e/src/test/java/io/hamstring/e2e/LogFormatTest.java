@@ -27,23 +27,14 @@ class LogFormatTest {
     "/logback.xml, text"
   })
   void messagesContainTheirArguments(String configuration, String format) throws Exception {
-    var context = new LoggerContext();
-    context.putProperty("HAMSTRING_LOG_FORMAT", format);
-    context.putProperty("HAMSTRING_LOG_LEVEL", "DEBUG");
-    context.setMDCAdapter(new LogbackMDCAdapter());
-    var configurator = new JoranConfigurator();
-    configurator.setContext(context);
-    configurator.doConfigure(LogFormatTest.class.getResource(configuration));
+    var context = context(configuration, format);
     var root = context.getLogger(Logger.ROOT_LOGGER_NAME);
-    Iterator<?> appenders = root.iteratorForAppenders();
-    @SuppressWarnings("unchecked")
-    var appender = (OutputStreamAppender<ILoggingEvent>) appenders.next();
 
     var event =
         new LoggingEvent(
             "", root, Level.INFO, "{} of {} topics exist", null, new Object[] {2, "three"});
     event.addKeyValuePair(new KeyValuePair("pipeline", "dns"));
-    var line = new String(appender.getEncoder().encode(event), StandardCharsets.UTF_8);
+    var line = encoded(context, event);
 
     assertThat(line).contains("2 of three topics exist", "pipeline", "dns").doesNotContain("{} of");
     assertThat(line.startsWith("{")).isEqualTo(format.equals("json"));
@@ -51,5 +42,47 @@ class LogFormatTest {
     // Without a listener, logback prints its own messages before the first line of the log.
     assertThat(context.getStatusManager().getCopyOfStatusListenerList()).isNotEmpty();
     context.stop();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/logback-operator.xml, json",
+    "/logback.xml, json",
+    "/logback-operator.xml, text",
+    "/logback.xml, text"
+  })
+  void aQuotedRecordCannotForgeALine(String configuration, String format) throws Exception {
+    var context = context(configuration, format);
+    var root = context.getLogger(Logger.ROOT_LOGGER_NAME);
+    var record = "\u001b[31m\r\nforged";
+
+    var text =
+        encoded(
+            context,
+            new LoggingEvent(
+                "", root, Level.WARN, record, new IllegalStateException(record), null));
+
+    assertThat(text).contains("forged", "IllegalStateException").doesNotContain("\u001b", "\r");
+    assertThat(text).endsWith("\n");
+    assertThat(text.lines().skip(1)).allMatch(line -> line.startsWith("    "));
+    context.stop();
+  }
+
+  private static LoggerContext context(String configuration, String format) throws Exception {
+    var context = new LoggerContext();
+    context.putProperty("HAMSTRING_LOG_FORMAT", format);
+    context.putProperty("HAMSTRING_LOG_LEVEL", "DEBUG");
+    context.setMDCAdapter(new LogbackMDCAdapter());
+    var configurator = new JoranConfigurator();
+    configurator.setContext(context);
+    configurator.doConfigure(LogFormatTest.class.getResource(configuration));
+    return context;
+  }
+
+  private static String encoded(LoggerContext context, ILoggingEvent event) {
+    Iterator<?> appenders = context.getLogger(Logger.ROOT_LOGGER_NAME).iteratorForAppenders();
+    @SuppressWarnings("unchecked")
+    var appender = (OutputStreamAppender<ILoggingEvent>) appenders.next();
+    return new String(appender.getEncoder().encode(event), StandardCharsets.UTF_8);
   }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import io.hamstring.contract.PrintableText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -205,7 +206,8 @@ public record AuditReport(
                 : lost() + " lost, " + doubled() + " duplicated",
             poisonRecords(DEAD_LETTERED, "went to a dead-letter topic"),
             poisonRecords(SKIPPED, "failed and got skipped")));
-    return lines;
+    // Reasons and clients come from records.
+    return lines.stream().map(PrintableText::of).toList();
   }
 
   private String poisonRecords(String reason, String outcome) {

@@ -1,10 +1,12 @@
 package io.hamstring.localrun.view;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hamstring.contract.PrintableText;
+import io.hamstring.support.Json;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -60,22 +62,19 @@ public record AlertView(String id, int update, ObjectNode json) {
   }
 
   public String jsonLine() {
-    try {
-      return MAPPER.writeValueAsString((JsonNode) json);
-    } catch (JsonProcessingException impossible) {
-      throw new IllegalStateException("a JSON tree cannot be written", impossible);
-    }
+    return new String(Json.bytes(json), StandardCharsets.US_ASCII);
   }
 
   /** The alert as a line for people: who, why, some names, and how certain this is. */
   public String line() {
-    return String.format(
-        Locale.ROOT,
-        "alert  %-15s %s: %s (score %.2f)",
-        client(),
-        json.path("reason").asText(),
-        examples(),
-        json.path("score").asDouble());
+    return PrintableText.of(
+        String.format(
+            Locale.ROOT,
+            "alert  %-15s %s: %s (score %.2f)",
+            client(),
+            json.path("reason").asText(),
+            examples(),
+            json.path("score").asDouble()));
   }
 
   private String examples() {

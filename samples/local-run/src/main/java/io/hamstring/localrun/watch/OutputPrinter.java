@@ -1,5 +1,6 @@
 package io.hamstring.localrun.watch;
 
+import io.hamstring.contract.PrintableText;
 import io.hamstring.contract.StageType;
 import io.hamstring.localrun.view.AlertView;
 import java.io.IOException;
@@ -81,7 +82,7 @@ public final class OutputPrinter implements AutoCloseable {
   }
 
   private static String text(byte[] bytes) {
-    return new String(bytes, StandardCharsets.UTF_8).strip();
+    return PrintableText.of(new String(bytes, StandardCharsets.UTF_8).strip());
   }
 
   private void writeFile() throws IOException {

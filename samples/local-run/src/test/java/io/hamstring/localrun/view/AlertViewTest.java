@@ -27,6 +27,15 @@ class AlertViewTest {
   }
 
   @Test
+  void aNameCannotForgeALineOfTheTerminalOrOfTheFile() {
+    var alert = view(SIMPLE.replace("NAME", "\\u001b[31m\\nalert \\u009b\\ud800"));
+
+    assertThat(alert.line()).contains("www.x.com, \\x1b[31m\\nalert \\x9b\\ud800 (score");
+    assertThat(alert.jsonLine()).matches("\\p{Print}+");
+    assertThat(view(alert.jsonLine())).isEqualTo(alert);
+  }
+
+  @Test
   void allFormatsHaveTheSameFields() {
     var ecs = view("{\"@timestamp\":\"x\",\"message\":\"y\",\"hamstring\":" + SIMPLE + "}");
     var hamstring =
