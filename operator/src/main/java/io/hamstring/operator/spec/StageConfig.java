@@ -1,7 +1,10 @@
 package io.hamstring.operator.spec;
 
 import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.hamstring.api.v1alpha1.CertificateRef;
+import io.hamstring.api.v1alpha1.CertificateRef.CertificateRefKind;
 import io.hamstring.api.v1alpha1.ClickHouseSpec;
 import io.hamstring.api.v1alpha1.HamstringPipelineSpec.MonitoringSpec;
 import io.hamstring.api.v1alpha1.SecretKeyRef;
@@ -10,6 +13,7 @@ import io.hamstring.contract.StageType;
 import io.hamstring.contract.names.WorkerPodConstants;
 import io.hamstring.operator.spec.SecretKeyReference.Content;
 import io.hamstring.operator.spec.StageGraph.Node;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +30,7 @@ record StageConfig(Map<String, Object> settings, SortedMap<String, SecretKeyRefe
 
   private static final ObjectMapper MAPPER = new ObjectMapper();
   private static final String WEBHOOK = "webhook";
+  private static final String CERTIFICATES = "trustedCertificates";
 
   /**
    * @param monitoring {@code spec.monitoring}, which only a monitoring stage needs
@@ -114,6 +119,39 @@ record StageConfig(Map<String, Object> settings, SortedMap<String, SecretKeyRefe
             "use {name: <Secret>, key: <key in the Secret>}");
       }
     }
+    var certificates = webhook.remove(CERTIFICATES);
+    if (certificates != null) {
+      var entries = certificateRefs(MAPPER.valueToTree(certificates));
+      if (entries.isEmpty()) {
+        problems.add(
+            node.path() + ".config.webhook." + CERTIFICATES,
+            "is not a list of entries of Secrets or ConfigMaps",
+            "use [{kind: <Secret or ConfigMap>, name: <its name>, key: ca.crt}]");
+      }
+      var field = "stage " + node.name() + ", config.webhook." + CERTIFICATES;
+      webhook.put("certificateFiles", files.addCertificates("webhook-trusted", entries, field));
+    }
     return webhook;
+  }
+
+  /** Reads a list of references; empty if one of them is not valid. */
+  private static List<CertificateRef> certificateRefs(JsonNode list) {
+    var entries = new ArrayList<CertificateRef>();
+    for (var item : list) {
+      var kind = item.path("kind").asText("Secret");
+      var entry = new CertificateRef();
+      entry.kind =
+          kind.equals("Secret") ? CertificateRefKind.SECRET : CertificateRefKind.CONFIG_MAP;
+      entry.name = item.path("name").asText();
+      entry.key = item.path("key").asText();
+      if (!List.of("Secret", "ConfigMap").contains(kind)
+          || entry.name.isEmpty()
+          || entry.key.isEmpty()
+          || item.size() != (item.has("kind") ? 3 : 2)) {
+        return List.of();
+      }
+      entries.add(entry);
+    }
+    return entries;
   }
 }

@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.settings.WorkerSettings.Output;
 import io.hamstring.operator.spec.SecretKeyReference.Content;
+import io.hamstring.operator.spec.SecretKeyReference.Kind;
+import io.hamstring.operator.spec.SecretKeyReference.Source;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AlertDeliverySpecTest {
 
@@ -109,6 +113,45 @@ class AlertDeliverySpecTest {
         .containsExactly(
             "spec.stages[1].config.webhook.authorization: does not refer to an entry of a Secret;"
                 + " use {name: <Secret>, key: <key in the Secret>}");
+  }
+
+  @Test
+  void theAuthoritiesOfAWebhookBecomeFiles() {
+    var stage =
+        stages(
+                """
+                  - {name: siem, type: alerter, inputs: {stages: [found]}, config: {webhook: {url: 'https://siem',
+                     trustedCertificates: [{name: a, key: ca.crt}, {kind: ConfigMap, name: b, key: ca.crt}]}}}
+                """)
+            .get(2);
+
+    var files = List.of("webhook-trusted-0.crt", "webhook-trusted-1.crt");
+    assertThat(stage.settings().stage().config())
+        .containsEntry("webhook", Map.of("url", "https://siem", "certificateFiles", files));
+    assertThat(files)
+        .map(file -> stage.secretFiles().get(file).source())
+        .containsExactly(new Source(Kind.SECRET, "a"), new Source(Kind.CONFIG_MAP, "b"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "ca.crt",
+        "[]",
+        "{name: a, key: b}",
+        "[{name: a}]",
+        "[{kind: Pod, name: a, key: b}]"
+      })
+  void otherAuthoritiesAreAProblemWithTheRemedy(String certificates) {
+    var stage =
+        "  - {name: a, type: alerter, inputs: {topics: [x]},"
+            + " config: {webhook: {url: 'https://siem', trustedCertificates: %s}}}";
+
+    assertThat(TestSpecs.resolve(DETECTOR + stage.formatted(certificates)).problems())
+        .singleElement()
+        .asString()
+        .startsWith("spec.stages[1].config.webhook.trustedCertificates: is not a list")
+        .endsWith("key: ca.crt}]");
   }
 
   private static List<PipelineStage> stages(String alerters) {

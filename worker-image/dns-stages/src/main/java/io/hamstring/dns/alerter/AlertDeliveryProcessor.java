@@ -41,7 +41,10 @@ public final class AlertDeliveryProcessor implements StageProcessor<Void> {
     this.fileFormat = settings.format();
     this.file =
         settings.logToFile() ? Optional.of(new AlertFile(settings, clock)) : Optional.empty();
-    this.webhook = settings.webhook().map(target -> new WebhookClient(target, secretsFolder));
+    this.webhook =
+        settings
+            .webhook()
+            .map(target -> new WebhookClient(target, secretsFolder, clock, System::nanoTime));
   }
 
   @Override

@@ -5,10 +5,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hamstring.dns.alerter.AlerterProcessor.OngoingAlert;
 import io.hamstring.dns.detector.Finding;
 import io.hamstring.support.Json;
+import io.hamstring.support.Timestamps;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Locale;
-import java.util.stream.Collectors;
-import java.util.stream.StreamSupport;
 
 /** The formats in which an alert can be written. */
 enum AlertFormat {
@@ -24,7 +24,6 @@ enum AlertFormat {
 
   private static final String ECS_VERSION = "8.17.0";
   private static final int MAX_NAMES = 10;
-  private static final int MAX_NAMES_IN_MESSAGE = 3;
 
   /** Writes an alert for people: who does what, and why this is suspicious. */
   static ObjectNode simple(Finding finding, OngoingAlert alert) {
@@ -90,30 +89,23 @@ enum AlertFormat {
     return switch (this) {
       case SIMPLE, HAMSTRING -> alert;
       case ECS -> alert.has("reason") ? ecs(alert) : alert;
-      case SLACK -> Json.object().put("text", message(alert));
-      case SPLUNK -> {
-        var event = Json.object().put("sourcetype", "hamstring:alert").put("source", "hamstring");
-        event.set("event", alert);
-        yield event;
-      }
+      case SLACK -> ChatMessage.of(withoutEcs(alert));
+      case SPLUNK -> splunk(alert);
     };
   }
 
-  private static String message(ObjectNode alert) {
-    if (!alert.has("reason")) {
-      return alert.toString();
-    }
-    var names =
-        StreamSupport.stream(alert.path("names").spliterator(), false)
-            .limit(MAX_NAMES_IN_MESSAGE)
-            .map(JsonNode::asText)
-            .collect(Collectors.joining(", "));
-    return "%s %s: %s (severity: %s)"
-        .formatted(
-            alert.path("client").asText(),
-            alert.path("reason").asText(),
-            names,
-            alert.path("severity").asText());
+  /** The alerter before this one may have written the format {@link #ECS}. */
+  private static JsonNode withoutEcs(ObjectNode alert) {
+    return alert.path("hamstring").has("reason") ? alert.get("hamstring") : alert;
+  }
+
+  /** Without {@code time}, Splunk uses the time of delivery. */
+  private static ObjectNode splunk(ObjectNode alert) {
+    var event = Json.object().put("sourcetype", "hamstring:alert").put("source", "hamstring");
+    var time = withoutEcs(alert).path("last_query").asText(alert.path("alert_timestamp").asText());
+    Timestamps.ofIso(time)
+        .ifPresent(micros -> event.put("time", BigDecimal.valueOf(micros / 1_000, 3)));
+    return event.set("event", alert);
   }
 
   private static ObjectNode ecs(ObjectNode alert) {

@@ -4,7 +4,9 @@ import io.hamstring.contract.settings.ConfigSection;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * The settings of an alerter. Those of the file have HAMSTRING's names.
@@ -28,9 +30,20 @@ public record AlerterSettings(
    * @param url the URL, or null if it is in a file
    * @param urlFile a secret file with the URL, or null
    * @param authorizationFile a secret file with the value of the header Authorization, or null
+   * @param certificateFiles the authorities to trust; if it is empty, those of Java
+   * @param proxy an HTTP proxy, or null
    */
   record Webhook(
-      URI url, String urlFile, String authorizationFile, Duration timeout, AlertFormat format) {
+      URI url,
+      String urlFile,
+      String authorizationFile,
+      List<String> certificateFiles,
+      URI proxy,
+      Duration timeout,
+      AlertFormat format) {
+
+    private static final Pattern PROXY = Pattern.compile("http://[\\w.:\\[\\]-]+:\\d{1,5}/?");
+    private static final int MAX_PORT = 65_535;
 
     private static Optional<Webhook> of(ConfigSection alerter, AlertFormat format) {
       if (!alerter.has("webhook")) {
@@ -45,11 +58,23 @@ public record AlerterSettings(
               section.converted("url", Webhook::url, null),
               section.text("urlFile", null),
               section.text("authorizationFile", null),
+              section.texts("certificateFiles"),
+              section.converted("proxy", Webhook::proxy, null),
               section.duration(
                   "timeout", Duration.ofSeconds(5), Duration.ofMillis(1), Duration.ofMinutes(1)),
               section.choice("format", AlertFormat.class, format));
       section.rejectUnknownKeys();
       return Optional.of(webhook);
+    }
+
+    private static URI proxy(String text) {
+      // The message of URI.create would repeat a password.
+      var url = PROXY.matcher(text).matches() ? URI.create(text) : null;
+      if (url == null || url.getHost() == null || url.getPort() > MAX_PORT) {
+        throw new IllegalArgumentException(
+            "must have the form http://proxy.example:3128, without user and password");
+      }
+      return url;
     }
 
     static URI url(String text) {

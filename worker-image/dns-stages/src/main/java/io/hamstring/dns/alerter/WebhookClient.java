@@ -1,23 +1,34 @@
 package io.hamstring.dns.alerter;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hamstring.contract.DurationFormat;
 import io.hamstring.dns.alerter.AlerterSettings.Webhook;
+import io.hamstring.dns.format.DeterministicId;
 import io.hamstring.stage.ProcessorUnavailableException;
 import io.hamstring.support.HttpSender;
 import io.hamstring.support.Json;
+import io.hamstring.support.TrustedCertificates;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ProxySelector;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Clock;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLHandshakeException;
 
 /**
  * Posts alerts to a webhook. The header {@code Idempotency-Key} holds the alert's id, because an
@@ -25,16 +36,33 @@ import java.util.Set;
  */
 final class WebhookClient {
 
+  /** Splunk demands a channel if its token uses indexer acknowledgment. */
+  private static final String SPLUNK_CHANNEL = DeterministicId.of("hamstring", "splunk-channel");
+
+  /** Shorter parts of a URL are common words. */
+  private static final int MIN_SECRET_LENGTH = 6;
+
+  private static final int MIN_SECRET_SEGMENT_LENGTH = 20;
+
   private final Webhook webhook;
   private final Path secretsFolder;
-  private final HttpClient http;
-
+  private final Clock clock;
+  private final LongSupplier nanoTime;
   private final Set<String> delivered = latestIds(10_000);
+  private volatile Session session;
+  private volatile Pause pause;
 
-  WebhookClient(Webhook webhook, Path secretsFolder) {
+  /** An HTTP client and the certificates that it trusts. */
+  private record Session(HttpClient http, String certificates) {}
+
+  /** The time for which the receiver wants no requests, and the error that came with it. */
+  private record Pause(long endNanos, String problem) {}
+
+  WebhookClient(Webhook webhook, Path secretsFolder, Clock clock, LongSupplier nanoTime) {
     this.webhook = webhook;
     this.secretsFolder = secretsFolder;
-    this.http = HttpClient.newBuilder().followRedirects(HttpClient.Redirect.NEVER).build();
+    this.clock = clock;
+    this.nanoTime = nanoTime;
   }
 
   /** A thread-safe set that forgets the oldest id if there are too many. */
@@ -63,43 +91,128 @@ final class WebhookClient {
       return Optional.empty();
     }
     var url = webhook.url() == null ? secretUrl() : webhook.url();
-    int status = postForStatus(url, id, Json.bytes(webhook.format().of(alert)));
-    if (status / 100 == 2) {
+    var wanted = pause;
+    if (wanted != null && nanoTime.getAsLong() - wanted.endNanos < 0) {
+      throw unavailable(url, wanted.problem, null);
+    }
+    var request = request(url, id, alert);
+    var response = send(request);
+    if (response.isSuccess()) {
       delivered.add(id);
       return Optional.empty();
     }
-    return switch (status) {
-      case 400, 413, 422 -> Optional.of("the webhook rejected the alert: " + status);
-      case 401, 403 ->
-          throw unavailable(
-              url,
-              "refused the credentials with status "
-                  + status
-                  + "; correct the Secret of config.webhook.authorization",
-              null);
-      default -> throw unavailable(url, "returned status " + status, null);
-    };
+    var excerpt = response.excerpt(secretsOf(request));
+    if (response.rejectsAlert(webhook.format())) {
+      return Optional.of("the webhook rejected the alert: " + response.status() + excerpt);
+    }
+    throw unavailable(url, pauseFor(response, excerpt), null);
   }
 
-  private int postForStatus(URI url, String id, byte[] alert)
-      throws ProcessorUnavailableException, InterruptedException {
+  /** Begins the pause that a response asks for, and describes the response. */
+  private String pauseFor(WebhookResponse response, String excerpt) {
+    int status = response.status();
+    var delay = response.retryAfter(clock.instant());
+    var problem =
+        (status == 401 || status == 403 ? "refused the credentials with" : "returned")
+            + " status "
+            + status
+            + excerpt
+            + (delay.isZero() ? "" : " and asked for a pause of " + DurationFormat.format(delay))
+            + response.remedy(webhook.format()).map(remedy -> "; " + remedy).orElse("");
+    if (!delay.isZero()) {
+      pause = new Pause(nanoTime.getAsLong() + delay.toNanos(), problem);
+    }
+    return problem;
+  }
+
+  private HttpRequest request(URI url, String id, ObjectNode alert)
+      throws ProcessorUnavailableException {
     var builder =
         HttpRequest.newBuilder(url)
             .header("Content-Type", "application/json")
             .header("Idempotency-Key", id)
-            .POST(HttpRequest.BodyPublishers.ofByteArray(alert));
+            .POST(HttpRequest.BodyPublishers.ofByteArray(Json.bytes(webhook.format().of(alert))));
+    boolean hasChannel = String.valueOf(url.getQuery()).contains("channel=");
+    if (webhook.format() == AlertFormat.SPLUNK && !hasChannel) {
+      builder.header("X-Splunk-Request-Channel", SPLUNK_CHANNEL);
+    }
     if (webhook.authorizationFile() != null) {
-      builder.header("Authorization", secret(webhook.authorizationFile()));
+      var authorization = secret(webhook.authorizationFile());
+      try {
+        builder.header("Authorization", authorization);
+      } catch (IllegalArgumentException invalid) {
+        // The message of the cause would contain the secret.
+        throw new ProcessorUnavailableException(
+            "the Secret of config.webhook.authorization must contain one line of ASCII text", null);
+      }
+    }
+    return builder.build();
+  }
+
+  private WebhookResponse send(HttpRequest request)
+      throws ProcessorUnavailableException, InterruptedException {
+    var url = request.uri();
+    var route = webhook.proxy() == null ? "" : " through the proxy " + webhook.proxy().getHost();
+    try {
+      return HttpSender.send(http(), request, WebhookResponse::read, webhook.timeout()).body();
+    } catch (HttpTimeoutException late) {
+      throw unavailable(url, late.getMessage() + route, late);
+    } catch (SSLHandshakeException untrusted) {
+      throw unavailable(
+          url,
+          "failed the TLS handshake (%s); its certificate must name this host, and a private"
+                  .formatted(untrusted.getMessage())
+              + " authority must be in config.webhook.trustedCertificates",
+          untrusted);
+    } catch (IOException failure) {
+      throw unavailable(url, "cannot be reached" + route + ": " + failure, failure);
+    }
+  }
+
+  /** Each client has a thread, so only changed certificates cause a new one. */
+  private HttpClient http() throws ProcessorUnavailableException {
+    var certificates = new StringBuilder();
+    for (var file : webhook.certificateFiles()) {
+      certificates.append(secret(file)).append('\n');
+    }
+    var current = session;
+    if (current == null || !current.certificates.contentEquals(certificates)) {
+      current = new Session(newClient(certificates.toString()), certificates.toString());
+      session = current;
+    }
+    return current.http;
+  }
+
+  private HttpClient newClient(String certificates) throws ProcessorUnavailableException {
+    var http = HttpClient.newBuilder().followRedirects(HttpClient.Redirect.NEVER);
+    var proxy = webhook.proxy();
+    if (proxy != null) {
+      // An unresolved address is looked up for each connection.
+      http.proxy(
+          ProxySelector.of(InetSocketAddress.createUnresolved(proxy.getHost(), proxy.getPort())));
     }
     try {
-      return HttpSender.send(
-              http, builder.build(), HttpResponse.BodyHandlers.discarding(), webhook.timeout())
-          .statusCode();
-    } catch (HttpTimeoutException late) {
-      throw unavailable(url, late.getMessage(), late);
-    } catch (IOException failure) {
-      throw unavailable(url, "cannot be reached: " + failure, failure);
+      return certificates.isEmpty()
+          ? http.build()
+          : http.sslContext(TrustedCertificates.context(certificates)).build();
+    } catch (GeneralSecurityException | IOException unusable) {
+      throw new ProcessorUnavailableException(
+          "config.webhook.trustedCertificates must refer to certificates in PEM format", unusable);
     }
+  }
+
+  /** The parts of a request that may be secret. */
+  private static List<String> secretsOf(HttpRequest request) {
+    var path = request.uri().getRawPath();
+    var query = Objects.requireNonNullElse(request.uri().getRawQuery(), "");
+    var authorization = request.headers().firstValue("Authorization").orElse("");
+    return Stream.of(
+            Stream.of(path, authorization.substring(authorization.indexOf(' ') + 1)),
+            Stream.of(path.split("/")).filter(part -> part.length() >= MIN_SECRET_SEGMENT_LENGTH),
+            Stream.of(query.split("&")).map(pair -> pair.substring(pair.indexOf('=') + 1)))
+        .flatMap(parts -> parts)
+        .filter(part -> part.length() >= MIN_SECRET_LENGTH)
+        .toList();
   }
 
   private URI secretUrl() throws ProcessorUnavailableException {
