@@ -5,6 +5,7 @@ import io.hamstring.contract.StageType;
 import io.hamstring.localrun.audit.Audit;
 import io.hamstring.localrun.audit.AuditReport;
 import io.hamstring.localrun.kubelet.KubeletSettings;
+import io.hamstring.localrun.traffic.CheckedLog;
 import io.hamstring.localrun.traffic.DnsTraffic;
 import io.hamstring.localrun.traffic.LogFile;
 import io.hamstring.localrun.view.ProgressDisplay;
@@ -86,7 +87,10 @@ public final class LocalRunMain implements Callable<Integer> {
     // The folder comes first, because checking the files already opens the log.
     try (var folder = RunFolder.create("runs")) {
       var file = checkedPipeline(folder);
-      long total = options.recordsToFeed(options.countInputLines());
+      long total = options.recordsToFeed(options.checkedInput().map(CheckedLog::lines));
+      options
+          .checkedInput()
+          .ifPresent(log -> log.notes().forEach(note -> out.println("input       " + note)));
       folder.requireSpace();
       return run(folder.path(), file, total).code();
     } catch (IOException e) {

@@ -1,5 +1,6 @@
 package io.hamstring.localrun.runtime;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hamstring.broker.ClickHouseServer;
 import io.hamstring.localrun.manifest.YamlDocument;
@@ -99,14 +100,14 @@ public record PipelineFile(Path path, YamlDocument document) {
     return names;
   }
 
-  /** Whether a built-in stage reads DNS logs. */
-  boolean readsDnsLogs() {
-    for (var stage : object().path("spec").path("stages")) {
-      if (stage.path("type").asText().equals("collector") && !stage.has("processor")) {
-        return true;
-      }
-    }
-    return false;
+  /** The {@code config} of each built-in stage that reads DNS logs. */
+  List<JsonNode> collectorConfigs() {
+    return object()
+        .at("/spec/stages")
+        .valueStream()
+        .filter(stage -> stage.path("type").asText().equals("collector") && !stage.has("processor"))
+        .map(stage -> stage.path("config"))
+        .toList();
   }
 
   boolean writesMonitoringRows() {

@@ -4,6 +4,7 @@ import io.hamstring.broker.ClickHouseServer;
 import io.hamstring.contract.DurationFormat;
 import io.hamstring.localrun.runtime.RecordFeed.FeedRate;
 import io.hamstring.localrun.runtime.WorkerKiller.KillRequest;
+import io.hamstring.localrun.traffic.CheckedLog;
 import io.hamstring.localrun.traffic.LogFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,6 +63,8 @@ public final class RunOptions {
   @Option(names = "--timeout", converter = DurationConverter.class)
   Duration timeout = Duration.ofMinutes(30);
 
+  private CheckedLog checkedInput;
+
   /** What a line of the input file is. */
   enum InputFormat {
     /** The value of a record. */
@@ -117,7 +120,7 @@ public final class RunOptions {
     if (input == null && inputFormat != InputFormat.LINES) {
       throw usage("--input-format needs --input");
     }
-    countInputLines();
+    checkedInput = checkInput(file);
     try {
       validateOutputs();
     } catch (IOException e) {
@@ -165,15 +168,19 @@ public final class RunOptions {
     }
   }
 
-  Optional<Long> countInputLines() throws RunFailedException {
+  /** What {@link #validate} found in the input file; empty for generated traffic. */
+  Optional<CheckedLog> checkedInput() {
+    return Optional.ofNullable(checkedInput);
+  }
+
+  private CheckedLog checkInput(PipelineFile file) throws RunFailedException {
     if (input == null) {
-      return Optional.empty();
+      return null;
     }
     try {
-      return Optional.of(
-          inputFormat == InputFormat.RECORDS
-              ? LogFile.countRecords(input)
-              : LogFile.count(input, pipelineFile().readsDnsLogs()));
+      return inputFormat == InputFormat.RECORDS
+          ? new CheckedLog(LogFile.countRecords(input), List.of())
+          : CheckedLog.of(input, file.collectorConfigs());
     } catch (IOException e) {
       throw usage("--input: " + e.getMessage());
     }

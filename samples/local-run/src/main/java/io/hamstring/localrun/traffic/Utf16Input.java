@@ -6,6 +6,7 @@ import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 
 /** Converts a UTF-16 text to UTF-8 while it is read. */
@@ -16,8 +17,8 @@ final class Utf16Input extends InputStream {
   private final Reader text;
   private ByteBuffer converted = ByteBuffer.allocate(0);
 
-  Utf16Input(InputStream bytes) {
-    text = new InputStreamReader(bytes, StandardCharsets.UTF_16);
+  Utf16Input(InputStream bytes, Charset encoding) {
+    text = new InputStreamReader(bytes, encoding);
   }
 
   @Override

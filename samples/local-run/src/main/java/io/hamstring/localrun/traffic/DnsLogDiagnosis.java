@@ -1,0 +1,196 @@
+package io.hamstring.localrun.traffic;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.hamstring.contract.PrintableText;
+import io.hamstring.contract.settings.ConfigSection;
+import io.hamstring.dns.format.LogLine;
+import io.hamstring.dns.format.LogLineReader;
+import io.hamstring.dns.rules.LogLineRules;
+import io.hamstring.support.Timestamps;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Reads the lines of a file as the pipeline's collectors will, until one is accepted. If none is,
+ * the line that came closest shows the cause. Not thread-safe.
+ */
+final class DnsLogDiagnosis {
+
+  private static final int EXCERPT_LENGTH = 100;
+  private static final Pattern JSON_ARRAY = Pattern.compile("\\s*\\[\\s*(\\{.*)?", Pattern.DOTALL);
+  private static final Pattern CSV_HEADER =
+      Pattern.compile("(?:\"?[@_A-Za-z][\\w.@ -]*+\"?([,;]|$)){3,}+");
+
+  private static final String FORMATS =
+      "use Zeek's dns.log, Suricata's eve.json, or JSON lines with the fields ts, src_ip and"
+          + " domain_name. ECS, Route 53 Resolver, CoreDNS and Unbound are read too, and"
+          + " config.fields of logserver and collector names the fields of other JSON";
+
+  /** By the name of the program in the reason why a line is ignored. */
+  private static final Map<String, String> WITHOUT_RESPONSES =
+      Map.of(
+          "DNS event of Suricata", "enable dns in the eve-log section of suricata.yaml",
+          "query of Suricata", "set 'responses: yes' for dns in the eve-log of suricata.yaml",
+          "CoreDNS", "add the plugin log to the Corefile",
+          "Unbound", "set 'log-replies: yes' in unbound.conf",
+          "ECS", "export the events that have dns.response_code");
+
+  private final List<Collector> collectors = new ArrayList<>();
+  private final long now = System.currentTimeMillis();
+  private boolean isFirstLine = true;
+  private String wholeFileProblem;
+  private Refusal closest;
+  private LogLine accepted;
+
+  private record Collector(LogLineReader reader, LogLineRules rules) {}
+
+  /** How much of a line was understood, in rising order. */
+  private enum Progress {
+    NOTHING,
+    BROKEN,
+    OTHER_RECORD,
+    OTHER_EVENT,
+    NO_RESPONSE,
+    QUERY
+  }
+
+  private record Refusal(Progress progress, String problem) {}
+
+  /** Collectors with invalid settings do not count, because their workers report the problems. */
+  DnsLogDiagnosis(List<JsonNode> configs) {
+    for (var config : configs) {
+      var problems = new ArrayList<String>();
+      Map<?, ?> values =
+          config.isObject() ? new ObjectMapper().convertValue(config, Map.class) : Map.of();
+      var section = ConfigSection.at("config", values, problems);
+      var rules = LogLineRules.of(section, "requiredLogInformation");
+      var reader = LogLineReader.of(section, rules::isTimestamp);
+      if (problems.isEmpty()) {
+        collectors.add(new Collector(reader, rules));
+      }
+    }
+  }
+
+  void add(long number, byte[] bytes) {
+    if (accepted != null || wholeFileProblem != null || collectors.isEmpty()) {
+      return;
+    }
+    var text = new String(bytes, UTF_8);
+    if (isFirstLine) {
+      wholeFileProblem = ofFirstLine(text);
+      isFirstLine = false;
+    }
+    for (var collector : collectors) {
+      var line = collector.reader.read(bytes, now);
+      var broken = Optional.ofNullable(line.fields()).flatMap(collector.rules::firstBrokenRule);
+      if (line.fields() != null && broken.isEmpty()) {
+        accepted = line;
+        return;
+      }
+      var refusal =
+          broken.isPresent() ? ofFields(number, line, broken.get()) : ofOther(number, line, text);
+      if (closest == null || refusal.progress.compareTo(closest.progress) > 0) {
+        closest = refusal;
+      }
+    }
+  }
+
+  /** Why the file is of no use, and what to do; it follows the path in a message. */
+  Optional<String> problem() {
+    return Optional.ofNullable(wholeFileProblem)
+        .or(() -> Optional.ofNullable(accepted == null ? closest : null).map(Refusal::problem));
+  }
+
+  Optional<String> note() {
+    return Optional.ofNullable(accepted)
+        .filter(
+            line -> line.fields().path(LogLine.TS).asText().equals(Timestamps.textOfMillis(now)))
+        .map(
+            line ->
+                "the lines have no time, so all queries seem to happen during this run, which can"
+                    + " cause false alerts; add times, for example with kubectl logs --timestamps");
+  }
+
+  /** In such files, single lines may be valid by chance. */
+  private static String ofFirstLine(String text) {
+    if (JSON_ARRAY.matcher(text).matches()) {
+      return "is a JSON array; write one object per line, for example with jq -c '.[]'";
+    }
+    if (text.strip().equals("{")) {
+      return "has JSON objects of several lines; write one per line, for example with jq -c .";
+    }
+    return text.strip().contains("\r")
+        ? "has lines that end with CR alone; convert them with tr '\\r' '\\n'"
+        : null;
+  }
+
+  private static Refusal ofFields(long number, LogLine line, String rule) {
+    if (!line.isQuery()) {
+      return new Refusal(Progress.OTHER_RECORD, "has no DNS queries; " + FORMATS);
+    }
+    var field = rule.substring(0, rule.lastIndexOf(':'));
+    var value = line.fields().path(field);
+    var remedy =
+        switch (field) {
+          case LogLine.TS -> "each line needs a time such as 2026-03-01T12:00:00Z or 1772366400";
+          case LogLine.SRC_IP -> "each line needs the IP address of the client";
+          default -> "correct the log, or config.requiredLogInformation of the collector";
+        };
+    return new Refusal(
+        Progress.QUERY,
+        "has no valid DNS query: line %d breaks the rule '%s'%s; %s"
+            .formatted(
+                number,
+                rule,
+                value.isMissingNode() ? "" : " with " + excerpt(value.toString()),
+                remedy));
+  }
+
+  private static Refusal ofOther(long number, LogLine line, String text) {
+    var ignored = String.valueOf(line.ignoredBecause());
+    for (var program : WITHOUT_RESPONSES.entrySet()) {
+      if (ignored.contains(program.getKey())) {
+        return new Refusal(
+            ignored.contains("response") ? Progress.NO_RESPONSE : Progress.OTHER_EVENT,
+            "has no DNS responses; " + program.getValue());
+      }
+    }
+    if (line.invalidBecause() != null && !line.equals(LogLine.UNKNOWN_FORMAT)) {
+      return new Refusal(
+          Progress.BROKEN,
+          "has no valid DNS query: line %d breaks the rule '%s'; write one whole record per line"
+              .formatted(number, line.invalidBecause()));
+    }
+    return ofUnknownFormat(number, text);
+  }
+
+  private static Refusal ofUnknownFormat(long number, String text) {
+    if (text.length() < 10_000 && CSV_HEADER.matcher(text).matches()) {
+      return new Refusal(
+          Progress.BROKEN,
+          "is a CSV file; convert it to JSON lines, for example with mlr --icsv%s --ojsonl cat"
+              .formatted(text.contains(";") ? " --ifs ';'" : ""));
+    }
+    if (text.chars().filter(c -> c == '\t').count() > 1 && !text.isBlank()) {
+      return new Refusal(
+          Progress.BROKEN,
+          "has columns in line %d that do not match Zeek's dns.log or the header; keep the line"
+                  .formatted(number)
+              + " #fields, for example with zeek-cut -C");
+    }
+    return new Refusal(
+        Progress.NOTHING,
+        "has an unknown format: line %d is '%s'; %s".formatted(number, excerpt(text), FORMATS));
+  }
+
+  private static String excerpt(String text) {
+    return PrintableText.of(
+        text.length() > EXCERPT_LENGTH ? text.substring(0, EXCERPT_LENGTH) + "…" : text);
+  }
+}

@@ -1,0 +1,134 @@
+package io.hamstring.localrun.traffic;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.hamstring.support.Json;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class CheckedLogTest {
+
+  private static final List<JsonNode> DEFAULT_COLLECTOR = List.of(Json.object());
+  private static final String QUERY = "{\"ts\":1.5,\"id.orig_h\":\"::1\",\"query\":\"a.de\"}";
+
+  @TempDir private Path folder;
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "#separator \\x09\n#fields\tts\tid.orig_h\tquery\n1.5\t::1\ta.de\n#close\t2026",
+        "#separator \\x2c\n#fields,ts,id.orig_h,query\n1.5,::1,a.de",
+        "#fields\tts\tid.orig_h\tquery\n1.5\t::1\ta.de",
+        "ts\tid.orig_h\tquery\n1.5\t::1\ta.de",
+        QUERY
+      })
+  void encodingsLineEndsEmptyLinesAndATitleChangeNothing(String log) throws IOException {
+    for (var encoding : List.of("UTF-8", "UTF-16LE", "UTF-16BE")) {
+      for (var mark : List.of("", "\ufeff")) {
+        var text = mark + ("DNS log of Monday\n" + log + "\n").replace("\n", "\r\n\r\n");
+        var file = file(text.getBytes(Charset.forName(encoding)));
+
+        assertThat(lines(file)).containsExactly("DNS log of Monday", QUERY);
+        assertThat(CheckedLog.of(file, DEFAULT_COLLECTOR)).isEqualTo(new CheckedLog(2, List.of()));
+      }
+    }
+  }
+
+  @Test
+  void anOversizedLineIsCountedAndSkipped() throws IOException {
+    var longest = "x".repeat(LogFile.MAX_LINE_BYTES);
+    var file = file(String.join("\n", QUERY, longest + "x", longest, longest.repeat(3), QUERY));
+
+    assertThat(lines(file)).containsExactly(QUERY, longest, QUERY);
+    assertThat(CheckedLog.of(file, DEFAULT_COLLECTOR).notes())
+        .containsExactly(
+            "skipped: 2 lines, from line 2 on, are longer than 900000 bytes, the limit for a Kafka"
+                + " record");
+  }
+
+  @Test
+  void aLogWithoutTimesGetsANote() throws IOException {
+    var file = file("[INFO] [::1]:1 - 7 \"A IN a.de. udp 34 false 512\" NOERROR qr 100 0.001s");
+
+    assertThat(CheckedLog.of(file, DEFAULT_COLLECTOR).notes())
+        .singleElement()
+        .asString()
+        .contains("have no time", "kubectl logs --timestamps");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '~',
+      textBlock =
+          """
+          [↵{"ts":1,"src_ip":"::1","domain_name":"a.de"}↵]               | is a JSON array
+          {↵"ts": 1↵}                                                    | jq -c .
+          Title↵{"ts":"01/03/26","src_ip":"::1","domain_name":"a.de"}    | line 2 breaks the rule 'ts: Timestamp' with "01/03/26"
+          {"ts":1,"src_ip":"laptop","domain_name":"a.de"}                | needs the IP address of the client
+          {"ts":1,"src_ip":"::1","domain_na                              | line 1 breaks the rule 'value: incomplete JSON'
+          {"at":1,"peer":"::1","q":"a.de"}                               | config.fields
+          {"event_type":"flow","flow_id":1}↵{"event_type":"dns","dns":{"type":"query"}} | set 'responses: yes'
+          [1772366400] unbound[1:0] query: ::1 a.de. A IN                | set 'log-replies: yes'
+          ts;id.orig_h;query↵1;::1;a.de                                  | mlr --icsv --ifs ';' --ojsonl cat
+          1.5\t::1\ta.de                                                 | zeek-cut -C
+          [named] client ::1 query: a.de                                 | unknown format: line 1 is '[named] client
+          """)
+  void aRefusalNamesTheCause(String log, String message) throws IOException {
+    assertRefused(file(log.replace('↵', '\n')), message);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "28b52ffd00, is compressed with zstd; run 'zstd -dc ",
+    "504b030400, is a zip archive",
+    "fffe00007b, is in UTF-32",
+    "7b7d0d7b7d, end with CR alone"
+  })
+  void otherKindsOfFilesAreNamed(String hex, String message) throws IOException {
+    assertRefused(file(HexFormat.of().parseHex(hex)), message);
+  }
+
+  @Test
+  void theFieldsThatThePipelineNamesAreUsed() throws IOException {
+    var config = Json.object();
+    config.putObject("fields").put("time", "at").put("client", "peer").put("name", "q");
+
+    var log = CheckedLog.of(file("{\"at\":1,\"peer\":\"::1\",\"q\":\"a.de\"}"), List.of(config));
+
+    assertThat(log.lines()).isEqualTo(1);
+  }
+
+  private static void assertRefused(Path file, String message) {
+    assertThatThrownBy(() -> CheckedLog.of(file, DEFAULT_COLLECTOR))
+        .isInstanceOf(IOException.class)
+        .hasMessageStartingWith(file.toString())
+        .hasMessageContaining(message);
+  }
+
+  private Path file(String content) throws IOException {
+    return file(content.getBytes(UTF_8));
+  }
+
+  private Path file(byte[] content) throws IOException {
+    return Files.write(folder.resolve("dns.log"), content);
+  }
+
+  private static List<String> lines(Path file) throws IOException {
+    try (var lines = LogFile.lines(file)) {
+      return lines.map(line -> new String(line, UTF_8)).toList();
+    }
+  }
+}
