@@ -9,7 +9,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.hamstring.contract.report.SinkFailure;
 import io.hamstring.stage.ProcessorUnavailableException;
 import io.hamstring.support.HttpSender;
-import java.io.ByteArrayInputStream;
+import io.hamstring.support.TrustedCertificates;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -19,8 +19,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -29,7 +27,6 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 
 /**
  * The client for ClickHouse's HTTP interface. User and password are sent in headers, never in the
@@ -115,17 +112,7 @@ final class ClickHouseClient {
 
   private static SSLContext trusting(String certificates) throws ProcessorUnavailableException {
     try {
-      var store = KeyStore.getInstance(KeyStore.getDefaultType());
-      store.load(null, null);
-      var pem = new ByteArrayInputStream(certificates.getBytes(UTF_8));
-      for (var found : CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
-        store.setCertificateEntry("authority-" + store.size(), found);
-      }
-      var factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-      factory.init(store);
-      var context = SSLContext.getInstance("TLS");
-      context.init(null, factory.getTrustManagers(), null);
-      return context;
+      return TrustedCertificates.context(certificates);
     } catch (GeneralSecurityException | IOException unusable) {
       throw unavailable(
           MISCONFIGURED, "the certificate authority is not a PEM certificate", unusable);
