@@ -29,6 +29,24 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <groupId>io.hamstring</groupId>
+      <artifactId>hamstring-stage-support</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <!-- The built-in stages check their own settings. The operator finds them by ServiceLoader. -->
+    <dependency>
+      <groupId>io.hamstring</groupId>
+      <artifactId>hamstring-dns-stages</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.hamstring</groupId>
+      <artifactId>hamstring-clickhouse-sink</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>io.javaoperatorsdk</groupId>
       <artifactId>operator-framework</artifactId>
     </dependency>

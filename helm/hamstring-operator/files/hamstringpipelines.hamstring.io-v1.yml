@@ -222,7 +222,7 @@ spec:
                     type: boolean
                   lostNodes:
                     default: false
-                    description: Whether workers on a lost node count as dead.
+                    description: "Whether workers on a lost node count as dead. It helps only if the session timeout is longer than Kubernetes needs to report a lost node, which is about 50 seconds."
                     type: boolean
                   unresponsiveAfter:
                     default: 10s
@@ -1044,6 +1044,68 @@ spec:
                     - url
                     type: object
                 type: object
+              replays:
+                description: Requests to process records again or to skip one; at most one for each stage. status.replays shows the results.
+                items:
+                  properties:
+                    action:
+                      description: "fromBeginning, fromTime and fromOffsets move the stage's offsets; it then writes its outputs again, and its state starts empty. skip passes records that block their partitions. deadLetters processes the stage's dead letters again."
+                      enum:
+                      - deadLetters
+                      - fromBeginning
+                      - fromOffsets
+                      - fromTime
+                      - skip
+                      type: string
+                    dryRun:
+                      default: false
+                      description: Whether status.replays only shows what the request would do.
+                      type: boolean
+                    id:
+                      description: "Identifies the request, which runs once. For the next one, choose an ID that the stage has not had."
+                      maxLength: 63
+                      pattern: "^[A-Za-z0-9._-]+$"
+                      type: string
+                    offsets:
+                      description: "For fromOffsets: the next record in each of these partitions. For skip: the records to skip."
+                      items:
+                        properties:
+                          offset:
+                            description: Offset of the record.
+                            minimum: 0
+                            type: integer
+                          partition:
+                            description: Number of the partition.
+                            minimum: 0
+                            type: integer
+                          topic:
+                            description: An input topic of the stage.
+                            maxLength: 249
+                            pattern: "^[A-Za-z0-9._-]+$"
+                            type: string
+                        required:
+                        - offset
+                        - partition
+                        - topic
+                        type: object
+                      maxItems: 1000
+                      type: array
+                    stage:
+                      description: Name of the stage.
+                      maxLength: 63
+                      pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
+                      type: string
+                    time:
+                      description: "For fromTime: the earliest timestamp, such as 2026-03-01T00:00:00Z."
+                      maxLength: 40
+                      type: string
+                  required:
+                  - action
+                  - id
+                  - stage
+                  type: object
+                maxItems: 64
+                type: array
               serviceAccount:
                 description: ServiceAccount that the operator creates for the workers.
                 properties:
@@ -1763,6 +1825,59 @@ spec:
               observedGeneration:
                 description: "Generation of the spec that the operator applied last, or -1 if it has applied none."
                 type: integer
+              replays:
+                description: "The requests of spec.replays, and the latest earlier ones; the oldest first."
+                items:
+                  properties:
+                    action:
+                      description: What the request does.
+                      type: string
+                    id:
+                      description: ID of the request.
+                      type: string
+                    message:
+                      description: "What happens or has happened, and what to do after a failure."
+                      type: string
+                    partitions:
+                      description: The partitions that the request concerns.
+                      items:
+                        properties:
+                          formerOffset:
+                            description: The stage's offset before the request.
+                            type: integer
+                          offset:
+                            description: The stage's offset after the request.
+                            type: integer
+                          partition:
+                            description: Number of the partition.
+                            type: integer
+                          topic:
+                            description: Name of the topic.
+                            type: string
+                          topicId:
+                            description: ID of the topic; a recreated topic has another one.
+                            type: string
+                        type: object
+                      type: array
+                    phase:
+                      description: "DryRun, Pending, Stopping (the workers), Committing (the offsets), Running (dead letters only), Completed or Failed."
+                      type: string
+                    records:
+                      description: "How many records the request concerns at most. It counts offsets, which the markers of transactions and compacted records have too."
+                      type: integer
+                    since:
+                      description: When this phase began.
+                      type: string
+                    stage:
+                      description: Name of the stage.
+                      type: string
+                    withoutBody:
+                      description: "Dead letters that were not processed because they have no body, as topic-partition@offset; at most 100."
+                      items:
+                        type: string
+                      type: array
+                  type: object
+                type: array
               stages:
                 description: The state of each stage.
                 items:

@@ -2,7 +2,7 @@
 spec:
   kafka: {bootstrapServers: "kafka:9092", tls: {}}
   stages:
-    - {name: in, type: logserver, inputs: {topics: [in]}, outputs: {topics: [out]}}
+    - {name: in, type: logserver, inputs: {topics: [in, in-too]}, outputs: {topics: [out]}}
     - {name: alert, type: alerter, inputs: {topics: [findings]}}
 
 # Other fields that a field needs. Each match is put at the pointer in the first group, in this order.
@@ -26,6 +26,9 @@ context:
   (.*Secret|.*Certificates/0)/(password|certificate): {name: s}
   (/stages/0)/parallelRecords:
     {name: in, type: custom, processor: {className: a.B}, inputs: {topics: [in]}}
+  (/replays)/0/.*: [{stage: in, id: a, action: fromBeginning}]
+  (/replays)/0/time: [{stage: in, id: a, action: fromTime}]
+  (/replays)/0/(?:offsets/.*|action): [{stage: in, id: a, action: skip, offsets: [{topic: in, partition: 0, offset: 0}]}]
   (.*/autoscaling)/.*: {maxReplicas: 6}
   (/stages)/0/inputs/stages/0:
     - {name: in, type: collector}
@@ -35,6 +38,10 @@ context:
 # Values for fields whose type does not tell what is valid.
 values:
   .*/bootstrapServers: ["a:1", "b:1"]
+  /replays/0/stage: [in, alert]
+  /replays/0/time: ["2026-01-01T00:00:00Z", "2026-01-02T00:00:00Z"]
+  /replays/0/offsets/0/topic: [in, in-too]
+  /replays/0/action: [fromOffsets, skip]
   .*/maxBytes: [1Mi, 2Mi]
   .*/(url|tokenEndpointUrl): ["https://a", "https://b"]
   /stages/0/type: [logserver, collector, prefilter, inspector, detector, alerter, custom]

@@ -8,9 +8,13 @@ import io.hamstring.operator.controller.FencingDispatcher;
 import io.hamstring.operator.controller.HamstringPipelineReconciler;
 import io.hamstring.operator.controller.PipelineSupervisor;
 import io.hamstring.operator.controller.PollDispatcher;
+import io.hamstring.operator.controller.ReplayDispatcher;
 import io.hamstring.operator.controller.Supervisors;
 import io.hamstring.operator.fencing.runtime.FencingController;
 import io.hamstring.operator.observer.TelemetryConfig;
+import io.hamstring.operator.replay.PipelineReplays;
+import io.hamstring.operator.replay.ReplayStatuses;
+import io.hamstring.operator.replay.runtime.ClusterEnvironment;
 import io.hamstring.operator.resources.ManagedPipelines;
 import io.hamstring.operator.resources.OwnedResourceCache;
 import io.hamstring.operator.resources.ResourceApplier;
@@ -70,6 +74,7 @@ final class PipelineController
   private final PipelineMetrics metrics;
   private final StateEvaluator evaluator;
   private final StatusUpdater statusUpdater;
+  private final ReplayDispatcher replays;
   private final StandbyController standby;
   private final FencingController fencing;
   private final PollDispatcher polled;
@@ -102,6 +107,8 @@ final class PipelineController
         new StatusUpdater(
             client, applier, supervisors.keys()::size, new StatusBuilder(telemetry), events, clock);
 
+    replays =
+        new ReplayDispatcher(new ClusterEnvironment(pods, telemetry, clock), statusUpdater, events);
     standby = new StandbyController(telemetry, pods, clock, settings.pollInterval());
     var fenced = new FencingDispatcher(supervisors, pipelines, standby, metrics, events);
     fencing = new FencingController(telemetry, pods, fenced, clock);
@@ -150,19 +157,20 @@ final class PipelineController
 
   @Override
   public PipelineSupervisor supervisorOf(HamstringPipeline resource) {
-    var supervisor = supervisors.open(resource, this::newSupervisor);
+    var supervisor = supervisors.open(resource, key -> newSupervisor(key, resource));
     // The event of the deletion may have come before the supervisor existed.
     pipelines.forgetIfGone(supervisor.key());
     return supervisor;
   }
 
-  private PipelineSupervisor newSupervisor(PipelineKey key) {
+  private PipelineSupervisor newSupervisor(PipelineKey key, HamstringPipeline resource) {
     var drain = new DrainPlanner(ownedResources, pods, telemetry);
     return new PipelineSupervisor(
         key,
         evaluator,
         drain,
         new RolloutTracker(pods, telemetry, clock),
+        new PipelineReplays(ReplayStatuses.in(resource.getStatus())),
         new TakeoverHistory(key, telemetry),
         this,
         clock);
@@ -190,6 +198,11 @@ final class PipelineController
   }
 
   @Override
+  public void advanceReplays(PipelineSupervisor supervisor) {
+    replays.advanceSoon(supervisor);
+  }
+
+  @Override
   public void requestReconcile(PipelineKey pipeline) {
     pipelines.reconcile(pipeline);
   }
@@ -212,6 +225,7 @@ final class PipelineController
     polled.close();
     fencing.close();
     standby.close();
+    replays.close();
     statusUpdater.close();
     secrets.close();
   }

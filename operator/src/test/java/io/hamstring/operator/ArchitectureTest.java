@@ -32,6 +32,7 @@ class ArchitectureTest {
     OPERATOR + ".condition",
     OPERATOR + ".autoscaler",
     OPERATOR + ".standby",
+    OPERATOR + ".replay",
     OPERATOR + ".convert"
   };
 
@@ -59,6 +60,15 @@ class ArchitectureTest {
               "standby",
               "standby.runtime")
           .allow("telemetry", "spec")
+          .allow("replay", "spec", "telemetry")
+          .allow(
+              "replay.runtime",
+              "spec",
+              "telemetry",
+              "telemetry.runtime",
+              "observer",
+              "resources",
+              "replay")
           .allow("telemetry.runtime", "runtime", "spec", "telemetry")
           .allow("symptom", "spec", "telemetry")
           .allow("condition", "symptom")
@@ -131,7 +141,10 @@ class ArchitectureTest {
   static final ArchRule fewCallKafka =
       noClasses()
           .that()
-          .resideOutsideOfPackages(OPERATOR + ".telemetry.runtime..", OPERATOR + ".fencing..")
+          .resideOutsideOfPackages(
+              OPERATOR + ".telemetry.runtime..",
+              OPERATOR + ".fencing..",
+              OPERATOR + ".replay.runtime..")
           .and()
           .doNotHaveFullyQualifiedName(OPERATOR + ".spec.KafkaClientSettingsValidator")
           .should()

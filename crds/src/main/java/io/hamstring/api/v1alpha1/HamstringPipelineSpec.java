@@ -93,6 +93,11 @@ public class HamstringPipelineSpec extends ApiObject {
   @Default("{}")
   public AuditSpec audit;
 
+  @JsonPropertyDescription(
+      "Requests to process records again or to skip one; at most one for each stage. status.replays shows the results.")
+  @Size(max = 64)
+  public List<ReplaySpec> replays;
+
   @JsonIgnore private transient JsonNode written;
   @JsonIgnore private transient JsonNode parsed;
 
@@ -246,7 +251,8 @@ public class HamstringPipelineSpec extends ApiObject {
     @Default("10s")
     public String unresponsiveAfter;
 
-    @JsonPropertyDescription("Whether workers on a lost node count as dead.")
+    @JsonPropertyDescription(
+        "Whether workers on a lost node count as dead. It helps only if the session timeout is longer than Kubernetes needs to report a lost node, which is about 50 seconds.")
     @Default("false")
     public Boolean lostNodes;
   }

@@ -18,6 +18,10 @@ public class HamstringPipelineStatus extends ApiObject {
   public List<StageStatus> stages;
 
   @JsonPropertyDescription(
+      "The requests of spec.replays, and the latest earlier ones; the oldest first.")
+  public List<ReplayStatus> replays;
+
+  @JsonPropertyDescription(
       "Ready: the workers run and process what arrives. Healthy: there is no problem. Every kind of"
           + " problem has a condition of its own, which is True while the problem exists.")
   public List<PipelineCondition> conditions;

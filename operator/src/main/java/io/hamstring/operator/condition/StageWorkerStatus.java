@@ -32,6 +32,8 @@ public record StageWorkerStatus(
     HALTED,
     /** The new version does not work, or there is no room for it. */
     FAILED,
+    /** The workers are stopped, so that the operator can move their offsets. */
+    REPLAYING,
     /** The stage was removed from the spec and runs until no record waits for it. */
     DRAINING
   }
@@ -71,6 +73,11 @@ public record StageWorkerStatus(
     return with(Rollout.FAILED, reason);
   }
 
+  /** The same for a stage that a replay has stopped. */
+  public StageWorkerStatus withReplay(String id, String message) {
+    return with(Rollout.REPLAYING, "stopped for the replay " + id + ": " + message);
+  }
+
   private StageWorkerStatus with(Rollout otherRollout, String otherDetail) {
     return new StageWorkerStatus(
         stage, wanted, ready, standby, otherRollout, progressedAt, otherDetail);
@@ -78,7 +85,7 @@ public record StageWorkerStatus(
 
   /** Whether enough workers are ready: one of several, or a quarter of many, may be missing. */
   public boolean isWorking() {
-    return wanted == 0
+    return wanted == 0 && rollout != Rollout.REPLAYING
         || rollout == Rollout.DRAINING
         || ready >= 1 && wantedActive() - ready <= Math.max(1, wantedActive() / 4);
   }

@@ -107,6 +107,10 @@ record SummaryConditions(
     if (!failed.isEmpty()) {
       return ObservedCondition.of(FALSE, ROLLOUT_FAILED, failed);
     }
+    var replaying = describe(workers -> workers.rollout() == Rollout.REPLAYING);
+    if (!replaying.isEmpty()) {
+      return ObservedCondition.of(TRUE, "Replaying", replaying);
+    }
     var draining = describe(workers -> workers.rollout() == Rollout.DRAINING);
     if (!draining.isEmpty()) {
       return ObservedCondition.of(TRUE, DRAINING, draining);
@@ -171,8 +175,11 @@ record SummaryConditions(
     }
     var incomplete = describe(workers -> !workers.isComplete());
     if (!isRolledOut && !incomplete.isEmpty()) {
+      var hasFailed = look.workers().stream().anyMatch(stage -> stage.rollout() == Rollout.FAILED);
       return ObservedCondition.of(
-          FALSE, "RolloutInProgress", "not all workers have the current spec yet: " + incomplete);
+          FALSE,
+          hasFailed ? ROLLOUT_FAILED : "RolloutInProgress",
+          "not all workers have the current spec yet: " + incomplete);
     }
     for (var type : symptomsWith(TRUE)) {
       var symptom = symptoms.get(type).observed();

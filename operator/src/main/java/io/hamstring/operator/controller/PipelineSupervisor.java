@@ -1,6 +1,8 @@
 package io.hamstring.operator.controller;
 
 import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.operator.replay.PipelineReplays;
+import io.hamstring.operator.replay.Replay;
 import io.hamstring.operator.rollout.DrainPlanner;
 import io.hamstring.operator.rollout.RolloutTracker;
 import io.hamstring.operator.runtime.ErrorBoundary;
@@ -14,6 +16,7 @@ import io.hamstring.operator.status.StatusUpdater;
 import io.hamstring.operator.statuspage.TakeoverHistory;
 import io.hamstring.operator.telemetry.PipelineKey;
 import java.time.Clock;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -28,6 +31,7 @@ public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoC
   private final StateEvaluator evaluator;
   private final DrainPlanner drain;
   private final RolloutTracker rollouts;
+  private final PipelineReplays replays;
   private final TakeoverHistory takeovers;
   private final SharedServices services;
   private final Clock clock;
@@ -45,6 +49,9 @@ public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoC
     /** Writes the status soon, if it has changed. */
     void updateStatus(StatusUpdater.StateOwner owner);
 
+    /** Takes the next steps of the replays soon. */
+    void advanceReplays(PipelineSupervisor supervisor);
+
     /** Reconciles the pipeline soon. */
     void requestReconcile(PipelineKey pipeline);
 
@@ -57,6 +64,7 @@ public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoC
       StateEvaluator evaluator,
       DrainPlanner drain,
       RolloutTracker rollouts,
+      PipelineReplays replays,
       TakeoverHistory takeovers,
       SharedServices services,
       Clock clock) {
@@ -64,6 +72,7 @@ public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoC
     this.evaluator = evaluator;
     this.drain = drain;
     this.rollouts = rollouts;
+    this.replays = replays;
     this.takeovers = takeovers;
     this.services = services;
     this.clock = clock;
@@ -87,6 +96,10 @@ public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoC
     return rollouts;
   }
 
+  PipelineReplays pipelineReplays() {
+    return replays;
+  }
+
   TakeoverHistory takeovers() {
     return takeovers;
   }
@@ -99,9 +112,10 @@ public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoC
         : Optional.ofNullable(known.outcome().appliedSpec());
   }
 
-  /** The pipeline with the decided numbers of workers and halted rollouts. */
+  /** The pipeline with the decided numbers of workers, halted rollouts and replays. */
   Pipeline withDecisions(HamstringPipeline resource, Pipeline pipeline) {
-    return evaluator.scalingPlan(state, resource, pipeline, clock.instant()).applyTo(pipeline);
+    return replays.applyTo(
+        evaluator.scalingPlan(state, resource, pipeline, clock.instant()).applyTo(pipeline));
   }
 
   void onReconciled(HamstringPipeline resource, ReconcileOutcome outcome) {
@@ -110,6 +124,7 @@ public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoC
         state = evaluator.afterReconcile(state, resource, outcome, clock.instant());
         state.pipeline().ifPresent(running -> services.watch(running, outcome));
         services.updateStatus(this);
+        continueReplays();
         return;
       }
     }
@@ -122,6 +137,7 @@ public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoC
     reconcileIf(this::evaluate);
     reconcileIf(this::hasDrained);
     reconcileIf(this::hasRolloutMoved);
+    continueReplays();
   }
 
   /** A Deployment reports other numbers of workers. */
@@ -159,6 +175,24 @@ public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoC
     return known != null
         && known.outcome().isApplied()
         && rollouts.onPolled(known.outcome().runningPipeline());
+  }
+
+  private void continueReplays() {
+    if (state().flatMap(PipelineState::pipeline).filter(replays::hasWork).isPresent()) {
+      services.advanceReplays(this);
+    }
+  }
+
+  @Override
+  public List<Replay> replays() {
+    return replays.latest();
+  }
+
+  @Override
+  public void onReplaysStored(List<Replay> stored) {
+    if (replays.onStored(stored)) {
+      services.requestReconcile(key);
+    }
   }
 
   @Override

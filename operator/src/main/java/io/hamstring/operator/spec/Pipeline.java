@@ -24,11 +24,13 @@ public record Pipeline(
     List<PipelineStage> stages,
     AlertSettings alerts,
     FencingSettings fencing,
-    Map<String, String> serviceAccountAnnotations) {
+    Map<String, String> serviceAccountAnnotations,
+    List<ReplayRequest> replays) {
 
   public Pipeline {
     topics = List.copyOf(topics);
     stages = List.copyOf(stages);
+    replays = List.copyOf(replays);
     serviceAccountAnnotations = Map.copyOf(serviceAccountAnnotations);
   }
 
@@ -74,7 +76,8 @@ public record Pipeline(
         others,
         alerts,
         fencing,
-        serviceAccountAnnotations);
+        serviceAccountAnnotations,
+        replays);
   }
 
   /** The minimum number of partitions per topic; 0 without topics. */

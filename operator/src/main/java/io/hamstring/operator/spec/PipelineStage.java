@@ -4,8 +4,10 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.names.KubernetesNames;
+import io.hamstring.contract.records.DeadLetterRange;
 import io.hamstring.contract.settings.WorkerSettings;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -69,6 +71,13 @@ public record PipelineStage(
 
   PipelineStage with(WorkerPodOverrides other) {
     return with(settings, standby, replicaPolicy, other, rollout);
+  }
+
+  /** The same stage, whose workers also process these dead letters. */
+  public PipelineStage replaying(DeadLetterRange deadLetters) {
+    var annotations = new HashMap<>(template.annotations());
+    annotations.put(ReservedPodNames.DEAD_LETTERS, deadLetters.encoded());
+    return with(template.withAnnotations(annotations));
   }
 
   PipelineStage withSecrets(String hash) {

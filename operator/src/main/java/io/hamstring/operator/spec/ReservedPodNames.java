@@ -19,6 +19,9 @@ public final class ReservedPodNames {
   /** Annotation: changes with the referenced Secret keys and so restarts the pods. */
   public static final String SECRETS_HASH = "hamstring.io/secrets-hash";
 
+  /** Annotation of pods: the dead letters that their workers process again. */
+  public static final String DEAD_LETTERS = "hamstring.io/dead-letters";
+
   public static final String NAME = "app.kubernetes.io/name";
 
   /** Label: the pipeline. */
@@ -59,6 +62,7 @@ public final class ReservedPodNames {
           WorkerPodConstants.SECRETS_DIR,
           WorkerPodConstants.ROLE_TOKEN_FILE,
           WorkerPodConstants.TEMPLATE,
+          WorkerPodConstants.DEAD_LETTERS,
           WorkerPodConstants.ROLLOUT_DIR,
           WorkerPodConstants.STATE_DIR,
           WorkerPodConstants.TERMINATION_LOG,

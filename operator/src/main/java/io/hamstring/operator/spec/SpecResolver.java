@@ -51,7 +51,13 @@ public final class SpecResolver {
     this.problems = problems;
   }
 
+  /** Resolves a spec that is about to be applied. */
   public static SpecResolution resolve(HamstringPipeline resource) {
+    return BuiltInStageSettings.check(resolveApplied(resource));
+  }
+
+  /** Resolves a spec whose workers run already, and so have checked their settings themselves. */
+  public static SpecResolution resolveApplied(HamstringPipeline resource) {
     var metadata = resource.getMetadata();
     var identity =
         new PipelineIdentity(
@@ -156,6 +162,7 @@ public final class SpecResolver {
       templates.put(node, PodTemplateParser.read(spec.template, node, problems));
       configs.put(node, StageConfig.of(node, spec.monitoring, problems));
     }
+    var replays = new ReplayResolver(graph, problems).resolve(spec.replays);
     if (problems.hasProblems()) {
       return null;
     }
@@ -186,7 +193,8 @@ public final class SpecResolver {
             spec.fencing.enabled, parse(spec.fencing.unresponsiveAfter), spec.fencing.lostNodes),
         spec.serviceAccount == null || spec.serviceAccount.annotations == null
             ? Map.of()
-            : spec.serviceAccount.annotations);
+            : spec.serviceAccount.annotations,
+        replays);
   }
 
   private PipelineStage stage(

@@ -9,6 +9,7 @@ import io.hamstring.api.v1alpha1.HamstringPipelineStatus;
 import io.hamstring.api.v1alpha1.PipelineCondition;
 import io.hamstring.operator.fencing.AdminCallResult;
 import io.hamstring.operator.fencing.FencingTask;
+import io.hamstring.operator.replay.Replay;
 import io.hamstring.operator.resources.ResourceApplier;
 import io.hamstring.operator.spec.PipelineAnnotations;
 import io.hamstring.operator.symptom.ConditionStatus;
@@ -127,6 +128,19 @@ public record EventRecorder(KubernetesClient client, Clock clock) {
             + " instead, or set its annotation %s to true first",
         field,
         PipelineAnnotations.PAUSE);
+  }
+
+  /** Records the new phase of a replay. */
+  public void replayChanged(HamstringPipeline pipeline, Replay replay) {
+    var reason = "Replay" + replay.phase().id();
+    var message =
+        "stage %s, request %s: %s".formatted(replay.stage(), replay.id(), replay.message());
+    record(
+        pipeline,
+        reason + message,
+        replay.phase() == Replay.Phase.FAILED ? "Warning" : "Normal",
+        reason,
+        message);
   }
 
   public void topicWarning(HamstringPipeline pipeline, String reason, String message) {

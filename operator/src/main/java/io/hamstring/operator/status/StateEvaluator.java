@@ -9,6 +9,7 @@ import io.hamstring.operator.condition.PipelineObservation.Activity;
 import io.hamstring.operator.condition.StageWorkerStatus;
 import io.hamstring.operator.condition.StageWorkerStatus.Rollout;
 import io.hamstring.operator.observer.TelemetryConfig;
+import io.hamstring.operator.replay.ReplayStatuses;
 import io.hamstring.operator.resources.ManagedPipelines;
 import io.hamstring.operator.resources.WorkerPodCache;
 import io.hamstring.operator.rollout.RolloutPlanner;
@@ -154,6 +155,7 @@ public final class StateEvaluator {
                 i ->
                     withRollout(
                         pipeline, pipeline.stages().get(i), counted.get(i), scalingPlan, now))
+            .map(stage -> withReplay(stage, written))
             .toList();
     var conditions =
         before.afterObservation(
@@ -184,11 +186,21 @@ public final class StateEvaluator {
             pipeline, stage, workers.withRolloutHalted(plan.rolloutHaltReason(stage.name())), now);
   }
 
+  private static StageWorkerStatus withReplay(StageWorkerStatus workers, WrittenStatus written) {
+    return ReplayStatuses.in(written.status()).stream()
+        .filter(replay -> replay.stage().equals(workers.stage()) && replay.phase().stopsStage())
+        .findFirst()
+        .map(replay -> workers.withReplay(replay.id(), replay.message()))
+        .orElse(workers);
+  }
+
   private static Activity activity(Pipeline pipeline, List<StageWorkerStatus> workers) {
     if (pipeline != null && pipeline.suspend()) {
       return Activity.SUSPENDED;
     }
-    return pipeline != null && workers.stream().allMatch(stage -> stage.wanted() == 0)
+    return pipeline != null
+            && workers.stream()
+                .allMatch(stage -> stage.wanted() == 0 && stage.rollout() != Rollout.REPLAYING)
         ? Activity.SCALED_TO_ZERO
         : Activity.ACTIVE;
   }

@@ -7,6 +7,8 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.api.v1alpha1.HamstringPipelineStatus;
+import io.hamstring.operator.replay.Replay;
+import io.hamstring.operator.replay.ReplayStatuses;
 import io.hamstring.operator.resources.ApiErrors;
 import io.hamstring.operator.resources.ResourceApplier;
 import io.hamstring.operator.runtime.WorkQueue;
@@ -54,6 +56,14 @@ public final class StatusUpdater implements AutoCloseable {
     Optional<PipelineState> state();
 
     void onStatusWritten(WrittenStatus written);
+
+    /** What {@code status.replays} should have. */
+    default List<Replay> replays() {
+      return List.of();
+    }
+
+    /** The API server has stored these, so the operator may act on them. */
+    default void onReplaysStored(List<Replay> stored) {}
   }
 
   public StatusUpdater(
@@ -93,6 +103,7 @@ public final class StatusUpdater implements AutoCloseable {
     var now = clock.instant();
     var before = state.written();
     var fresh = statusBuilder.build(state, now);
+    fresh.replays = ReplayStatuses.of(owner.replays());
     var sinceWrite = Duration.between(before.at(), now);
     if (!isDue(before.status(), fresh, sinceWrite, pipelineCount.getAsInt())) {
       return;
@@ -115,6 +126,9 @@ public final class StatusUpdater implements AutoCloseable {
     }
     eventRecorder.conditionsChanged(resource, before.status(), fresh);
     owner.onStatusWritten(new WrittenStatus(fresh, now, WrittenStatus.versionOf(stored)));
+    if (stored.getStatus() != null) {
+      owner.onReplaysStored(ReplayStatuses.in(stored.getStatus()));
+    }
   }
 
   /**

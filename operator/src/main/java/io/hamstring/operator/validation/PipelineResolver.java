@@ -75,7 +75,7 @@ public final class PipelineResolver {
     try {
       return applied
           .restoreIn(resource)
-          .flatMap(earlier -> SpecResolver.resolve(earlier).pipeline())
+          .flatMap(earlier -> SpecResolver.resolveApplied(earlier).pipeline())
           .filter(policy::allowsKafkaAccess)
           .flatMap(pipeline -> withAvailableSecrets(key, pipeline))
           .map(this::withAvailableStandbys)

@@ -75,6 +75,7 @@ class FieldEffectTest {
         pipeline.topics(),
         pipeline.alerts(),
         pipeline.fencing(),
+        pipeline.replays(),
         pipeline.stages().stream().map(PipelineStage::standby).toList(),
         pipeline.stages().stream().map(PipelineStage::replicaPolicy).toList());
   }

@@ -30,8 +30,10 @@ class DiagnosticSymptomsTest {
   }
 
   @ParameterizedTest
-  // A failed trial is reported with its rollout.
-  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "TRIAL_FAILED")
+  // These are reported with their rollout or replay.
+  @EnumSource(
+      mode = EnumSource.Mode.EXCLUDE,
+      names = {"TRIAL_FAILED", "DEAD_LETTERS_REFUSED", "DEAD_LETTERS_WITHOUT_BODY"})
   void problemOfWorkerIsReported(WorkerProblem.Kind kind) {
     var report =
         Report.of("w-0", 1)

@@ -99,7 +99,7 @@ public final class AdminErrorClassifier {
     return causeOf(failure) instanceof InvalidReplicationFactorException;
   }
 
-  static boolean isMissingTopic(Throwable failure) {
+  public static boolean isMissingTopic(Throwable failure) {
     return causeOf(failure) instanceof UnknownTopicOrPartitionException;
   }
 

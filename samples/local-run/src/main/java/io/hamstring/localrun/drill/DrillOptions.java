@@ -66,7 +66,9 @@ final class DrillOptions {
     /** Freezes one worker with SIGSTOP for a minute, then resumes it with SIGCONT. */
     SIGSTOP,
     /** Replaces all workers in a rolling update. */
-    RESTART
+    RESTART,
+    /** Replaces the only worker of a stage in a rolling update. */
+    ROLLOUT
   }
 
   /** The same options for another kind of run. */

@@ -57,7 +57,7 @@ final class DrillRun {
             processor: {className: io.hamstring.localrun.drill.DrillProcessor}
             inputs: {topics: [%1$s-in]}
             outputs: {topics: [%1$s-out]}
-            replicas: 3
+            replicas: %6$d
             standby: %5$d
       """;
 
@@ -83,7 +83,7 @@ final class DrillRun {
   private final PipelineMonitor pipelineMonitor;
   private final OperatingSystemMXBean operatingSystem =
       ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-  private final TakeoverMeter meter = new TakeoverMeter(WORKERS, PARTITIONS);
+  private final TakeoverMeter meter;
   private RecordFeed feed;
   private CommittedReader outputs;
 
@@ -149,7 +149,16 @@ final class DrillRun {
     // Consecutive seeds give similar first numbers.
     random = new Random(seed * 0x9E3779B97F4A7C15L);
     this.page = page;
+    meter = new TakeoverMeter(workers(), PARTITIONS);
     pipelineMonitor = new PipelineMonitor(cluster.client(), NAMESPACE, name, List.of(STAGE));
+  }
+
+  private int workers() {
+    return options.fault == Fault.ROLLOUT ? 1 : WORKERS;
+  }
+
+  private boolean replacesAllWorkers() {
+    return options.fault == Fault.RESTART || options.fault == Fault.ROLLOUT;
   }
 
   Result run() throws RunFailedException, InterruptedException, IOException {
@@ -160,7 +169,8 @@ final class DrillRun {
             cluster.bootstrapServers(),
             options.protocol.id(),
             options.fencing == Fencing.ON,
-            options.standby));
+            options.standby,
+            workers()));
     try {
       await("ready workers", pipelineMonitor::isReady);
       return measure(pipelineMonitor.settings());
@@ -188,7 +198,10 @@ final class DrillRun {
                         Integer.toString(number).getBytes(StandardCharsets.US_ASCII)));
     try (var reader = new CommittedReader(cluster.bootstrapServers(), settings.finalTopics());
         var started =
-            new RecordFeed(cluster.bootstrapServers(), records, FeedRate.steady(options.rate))) {
+            new RecordFeed(
+                cluster.bootstrapServers(),
+                records,
+                FeedRate.steady((double) options.rate * workers() / WORKERS))) {
       outputs = reader;
       feed = started;
       await("an even share of partitions for each worker", this::isSteady);
@@ -197,8 +210,7 @@ final class DrillRun {
       pollUntil(now() + random.nextDouble(MAX_DELAY));
 
       var workers = List.copyOf(meter.workers());
-      boolean all = options.fault == Fault.RESTART;
-      var victim = all ? "" : workers.get(random.nextInt(workers.size()));
+      var victim = replacesAllWorkers() ? "" : workers.get(random.nextInt(workers.size()));
       double fault = now();
       meter.markFault(victim, fault);
       page.addEvent(name, fault, options.fault + " " + victim);
@@ -236,7 +248,7 @@ final class DrillRun {
       case SIGTERM -> kubelet.signal(NAMESPACE, victim, ChildProcess::terminate);
       case SIGKILL -> kubelet.signal(NAMESPACE, victim, ChildProcess::kill);
       case SIGSTOP -> kubelet.signal(NAMESPACE, victim, ChildProcess::pause);
-      case RESTART ->
+      case RESTART, ROLLOUT ->
           cluster
               .client()
               .resources(HamstringPipeline.class)
@@ -274,7 +286,7 @@ final class DrillRun {
   }
 
   private boolean isOver(List<String> workersBefore) {
-    if (options.fault == Fault.RESTART) {
+    if (replacesAllWorkers()) {
       return meter.workers().stream().noneMatch(workersBefore::contains);
     }
     return meter.isTakenOver() && (options.returnAfter == null || meter.isSteady(now()));

@@ -45,6 +45,9 @@ public final class WorkerPodConstants {
   /** Folder with the files of a {@code RolloutState}. */
   public static final String ROLLOUT_DIR = "HAMSTRING_ROLLOUT_DIR";
 
+  /** A {@code DeadLetterRange}: the worker also processes these dead letters of its stage. */
+  public static final String DEAD_LETTERS = "HAMSTRING_DEAD_LETTERS";
+
   public static final String CONTAINER = "worker";
   public static final String CONFIG_DIR = "/etc/hamstring";
   public static final String CONFIG_FILE = "config.yaml";

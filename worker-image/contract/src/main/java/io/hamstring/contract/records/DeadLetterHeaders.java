@@ -5,6 +5,13 @@ public final class DeadLetterHeaders {
 
   public static final String PREFIX = "hamstring-dead-letter-";
 
+  /**
+   * The first of these headers. It is {@link #WHOLE} if the dead letter has the record's content.
+   */
+  public static final String BODY = PREFIX + "body";
+
+  public static final String WHOLE = "whole";
+  public static final String TIMESTAMP = PREFIX + "timestamp";
   public static final String STAGE = PREFIX + "stage";
   public static final String TOPIC = PREFIX + "topic";
   public static final String PARTITION = PREFIX + "partition";

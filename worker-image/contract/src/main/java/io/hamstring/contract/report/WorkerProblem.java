@@ -24,6 +24,10 @@ public record WorkerProblem(Kind kind, String detail, Instant since) {
      */
     NO_RECORD_SUCCEEDS,
     /** The worker has a new version that does not work, so it leaves the records to the old one. */
-    TRIAL_FAILED
+    TRIAL_FAILED,
+    /** The worker is asked to process dead letters again, but its stage has state. */
+    DEAD_LETTERS_REFUSED,
+    /** Dead letters cannot be processed again; the detail lists them, separated by spaces. */
+    DEAD_LETTERS_WITHOUT_BODY
   }
 }

@@ -1,5 +1,6 @@
 package io.hamstring.recovery.partition;
 
+import io.hamstring.contract.records.ReplayMetadata;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -14,15 +15,28 @@ import java.util.Map;
  *     were added later
  * @param lookBackFrom records before this offset are not replayed, because one of them is a poison
  *     record
+ * @param request ID of the latest request in {@code spec.replays}, or empty; it keeps the request
+ *     from running twice
  */
 public record OffsetMetadata(
     String clusterId,
     String topicId,
     int initialPartitionCount,
     CrashMark crashMark,
-    long lookBackFrom) {
+    long lookBackFrom,
+    String request) {
 
   public static final OffsetMetadata NONE = new OffsetMetadata("", "", 0, CrashMark.NONE, 0);
+
+  /** Creates the metadata of a group that has had no request. */
+  public OffsetMetadata(
+      String clusterId,
+      String topicId,
+      int initialPartitionCount,
+      CrashMark crashMark,
+      long lookBackFrom) {
+    this(clusterId, topicId, initialPartitionCount, crashMark, lookBackFrom, "");
+  }
 
   static OffsetMetadata parse(String metadata) {
     Map<String, String> values = new HashMap<>();
@@ -37,7 +51,8 @@ public record OffsetMetadata(
         values.getOrDefault("topic", ""),
         (int) number(values.get("of"), 9),
         crashMark(values),
-        number(values.get("from"), 18));
+        number(values.get("from"), 18),
+        values.getOrDefault(ReplayMetadata.REQUEST, ""));
   }
 
   /** Earlier releases write {@code starts} and {@code attempt}, and ignore the other keys. */
@@ -71,6 +86,7 @@ public record OffsetMetadata(
         text,
         "record",
         crashMark.recordOffset() < 0 ? "" : Long.toString(crashMark.recordOffset()));
+    append(text, ReplayMetadata.REQUEST, request);
     return text.toString();
   }
 
@@ -96,16 +112,18 @@ public record OffsetMetadata(
   }
 
   OffsetMetadata with(CrashMark mark) {
-    return new OffsetMetadata(clusterId, topicId, initialPartitionCount, mark, lookBackFrom);
+    return new OffsetMetadata(
+        clusterId, topicId, initialPartitionCount, mark, lookBackFrom, request);
   }
 
   /** The record at {@code offset} is a poison record. */
   public OffsetMetadata afterPoison(long offset) {
-    return new OffsetMetadata(clusterId, topicId, initialPartitionCount, crashMark, offset + 1);
+    return new OffsetMetadata(
+        clusterId, topicId, initialPartitionCount, crashMark, offset + 1, request);
   }
 
   OffsetMetadata withTopic(String cluster, String topic, int partitionCount) {
-    return new OffsetMetadata(cluster, topic, partitionCount, crashMark, lookBackFrom);
+    return new OffsetMetadata(cluster, topic, partitionCount, crashMark, lookBackFrom, request);
   }
 
   /**
@@ -114,7 +132,9 @@ public record OffsetMetadata(
    */
   OffsetMetadata inTopic(String cluster, String topic, int partitionCount) {
     int count = initialPartitionCount > 0 ? initialPartitionCount : partitionCount;
-    return (isOfAnotherCluster(cluster) ? NONE : this)
+    return (isOfAnotherCluster(cluster)
+            ? new OffsetMetadata("", "", 0, CrashMark.NONE, 0, request)
+            : this)
         .withTopic(cluster, topic.isEmpty() ? topicId : topic, count);
   }
 }

@@ -51,14 +51,16 @@ final class DeadLetters {
     var body =
         record instanceof UnreadableRecords
             ? "unreadable"
-            : includeBody ? "whole" : "left out because it is too large for this topic";
+            : includeBody
+                ? DeadLetterHeaders.WHOLE
+                : "left out because it is too large for this topic";
     var headers = new ArrayList<RecordHeader>(includeBody ? record.headers() : List.of());
-    addHeader(headers, DeadLetterHeaders.PREFIX + "body", body);
+    addHeader(headers, DeadLetterHeaders.BODY, body);
     addHeader(headers, DeadLetterHeaders.STAGE, stage);
     addHeader(headers, DeadLetterHeaders.TOPIC, record.partition().topic());
     addHeader(headers, DeadLetterHeaders.PARTITION, record.partition().number());
     addHeader(headers, DeadLetterHeaders.OFFSET, record.offset());
-    addHeader(headers, DeadLetterHeaders.PREFIX + "timestamp", record.timestamp());
+    addHeader(headers, DeadLetterHeaders.TIMESTAMP, record.timestamp());
     addHeader(headers, DeadLetterHeaders.PREFIX + "attempts", failure.attempts());
     addHeader(
         headers,

@@ -2,6 +2,7 @@ package io.hamstring.worker.runtime;
 
 import io.hamstring.contract.names.Incarnation;
 import io.hamstring.contract.names.WorkerPodConstants;
+import io.hamstring.contract.records.DeadLetterRange;
 import io.hamstring.contract.settings.InvalidSettingsException;
 import io.hamstring.contract.settings.RolloutState;
 import io.hamstring.contract.settings.WorkerSettings;
@@ -51,6 +52,11 @@ public record PodEnvironment(Map<String, String> variables) {
             return "";
           }
         });
+  }
+
+  /** The dead letters that the operator asks the worker to process again. */
+  Optional<DeadLetterRange> deadLetters() {
+    return DeadLetterRange.parse(variables.getOrDefault(WorkerPodConstants.DEAD_LETTERS, ""));
   }
 
   private Path path(String variable, String defaultValue) {

@@ -17,10 +17,12 @@ import io.hamstring.stage.OutputRecord;
 import io.hamstring.stage.Partition;
 import io.hamstring.stage.StageProcessor;
 import io.hamstring.support.WritableMonitoringTopics;
+import io.hamstring.worker.replay.DeadLetterReplay;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Prepares the stage's processor before the worker joins its consumer group, and keeps problems
@@ -32,19 +34,20 @@ import java.util.Optional;
 record StageClientFactory(
     ClientFactory clientFactory,
     StageProcessor<?> processor,
-    WritableMonitoringTopics monitoringTopics)
+    WritableMonitoringTopics monitoringTopics,
+    DeadLetterReplay deadLetters)
     implements ClientFactory {
 
   @Override
   public ConsumerClient openConsumer(RebalanceListener listener) {
     prepare();
-    return clientFactory.openConsumer(listener);
+    return deadLetters.decorate(clientFactory.openConsumer(listener));
   }
 
   @Override
   public ConsumerClient prepareConsumer() {
     prepare();
-    return clientFactory.prepareConsumer();
+    return deadLetters.decorate(clientFactory.prepareConsumer());
   }
 
   private void prepare() {
@@ -77,7 +80,8 @@ record StageClientFactory(
 
   @Override
   public List<WorkerProblem> writeProblems() {
-    return clientFactory.writeProblems();
+    return Stream.concat(clientFactory.writeProblems().stream(), deadLetters.problems().stream())
+        .toList();
   }
 
   @Override

@@ -14,6 +14,7 @@ import io.hamstring.recovery.runtime.WorkerThreads;
 import io.hamstring.stage.StageProcessor;
 import io.hamstring.worker.http.WorkerHttpServer;
 import io.hamstring.worker.http.WorkerHttpServer.RoleRequests;
+import io.hamstring.worker.replay.DeadLetterReplay;
 import io.hamstring.worker.stage.StageProcessorFactory;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -63,9 +64,11 @@ public record WorkerProcess(
       pod.writeTerminationMessage(incarnation, null);
       var registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
       var secrets = new SecretFiles(pod.secretsFolder());
+      var deadLetters =
+          new DeadLetterReplay(settings, processor, pod.deadLetters(), clock.instant());
       var clientFactory =
           new KafkaClientFactory(
-              settings,
+              deadLetters.settings(),
               incarnation,
               restartCounter,
               secrets,
@@ -73,13 +76,13 @@ public record WorkerProcess(
               next -> pod.writeTerminationMessage(next, null));
       var cluster =
           new StageClientFactory(
-              clusterDecorator.apply(clientFactory), processor, monitoringTopics);
+              clusterDecorator.apply(clientFactory), processor, monitoringTopics, deadLetters);
       try (var workerThreads = new WorkerThreads(settings.stage().concurrency())) {
         var standbyWarmUp =
             new StandbyWarmUp(settings, incarnation, pod.stateFolder(), secrets, clock);
         var processingLoop =
             new ProcessingLoop(
-                settings,
+                deadLetters.settings(),
                 incarnation,
                 cluster,
                 processor,

@@ -1,0 +1,114 @@
+# shellcheck shell=bash disable=SC2154
+# The replays of .ci/changes-test. Each pipeline has one partition, so a record's ID is its offset.
+
+create_replay_case() {
+  case $1 in
+    skip) apply_pipeline "$1" 1 "$(sidecar '"r42\.')" ;;
+    dead-letters) apply_pipeline "$1" 1 "$(sidecar '"r[0-9]?7\.'), onPoison: {deadLetterTopic: $1-dead}" ;;
+    *) apply_pipeline "$1" 1 'replicas: 1' ;;
+  esac
+  wait_until 180 is_settled "$1"
+}
+
+# run_page CASE TEXT: runs the block of operations.md that contains the text, for the pipeline of this case.
+run_page() {
+  awk -v text="$2" '/^```sh$/ { block = ""; next } /^```$/ && index(block, text) { printf "%s", block; exit } { block = block $0 "\n" }' \
+    operator/docs/operations.md |
+    sed -E "s/minimal|polyglot/$1/g; s/alerter|odd-names/work/; s/detections/$1-in/; s/2026-03-01T00:00:00Z/$rewind_to/" >"$work/$1.sh"
+  [ -s "$work/$1.sh" ] || fail "operations.md has no command with $2"
+  bash -euo pipefail "$work/$1.sh"
+}
+
+# replay CASE FIELD
+replay() { kubectl get "hpl/$1" -o "jsonpath={.status.replays[0].$2}"; }
+has_begun() { [[ $(replay "$1" phase) =~ Stopping|Committing|Running|Completed ]]; }
+
+prepare_replay() {
+  wait_until 60 count_is "$1" sent -gt 150
+  case $1 in
+    time) say "$1: $(run_page "$1" '"dryRun": true' | tail -n 1)" ;;
+    skip) wait_until 60 has_reason "$1" Healthy PoisonRecords ;;
+    dead-letters)
+      wait_until 60 count_is "$1" onlyDead -eq 10
+      apply_pipeline "$1" 1 "onPoison: {deadLetterTopic: $1-dead}"
+      wait_until 120 is_settled "$1"
+      ;;
+  esac
+  expect "$1" repeated -eq 0
+}
+
+request_replay() {
+  case $1 in
+    beginning) run_page "$1" '"fromBeginning"' ;;
+    time) run_page "$1" '00:00:00Z"}]' ;;
+    offsets) run_page "$1" '"fromOffsets"' ;;
+    skip) run_page "$1" '"skip"' ;;
+    dead-letters) run_page "$1" '"deadLetters"' ;;
+  esac >/dev/null
+}
+
+# check_rewind CASE: exactly the records from the new offset to the former one have a second output.
+check_rewind() {
+  local from to
+  from=$(replay "$1" 'partitions[0].offset') to=$(replay "$1" 'partitions[0].formerOffset')
+  case $1 in
+    beginning) [ "$from" = 0 ] ;;
+    offsets) [ "$from" = 42 ] ;;
+    time) [ "$from" -gt 0 ] && [ "$from" -lt 150 ] ;;
+  esac || fail "$1: the stage was moved to offset $from"
+  expect "$1" firstRepeated -eq "$from"
+  expect "$1" lastRepeated -eq $((to - 1))
+  expect "$1" repeated -eq $((to - from))
+}
+
+check_replay() {
+  if [ "$1" = skip ]; then
+    wait_until 120 count_is "$1" secondWait -le 2
+    expect "$1" firstWaiting -eq 42
+  else
+    wait_until 120 count_is "$1" wait -le 2
+  fi
+  case $1 in
+    skip) expect "$1" repeated -eq 0 ;;
+    dead-letters) expect "$1" onlyDead -eq 0 && expect "$1" repeated -eq 0 ;;
+    *) check_rewind "$1" ;;
+  esac
+  expect "$1" thrice -eq 0
+  say "$1: $(replay "$1" message); $(grep "^$1 " "$work/traffic.log" | tail -n 1)"
+}
+
+has_run_before() { [[ $(replay "$1" message) == *'has run before'* ]]; }
+
+# As after a restore from Git: the same spec without a status.
+recreate_with_request() {
+  local repeated
+  repeated=$(count "$1" repeated)
+  kubectl get "hpl/$1" -o "jsonpath={.spec}" >"$work/$1.json"
+  kubectl delete "hpl/$1" --cascade=foreground >/dev/null
+  echo "{\"apiVersion\": \"hamstring.io/v1alpha1\", \"kind\": \"HamstringPipeline\", \"metadata\": {\"name\": \"$1\"},
+    \"spec\": $(cat "$work/$1.json")}" | kubectl create -f - >/dev/null
+  wait_until 60 has_run_before "$1"
+  wait_until 120 is_settled "$1"
+  wait_until 60 count_is "$1" wait -le 2
+  expect "$1" repeated -eq "$repeated"
+  expect "$1" thrice -eq 0
+  say "$1: the recreated resource does not repeat its request"
+}
+
+test_replays() {
+  local requests name
+  side_by_side create_replay_case "$@"
+  start_traffic "$@"
+  rewind_to=$(date -u -d '+3 seconds' +%FT%TZ)
+  side_by_side prepare_replay "$@"
+  side_by_side request_replay "$@" &
+  requests=$!
+  side_by_side wait_for_begin "$@"
+  kill_process hamstring "$(kubectl -n hamstring get pods -o 'jsonpath={.items[0].metadata.name}')"
+  say "the operator is killed in these phases: $(kubectl get hpl "$@" -o 'jsonpath={..replays[0].phase}')"
+  wait $requests
+  side_by_side check_replay "$@"
+  [[ " $* " != *" beginning "* ]] || recreate_with_request beginning
+}
+
+wait_for_begin() { wait_until 60 has_begun "$1"; }

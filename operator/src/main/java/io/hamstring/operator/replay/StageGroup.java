@@ -1,0 +1,40 @@
+package io.hamstring.operator.replay;
+
+import io.hamstring.operator.telemetry.Partition;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+
+/** The consumer group of a stage in Kafka. Each method may throw a {@link ReplayException}. */
+public interface StageGroup extends AutoCloseable {
+
+  /** A committed offset. */
+  record Offset(long offset, String metadata) {}
+
+  /**
+   * The readable offsets of a partition.
+   *
+   * @param end the last stable offset
+   */
+  record Log(String topicId, long start, long end) {}
+
+  /** All partitions of these topics. */
+  SortedMap<Partition, Log> logs(List<String> topics);
+
+  /** The first offsets with at least this timestamp; a partition without one is left out. */
+  Map<Partition, Long> offsetsAt(Set<Partition> partitions, Instant time);
+
+  /** The group's offsets, after open transactions have ended. */
+  Map<Partition, Offset> committed();
+
+  /** Ends the transactions of the stage's workers, and removes the workers from the group. */
+  void fenceWorkers();
+
+  /** Commits offsets. Kafka refuses that while the group has members. */
+  void commit(Map<Partition, Offset> offsets);
+
+  @Override
+  void close();
+}

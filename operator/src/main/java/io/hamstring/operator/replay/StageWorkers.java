@@ -1,0 +1,49 @@
+package io.hamstring.operator.replay;
+
+import io.hamstring.contract.report.WorkerProblem;
+import io.hamstring.contract.report.WorkerReport;
+import io.hamstring.operator.spec.ReplayRequest;
+import io.hamstring.operator.telemetry.Partition;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The workers of a stage at one moment.
+ *
+ * @param isScaledToZero whether the Deployment has no replicas, and no pod but terminating ones
+ * @param hasPods whether any pod is left
+ * @param reports the latest ones
+ */
+public record StageWorkers(boolean isScaledToZero, boolean hasPods, List<WorkerReport> reports) {
+
+  boolean isBlockedAt(ReplayRequest.Position position) {
+    return partitions()
+        .filter(
+            one -> one.topic().equals(position.topic()) && one.partition() == position.partition())
+        .anyMatch(one -> one.waiting() != null && one.waiting().offset() == position.offset());
+  }
+
+  boolean hasCommitted(Partition partition, long offset) {
+    return partitions()
+        .anyMatch(one -> Partition.of(one).equals(partition) && one.committed() >= offset);
+  }
+
+  boolean hasState() {
+    return reports.stream().anyMatch(report -> report.diagnostics().state() != null)
+        || problems(WorkerProblem.Kind.DEAD_LETTERS_REFUSED).findAny().isPresent();
+  }
+
+  Stream<String> deadLettersWithoutBody() {
+    return problems(WorkerProblem.Kind.DEAD_LETTERS_WITHOUT_BODY)
+        .flatMap(problem -> Stream.of(String.valueOf(problem.detail()).split(" ")))
+        .filter(position -> position.matches("[\\w.-]{1,260}@[0-9]{1,18}"));
+  }
+
+  private Stream<WorkerProblem> problems(WorkerProblem.Kind kind) {
+    return reports.stream().flatMap(report -> report.diagnostics().problem(kind).stream());
+  }
+
+  private Stream<WorkerReport.PartitionReport> partitions() {
+    return reports.stream().flatMap(report -> report.partitions().stream());
+  }
+}

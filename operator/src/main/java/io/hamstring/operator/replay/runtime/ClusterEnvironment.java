@@ -1,0 +1,39 @@
+package io.hamstring.operator.replay.runtime;
+
+import io.hamstring.operator.observer.TelemetryConfig;
+import io.hamstring.operator.replay.PipelineReplays;
+import io.hamstring.operator.replay.StageGroup;
+import io.hamstring.operator.replay.StageWorkers;
+import io.hamstring.operator.resources.WorkerPodCache;
+import io.hamstring.operator.spec.Pipeline;
+import io.hamstring.operator.spec.PipelineStage;
+import io.hamstring.operator.telemetry.TelemetryStore;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+
+/** Gives replays the pods from the informers' caches, the latest reports, and Kafka. */
+public record ClusterEnvironment(WorkerPodCache pods, TelemetryStore telemetryStore, Clock clock)
+    implements PipelineReplays.Environment {
+
+  @Override
+  public StageWorkers workersOf(Pipeline pipeline, PipelineStage stage) {
+    var key = TelemetryConfig.keyOf(pipeline).stage(stage.name());
+    return new StageWorkers(
+        pods.stageDeploymentOf(pipeline, stage)
+            .filter(live -> live.replicas() == 0 && live.pods().isEmpty())
+            .isPresent(),
+        pods.podsOf(key).stream().anyMatch(pod -> pod.isRunning() || pod.phase().equals("Pending")),
+        telemetryStore.of(key).map(window -> window.latest().reports().toList()).orElse(List.of()));
+  }
+
+  @Override
+  public StageGroup groupOf(Pipeline pipeline, PipelineStage stage) {
+    return new KafkaStageGroup(pipeline, stage);
+  }
+
+  @Override
+  public Instant now() {
+    return clock.instant();
+  }
+}

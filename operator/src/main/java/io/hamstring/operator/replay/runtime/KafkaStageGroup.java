@@ -1,0 +1,213 @@
+package io.hamstring.operator.replay.runtime;
+
+import io.hamstring.contract.names.Incarnation;
+import io.hamstring.operator.observer.TelemetryConfig;
+import io.hamstring.operator.replay.ReplayException;
+import io.hamstring.operator.replay.StageGroup;
+import io.hamstring.operator.spec.Pipeline;
+import io.hamstring.operator.spec.PipelineStage;
+import io.hamstring.operator.telemetry.Partition;
+import io.hamstring.operator.telemetry.runtime.AdminErrorClassifier;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConsumerGroupDescription;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.ListTransactionsOptions;
+import org.apache.kafka.clients.admin.MemberDescription;
+import org.apache.kafka.clients.admin.MemberToRemove;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
+import org.apache.kafka.clients.admin.TransactionState;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+
+/** The consumer group of a stage, through an admin client of its own. Its calls block. */
+final class KafkaStageGroup implements StageGroup {
+
+  private final Pipeline pipeline;
+  private final PipelineStage stage;
+  private final Admin admin;
+
+  KafkaStageGroup(Pipeline pipeline, PipelineStage stage) {
+    this.pipeline = pipeline;
+    this.stage = stage;
+    try {
+      this.admin = TelemetryConfig.clusterOf(pipeline).createClient("hamstring-operator-replay");
+    } catch (KafkaException unavailable) {
+      throw ReplayException.temporary("cannot connect to Kafka; the conditions say why");
+    }
+  }
+
+  @Override
+  public SortedMap<Partition, Log> logs(List<String> topics) {
+    var ids = new HashMap<Partition, String>();
+    await("describe " + String.join(", ", topics), admin.describeTopics(topics).allTopicNames())
+        .forEach(
+            (name, topic) ->
+                topic
+                    .partitions()
+                    .forEach(
+                        one ->
+                            ids.put(
+                                new Partition(name, one.partition()), topic.topicId().toString())));
+    var starts = offsets(ids.keySet(), OffsetSpec.earliest());
+    var ends = offsets(ids.keySet(), OffsetSpec.latest());
+    var logs = new TreeMap<Partition, Log>();
+    ids.forEach(
+        (partition, id) ->
+            logs.put(partition, new Log(id, starts.get(partition), ends.get(partition))));
+    return logs;
+  }
+
+  @Override
+  public Map<Partition, Long> offsetsAt(Set<Partition> partitions, Instant time) {
+    var offsets = offsets(partitions, OffsetSpec.forTimestamp(time.toEpochMilli()));
+    offsets.values().removeIf(offset -> offset < 0);
+    return offsets;
+  }
+
+  private Map<Partition, Long> offsets(Set<Partition> partitions, OffsetSpec spec) {
+    var request =
+        partitions.stream().collect(Collectors.toMap(KafkaStageGroup::toKafka, partition -> spec));
+    var offsets = new HashMap<Partition, Long>();
+    await(
+            "list offsets",
+            admin.listOffsets(request, new ListOffsetsOptions(IsolationLevel.READ_COMMITTED)).all())
+        .forEach((partition, found) -> offsets.put(fromKafka(partition), found.offset()));
+    return offsets;
+  }
+
+  @Override
+  public Map<Partition, Offset> committed() {
+    var options = new ListConsumerGroupOffsetsOptions().requireStable(true);
+    var committed = new HashMap<Partition, Offset>();
+    await(
+            "read the offsets of group " + stage.group(),
+            admin.listConsumerGroupOffsets(stage.group(), options).partitionsToOffsetAndMetadata())
+        .forEach(
+            (partition, stored) -> {
+              if (stored != null) {
+                committed.put(fromKafka(partition), new Offset(stored.offset(), stored.metadata()));
+              }
+            });
+    return committed;
+  }
+
+  @Override
+  public void fenceWorkers() {
+    var members = members();
+    var foreign = members.stream().filter(member -> !isWorker(member)).findFirst();
+    if (foreign.isPresent()) {
+      throw ReplayException.permanent(
+          "the client %s is a member of group %s, but no worker of this stage"
+              .formatted(foreign.get().clientId(), stage.group()));
+    }
+    if (!members.isEmpty()) {
+      var options =
+          new RemoveMembersFromConsumerGroupOptions(
+              members.stream()
+                  .map(member -> new MemberToRemove(member.groupInstanceId().orElseThrow()))
+                  .toList());
+      options.reason("hamstring-operator: the stage is stopped for a replay");
+      await(
+          "remove workers from group " + stage.group(),
+          admin.removeMembersFromConsumerGroup(stage.group(), options).all());
+    }
+    var ongoing = new ListTransactionsOptions().filterStates(List.of(TransactionState.ONGOING));
+    for (var transaction : await("list transactions", admin.listTransactions(ongoing).all())) {
+      var id = transaction.transactionalId();
+      if (Incarnation.ofTransactionalId(id).filter(this::isOfThisStage).isPresent()) {
+        await("fence the transactional id " + id, admin.fenceProducers(List.of(id)).all());
+      }
+    }
+  }
+
+  private Collection<MemberDescription> members() {
+    var group = stage.group();
+    var description =
+        admin
+            .describeConsumerGroups(List.of(group))
+            .describedGroups()
+            .get(group)
+            .toCompletionStage()
+            .thenApply(ConsumerGroupDescription::members)
+            .exceptionallyCompose(
+                failure ->
+                    AdminErrorClassifier.isUnknownMember(failure)
+                        ? CompletableFuture.completedStage(List.of())
+                        : CompletableFuture.failedStage(failure));
+    return await("describe group " + group, description.toCompletableFuture());
+  }
+
+  private boolean isWorker(MemberDescription member) {
+    return member
+        .groupInstanceId()
+        .flatMap(Incarnation.GroupInstanceId::of)
+        .filter(
+            id ->
+                id.namespace().equals(pipeline.namespace())
+                    && id.pod().startsWith(stage.objectName() + "-"))
+        .isPresent();
+  }
+
+  private boolean isOfThisStage(Incarnation worker) {
+    return worker.namespace().equals(pipeline.namespace())
+        && worker.pipeline().equals(pipeline.name())
+        && worker.stage().equals(stage.name());
+  }
+
+  @Override
+  public void commit(Map<Partition, Offset> offsets) {
+    var request = new HashMap<TopicPartition, OffsetAndMetadata>();
+    offsets.forEach(
+        (partition, next) ->
+            request.put(toKafka(partition), new OffsetAndMetadata(next.offset(), next.metadata())));
+    await(
+        "commit the offsets of group " + stage.group(),
+        admin.alterConsumerGroupOffsets(stage.group(), request).all());
+  }
+
+  /** The client's own timeout ends each call. */
+  private static <T> T await(String what, Future<T> answer) {
+    try {
+      return answer.get();
+    } catch (ExecutionException failed) {
+      var message = "cannot " + what + ": " + AdminErrorClassifier.messageOf(failed);
+      throw AdminErrorClassifier.isNotAuthorized(failed)
+              || AdminErrorClassifier.isMissingTopic(failed)
+          ? ReplayException.permanent(message)
+          : ReplayException.temporary(message);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw ReplayException.temporary("the operator was stopped");
+    }
+  }
+
+  private static TopicPartition toKafka(Partition partition) {
+    return new TopicPartition(partition.topic(), partition.number());
+  }
+
+  private static Partition fromKafka(TopicPartition partition) {
+    return new Partition(partition.topic(), partition.partition());
+  }
+
+  @Override
+  public void close() {
+    admin.close(Duration.ZERO);
+  }
+}

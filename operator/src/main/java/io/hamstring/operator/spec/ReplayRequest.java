@@ -1,0 +1,52 @@
+package io.hamstring.operator.spec;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A valid request of {@code spec.replays}.
+ *
+ * @param time null unless the action needs it
+ * @param offsets empty unless the action needs them
+ */
+public record ReplayRequest(
+    String stage,
+    String id,
+    Action action,
+    Instant time,
+    List<Position> offsets,
+    boolean isDryRun) {
+
+  public ReplayRequest {
+    offsets = List.copyOf(offsets);
+  }
+
+  /** What a request does. */
+  public enum Action {
+    FROM_BEGINNING("fromBeginning"),
+    FROM_TIME("fromTime"),
+    FROM_OFFSETS("fromOffsets"),
+    SKIP("skip"),
+    DEAD_LETTERS("deadLetters");
+
+    private final String id;
+
+    Action(String id) {
+      this.id = id;
+    }
+
+    /** The name in spec and status. */
+    public String id() {
+      return id;
+    }
+
+    public static Optional<Action> ofId(String id) {
+      return Stream.of(values()).filter(action -> action.id.equals(id)).findFirst();
+    }
+  }
+
+  /** The place of a record. */
+  public record Position(String topic, int partition, long offset) {}
+}

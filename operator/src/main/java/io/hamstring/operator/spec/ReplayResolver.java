@@ -1,0 +1,116 @@
+package io.hamstring.operator.spec;
+
+import io.hamstring.api.v1alpha1.ReplaySpec;
+import io.hamstring.contract.StageType;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+
+/** Checks {@code spec.replays} as far as that is possible without Kafka. */
+record ReplayResolver(StageGraph graph, ProblemCollector problems) {
+
+  /** The requests; incomplete if there are problems. */
+  List<ReplayRequest> resolve(List<ReplaySpec> written) {
+    var requests = new ArrayList<ReplayRequest>();
+    var stages = new HashSet<String>();
+    for (int i = 0; written != null && i < written.size(); i++) {
+      var path = "spec.replays[" + i + "]";
+      var spec = written.get(i);
+      var node = graph.nodes().stream().filter(one -> one.name().equals(spec.stage)).findFirst();
+      if (node.isEmpty()) {
+        problems.add(
+            path + ".stage",
+            "there is no stage '" + spec.stage + "'",
+            "correct it, or remove the request");
+      } else if (!stages.add(spec.stage)) {
+        problems.add(
+            path + ".stage",
+            "'" + spec.stage + "' has another request",
+            "keep only the latest one");
+      } else {
+        requests.add(resolve(path, spec, node.get()));
+      }
+    }
+    return requests;
+  }
+
+  private ReplayRequest resolve(String path, ReplaySpec spec, StageGraph.Node node) {
+    var action = ReplayRequest.Action.valueOf(spec.action.name());
+    boolean needsOffsets =
+        action == ReplayRequest.Action.FROM_OFFSETS || action == ReplayRequest.Action.SKIP;
+    var offsets = spec.offsets == null ? List.<ReplaySpec.RecordPosition>of() : spec.offsets;
+    requireIf(action == ReplayRequest.Action.FROM_TIME, spec.time != null, path + ".time", action);
+    requireIf(needsOffsets, !offsets.isEmpty(), path + ".offsets", action);
+    if (action == ReplayRequest.Action.DEAD_LETTERS) {
+      checkDeadLetters(path, node);
+    }
+    return new ReplayRequest(
+        spec.stage,
+        spec.id,
+        action,
+        time(path, spec.time),
+        positions(path, offsets, node),
+        spec.dryRun);
+  }
+
+  private void requireIf(
+      boolean isNeeded, boolean isSet, String field, ReplayRequest.Action action) {
+    if (isNeeded && !isSet) {
+      problems.add(field, "is missing", "the action " + action.id() + " needs it");
+    } else if (isSet && !isNeeded) {
+      problems.add(
+          field, "does not belong to the action " + action.id(), "remove it, or change the action");
+    }
+  }
+
+  private void checkDeadLetters(String path, StageGraph.Node node) {
+    if (node.spec().onPoison.deadLetterTopic == null) {
+      problems.add(
+          path + ".action", "the stage has no onPoison.deadLetterTopic", "remove the request");
+    } else if (node.type() == StageType.MONITORING) {
+      problems.add(
+          path + ".action",
+          "a monitoring stage needs the topic of a record to choose its table",
+          "use fromTime instead");
+    }
+  }
+
+  private Instant time(String path, String text) {
+    try {
+      var time = text == null ? null : OffsetDateTime.parse(text).toInstant();
+      if (time == null || time.toEpochMilli() >= 0) {
+        return time;
+      }
+      problems.add(path + ".time", "is before 1970", "use the action fromBeginning");
+    } catch (DateTimeParseException | ArithmeticException invalid) {
+      problems.add(
+          path + ".time",
+          "'" + text + "' is not a time with its zone",
+          "write it like 2026-03-01T00:00:00Z");
+    }
+    return null;
+  }
+
+  private List<ReplayRequest.Position> positions(
+      String path, List<ReplaySpec.RecordPosition> offsets, StageGraph.Node node) {
+    var inputs = graph.inputsOf(node);
+    var partitions = new HashSet<String>();
+    var positions = new ArrayList<ReplayRequest.Position>();
+    for (var offset : offsets) {
+      var field = path + ".offsets[" + positions.size() + "]";
+      if (!inputs.contains(offset.topic)) {
+        problems.add(
+            field + ".topic",
+            "the stage does not read " + offset.topic,
+            "use " + String.join(" or ", inputs));
+      } else if (!partitions.add(offset.topic + "-" + offset.partition)) {
+        problems.add(field, "names a partition again", "give each partition one offset");
+      }
+      positions.add(new ReplayRequest.Position(offset.topic, offset.partition, offset.offset));
+    }
+    return positions;
+  }
+}

@@ -1,0 +1,317 @@
+package io.hamstring.operator.replay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hamstring.api.v1alpha1.HamstringPipelineStatus;
+import io.hamstring.contract.report.WorkerProblem;
+import io.hamstring.contract.report.WorkerReport;
+import io.hamstring.contract.report.WorkerReport.WaitReason;
+import io.hamstring.operator.spec.Pipeline;
+import io.hamstring.operator.spec.PipelineStage;
+import io.hamstring.operator.spec.ReservedPodNames;
+import io.hamstring.operator.spec.TestSpecs;
+import io.hamstring.operator.telemetry.Partition;
+import io.hamstring.operator.telemetry.StageObservations;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.assertj.core.groups.Tuple;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs requests against a group in memory. The test plays the API server and the workers. */
+class PipelineReplaysTest implements PipelineReplays.Environment {
+
+  private static final String SPEC =
+      """
+      kafka: {bootstrapServers: 'kafka:9092'}
+      stages: [{name: a, type: logserver, inputs: {topics: [in]}, outputs: {topics: [out]}, onPoison: {deadLetterTopic: dead}}]
+      replays: [%s]
+      """;
+  private static final Partition FIRST = new Partition("in", 0);
+  private static final Partition SECOND = new Partition("in", 1);
+  private static final String METADATA = "topic=id owner=w state=1:50:ab";
+
+  private final InMemoryGroup group = new InMemoryGroup();
+
+  private HamstringPipelineStatus status = new HamstringPipelineStatus();
+  private PipelineReplays replays = new PipelineReplays(List.of());
+  private Pipeline pipeline;
+  private List<WorkerReport> reports = List.of();
+  private boolean wasStopped;
+  private boolean hasStuckPod;
+  private Instant now = StageObservations.T0;
+
+  PipelineReplaysTest() {
+    group.offsets.put(FIRST, new StageGroup.Offset(50, METADATA));
+    group.offsets.put(SECOND, new StageGroup.Offset(20, "topic=id"));
+  }
+
+  @Test
+  void dryRunShowsTheRecordsAndChangesNothing() {
+    run("id: r, action: fromBeginning, dryRun: true");
+
+    assertThat(last().phase()).isEqualTo(Replay.Phase.DRY_RUN);
+    assertThat(last().message()).isEqualTo("would process up to 50 records again");
+    assertThat(wasStopped).isFalse();
+    assertThat(group.commits).isZero();
+
+    run("id: r, action: fromBeginning");
+
+    assertThat(last().phase()).isEqualTo(Replay.Phase.COMPLETED);
+    assertThat(group.offsets.get(FIRST)).isEqualTo(new StageGroup.Offset(10, "topic=id request=r"));
+    assertThat(status.replays.get(0).partitions)
+        .extracting(one -> one.formerOffset)
+        .containsExactly(50L, 20L);
+    assertThat(isStopped()).isFalse();
+  }
+
+  @Test
+  void timeMovesNoOffsetForward() {
+    run("id: r, action: fromTime, time: '1970-01-01T00:00:30Z'");
+
+    assertThat(group.offsets.get(FIRST).offset()).isEqualTo(30);
+    assertThat(group.offsets.get(SECOND))
+        .isEqualTo(new StageGroup.Offset(20, "topic=id request=r"));
+  }
+
+  /** The operator dies after a step, before its result is stored. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2, 3})
+  void requestRunsOnceWhereverTheOperatorDies(int steps) {
+    request("id: r, action: fromBeginning");
+    IntStream.range(0, steps).forEach(step -> step());
+    replays.advance(pipeline, this);
+
+    replays = new PipelineReplays(ReplayStatuses.in(status));
+    run("id: r, action: fromBeginning");
+
+    assertThat(group.commits).isEqualTo(1);
+    assertThat(last().phase()).isEqualTo(Replay.Phase.COMPLETED);
+    assertThat(last().moves()).extracting(Replay.Move::from).containsExactly(50L, 20L);
+  }
+
+  @Test
+  void nothingHappensWhileTheStatusIsNotStored() {
+    request("id: r, action: fromBeginning");
+
+    IntStream.range(0, 5).forEach(step -> replays.advance(pipeline, this));
+
+    assertThat(isStopped()).isFalse();
+    assertThat(group.commits).isZero();
+  }
+
+  @Test
+  void neitherALostStatusNorAnEarlierIdRepeatsARequest() {
+    run("id: first, action: fromBeginning");
+    run("id: second, action: fromBeginning");
+    run("id: first, action: fromBeginning");
+    replays = new PipelineReplays(List.of());
+    wasStopped = false;
+
+    run("id: second, action: fromBeginning");
+
+    assertThat(group.commits).isEqualTo(2);
+    assertThat(wasStopped).isFalse();
+    assertThat(last().message()).contains("has run before");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          fromOffsets | 0 | 5   | in-0 has the offsets 10 to 100, but not 5
+          fromOffsets | 0 | 101 | but not 101
+          fromOffsets | 2 | 50  | topic in has no partition 2
+          skip        | 0 | 60  | no record at offset 60 blocks in-0, where the stage is at offset 50
+          skip        | 0 | 49  | no record at offset 49
+          """)
+  void requestThatCannotRunStopsNoWorker(
+      String action, int partition, long offset, String message) {
+    run(
+        "id: r, action: %s, offsets: [{topic: in, partition: %d, offset: %d}]"
+            .formatted(action, partition, offset));
+
+    assertThat(last().phase()).isEqualTo(Replay.Phase.FAILED);
+    assertThat(last().message()).contains(message, "new id");
+    assertThat(wasStopped).isFalse();
+  }
+
+  @Test
+  void skipPassesTheBlockingRecordBehindAMarkerAndKeepsTheState() {
+    group.logs.put("in", new StageGroup.Log("id", 0, 100));
+    group.offsets.put(FIRST, new StageGroup.Offset(4, "topic=id crashes=3 state=1:4:ab"));
+    reports =
+        List.of(StageObservations.Report.of("w", 1).waiting(0, WaitReason.POISON_RECORD).report());
+
+    run("id: r, action: skip, offsets: [{topic: in, partition: 0, offset: 5}]");
+
+    assertThat(group.offsets.get(FIRST))
+        .isEqualTo(new StageGroup.Offset(6, "topic=id from=6 state=1:6:ab request=r"));
+  }
+
+  @Test
+  void outageOfKafkaIsWaitedOutAndAWithdrawnRequestStartsTheStageAgain() {
+    request("id: r, action: fromBeginning");
+    step();
+    group.failure = ReplayException.temporary("Kafka did not answer");
+    run("id: r, action: fromBeginning");
+    assertThat(last().message()).contains("Kafka did not answer", "tries again");
+    assertThat(isStopped()).isTrue();
+
+    run(null);
+
+    assertThat(isStopped()).isFalse();
+    assertThat(last().message()).contains("withdrawn");
+    assertThat(group.commits).isZero();
+  }
+
+  @Test
+  void podThatNeverEndsIsFenced() {
+    hasStuckPod = true;
+    run("id: r, action: fromBeginning");
+    assertThat(last().phase()).isEqualTo(Replay.Phase.STOPPING);
+
+    now = now.plusSeconds(90);
+    run("id: r, action: fromBeginning");
+
+    assertThat(last().phase()).isEqualTo(Replay.Phase.COMPLETED);
+  }
+
+  @Test
+  void deadLettersAreProcessedUpToAFixedEndWhereTheNextRequestBegins() {
+    run("id: r, action: deadLetters");
+    assertThat(last().phase()).isEqualTo(Replay.Phase.RUNNING);
+    group.logs.put("dead", new StageGroup.Log("dead-id", 0, 11));
+    assertThat(stage().template().annotations())
+        .containsEntry(ReservedPodNames.DEAD_LETTERS, "8,8");
+    assertThat(group.offsets.get(FIRST))
+        .isEqualTo(new StageGroup.Offset(50, METADATA + " request=r"));
+
+    var problem = new WorkerProblem(WorkerProblem.Kind.DEAD_LETTERS_WITHOUT_BODY, "dead-1@3", now);
+    reports = List.of(reportAtEnd(0).with(true, List.of(problem)), reportAtEnd(1));
+    run("id: r, action: deadLetters");
+    assertThat(last().phase()).isEqualTo(Replay.Phase.COMPLETED);
+    assertThat(last().withoutBody()).containsExactly("dead-1@3");
+    assertThat(stage().template().annotations()).isEmpty();
+
+    group.offsets.keySet().removeIf(partition -> partition.topic().equals("dead"));
+    run("id: next, action: deadLetters, dryRun: true");
+
+    assertThat(last().moves())
+        .extracting(Replay.Move::from, Replay.Move::to)
+        .containsOnly(Tuple.tuple(8L, 11L));
+  }
+
+  @Test
+  void stageWithStateRefusesItsDeadLetters() {
+    reports = List.of(StageObservations.Report.of("w", 1).state(null, null).report());
+
+    run("id: r, action: deadLetters");
+
+    assertThat(last().message()).contains("the stage has state");
+    assertThat(wasStopped).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {stage: b, id: r, action: fromBeginning}                | [0].stage: there is no stage 'b'
+          {stage: a, id: r, action: fromTime}                     | [0].time: is missing
+          {stage: a, id: r, action: fromTime, time: 2026-03-01}   | is not a time with its zone
+          {stage: a, id: r, action: fromBeginning, time: now}     | [0].time: does not belong
+          {stage: a, id: r, action: skip}                         | [0].offsets: is missing
+          {stage: a, id: r, action: skip, offsets: [{topic: out, partition: 0, offset: 0}]} | does not read out; use in
+          {stage: a, id: r, action: deadLetters}, {stage: a, id: s, action: deadLetters}    | [1].stage: 'a' has another request
+          """)
+  void invalidRequestIsAProblemOfTheSpec(String requests, String problem) {
+    assertThat(TestSpecs.resolve(SPEC.formatted(requests)).message())
+        .contains("spec.replays", problem);
+  }
+
+  /** {@code fields} is null for a spec without a request. */
+  private void request(String fields) {
+    var spec = SPEC.formatted(fields == null ? "" : "{stage: a, " + fields + "}");
+    pipeline = TestSpecs.resolve(spec).pipeline().orElseThrow();
+  }
+
+  private void run(String fields) {
+    request(fields);
+    IntStream.range(0, 5).forEach(step -> step());
+  }
+
+  private void step() {
+    replays.advance(pipeline, this);
+    status = new HamstringPipelineStatus();
+    status.replays = ReplayStatuses.of(replays.latest());
+    replays.onStored(ReplayStatuses.in(status));
+    wasStopped |= isStopped();
+    group.hasMembers |= !isStopped();
+  }
+
+  private WorkerReport reportAtEnd(int partition) {
+    var done =
+        new WorkerReport.PartitionReport("dead", partition, 1, now, 8, 8, 0, 0, false, null, null);
+    return new WorkerReport(
+        1,
+        "n",
+        "p",
+        "a",
+        "w",
+        1,
+        "i",
+        "t",
+        now,
+        now,
+        WorkerReport.WorkerState.RUNNING,
+        true,
+        true,
+        null,
+        1,
+        "m",
+        1,
+        List.of(done),
+        null,
+        null,
+        null,
+        null,
+        List.of(),
+        null,
+        null,
+        null,
+        null);
+  }
+
+  private Replay last() {
+    return replays.latest().get(replays.latest().size() - 1);
+  }
+
+  private PipelineStage stage() {
+    return replays.applyTo(pipeline).stages().get(0);
+  }
+
+  private boolean isStopped() {
+    return stage().replicaPolicy().wanted().orElse(1) == 0;
+  }
+
+  @Override
+  public StageWorkers workersOf(Pipeline running, PipelineStage stage) {
+    return new StageWorkers(
+        isStopped(), !isStopped() || hasStuckPod, isStopped() ? List.of() : reports);
+  }
+
+  @Override
+  public StageGroup groupOf(Pipeline running, PipelineStage stage) {
+    return group;
+  }
+
+  @Override
+  public Instant now() {
+    return now;
+  }
+}

@@ -1,0 +1,46 @@
+package io.hamstring.operator.spec;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The operator finds wrong settings of built-in stages before a worker does. */
+class BuiltInStageSettingsTest {
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          0 | {keyBy: typo}            | stage in, config.keyBy:
+          1 | {colour: red}            | stage collect, config.colour:
+          4 | {threshold: 2}           | stage detect, config.threshold:
+          5 | {updateInterval: often}  | stage alert, config.updateInterval:
+          """)
+  void wrongSettingIsAProblemOfTheSpec(int stage, String config, String problem) {
+    assertThat(check("/stages/" + stage + "/config", config).problems())
+        .singleElement()
+        .asString()
+        .startsWith(problem);
+  }
+
+  @Test
+  void modelFileIsLeftToTheWorker() {
+    var model = "{model: {file: /models/missing.onnx, sha256: '" + "0".repeat(64) + "'}}";
+
+    assertThat(check("/stages/4/config", model).problems()).isEmpty();
+  }
+
+  @Test
+  void stageWithAnImageOfItsOwnIsLeftToItsTrial() {
+    var stage = "{name: in, type: logserver, config: {ofALaterRelease: 1}, template: {image: own}}";
+
+    assertThat(check("/stages", "[" + stage + "]").problems()).isEmpty();
+  }
+
+  private static SpecResolution check(String pointer, String yaml) {
+    return BuiltInStageSettings.check(TestSpecs.with(pointer, yaml));
+  }
+}

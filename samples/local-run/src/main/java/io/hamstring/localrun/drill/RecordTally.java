@@ -1,0 +1,61 @@
+package io.hamstring.localrun.drill;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+
+/** Counts by record ID what has become of the records of one pipeline. Not thread-safe. */
+final class RecordTally {
+
+  /** When each record was sent, in seconds; the index is its ID. */
+  private final List<Double> sentAt = new ArrayList<>();
+
+  private final Map<Integer, Integer> outputs = new HashMap<>();
+  private final Set<Integer> deadLetters = new HashSet<>();
+
+  /** Returns the ID of a record that is sent now. */
+  int send(double now) {
+    sentAt.add(now);
+    return sentAt.size() - 1;
+  }
+
+  void addOutput(int id) {
+    outputs.merge(id, 1, Integer::sum);
+  }
+
+  void addDeadLetter(int id) {
+    deadLetters.add(id);
+  }
+
+  /**
+   * The counts as {@code name=value}. A record waits until it has an output or a dead letter, so a
+   * short {@code wait} shows that no earlier record is missing.
+   */
+  String describe(double now) {
+    var waiting = ids(id -> !outputs.containsKey(id) && !deadLetters.contains(id));
+    var repeated = ids(id -> outputs.getOrDefault(id, 0) > 1);
+    return String.format(
+        Locale.ROOT,
+        "sent=%d wait=%.0f firstWaiting=%d secondWait=%.0f dead=%d onlyDead=%d repeated=%d firstRepeated=%d lastRepeated=%d thrice=%d",
+        sentAt.size(),
+        waiting.isEmpty() ? 0 : now - sentAt.get(waiting.get(0)),
+        waiting.isEmpty() ? -1 : waiting.get(0),
+        waiting.size() < 2 ? 0 : now - sentAt.get(waiting.get(1)),
+        deadLetters.size(),
+        ids(id -> deadLetters.contains(id) && !outputs.containsKey(id)).size(),
+        repeated.size(),
+        repeated.isEmpty() ? -1 : repeated.get(0),
+        repeated.isEmpty() ? -1 : repeated.get(repeated.size() - 1),
+        ids(id -> outputs.getOrDefault(id, 0) > 2).size());
+  }
+
+  private List<Integer> ids(IntPredicate which) {
+    return IntStream.range(0, sentAt.size()).filter(which).boxed().toList();
+  }
+}

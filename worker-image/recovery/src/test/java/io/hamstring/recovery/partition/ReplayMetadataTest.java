@@ -1,0 +1,46 @@
+package io.hamstring.recovery.partition;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hamstring.contract.records.ReplayMetadata;
+import io.hamstring.recovery.client.CommittedOffset;
+import io.hamstring.recovery.client.Position;
+import org.junit.jupiter.api.Test;
+
+/** Workers understand the metadata that the operator commits for a replay. */
+class ReplayMetadataTest {
+
+  private static final String BEFORE =
+      new OffsetMetadata("c", "t", 3, new CrashMark("w", 3, 2, true, 8), 2).encoded()
+          + new StateMark(7, 0xab).encoded();
+
+  @Test
+  void skipKeepsTheStateAndForgetsTheCrashes() {
+    var metadata = ReplayMetadata.skipped(BEFORE, "r", 7, 9);
+
+    assertThat(OffsetMetadata.parse(metadata))
+        .isEqualTo(new OffsetMetadata("c", "t", 3, CrashMark.NONE, 9, "r"));
+    assertThat(StateMark.of(new CommittedOffset(Position.at(9), metadata)))
+        .contains(new StateMark(9, 0xab));
+  }
+
+  @Test
+  void rewindClearsTheState() {
+    var metadata = ReplayMetadata.moved(BEFORE, "r");
+
+    assertThat(OffsetMetadata.parse(metadata))
+        .isEqualTo(new OffsetMetadata("c", "t", 3, CrashMark.NONE, 0, "r"));
+    assertThat(StateMark.of(new CommittedOffset(Position.at(7), metadata))).isEmpty();
+  }
+
+  @Test
+  void workersKeepTheIdOfTheRequestEvenInAnotherCluster() {
+    var later =
+        OffsetMetadata.parse(ReplayMetadata.unmoved(BEFORE, "r"))
+            .with(CrashMark.NONE)
+            .afterPoison(20)
+            .inTopic("mirror", "u", 3);
+
+    assertThat(ReplayMetadata.hasRequest(later.encoded(), "r")).isTrue();
+  }
+}

@@ -1,0 +1,136 @@
+package io.hamstring.worker.replay;
+
+import io.hamstring.contract.records.DeadLetterHeaders;
+import io.hamstring.contract.records.DeadLetterRange;
+import io.hamstring.contract.report.WorkerProblem;
+import io.hamstring.contract.settings.WorkerSettings;
+import io.hamstring.recovery.client.ConsumerClient;
+import io.hamstring.recovery.client.PollResult;
+import io.hamstring.recovery.client.Position;
+import io.hamstring.stage.InputRecord;
+import io.hamstring.stage.StageProcessor;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets a worker process dead letters of its stage again. The dead-letter topic becomes one more
+ * input of the stage's group, so each of them is processed exactly once like any record, and
+ * nothing is written to an input topic.
+ */
+public final class DeadLetterReplay {
+
+  private static final Logger LOG = LoggerFactory.getLogger(DeadLetterReplay.class);
+
+  private static final int MAX_LISTED = 100;
+
+  private final WorkerSettings settings;
+  private final Instant since;
+  private final boolean isRefused;
+
+  /** Null if the worker processes no dead letters. */
+  private final DeadLetterRange range;
+
+  private final Set<String> withoutBody = new ConcurrentSkipListSet<>();
+
+  /**
+   * Creates the replay of a worker, which may have nothing to do.
+   *
+   * @param requested what the operator asks for
+   */
+  public DeadLetterReplay(
+      WorkerSettings settings,
+      StageProcessor<?> processor,
+      Optional<DeadLetterRange> requested,
+      Instant now) {
+    this.settings = settings;
+    this.since = now;
+    // State belongs to an input partition, and a dead letter is in another one.
+    this.isRefused =
+        requested.isPresent() && (processor.initialState() != null || processor.lookBack() > 0);
+    this.range = isRefused || topic() == null ? null : requested.orElse(null);
+  }
+
+  private String topic() {
+    return settings.stage().onPoison().deadLetterTopic();
+  }
+
+  /** The worker's settings, with the dead-letter topic as an input if it is read. */
+  public WorkerSettings settings() {
+    return range == null
+        ? settings
+        : settings.withInputs(
+            Stream.concat(settings.stage().inputs().stream(), Stream.of(topic()))
+                .distinct()
+                .toList());
+  }
+
+  /** The consumer for the worker's loop. */
+  public ConsumerClient decorate(ConsumerClient consumer) {
+    return range == null ? consumer : new FilteringConsumer(consumer, this::filter);
+  }
+
+  /** What the operator has to know. Safe to call from any thread. */
+  public List<WorkerProblem> problems() {
+    if (isRefused) {
+      return List.of(
+          new WorkerProblem(WorkerProblem.Kind.DEAD_LETTERS_REFUSED, "the stage has state", since));
+    }
+    return withoutBody.isEmpty()
+        ? List.of()
+        : List.of(
+            new WorkerProblem(
+                WorkerProblem.Kind.DEAD_LETTERS_WITHOUT_BODY,
+                String.join(" ", withoutBody),
+                since));
+  }
+
+  /** No position passes the end of the range, so the next replay begins there. */
+  PollResult filter(PollResult polled) {
+    var records = new HashMap<>(polled.records());
+    records.replaceAll(
+        (partition, fetched) -> partition.topic().equals(topic()) ? replayed(fetched) : fetched);
+    records.values().removeIf(List::isEmpty);
+    var positions = new HashMap<>(polled.positions());
+    positions.replaceAll(
+        (partition, position) ->
+            partition.topic().equals(topic()) && position.offset() > range.endOf(partition.number())
+                ? Position.at(range.endOf(partition.number()))
+                : position);
+    return new PollResult(records, positions, polled.outOfRange(), polled.failures());
+  }
+
+  private List<InputRecord> replayed(List<InputRecord> fetched) {
+    var replayed = new ArrayList<InputRecord>();
+    for (var record : fetched) {
+      if (record.offset() >= range.endOf(record.partition().number()) || !isOfThisStage(record)) {
+        continue;
+      }
+      if (ReplayedRecord.text(record, DeadLetterHeaders.BODY).equals(DeadLetterHeaders.WHOLE)) {
+        replayed.add(ReplayedRecord.of(record));
+      } else {
+        var position = record.partition() + "@" + record.offset();
+        LOG.warn(
+            "the dead letter {} has no body; its headers name the record in the input", position);
+        if (withoutBody.size() < MAX_LISTED) {
+          withoutBody.add(position);
+        }
+      }
+    }
+    return replayed;
+  }
+
+  /** Several stages and pipelines may share a dead-letter topic. */
+  private boolean isOfThisStage(InputRecord record) {
+    var source = ReplayedRecord.text(record, DeadLetterHeaders.TOPIC);
+    return ReplayedRecord.text(record, DeadLetterHeaders.STAGE).equals(settings.stage().name())
+        && (settings.stage().inputs().contains(source) || source.equals(topic()));
+  }
+}

@@ -1,0 +1,87 @@
+package io.hamstring.worker.replay;
+
+import io.hamstring.recovery.client.ConsumerClient;
+import io.hamstring.recovery.client.GroupMembership;
+import io.hamstring.recovery.client.OffsetSnapshot;
+import io.hamstring.recovery.client.PollResult;
+import io.hamstring.recovery.client.Position;
+import io.hamstring.recovery.client.RebalanceListener;
+import io.hamstring.stage.Partition;
+import java.time.Duration;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+
+/** A consumer whose polls pass a filter. */
+record FilteringConsumer(ConsumerClient consumer, UnaryOperator<PollResult> filter)
+    implements ConsumerClient {
+
+  @Override
+  public PollResult poll(Duration timeout) {
+    return filter.apply(consumer.poll(timeout));
+  }
+
+  @Override
+  public void subscribe(RebalanceListener listener) {
+    consumer.subscribe(listener);
+  }
+
+  @Override
+  public void keepConnectionsOpen(Duration timeout) {
+    consumer.keepConnectionsOpen(timeout);
+  }
+
+  @Override
+  public void wakeUp() {
+    consumer.wakeUp();
+  }
+
+  @Override
+  public void searchReleasedPartitions() {
+    consumer.searchReleasedPartitions();
+  }
+
+  @Override
+  public boolean mustJoinAgain() {
+    return consumer.mustJoinAgain();
+  }
+
+  @Override
+  public void joinAgain() {
+    consumer.joinAgain();
+  }
+
+  @Override
+  public GroupMembership membership() {
+    return consumer.membership();
+  }
+
+  @Override
+  public void pause(Set<Partition> partitions) {
+    consumer.pause(partitions);
+  }
+
+  @Override
+  public void resume(Set<Partition> partitions) {
+    consumer.resume(partitions);
+  }
+
+  @Override
+  public void seek(Partition partition, Position position) {
+    consumer.seek(partition, position);
+  }
+
+  @Override
+  public OffsetSnapshot readOffsets(Set<Partition> partitions, Duration timeout) {
+    return consumer.readOffsets(partitions, timeout);
+  }
+
+  @Override
+  public Duration timeSinceLastResponse() {
+    return consumer.timeSinceLastResponse();
+  }
+
+  @Override
+  public void close(Duration timeout) {
+    consumer.close(timeout);
+  }
+}

@@ -1,0 +1,57 @@
+package io.hamstring.worker.replay;
+
+import io.hamstring.contract.records.DeadLetterHeaders;
+import io.hamstring.stage.InputRecord;
+import io.hamstring.stage.Partition;
+import io.hamstring.stage.RecordHeader;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/**
+ * A dead letter with the key, value, headers and timestamp of the record that failed. Its partition
+ * and offset are those in the dead-letter topic, because the worker commits them.
+ */
+record ReplayedRecord(InputRecord deadLetter, List<RecordHeader> headers, long timestamp)
+    implements InputRecord {
+
+  static ReplayedRecord of(InputRecord deadLetter) {
+    var headers = deadLetter.headers();
+    int own = headers.stream().map(RecordHeader::name).toList().lastIndexOf(DeadLetterHeaders.BODY);
+    var time = text(deadLetter, DeadLetterHeaders.TIMESTAMP);
+    return new ReplayedRecord(
+        deadLetter,
+        List.copyOf(headers.subList(0, own)),
+        time.matches("-?[0-9]{1,18}") ? Long.parseLong(time) : deadLetter.timestamp());
+  }
+
+  /** The text of the last header with this name; empty if there is none. */
+  static String text(InputRecord record, String header) {
+    var value = record.header(header);
+    return value == null ? "" : new String(value, StandardCharsets.UTF_8);
+  }
+
+  @Override
+  public Partition partition() {
+    return deadLetter.partition();
+  }
+
+  @Override
+  public long offset() {
+    return deadLetter.offset();
+  }
+
+  @Override
+  public int leaderEpoch() {
+    return deadLetter.leaderEpoch();
+  }
+
+  @Override
+  public byte[] key() {
+    return deadLetter.key();
+  }
+
+  @Override
+  public byte[] value() {
+    return deadLetter.value();
+  }
+}

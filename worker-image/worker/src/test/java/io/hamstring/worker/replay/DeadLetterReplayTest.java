@@ -1,0 +1,132 @@
+package io.hamstring.worker.replay;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hamstring.contract.StageType;
+import io.hamstring.contract.records.DeadLetterHeaders;
+import io.hamstring.contract.records.DeadLetterRange;
+import io.hamstring.contract.report.WorkerProblem;
+import io.hamstring.contract.settings.WorkerSettings;
+import io.hamstring.recovery.client.PollResult;
+import io.hamstring.recovery.client.Position;
+import io.hamstring.stage.InputRecord;
+import io.hamstring.stage.Partition;
+import io.hamstring.stage.RecordHeader;
+import io.hamstring.stage.StageProcessor;
+import io.hamstring.stage.StatefulStageProcessor;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Tests which dead letters reach the stage, and in which form. */
+class DeadLetterReplayTest {
+
+  private static final Partition DEAD = new Partition("dead", 0);
+  private static final Partition INPUT = new Partition("in", 0);
+  private static final WorkerSettings SETTINGS = settings();
+
+  private final DeadLetterReplay replay = replayOf((StageProcessor<Void>) (batch, state) -> null);
+
+  private record Stored(
+      Partition partition, long offset, long timestamp, List<RecordHeader> headers)
+      implements InputRecord {
+
+    @Override
+    public byte[] key() {
+      return null;
+    }
+
+    @Override
+    public byte[] value() {
+      return "value".getBytes(UTF_8);
+    }
+  }
+
+  @Test
+  void onlyWholeDeadLettersOfThisStageBeforeTheEndPass() {
+    var polled =
+        poll(
+            deadLetter(0, "a", "in", "whole"),
+            deadLetter(1, "other-stage", "in", "whole"),
+            deadLetter(2, "a", "of-another-pipeline", "whole"),
+            deadLetter(3, "a", "in", "unreadable"),
+            deadLetter(4, "a", "dead", "whole"),
+            deadLetter(5, "a", "in", "whole"));
+
+    assertThat(polled.records().get(DEAD)).extracting(InputRecord::offset).containsExactly(0L, 4L);
+    assertThat(polled.positions())
+        .containsEntry(DEAD, Position.at(5))
+        .containsEntry(INPUT, Position.at(70));
+    assertThat(polled.records().get(INPUT)).hasSize(1);
+    assertThat(replay.problems()).extracting(WorkerProblem::detail).containsExactly("dead-0@3");
+    assertThat(replay.settings().stage().inputs()).containsExactly("in", "dead");
+  }
+
+  @Test
+  void recordHasItsOriginalHeadersAndTimestamp() {
+    var record = poll(deadLetter(0, "a", "in", "whole")).records().get(DEAD).get(0);
+
+    assertThat(record.headers()).extracting(RecordHeader::name).containsExactly("own");
+    assertThat(record.timestamp()).isEqualTo(1234);
+    assertThat(record.text()).isEqualTo("value");
+  }
+
+  @Test
+  void stageWithStateRefuses() {
+    var stateful = replayOf(StatefulStageProcessor.of((record, store, output) -> {}));
+
+    assertThat(stateful.settings()).isEqualTo(SETTINGS);
+    assertThat(stateful.problems())
+        .extracting(WorkerProblem::kind)
+        .containsExactly(WorkerProblem.Kind.DEAD_LETTERS_REFUSED);
+  }
+
+  private static DeadLetterReplay replayOf(StageProcessor<?> processor) {
+    return new DeadLetterReplay(SETTINGS, processor, DeadLetterRange.parse("5"), Instant.EPOCH);
+  }
+
+  private PollResult poll(InputRecord... deadLetters) {
+    return replay.filter(
+        new PollResult(
+            Map.of(DEAD, List.of(deadLetters), INPUT, List.of(new Stored(INPUT, 69, 0, List.of()))),
+            Map.of(DEAD, Position.at(deadLetters.length), INPUT, Position.at(70)),
+            Map.of()));
+  }
+
+  private static InputRecord deadLetter(long offset, String stage, String topic, String body) {
+    return new Stored(
+        DEAD,
+        offset,
+        9999,
+        List.of(
+            header("own", "x"),
+            header(DeadLetterHeaders.BODY, body),
+            header(DeadLetterHeaders.STAGE, stage),
+            header(DeadLetterHeaders.TOPIC, topic),
+            header(DeadLetterHeaders.TIMESTAMP, "1234")));
+  }
+
+  private static RecordHeader header(String name, String value) {
+    return new RecordHeader(name, value.getBytes(UTF_8));
+  }
+
+  private static WorkerSettings settings() {
+    var onPoison = new WorkerSettings.OnPoison(1, "dead", WorkerSettings.OnPoison.Then.STOP);
+    var stage =
+        new WorkerSettings.Stage(
+            "a",
+            StageType.CUSTOM,
+            "a",
+            "g",
+            List.of("in"),
+            List.of(),
+            "C",
+            1,
+            onPoison,
+            Map.of(),
+            false);
+    return new WorkerSettings("n", "p", stage, null, null, null, null, null, null);
+  }
+}
