@@ -72,6 +72,7 @@ subjects:
 ---
 {{- end }}
 {{- range $namespace, $names := .Values.rbac.secrets }}
+{{- if $names }}
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -102,6 +103,7 @@ subjects:
     name: {{ include "hamstring.serviceAccount" $ }}
     namespace: {{ $.Release.Namespace }}
 ---
+{{- end }}
 {{- end }}
 {{- if .Values.rbac.standby }}
 apiVersion: rbac.authorization.k8s.io/v1
