@@ -1,7 +1,7 @@
 package io.hamstring.operator.rollout;
 
+import io.hamstring.contract.report.RolloutState;
 import io.hamstring.contract.report.WorkerReport;
-import io.hamstring.contract.settings.RolloutState;
 import io.hamstring.operator.telemetry.WorkerPod;
 import java.util.Comparator;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.hamstring.operator.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.contract.report.RolloutState;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
-import io.hamstring.contract.settings.RolloutState;
 import io.hamstring.operator.telemetry.StageObservations.Report;
 import io.hamstring.operator.telemetry.StagePodLabels;
 import io.hamstring.operator.telemetry.WorkerPod;

@@ -1,4 +1,4 @@
-package io.hamstring.contract.settings;
+package io.hamstring.contract.report;
 
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
 import io.hamstring.contract.report.WorkerReport.WaitReason;

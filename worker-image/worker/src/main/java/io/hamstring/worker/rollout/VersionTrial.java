@@ -1,12 +1,12 @@
 package io.hamstring.worker.rollout;
 
 import io.hamstring.contract.DurationFormat;
+import io.hamstring.contract.report.RolloutState;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.contract.report.WorkerRole;
-import io.hamstring.contract.settings.RolloutState;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
 import java.util.Map;

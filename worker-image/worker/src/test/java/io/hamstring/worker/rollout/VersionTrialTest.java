@@ -3,13 +3,13 @@ package io.hamstring.worker.rollout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.report.RolloutState;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.contract.report.WorkerReport.RecoveryInProgress;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.contract.report.WorkerRole;
-import io.hamstring.contract.settings.RolloutState;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
 import java.time.Instant;
