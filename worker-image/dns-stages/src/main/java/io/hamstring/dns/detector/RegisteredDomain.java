@@ -54,6 +54,10 @@ public record RegisteredDomain(String label, String suffix) {
     }
     int end = text.length() - suffix.length() - 1;
     var label = text.substring(text.lastIndexOf('.', end - 1) + 1, end);
+    if (label.startsWith("_") && suffix.indexOf('.') > 0) {
+      // Nobody can register a label such as _dmarc. It belongs to the owner of the suffix.
+      return of(suffix);
+    }
     return label.isEmpty() ? Optional.empty() : Optional.of(new RegisteredDomain(label, suffix));
   }
 

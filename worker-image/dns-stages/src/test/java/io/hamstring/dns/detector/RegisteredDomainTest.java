@@ -26,6 +26,7 @@ class RegisteredDomainTest {
     "a.b!c.-d.shop.co.uk, shop, co.uk, a.b!c.-d",
     "a.b!c.com, b!c, com, a",
     "a.shop.x.kobe.jp, shop, x.kobe.jp, a",
+    "a._msdcs.uk.com, uk, com, a._msdcs",
     "me.mooo.com, me, mooo.com, ''",
     "a.shop.bit, shop, bit, a",
     "me.duckdns.org, me, duckdns.org, ''",
