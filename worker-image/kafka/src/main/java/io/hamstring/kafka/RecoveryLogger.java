@@ -43,6 +43,11 @@ public final class RecoveryLogger implements Consumer<WorkerEvent> {
           .addKeyValue("partition", problem.partition())
           .addKeyValue("detail", problem.detail())
           .log("state cannot be stored");
+    } else if (event instanceof WorkerEvent.StateIncomplete incomplete) {
+      LOG.atLevel(Level.WARN)
+          .addKeyValue("evictedKeys", incomplete.evictions())
+          .addKeyValue("lateEvents", incomplete.lateEvents())
+          .log("results may be incomplete: the stage's state is full, or events came too late");
     } else if (event instanceof WorkerEvent.RecordFailed failed) {
       LOG.atWarn()
           .setCause(failed.thrown())

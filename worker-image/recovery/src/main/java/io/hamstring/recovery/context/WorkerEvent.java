@@ -35,6 +35,9 @@ public sealed interface WorkerEvent {
   /** A state store cannot be restored, written or enlarged. */
   record StateProblem(Partition partition, String detail) implements WorkerEvent {}
 
+  /** The stage has dropped keys or got late events. The numbers count since the worker started. */
+  record StateIncomplete(long evictions, long lateEvents) implements WorkerEvent {}
+
   record RoleChanged(WorkerRole role) implements WorkerEvent {}
 
   record RecoveryEnded(RecoveryReport report) implements WorkerEvent {}

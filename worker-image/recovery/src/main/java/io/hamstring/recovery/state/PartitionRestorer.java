@@ -115,8 +115,8 @@ final class PartitionRestorer {
     partition.endReplayIfDone();
     if (partition.hasState() && partition.committedStageState() instanceof StateSnapshot store) {
       if (finished) {
-        reporter.evicted(store.totals().evictions() - countedEvictions);
-        reporter.cameLate(store.lateEvents() - countedLateEvents);
+        reporter.count(
+            store.totals().evictions() - countedEvictions, store.lateEvents() - countedLateEvents);
       } else {
         reporter.restored(assignedAt);
       }

@@ -13,10 +13,13 @@ import java.util.function.Consumer;
 /** Counts and logs what happens to the state stores of a worker. Used by the loop thread only. */
 final class StateReporter {
 
+  private static final Duration WARNING_INTERVAL = Duration.ofMinutes(10);
+
   private final LoopContext context;
   private final Consumer<WorkerEvent> events;
   private long evictions;
   private long lateEvents;
+  private long nextWarningAt;
   private Duration restoreTime = Duration.ZERO;
   private long losses;
   private StateReport.Loss lastLoss;
@@ -24,14 +27,17 @@ final class StateReporter {
   StateReporter(LoopContext context, Consumer<WorkerEvent> events) {
     this.context = context;
     this.events = events;
+    this.nextWarningAt = context.nanos();
   }
 
-  void evicted(long keys) {
-    evictions += keys;
-  }
-
-  void cameLate(long events) {
-    lateEvents += events;
+  /** Counts evicted keys and late events, and logs their totals from time to time. */
+  void count(long evictedKeys, long late) {
+    evictions += evictedKeys;
+    lateEvents += late;
+    if (evictedKeys + late > 0 && context.nanos() - nextWarningAt >= 0) {
+      nextWarningAt = context.nanos() + WARNING_INTERVAL.toNanos();
+      events.accept(new WorkerEvent.StateIncomplete(evictions, lateEvents));
+    }
   }
 
   void restored(long assignedAt) {
