@@ -174,9 +174,18 @@ final class WorkerPodReader {
         + code(end)
         + problem.orElse("")
         + (code(end) == INVALID_SETTINGS && problem.isPresent()
-            ? "; correct the spec"
+            ? remedyFor(problem.get())
             : "; kubectl logs -n %s %s -c %s --previous shows more"
                 .formatted(pod.getNamespace(), pod.getName(), container));
+  }
+
+  private static String remedyFor(String invalidSetting) {
+    if (invalidSetting.contains("NoClassDefFoundError")) {
+      return "; add the stage's libraries to the worker's image";
+    }
+    return invalidSetting.endsWith("is not on the class path")
+        ? "; correct the name, or add the class to the worker's image"
+        : "; correct the spec";
   }
 
   private static Optional<String> unscheduled(Pod pod) {

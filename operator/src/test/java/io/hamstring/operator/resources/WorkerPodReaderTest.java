@@ -47,6 +47,8 @@ class WorkerPodReaderTest {
           ready: false, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 137, reason: OOMKilled}} | exceeded its memory limit; raise template.resources.limits.memory
           ready: false, state: {running: {}}, lastState: {terminated: {exitCode: 3, reason: Error}} | ended because its heap was full; raise template.resources.limits.memory
           ready: false, state: {terminated: {exitCode: 78, message: '{"boot": 3, "problem": "className: there is no class a.B"}'}} | ended with exit code 78: className: there is no class a.B; correct the spec
+          ready: false, state: {terminated: {exitCode: 78, message: '{"boot": 3, "problem": "className: a.B cannot be loaded: java.lang.NoClassDefFoundError: c/D"}'}} | ended with exit code 78: className: a.B cannot be loaded: java.lang.NoClassDefFoundError: c/D; add the stage's libraries to the worker's image
+          ready: false, state: {terminated: {exitCode: 78, message: '{"boot": 3, "problem": "className: a.B is not on the class path"}'}} | ended with exit code 78: className: a.B is not on the class path; correct the name, or add the class to the worker's image
           ready: false, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 64, reason: Error}} | ended with exit code 64; kubectl logs -n dns p -c worker --previous shows more
           """)
   void messageHasTheErrorAndARemedy(String worker, String message) {

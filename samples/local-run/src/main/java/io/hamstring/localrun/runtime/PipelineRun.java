@@ -43,12 +43,10 @@ final class PipelineRun implements AutoCloseable {
 
   private static final int POLLS_PER_PAGE = 5;
 
-  private static final String UNKNOWN_CLASS = "is not on the class path; correct the spec";
-  private static final String COMPILE_CLASS =
-      "is not on the class path; compile it and name the folder with --classpath";
-  private static final String UNKNOWN_LIBRARY = "(NoClassDefFoundError: \\S+); correct the spec";
-  private static final String ADD_LIBRARY =
-      "$1; add the stage's libraries with --classpath 'DIR/*'";
+  private static final String UNKNOWN_CLASS = "add the class to the worker's image";
+  private static final String COMPILE_CLASS = "compile it and name the folder with --classpath";
+  private static final String UNKNOWN_LIBRARY = "add the stage's libraries to the worker's image";
+  private static final String ADD_LIBRARY = "add the stage's libraries with --classpath 'DIR/*'";
 
   // Longer than a dead worker's session and transaction timeouts together.
   private static final Duration STALL_TIMEOUT = Duration.ofMinutes(4);
@@ -277,7 +275,7 @@ final class PipelineRun implements AutoCloseable {
               .get()
               .message
               .replace(UNKNOWN_CLASS, COMPILE_CLASS)
-              .replaceFirst(UNKNOWN_LIBRARY, ADD_LIBRARY);
+              .replace(UNKNOWN_LIBRARY, ADD_LIBRARY);
       throw new RunFailedException(type + ": " + message);
     }
   }
