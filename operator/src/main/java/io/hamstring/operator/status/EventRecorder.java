@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.api.v1alpha1.HamstringPipelineStatus;
 import io.hamstring.api.v1alpha1.PipelineCondition;
+import io.hamstring.contract.PrintableText;
 import io.hamstring.operator.fencing.AdminCallResult;
 import io.hamstring.operator.fencing.FencingTask;
 import io.hamstring.operator.replay.Replay;
@@ -175,6 +176,7 @@ public record EventRecorder(KubernetesClient client, Clock clock) {
       HamstringPipeline pipeline, String id, String type, String reason, String message) {
     var metadata = pipeline.getMetadata();
     var at = clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
+    var shown = PrintableText.of(message);
     var event =
         new EventBuilder()
             .withNewMetadata()
@@ -193,7 +195,7 @@ public record EventRecorder(KubernetesClient client, Clock clock) {
                     .build())
             .withType(type)
             .withReason(reason)
-            .withMessage(message.substring(0, Math.min(MAX_MESSAGE, message.length())))
+            .withMessage(shown.substring(0, Math.min(MAX_MESSAGE, shown.length())))
             .withFirstTimestamp(at)
             .withLastTimestamp(at)
             .withCount(1)
