@@ -8,7 +8,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** Logs the beginning and the end of each recovery, and each change of the worker's role. */
+/**
+ * Logs the beginning and the end of each recovery, and each change of the worker's role. Messages
+ * repeat their causes, because the default formats of many applications drop key-value pairs.
+ */
 public final class RecoveryLogger implements Consumer<WorkerEvent> {
 
   private static final Logger LOG = LoggerFactory.getLogger("io.hamstring.worker.recovery");
@@ -21,7 +24,7 @@ public final class RecoveryLogger implements Consumer<WorkerEvent> {
           .addKeyValue("cause", ongoingRecovery.cause())
           .addKeyValue("attempt", ongoingRecovery.attempt())
           .addKeyValue("detail", ongoingRecovery.detail())
-          .log("recovery began");
+          .log("recovery began, {}: {}", ongoingRecovery.cause(), ongoingRecovery.detail());
     } else if (event instanceof WorkerEvent.OffsetJumped jumped) {
       var jump = jumped.jump();
       LOG.atLevel(jump.kind() == OffsetJump.Kind.NO_COMMITTED_OFFSET ? Level.INFO : Level.WARN)
@@ -37,12 +40,13 @@ public final class RecoveryLogger implements Consumer<WorkerEvent> {
       LOG.atLevel(Level.WARN)
           .addKeyValue("partition", new Partition(loss.topic(), loss.partition()))
           .addKeyValue("detail", loss.detail())
-          .log("state was not restored");
+          .log(
+              "state was not restored in {}-{}: {}", loss.topic(), loss.partition(), loss.detail());
     } else if (event instanceof WorkerEvent.StateProblem problem) {
       LOG.atLevel(Level.WARN)
           .addKeyValue("partition", problem.partition())
           .addKeyValue("detail", problem.detail())
-          .log("state cannot be stored");
+          .log("state cannot be stored in {}: {}", problem.partition(), problem.detail());
     } else if (event instanceof WorkerEvent.StateIncomplete incomplete) {
       LOG.atLevel(Level.WARN)
           .addKeyValue("evictedKeys", incomplete.evictions())
@@ -68,7 +72,7 @@ public final class RecoveryLogger implements Consumer<WorkerEvent> {
           .addKeyValue("cause", report.cause())
           .addKeyValue("attempts", report.attempts())
           .addKeyValue("took", report.took())
-          .log("recovery ended");
+          .log("recovery ended, {}", report.cause());
     }
   }
 }

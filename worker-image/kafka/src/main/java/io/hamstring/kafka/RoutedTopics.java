@@ -55,7 +55,9 @@ final class RoutedTopics {
       throw new OutputRecordRejectedException(
           topic,
           output.source(),
-          "missing topic: the stage sent a record to '" + topic + "', which does not exist",
+          "missing topic: the stage sent a record to '"
+              + topic
+              + "', which does not exist; correct the name, or list the topic in outputs.topics",
           null);
     }
     accepted.add(topic);

@@ -46,7 +46,6 @@ final class DeadLetters {
   OutputRecord of(RecordFailure failure) {
     var record = failure.record();
     var reason = failure.reason();
-    int typeLength = reason.indexOf(':');
     boolean includeBody = !withoutBody.contains(record.id());
     var body =
         record instanceof UnreadableRecords
@@ -62,10 +61,7 @@ final class DeadLetters {
     addHeader(headers, DeadLetterHeaders.OFFSET, record.offset());
     addHeader(headers, DeadLetterHeaders.TIMESTAMP, record.timestamp());
     addHeader(headers, DeadLetterHeaders.PREFIX + "attempts", failure.attempts());
-    addHeader(
-        headers,
-        DeadLetterHeaders.PREFIX + "exception",
-        typeLength > 0 ? reason.substring(0, typeLength) : "rejected");
+    addHeader(headers, DeadLetterHeaders.PREFIX + "exception", kindOf(failure));
     addHeader(headers, DeadLetterHeaders.PREFIX + "message", shortened(reason));
     if (failure.thrown() != null && !withoutStackTrace.contains(record.id())) {
       addHeader(headers, DeadLetterHeaders.STACK_TRACE, stackTrace(failure.thrown()));
@@ -76,6 +72,15 @@ final class DeadLetters {
     // still read the record.
     return new OutputRecord(topic, key, value, headers, record, 0)
         .withTimestamp(OutputRecord.TIME_OF_WRITING);
+  }
+
+  /** The reason of an exception without a message is only its class. */
+  private static String kindOf(RecordFailure failure) {
+    int length = failure.reason().indexOf(':');
+    if (length > 0) {
+      return failure.reason().substring(0, length);
+    }
+    return failure.thrown() == null ? "rejected" : failure.thrown().getClass().getName();
   }
 
   private static void addHeader(List<RecordHeader> headers, String name, Object value) {

@@ -48,11 +48,12 @@ public final class OutageDetector {
   /**
    * Whether the result of this many records shows that the service works. Records that the stage
    * drops prove nothing, unless it never has outputs, because they may not have needed the service.
+   * Neither do tombstones.
    */
   boolean disprovesOutage(Result<?> result, int records) {
     stageHasOutputs |= !result.outputs().isEmpty();
     return stageHasOutputs
-        ? !result.outputs().isEmpty()
+        ? result.outputs().stream().anyMatch(output -> output.value() != null)
         : result.rejectedRecords().size() < records;
   }
 

@@ -42,6 +42,10 @@ class FailingRecordsTest {
     if (record.text().equals("irrelevant")) {
       return;
     }
+    if (record.text().equals("deleted")) {
+      output.send(Scenario.OUT, null, null);
+      return;
+    }
     if (record.text().equals("invalid")) {
       output.reject("invalid");
       return;
@@ -75,6 +79,22 @@ class FailingRecordsTest {
     assertThat(during.problem(WorkerProblem.Kind.NO_RECORD_SUCCEEDS).orElseThrow().detail())
         .contains("in-0", "SQLException");
     assertThat(worker.processingLoop.report().diagnostics().problems()).isEmpty();
+  }
+
+  @Test
+  void aTombstoneThatPassesDoesNotDisproveAnOutage() {
+    databaseIsDown = true;
+    scenario.start("pod");
+    scenario.write(0, "good");
+    scenario.runFor(Duration.ofSeconds(5));
+    scenario.write(1, "deleted");
+    scenario.runFor(Duration.ofSeconds(25));
+
+    databaseIsDown = false;
+    scenario.runUntilNoLag();
+
+    assertThat(scenario.kafka.outputs(Scenario.DEAD)).isEmpty();
+    assertThat(scenario.kafka.outputs(Scenario.OUT)).hasSize(2);
   }
 
   @Test
