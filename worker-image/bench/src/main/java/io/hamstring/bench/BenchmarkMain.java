@@ -65,6 +65,12 @@ public final class BenchmarkMain implements Callable<Integer> {
 
   private static final double MIN_SECONDS = 0.1;
 
+  /** The input for a window of this length already needs about 150 GB. */
+  private static final int MAX_SECONDS = 300;
+
+  /** A record must fit into the broker's default limit for a batch. */
+  private static final int MAX_SIZE = 1_000_000;
+
   @Option(
       names = "--workloads",
       split = ",",
@@ -157,6 +163,9 @@ public final class BenchmarkMain implements Callable<Integer> {
   private void checkOptions() {
     require(size >= Input.MIN_VALUE_SIZE, "--size must be at least " + Input.MIN_VALUE_SIZE);
     require(seconds >= MIN_SECONDS, "--seconds must be at least " + MIN_SECONDS);
+    require(size <= MAX_SIZE, "--size must be at most " + MAX_SIZE);
+    require(
+        seconds <= MAX_SECONDS, "--seconds must be at most " + MAX_SECONDS + "; use more --rounds");
     require(rounds >= 1, "--rounds must be at least 1");
     require(warmUpRounds == null || warmUpRounds >= 0, "--warm-up-rounds must not be negative");
     var noSettings = new ClientSettings(Map.of(), Map.of());

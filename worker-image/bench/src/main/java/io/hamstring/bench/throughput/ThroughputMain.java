@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -28,6 +29,7 @@ import picocli.CommandLine.Option;
 public final class ThroughputMain implements Callable<Integer> {
 
   private static final String SHORT = "200ms";
+  private static final String BASELINE = "baseline: ";
 
   /** The last batches are not measured, because they wait for lines that do not come any more. */
   private static final Duration LAST_BATCHES = Duration.ofSeconds(2);
@@ -66,6 +68,13 @@ public final class ThroughputMain implements Callable<Integer> {
   @Option(names = "--logs", description = "Folder for broker and workers (${DEFAULT-VALUE}).")
   private Path logs = Path.of("target", "throughput");
 
+  @Option(
+      names = "--baseline",
+      paramLabel = "CLASS_PATH",
+      description =
+          "Also measures the worker on this class path; --released uses the last release.")
+  private String baseline;
+
   private final Map<String, List<Double>> figures = new TreeMap<>();
 
   public static void main(String[] arguments) {
@@ -77,50 +86,83 @@ public final class ThroughputMain implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
+    var builds = new ArrayList<>(List.of(new Build("", WorkerJvm.DEFAULT_POD)));
+    if (baseline != null) {
+      builds.add(new Build(BASELINE, WorkerJvm.DEFAULT_POD.withClassPath(baseline)));
+    }
     for (int run = 0; run < runs; run++) {
-      var folder = logs.resolve(String.valueOf(System.currentTimeMillis()));
-      var options = BrokerOptions.forTests(folder.resolve("broker")).withJvmOptions(BROKER_JVM);
-      try (var kafka = BenchBroker.start(options);
-          var feed = new LogLineProducer(kafka.servers());
-          var groupProgress = new GroupProgress(kafka.servers())) {
-        var testBench = new TestBench(kafka, feed, groupProgress, folder);
-        if (parts.contains(Part.STAGES)) {
-          eachStageAlone(testBench, run);
-        }
-        if (parts.contains(Part.CHAIN)) {
-          wholeChain(testBench, run);
-        }
-        if (parts.contains(Part.LATENCY)) {
-          latency(testBench, run);
-        }
+      for (var build : builds) {
+        measure(build, run);
       }
+      Collections.reverse(builds);
     }
     System.out.println("medians of " + runs + " runs:");
     figures.forEach(
-        (what, values) -> System.out.printf(Locale.ROOT, "%-50s %,10.0f%n", what, median(values)));
+        (what, values) -> System.out.printf(Locale.ROOT, "%-60s %,10.0f%n", what, median(values)));
+    printRatios();
     return 0;
   }
 
+  /** Each build gets a new broker, so that none finds a broker that has compiled its code. */
+  private void measure(Build build, int run) throws Exception {
+    var folder = logs.resolve(String.valueOf(System.currentTimeMillis()));
+    var options = BrokerOptions.forTests(folder.resolve("broker")).withJvmOptions(BROKER_JVM);
+    try (var kafka = BenchBroker.start(options);
+        var feed = new LogLineProducer(kafka.servers());
+        var groupProgress = new GroupProgress(kafka.servers())) {
+      var testBench = new TestBench(kafka, feed, groupProgress, folder, build);
+      if (parts.contains(Part.STAGES)) {
+        eachStageAlone(testBench, run);
+      }
+      if (parts.contains(Part.CHAIN)) {
+        wholeChain(testBench, run);
+      }
+      if (parts.contains(Part.LATENCY)) {
+        latency(testBench, run);
+      }
+    }
+  }
+
+  private void printRatios() {
+    figures.forEach(
+        (what, values) -> {
+          var others = figures.get(BASELINE + what);
+          if (others != null) {
+            var ratios =
+                IntStream.range(0, runs)
+                    .mapToObj(run -> values.get(run) / others.get(run))
+                    .toList();
+            System.out.printf(
+                Locale.ROOT, "%-60s %10.2f times the baseline%n", what, median(ratios));
+          }
+        });
+  }
+
+  /** The workers that are measured; the names of their figures begin with {@code label}. */
+  private record Build(String label, WorkerJvm jvm) {}
+
   private record TestBench(
-      BenchBroker kafka, LogLineProducer feed, GroupProgress groupProgress, Path folder) {}
+      BenchBroker kafka,
+      LogLineProducer feed,
+      GroupProgress groupProgress,
+      Path folder,
+      Build build) {}
 
   private void eachStageAlone(TestBench testBench, int run) throws Exception {
     List<ConsumerRecord<byte[], byte[]>> before = null;
     for (var chainStage : ChainStage.values()) {
       try (var alone =
           StageChain.start(
-              testBench.kafka,
-              WorkerJvm.DEFAULT_POD,
-              testBench.folder,
-              List.of(chainStage),
-              SHORT)) {
+              testBench.kafka, testBench.build.jvm, testBench.folder, List.of(chainStage), SHORT)) {
         if (before == null) {
           write(testBench, alone, run);
         } else {
           copy(testBench, alone, before);
         }
         alone.awaitDone(testBench.groupProgress);
-        rate((chainStage.ordinal() + 1) + " " + chainStage.id() + " alone", alone);
+        rate(
+            testBench.build.label + (chainStage.ordinal() + 1) + " " + chainStage.id() + " alone",
+            alone);
         before = testBench.groupProgress.records(alone.lastTopic());
       }
     }
@@ -130,7 +172,7 @@ public final class ThroughputMain implements Callable<Integer> {
     try (var stageChain = chain(testBench, SHORT)) {
       write(testBench, stageChain, run);
       stageChain.awaitDone(testBench.groupProgress);
-      rate("7 whole chain", stageChain);
+      rate(testBench.build.label + "7 whole chain", stageChain);
       audited(new RecordLineage(testBench.groupProgress, stageChain.topics()), warmUp + lines);
     }
   }
@@ -183,15 +225,17 @@ public final class ThroughputMain implements Callable<Integer> {
                 }
               });
       System.out.printf("at %d lines/s, batch timeout %s:%n", rate, batchTimeout);
-      percentiles("ms from a batch's newest line to its alert", sinceNewest);
-      percentiles("ms from a batch's oldest line to its alert", sinceOldest);
+      percentiles(
+          testBench.build.label + "ms from a batch's newest line to its alert", sinceNewest);
+      percentiles(
+          testBench.build.label + "ms from a batch's oldest line to its alert", sinceOldest);
     }
   }
 
   private static StageChain chain(TestBench testBench, String batchTimeout) throws Exception {
     return StageChain.start(
         testBench.kafka,
-        WorkerJvm.DEFAULT_POD,
+        testBench.build.jvm,
         testBench.folder,
         Arrays.asList(ChainStage.values()),
         batchTimeout);
@@ -226,11 +270,12 @@ public final class ThroughputMain implements Callable<Integer> {
   }
 
   private void note(String what, double value) {
-    System.out.printf(Locale.ROOT, "%-50s %,10.0f%n", what, value);
+    System.out.printf(Locale.ROOT, "%-60s %,10.0f%n", what, value);
     figures.computeIfAbsent(what, w -> new ArrayList<>()).add(value);
   }
 
   private static double median(List<Double> values) {
-    return values.stream().sorted().skip(values.size() / 2).findFirst().orElseThrow();
+    var sorted = values.stream().sorted().toList();
+    return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
   }
 }

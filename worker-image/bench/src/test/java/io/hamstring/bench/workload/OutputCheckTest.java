@@ -1,0 +1,98 @@
+package io.hamstring.bench.workload;
+
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.hamstring.bench.workload.Input.Position;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class OutputCheckTest {
+
+  private static final Input INPUT = new Input(100, 12);
+  private static final int[] COMMITTED = {10, 10, 10, 10, 10, 10};
+
+  private final List<Position> processed =
+      new ArrayList<>(IntStream.range(0, 60).mapToObj(Position::of).toList());
+
+  @Test
+  void correctOutputsPass() {
+    assertThatCode(() -> transform(false)).doesNotThrowAnyException();
+    assertThatCode(this::count).doesNotThrowAnyException();
+  }
+
+  @Test
+  void aLostRecordIsFound() {
+    processed.remove(new Position(2, 9));
+
+    assertThatThrownBy(() -> transform(true)).hasMessageContaining("offset=9] is missing");
+    assertThatThrownBy(this::count).hasMessageContaining("committed records");
+  }
+
+  @Test
+  void aDuplicateIsFound() {
+    processed.add(new Position(2, 9));
+
+    assertThatThrownBy(() -> transform(true)).hasMessageContaining("is duplicated");
+    assertThatThrownBy(this::count).hasMessageContaining("committed records");
+  }
+
+  @Test
+  void anOutputAfterTheCommittedOffsetIsFoundUnlessItIsAllowed() {
+    processed.add(new Position(2, 11));
+
+    assertThatThrownBy(() -> transform(false)).hasMessageContaining("is not committed");
+    assertThatCode(() -> transform(true)).doesNotThrowAnyException();
+  }
+
+  @Test
+  void aChangedOrderOfAKeyIsFound() {
+    Collections.reverse(processed);
+
+    assertThatThrownBy(() -> transform(false)).hasMessageContaining("out of order");
+  }
+
+  @Test
+  void aWrongKeyOrValueIsFound() {
+    var position = Position.of(7);
+    var check = new TransformCheck(INPUT);
+    var value = Work.transform(INPUT.value(position));
+    assertThatThrownBy(() -> check.accept(null, value)).hasMessageContaining("wrong key or value");
+
+    value[99]++;
+    assertThatThrownBy(() -> check.accept(INPUT.key(position), value))
+        .hasMessageContaining("wrong key or value");
+    assertThatThrownBy(() -> check.accept(INPUT.key(position), INPUT.value(position)))
+        .hasMessageContaining("wrong key or value");
+  }
+
+  @Test
+  void aCountThatStartsAgainIsFound() {
+    var check = new CountCheck(INPUT);
+    var key = INPUT.key(Position.of(0));
+    check.accept(key, Work.increment(null));
+
+    assertThatThrownBy(() -> check.accept(key, Work.increment(null)))
+        .hasMessageContaining("the count 1 instead of 2");
+  }
+
+  private void transform(boolean allowsLaterOutputs) {
+    var check = new TransformCheck(INPUT);
+    processed.forEach(at -> check.accept(INPUT.key(at), Work.transform(INPUT.value(at))));
+    check.requireComplete(COMMITTED, allowsLaterOutputs);
+  }
+
+  private void count() {
+    var check = new CountCheck(INPUT);
+    var counts = new HashMap<Integer, byte[]>();
+    for (var at : processed) {
+      check.accept(
+          INPUT.key(at), counts.compute(INPUT.keyNumber(at), (key, last) -> Work.increment(last)));
+    }
+    check.requireComplete(COMMITTED, false);
+  }
+}
