@@ -75,12 +75,8 @@ record Candidates(List<Candidate> standard, List<Candidate> optional) {
     return new Candidates(
         List.of(
             LibraryCandidate.parallel(service::call, SlowService.MAX_CALLS),
-            new ParallelConsumerCandidate(
-                "parallel-consumer",
-                service::call,
-                SlowService.MAX_CALLS,
-                COMMIT_INTERVAL,
-                clients)),
+            parallelConsumer("parallel-consumer", SlowService.MAX_CALLS, service, clients),
+            parallelConsumer("parallel-consumer512", 2 * SlowService.MAX_CALLS, service, clients)),
         List.of(
             LibraryCandidate.mapping(service::call),
             new StreamsCandidate(
@@ -89,6 +85,12 @@ record Candidates(List<Candidate> standard, List<Candidate> optional) {
                 COMMIT_INTERVAL,
                 StreamsCandidate.mapping(service::call),
                 clients)));
+  }
+
+  /** Its threads also wait until their outputs are written, so it can need more than the calls. */
+  private static Candidate parallelConsumer(
+      String name, int threads, SlowService service, ClientSettings clients) {
+    return new ParallelConsumerCandidate(name, service::call, threads, COMMIT_INTERVAL, clients);
   }
 
   /** Streams with one thread, with two, and with one for each core that can have a partition. */

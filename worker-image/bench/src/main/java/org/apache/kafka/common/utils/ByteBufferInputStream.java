@@ -1,0 +1,19 @@
+package org.apache.kafka.common.utils;
+
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+
+/** Another moved class that parallel-consumer needs; see {@link CloseableIterator}. */
+public final class ByteBufferInputStream extends InputStream {
+
+  private final ByteBuffer source;
+
+  public ByteBufferInputStream(ByteBuffer source) {
+    this.source = source;
+  }
+
+  @Override
+  public int read() {
+    return source.hasRemaining() ? Byte.toUnsignedInt(source.get()) : -1;
+  }
+}
