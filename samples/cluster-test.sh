@@ -191,7 +191,7 @@ shell_blocks() {
 
 shell_blocks README.md '^## Quick start on a cluster$' "$work/step-"
 number=0
-for command in mvnw 'helm install' samples/kafka.yaml 'kubectl wait'; do
+for command in mvnw 'helm install' samples/kafka.yaml 'kubectl wait' 'send detections' 'show alerts'; do
   number=$((number + 1))
   grep -q "$command" "$work/step-$number" 2>/dev/null ||
     refuse "step $number of the quick start in README.md has no '$command'; this script has to follow the new steps"
@@ -201,7 +201,7 @@ done
 # the current namespace, and with record ids, by which the test accounts for the records.
 mkdir "$work/samples" "$work/bin"
 cp -R "${previous:-$root}/helm" "$work"
-cp "$root/samples/kafka.yaml" "$work/samples"
+cp "$root/samples/kafka.yaml" "$root/samples/detections.jsonl" "$work/samples"
 for pipeline in minimal dns; do
   awk -v bootstrap="${bootstrap:-kafka-bootstrap:9092}" -v audit="hamstring-audit-$pipeline" '
     /^  namespace:/ { next }
@@ -464,6 +464,11 @@ else
 fi
 readme_step 4 "$work" || give_up "the smallest pipeline is Ready (README.md, step 4)"
 check_time "the smallest pipeline is Ready, with its Kafka (steps 3 and 4)" $((SECONDS - began)) 180
+if [ -z "$bootstrap" ]; then
+  readme_step 5 "$work" || give_up "sample records are sent (README.md, step 5)"
+  readme_step 6 "$work" || give_up "their results are shown (README.md, step 6)"
+  check "each sample record has one result (README.md, steps 5 and 6)" test "$(grep -c '"sample-[123]"' "$log")" = 3
+fi
 
 if takes_part operations; then
   check "the commands of operator/docs/operations.md" run_operations
