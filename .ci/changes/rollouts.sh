@@ -115,5 +115,4 @@ test_rollouts() {
   side_by_side create_case "$@"
   start_traffic "$@"
   side_by_side change_case "$@"
-  kubectl delete hpl "$@" >/dev/null
 }

@@ -83,7 +83,7 @@ final class TemplateChange {
       return;
     }
     if (!old.isObject() && !current.isObject()) {
-      changes.add("the setting " + path);
+      changes.add("the setting " + path.replaceFirst("^pipeline\\.", ""));
       return;
     }
     var names = new TreeSet<String>();
