@@ -27,7 +27,7 @@ prepare_replay() {
   wait_until 60 count_is "$1" sent -gt 150
   case $1 in
     time) say "$1: $(run_page "$1" '"dryRun": true' | tail -n 1)" ;;
-    skip) wait_until 60 has_reason "$1" Healthy PoisonRecords ;;
+    skip) wait_until 60 has_reason "$1" PoisonRecords PartitionBlocked ;;
     dead-letters)
       wait_until 60 count_is "$1" onlyDead -eq 10
       apply_pipeline "$1" 1 "onPoison: {deadLetterTopic: $1-dead}"

@@ -21,6 +21,7 @@ create_case() {
   if [ "$1" = quota ]; then
     kubectl create priorityclass limited --value=0
     kubectl apply -f - <<YAML
+---
 {apiVersion: v1, kind: ResourceQuota, metadata: {name: one-pod}, spec: {hard: {pods: 1},
   scopeSelector: {matchExpressions: [{scopeName: PriorityClass, operator: In, values: [limited]}]}}}
 YAML

@@ -1,5 +1,8 @@
 package io.hamstring.e2e.scenario;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import io.hamstring.api.v1alpha1.ReplayStatus;
 import io.hamstring.operator.symptom.TimeScale;
 import java.io.IOException;
@@ -13,8 +16,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /** Rollouts and replays with real workers and a real broker. */
 @Tag("nightly")
@@ -40,7 +41,8 @@ class ChangeScenariosTest {
 
   @Test
   void versionThatFailsOnEverythingGivesItsOnlyPartitionBack() {
-    var pipeline = start("tried", "stage: {onPoison: {deadLetterTopic: tried-dead, outageTolerance: 1s}}");
+    var pipeline =
+        start("tried", "stage: {onPoison: {deadLetterTopic: tried-dead, outageTolerance: 1s}}");
     var old = pipeline.podNames();
     var sent = new ArrayList<String>();
 
@@ -49,10 +51,12 @@ class ChangeScenariosTest {
         () -> {
           sent.add("record " + sent.size());
           pipeline.send(0, Stream.of(sent.get(sent.size() - 1)));
-          assertThat(pipeline.pipeline().getStatus().conditions).anyMatch(one -> one.reason.equals("RolloutFailed"));
+          assertThat(pipeline.pipeline().getStatus().conditions)
+              .anyMatch(one -> one.reason.equals("RolloutFailed"));
         });
 
-    pipeline.awaitCondition("Stalled", "True", "RolloutFailed", "the setting stage.config.failing", "a wrong setting");
+    pipeline.awaitCondition(
+        "Stalled", "True", "RolloutFailed", "the setting stage.config.failing", "a wrong setting");
     eventually(() -> assertThat(pipeline.outputs()).isEqualTo(sent));
     pipeline.edit("stage: {config: null}");
     eventually(() -> assertThat(pipeline.podNames()).isEqualTo(old));
@@ -70,14 +74,17 @@ class ChangeScenariosTest {
 
     var rewind = replay(pipeline, "two", "action: fromTime, time: '2000-01-01T00:00:00Z'");
 
-    assertThat(rewind.partitions).extracting(one -> one.formerOffset + " to " + one.offset).containsExactly("3 to 0");
+    assertThat(rewind.partitions)
+        .extracting(one -> one.formerOffset + " to " + one.offset)
+        .containsExactly("3 to 0");
     eventually(() -> assertThat(pipeline.outputs()).containsExactly("a", "b", "a"));
     pipeline.delete();
   }
 
   @Test
   void deadLettersAreProcessedOnceByEachRequest() {
-    var pipeline = start("cured", "stage: {onPoison: {deadLetterTopic: cured-dead, outageTolerance: 1s}}");
+    var pipeline =
+        start("cured", "stage: {onPoison: {deadLetterTopic: cured-dead, outageTolerance: 1s}}");
     pipeline.send(0, Stream.of("poison:1", "poison:2", "a"));
     eventually(() -> assertThat(pipeline.outputs()).containsExactly("a"));
     replay(pipeline, "too-early", "action: deadLetters");
@@ -103,10 +110,16 @@ class ChangeScenariosTest {
             assertThat(pipeline.pipeline().getStatus().replays)
                 .extracting(one -> one.id + " " + one.phase + ": " + one.message)
                 .anyMatch(text -> text.startsWith(id + " Completed")));
-    return pipeline.pipeline().getStatus().replays.stream().filter(one -> one.id.equals(id)).findFirst().orElseThrow();
+    return pipeline.pipeline().getStatus().replays.stream()
+        .filter(one -> one.id.equals(id))
+        .findFirst()
+        .orElseThrow();
   }
 
   private static void eventually(ThrowingRunnable assertion) {
-    await().atMost(Duration.ofSeconds(90)).pollInterval(Duration.ofMillis(500)).untilAsserted(assertion);
+    await()
+        .atMost(Duration.ofSeconds(90))
+        .pollInterval(Duration.ofMillis(500))
+        .untilAsserted(assertion);
   }
 }

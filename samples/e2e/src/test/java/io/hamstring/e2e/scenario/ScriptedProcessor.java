@@ -13,7 +13,8 @@ import java.util.concurrent.TimeUnit;
  * Follows the instruction in each record: {@code poison} fails, {@code wait:<ms>} waits, and {@code
  * big:<bytes>} writes an output of that size. Other records are copied. With {@code stuck: true} in
  * the stage's config, no batch is ever completed. With {@code unavailable: <error>}, each batch is
- * postponed with this error, and with {@code failing: <error>} it fails. With {@code cured: true}, {@code poison} is copied.
+ * postponed with this error, and with {@code failing: <error>} it fails. With {@code cured: true},
+ * {@code poison} is copied.
  */
 public final class ScriptedProcessor implements StageProcessor<Void> {
 
@@ -41,8 +42,10 @@ public final class ScriptedProcessor implements StageProcessor<Void> {
       var output = record.value();
       switch (instruction[0]) {
         case "poison" -> {
-  if (!Boolean.TRUE.equals(context.config().get("cured"))) { throw new IllegalArgumentException("the record requests a failure"); }
-}
+          if (!Boolean.TRUE.equals(context.config().get("cured"))) {
+            throw new IllegalArgumentException("the record requests a failure");
+          }
+        }
         case "wait" -> sleep(Long.parseLong(instruction[1]));
         case "big" -> output = new byte[Integer.parseInt(instruction[1])];
         default -> {}
