@@ -96,7 +96,7 @@ recreate_with_request() {
 }
 
 test_replays() {
-  local requests name
+  local requests
   side_by_side create_replay_case "$@"
   start_traffic "$@"
   rewind_to=$(date -u -d '+3 seconds' +%FT%TZ)

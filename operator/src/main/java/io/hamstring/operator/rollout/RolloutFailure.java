@@ -26,7 +26,10 @@ final class RolloutFailure {
     var change = live.change();
     var noRoom = live.noRoom();
     if (noRoom.isPresent() && !live.stopsFirst()) {
+      // "kubectl rollout restart" leaves the hash of the template as it is.
+      boolean hasAllPods = live.pods().stream().filter(WorkerPod::ready).count() >= live.replicas();
       return change
+          .or(() -> Optional.of("the pod template").filter(any -> hasAllPods))
           .filter(any -> !now.isBefore(noRoom.get().since().plus(ROOM_TIMEOUT)))
           .map(
               what ->
