@@ -13,6 +13,8 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
@@ -46,6 +48,7 @@ final class KafkaTransactionalProducer implements ProducerClient {
   private final Consumer<OutputRecord> outputCheck;
   private final WriteProblems writeProblems;
   private final Metric throttleTime;
+  private final DeliveryWindow deliveryWindow = new DeliveryWindow();
   private CommitRetry.Window retries;
   private boolean hasRecords;
 
@@ -91,6 +94,7 @@ final class KafkaTransactionalProducer implements ProducerClient {
     batchSplitsAtBegin = batchSplits();
     retries = commitRetry.newWindow();
     hasRecords = false;
+    deliveryWindow.clear();
     call(KafkaOperation.SEND, producer::beginTransaction);
   }
 
@@ -99,9 +103,11 @@ final class KafkaTransactionalProducer implements ProducerClient {
     outputCheck.accept(record);
     hasRecords = true;
     try {
-      producer.send(
-          toProducerRecord(record),
-          new DeliveryCallback(record.topic(), record.source(), failedDelivery));
+      var delivery =
+          producer.send(
+              toProducerRecord(record),
+              new DeliveryCallback(record.topic(), record.source(), failedDelivery));
+      deliveryWindow.sent(record.size(), delivery);
     } catch (RuntimeException failure) {
       throw diagnosed(toFailedCall(KafkaOperation.SEND, failure));
     }
@@ -133,16 +139,31 @@ final class KafkaTransactionalProducer implements ProducerClient {
    */
   @Override
   public void commitTransaction() {
-    call(KafkaOperation.SEND, producer::flush);
-    var first = failedDelivery.get();
-    if (first != null) {
-      throw diagnosed(deliveryFailure(first));
-    }
+    flush();
     if (hasRecords) {
       writeProblems.recordsDelivered();
       writeProblems.throttledFor((double) throttleTime.metricValue());
     }
     call(KafkaOperation.COMMIT, () -> retries.run(producer::commitTransaction));
+  }
+
+  @Override
+  public void flush() {
+    call(KafkaOperation.SEND, producer::flush);
+    var first = failedDelivery.get();
+    if (first != null) {
+      throw diagnosed(deliveryFailure(first));
+    }
+  }
+
+  @Override
+  public boolean await(Semaphore signal, Duration timeout) {
+    try {
+      return signal.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (InterruptedException closing) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
   }
 
   private KafkaCallException diagnosed(KafkaCallException failure) {

@@ -4,6 +4,7 @@ import io.hamstring.stage.OutputRecord;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.Semaphore;
 
 /**
  * An initialised transactional producer. It is used by one thread at a time. Every call is limited
@@ -18,6 +19,17 @@ public interface ProducerClient {
    * {@link #sendOffsets}.
    */
   void send(OutputRecord record);
+
+  /** Delivers the records that were sent, without waiting for more. It only saves time. */
+  default void flush() {}
+
+  /**
+   * Leaves the transaction open until there is a permit, and takes it. Returns false after the
+   * timeout. It only saves transactions, so by default it does not wait.
+   */
+  default boolean await(Semaphore signal, Duration timeout) {
+    return false;
+  }
 
   /** Adds offsets to the transaction. Waits until the previous transaction has completed. */
   void sendOffsets(Map<Partition, CommittedOffset> offsets, GroupMembership groupMembership);

@@ -89,6 +89,8 @@ public final class Committer {
 
   public void writeTransaction(Transaction transaction) {
     recoveryTracker.handle(new RecoveryEvent.TransactionStarted());
+    // The loop may wait for this before it starts more batches.
+    transaction.onQuickBatchSent(() -> context.post(() -> {}));
     context.runOnProducerThread(
         () -> transactionalWriter.write(transaction),
         failure -> transactionEnded(transaction, failure));

@@ -12,6 +12,7 @@ import java.util.List;
  * @param additionalRecords dead letters and audit records, which are written with its outputs
  * @param hasPoisonRecord whether it contains a poison record; then its transaction contains no
  *     other partitions
+ * @param isQuick whether it costs so little to repeat that its transaction need not keep it
  * @param hasOutputs whether its output records are still in memory
  * @param outputBytes size of all output records
  */
@@ -20,6 +21,7 @@ public record ProcessedBatch(
     Result<?> result,
     List<OutputRecord> additionalRecords,
     boolean hasPoisonRecord,
+    boolean isQuick,
     boolean hasOutputs,
     int outputCount,
     long outputBytes) {
@@ -34,21 +36,50 @@ public record ProcessedBatch(
         result,
         additionalRecords,
         hasPoisonRecord,
+        false,
         true,
         result.outputs().size(),
         bytes(result));
   }
 
-  /** A copy without output records, to save memory. */
+  public ProcessedBatch asQuick() {
+    return new ProcessedBatch(
+        inFlight,
+        result,
+        additionalRecords,
+        hasPoisonRecord,
+        true,
+        hasOutputs,
+        outputCount,
+        outputBytes);
+  }
+
+  boolean hasInputs() {
+    return hasOutputs || !isQuick;
+  }
+
+  /** The memory of a quick batch's records and outputs; 0 for other batches. */
+  long quickBytes() {
+    return isQuick ? inFlight.bytes() + outputBytes : 0;
+  }
+
+  /** A copy without output records, to save memory. A quick batch also loses its inputs and state. */
   ProcessedBatch withoutOutputs() {
     var remaining =
         new Result<>(
             List.of(),
             result.recordsWithoutOutput(),
             result.rejectedRecords(),
-            (Object) result.state());
+            isQuick ? null : (Object) result.state());
     return new ProcessedBatch(
-        inFlight, remaining, List.of(), hasPoisonRecord, false, outputCount, outputBytes);
+        isQuick ? inFlight.withoutRecords() : inFlight,
+        remaining,
+        List.of(),
+        hasPoisonRecord,
+        isQuick,
+        false,
+        outputCount,
+        outputBytes);
   }
 
   /** Counts the changes of a state store as output, for the limits of transactions and memory. */
@@ -63,6 +94,7 @@ public record ProcessedBatch(
           result,
           additionalRecords,
           hasPoisonRecord,
+          isQuick,
           hasOutputs,
           outputCount,
           outputBytes + kept);

@@ -10,25 +10,33 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * A transaction with its batches and offsets. The loop thread adds batches while the producer
  * thread writes earlier ones, until there is nothing more to write or a limit is reached. {@link
- * #takeAddedBatches}, {@link #takenOffsets} and {@link #membership} are for the producer thread,
- * all other methods for the loop thread.
+ * #takeAddedBatches}, {@link #batchSent}, {@link #takenOffsets} and {@link #membership} are for the
+ * producer thread, all other methods for the loop thread.
  */
 public final class Transaction {
 
   /** Marks a transaction to which nothing can be added. */
   private static final Addition CLOSED = new Addition(null, null, null, null, null);
 
+  final Linger linger = new Linger();
+
+  /** The memory of the quick batches that the producer thread has not sent yet. */
+  private final AtomicLong unsentBytes = new AtomicLong();
+
+  private Runnable onQuickBatchSent = () -> {};
   private final GroupCommit groupCommit;
   private final boolean keepsOutputs;
   private final long startedAt;
@@ -36,12 +44,13 @@ public final class Transaction {
   private final Map<Partition, Long> epochs = new LinkedHashMap<>();
   private final Map<Partition, CommittedOffset> offsets = new TreeMap<>();
   private final Map<Partition, ChangelogUpdate> updates = new TreeMap<>();
+  private final Map<Partition, Object> states = new HashMap<>();
   private long records;
   private long bytes;
   private boolean full;
   private boolean changesOffsets;
 
-  /** The latest addition that was not taken yet. Only this field is changed by both threads. */
+  /** The latest addition that was not taken yet. Both threads change it. */
   private final AtomicReference<Addition> latestAddition = new AtomicReference<>();
 
   private volatile GroupMembership groupMembership;
@@ -87,6 +96,23 @@ public final class Transaction {
 
   public void close() {
     full = true;
+    linger.end();
+  }
+
+  /** Sets what the producer thread does after a quick batch, before that thread gets this. */
+  void onQuickBatchSent(Runnable action) {
+    onQuickBatchSent = action;
+  }
+
+  void batchSent(ProcessedBatch processedBatch) {
+    if (processedBatch.isQuick()) {
+      unsentBytes.addAndGet(-processedBatch.quickBytes());
+      onQuickBatchSent.run();
+    }
+  }
+
+  long unsentBytes() {
+    return unsentBytes.get();
   }
 
   /**
@@ -106,12 +132,15 @@ public final class Transaction {
       return false;
     }
     batches.add(
-        keepsOutputs || processedBatch.hasPoisonRecord()
+        (keepsOutputs && !processedBatch.isQuick()) || processedBatch.hasPoisonRecord()
             ? processedBatch
             : processedBatch.withoutOutputs());
+    states.put(inFlightBatch.partition(), processedBatch.result().state());
     records += inFlightBatch.batch().size();
     bytes += processedBatch.outputBytes();
     full = needsOwnTransaction(processedBatch);
+    unsentBytes.addAndGet(processedBatch.quickBytes());
+    linger.batchAdded();
     return true;
   }
 
@@ -189,6 +218,10 @@ public final class Transaction {
     return lastUsedMembership;
   }
 
+  boolean hasAdditions() {
+    return latestAddition.get() != null;
+  }
+
   /**
    * Returns the batches that were added since the last call, in order. If there are none, the
    * transaction is closed and the result is empty.
@@ -227,6 +260,11 @@ public final class Transaction {
 
   Collection<ChangelogUpdate> updates() {
     return updates.values();
+  }
+
+  /** The stage's state after the partition's last batch. */
+  Object stateOf(Partition partition) {
+    return states.get(partition);
   }
 
   boolean hasBatchOf(Partition partition) {

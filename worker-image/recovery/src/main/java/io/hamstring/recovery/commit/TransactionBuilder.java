@@ -3,6 +3,7 @@ package io.hamstring.recovery.commit;
 import io.hamstring.contract.settings.BatchSettings.GroupCommit;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.GroupMembership;
+import io.hamstring.recovery.client.Position;
 import io.hamstring.recovery.partition.AssignedPartitions;
 import io.hamstring.recovery.partition.InFlightBatch;
 import io.hamstring.recovery.partition.OffsetMetadata;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -55,6 +57,20 @@ public final class TransactionBuilder {
   /** Maximum number of output bytes that wait. */
   private static final long MAX_WAITING_BYTES = 8L << 20;
 
+  /**
+   * Maximum memory of quick batches that are not sent yet. A stage that is faster than the producer
+   * would pile up records, and the garbage collector would copy each of them.
+   */
+  private static final long MAX_UNSENT_BYTES = 2L << 20;
+
+  /** A quick batch of this size comes from a backlog, so more will follow. */
+  private static final long BACKLOG_BATCH_BYTES = 128 << 10;
+
+  private static final Duration BACKLOG_LINGER = Duration.ofMillis(20);
+
+  /** Under steady input, a transaction takes records until this long after the previous one. */
+  private static final Duration TRANSACTION_PACE = Duration.ofMillis(12);
+
   private final GroupCommit groupCommit;
   private final TransactionSizeLimit sizeLimit;
   private final boolean keepsOutputs;
@@ -65,6 +81,7 @@ public final class TransactionBuilder {
 
   private long waitingRecords;
   private long waitingBytes;
+  private long waitingQuickBytes;
   private Transaction openTransaction;
   private Transaction abortedTransaction;
   private long lastTransactionEndedAt;
@@ -73,6 +90,9 @@ public final class TransactionBuilder {
   private long nextSmallTransactionAt;
 
   private long checkedEpoch;
+
+  /** Where partitions have to be read again, because an aborted transaction had freed records. */
+  private final Map<Partition, Position> rewinds = new TreeMap<>();
 
   /**
    * @param keepsOutputs whether a transaction keeps its output records until it is committed; if
@@ -108,7 +128,21 @@ public final class TransactionBuilder {
       return !waiting.isEmpty();
     }
     return waitingRecords >= Math.min(MAX_WAITING_RECORDS, groupCommit.maxRecords())
-        || waitingBytes >= Math.min(MAX_WAITING_BYTES, groupCommit.maxBytes());
+        || waitingBytes >= Math.min(MAX_WAITING_BYTES, groupCommit.maxBytes())
+        || waitingQuickBytes + (openTransaction == null ? 0 : openTransaction.unsentBytes())
+            >= MAX_UNSENT_BYTES;
+  }
+
+  /** How long until the open transaction stops waiting for more batches; forever if it does not. */
+  public long lingerNanos(long now) {
+    return openTransaction == null ? Long.MAX_VALUE : openTransaction.linger.nanosLeft(now);
+  }
+
+  /** Lets the open transaction commit as soon as its batches are written. */
+  public void stopLingering() {
+    if (openTransaction != null) {
+      openTransaction.linger.end();
+    }
   }
 
   /** The size of all output records that are not committed. */
@@ -164,6 +198,7 @@ public final class TransactionBuilder {
   private void countWaiting(ProcessedBatch processedBatch, int sign) {
     waitingRecords += sign * processedBatch.inFlight().batch().size();
     waitingBytes += sign * processedBatch.outputBytes();
+    waitingQuickBytes += sign * processedBatch.quickBytes();
   }
 
   /** Returns the next transaction, if there is something to commit and no transaction is open. */
@@ -182,6 +217,14 @@ public final class TransactionBuilder {
     boolean hasRecords = !waiting.isEmpty();
     boolean isSmall = hasRecords && waitingRecords < SMALL_TRANSACTION;
     boolean alone = hasRecords && waiting.peekFirst().hasPoisonRecord();
+    boolean isSteady =
+        hasRecords && !isSmall && waiting.stream().allMatch(this::hasPartitionCommitted);
+    long pacedUntil =
+        lastTransactionEndedAt
+            + Math.min(TRANSACTION_PACE.toNanos(), groupCommit.maxDelay().toNanos());
+    if (isSteady && pacedUntil - now > 0 && waitingQuickBytes == 0) {
+      next.linger.pace(pacedUntil);
+    }
     fill(next);
     if (!alone) {
       addPositions(!hasRecords, now, next);
@@ -192,6 +235,7 @@ public final class TransactionBuilder {
     if (isSmall) {
       countSmallTransaction(now);
     }
+    updateLinger(next, now);
     openTransaction = next;
     return Optional.of(next);
   }
@@ -205,6 +249,9 @@ public final class TransactionBuilder {
           processedBatch,
           new CommittedOffset(inFlightBatch.nextPosition(), offsetMetadata(processedBatch)))) {
         countWaiting(waiting.pollFirst(), -1);
+        if (processedBatch.quickBytes() >= BACKLOG_BATCH_BYTES) {
+          transaction.linger.extendTo(inFlightBatch.createdAt() + BACKLOG_LINGER.toNanos());
+        }
         closeIfRecordByRecord(transaction, inFlightBatch);
       }
     }
@@ -244,9 +291,19 @@ public final class TransactionBuilder {
         || assignedPartitions.all().stream().anyMatch(state -> state.commits.awaitsOwnCommit())) {
       transaction.close();
     }
+    updateLinger(transaction, now);
     // A commit with the generation of its start would be refused after every rebalance.
     if (groupMembership.isKnown() && isCurrent(transaction)) {
       transaction.updateMembership(groupMembership);
+    }
+  }
+
+  private void updateLinger(Transaction transaction, long now) {
+    if (transaction.isOpen()) {
+      transaction.linger.update(
+          assignedPartitions.all().stream().anyMatch(state -> state.runningBatch() != null), now);
+    } else {
+      transaction.linger.end();
     }
   }
 
@@ -355,7 +412,7 @@ public final class TransactionBuilder {
           .find(inFlightBatch)
           .ifPresent(
               partitionState ->
-                  partitionState.batchCommitted(inFlightBatch, processedBatch.result().state()));
+                  partitionState.batchCommitted(inFlightBatch, committed.stateOf(partitionState.partition)));
     }
     committed
         .offsets()
@@ -437,6 +494,19 @@ public final class TransactionBuilder {
             processedBatch ->
                 processedBatch.inFlight().partition().equals(partitionState.partition));
     partitionState.requeue(batches.stream().map(ProcessedBatch::inFlight).toList());
+    if (!batches.stream().allMatch(ProcessedBatch::hasInputs)) {
+      var position = batches.get(0).inFlight().afterFirstRecord();
+      partitionState.dropAllButFirst();
+      partitionState.moveTo(position);
+      rewinds.put(partitionState.partition, position);
+    }
+  }
+
+  /** Returns where the consumer has to be moved before its next poll, and forgets it. */
+  public Map<Partition, Position> takeRewinds() {
+    var taken = Map.copyOf(rewinds);
+    rewinds.clear();
+    return taken;
   }
 
   private boolean isCurrent(Transaction transaction) {
@@ -458,6 +528,8 @@ public final class TransactionBuilder {
   public int clear() {
     int dropped = waiting.size() + abortedBatches().size();
     removeWaiting(processedBatch -> true);
+    stopLingering();
+    rewinds.clear();
     abortedTransaction = null;
     openTransaction = null;
     return dropped;

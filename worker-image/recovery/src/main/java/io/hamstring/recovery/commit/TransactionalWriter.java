@@ -49,12 +49,16 @@ public final class TransactionalWriter {
     transactionOpen = true;
     var batches = transaction.takeAddedBatches().orElseThrow();
     producer.sendOffsets(transaction.takenOffsets(), transaction.membership());
-    send(batches);
+    send(transaction, batches);
+    if (transaction.linger.isPaced()) {
+      // The first record of each partition is the slowest, and there is time for it now.
+      producer.flush();
+    }
     boolean hasGrown = false;
-    for (var added = transaction.takeAddedBatches();
+    for (var added = awaitBatches(transaction);
         added.isPresent();
-        added = transaction.takeAddedBatches()) {
-      send(added.get());
+        added = awaitBatches(transaction)) {
+      send(transaction, added.get());
       hasGrown = true;
     }
     if (hasGrown) {
@@ -65,8 +69,16 @@ public final class TransactionalWriter {
     commit();
   }
 
+  private Optional<Queue<ProcessedBatch>> awaitBatches(Transaction transaction) {
+    boolean mayWait = true;
+    while (mayWait && !transaction.hasAdditions()) {
+      mayWait = transaction.linger.await(producer);
+    }
+    return transaction.takeAddedBatches();
+  }
+
   /** Removes each batch after sending it, because only the client still needs the data. */
-  private void send(Queue<ProcessedBatch> batches) {
+  private void send(Transaction transaction, Queue<ProcessedBatch> batches) {
     for (var processedBatch = batches.poll();
         processedBatch != null;
         processedBatch = batches.poll()) {
@@ -75,6 +87,7 @@ public final class TransactionalWriter {
           .outputs()
           .forEach(record -> producer.send(auditTrail.withAuditHeaders(record)));
       processedBatch.additionalRecords().forEach(producer::send);
+      transaction.batchSent(processedBatch);
     }
   }
 

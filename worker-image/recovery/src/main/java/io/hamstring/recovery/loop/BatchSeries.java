@@ -3,7 +3,6 @@ package io.hamstring.recovery.loop;
 import io.hamstring.recovery.context.LoopContext;
 import io.hamstring.recovery.loop.StageCaller.Outcome;
 import io.hamstring.stage.Batch;
-import io.hamstring.stage.Result;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -17,7 +16,7 @@ record BatchSeries(
     StageCaller caller, LoopContext context, int batchSize, BooleanSupplier isStopping) {
 
   /** After this time the thread is offered to the other partitions. */
-  private static final long TURN_NANOS = 5_000_000;
+  static final long TURN_NANOS = 5_000_000;
 
   /**
    * How a turn has ended. The records after its last batch were not processed.
@@ -26,11 +25,11 @@ record BatchSeries(
    * @param lastNanos how long the last batch took
    */
   record Turn(
-      Result<?> earlier, int earlierRecords, Outcome last, int lastRecords, long lastNanos) {}
+      JoinedResult earlier, int earlierRecords, Outcome last, int lastRecords, long lastNanos) {}
 
   /** Processes at least one batch, and more until one fails or a limit is reached. */
   Turn process(Batch all, Object stageState, long maxOutputBytes) {
-    var earlier = new JoinedResult();
+    var earlier = new JoinedResult(all.size());
     var state = stageState;
     long startedAt = context.nanos();
     long batchStartedAt = startedAt;
@@ -43,7 +42,7 @@ record BatchSeries(
       boolean mayContinue = to < all.size() && outcome.isClean() && now - startedAt < TURN_NANOS;
       bytes += mayContinue ? JoinedResult.outputBytes(outcome.partial().result()) : 0;
       if (!mayContinue || bytes >= maxOutputBytes || isStopping.getAsBoolean()) {
-        return new Turn(earlier.build(), from, outcome, to - from, now - batchStartedAt);
+        return new Turn(earlier, from, outcome, to - from, now - batchStartedAt);
       }
       earlier.add(outcome.partial().result());
       state = outcome.partial().result().state();

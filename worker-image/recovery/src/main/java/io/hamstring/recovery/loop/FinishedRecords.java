@@ -90,7 +90,7 @@ final class FinishedRecords {
   private void handle(PartitionState state, List<WindowSlot> slots) {
     var first = slots.get(0);
     if (first.hasResult()) {
-      var joined = new JoinedResult();
+      var joined = new JoinedResult(slots.size());
       slots.forEach(slot -> joined.add(slot.outcome.partial().result()));
       parts.results().succeeded(state, joined.build());
     } else {

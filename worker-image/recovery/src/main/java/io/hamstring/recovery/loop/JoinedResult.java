@@ -10,10 +10,14 @@ import java.util.List;
 /** Joins the results of consecutive calls of the stage, in order. */
 final class JoinedResult {
 
-  private final List<OutputRecord> outputs = new ArrayList<>();
+  private final List<OutputRecord> outputs;
   private final List<RecordWithoutOutput> withoutOutput = new ArrayList<>();
   private final List<RejectedRecord> rejected = new ArrayList<>();
   private Object state;
+
+  JoinedResult(int records) {
+    outputs = new ArrayList<>(records);
+  }
 
   /** The size of the output records. */
   static long outputBytes(Result<?> result) {

@@ -95,6 +95,7 @@ public final class ProcessingLoop implements Runnable {
   private WorkerRole reportedRole;
   private boolean checkingConnection;
   private long nextConnectionCheckAt;
+  private long polledAt;
   private volatile long lastIterationAt;
   private volatile boolean failed;
   private volatile boolean stopRequested;
@@ -244,6 +245,7 @@ public final class ProcessingLoop implements Runnable {
                     .toList());
     this.reportedRole = roleController.role();
     this.nextConnectionCheckAt = context.nanos();
+    this.polledAt = context.nanos();
     this.lastIterationAt = context.nanos();
     publish();
   }
@@ -360,6 +362,12 @@ public final class ProcessingLoop implements Runnable {
       events.accept(new WorkerEvent.RoleChanged(reportedRole));
     }
     recoveryRunner.runSteps(rebalanceHandler);
+    transactionBuilder
+        .takeRewinds()
+        .forEach(
+            (partition, position) ->
+                consumerHolder.useConsumer(
+                    consumer -> startOffsetResolver.readAgain(consumer, partition, position)));
     // What events have finished must not wait for new records.
     pollOrWait(handledEvents ? Duration.ZERO : pollTimeout());
     stateManager.followAssignment();
@@ -429,7 +437,16 @@ public final class ProcessingLoop implements Runnable {
       context.awaitEvent(WAIT_WITHOUT_CONSUMER).ifPresent(Runnable::run);
       return;
     }
-    loopMetrics.recordPoll(context.nanos());
+    if (hasEnoughRecords()) {
+      var untilPoll =
+          Duration.ofNanos(Math.max(0, polledAt + BUSY_POLL.toNanos() - context.nanos()));
+      context
+          .awaitEvent(timeout.compareTo(untilPoll) < 0 ? timeout : untilPoll)
+          .ifPresent(Runnable::run);
+      return;
+    }
+    polledAt = context.nanos();
+    loopMetrics.recordPoll(polledAt);
     try {
       if (recoveryTracker.isStable()) {
         checkConnectionIfSilent(consumer.get());
@@ -445,6 +462,17 @@ public final class ProcessingLoop implements Runnable {
       loopMetrics.recordPoll(context.nanos());
       recoveryTracker.fail(failed);
     }
+  }
+
+  /**
+   * Whether the next poll can wait. A poll after each event would cost time, and records that wait
+   * in the queues cost more garbage collection than the client's unparsed responses.
+   */
+  private boolean hasEnoughRecords() {
+    return context.nanos() - polledAt < BUSY_POLL.toNanos()
+        && recoveryTracker.isStable()
+        && (!batchExecutor.isIdle() || transactionBuilder.isFull())
+        && backpressure.hasEnoughRecords();
   }
 
   /**
@@ -501,6 +529,7 @@ public final class ProcessingLoop implements Runnable {
     if (recoveryTracker.isStable() && acceptsWork() && batchExecutor.hasMoreWork()) {
       return Duration.ZERO;
     }
+    long now = context.nanos();
     boolean busy =
         !batchExecutor.isIdle()
             || !transactionBuilder.isEmpty()
@@ -508,9 +537,11 @@ public final class ProcessingLoop implements Runnable {
             || startOffsetResolver.isPending()
             || rebalanceHandler.isInProgress();
     if (busy) {
-      return BUSY_POLL;
+      // Polls count whole milliseconds.
+      return Duration.ofNanos(
+          Math.min(transactionBuilder.lingerNanos(now), BUSY_POLL.toNanos() - 1_000_000)
+              + 1_000_000);
     }
-    long now = context.nanos();
     long due = Math.max(assignedPartitions.nanosUntilDue(now), rateLimit.nanosUntilAvailable(now));
     return due < IDLE_POLL.toNanos() ? Duration.ofNanos(Math.max(due, 1_000_000)) : IDLE_POLL;
   }

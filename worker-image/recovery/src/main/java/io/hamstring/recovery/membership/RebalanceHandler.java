@@ -141,6 +141,7 @@ public final class RebalanceHandler implements RebalanceListener {
 
   // The commit may still succeed. If it fails, it must be aborted before the next owner reads on.
   private void awaitTransaction() {
+    transactions.stopLingering();
     var timeout = settings.timeouts().transactionApi();
     long deadline = context.nanos() + timeout.toNanos();
     while ((transactions.hasOpenTransaction() || recoveryRunner.isAborting())

@@ -4,6 +4,7 @@ import io.hamstring.recovery.client.Position;
 import io.hamstring.stage.Batch;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.Partition;
+import java.util.Collections;
 
 /**
  * A batch between the queue and the commit.
@@ -22,6 +23,23 @@ public record InFlightBatch(
 
   public long lastOffset() {
     return batch.records().get(batch.size() - 1).offset();
+  }
+
+  /** A copy that frees the memory of its records: the first one stands in for all others. */
+  public InFlightBatch withoutRecords() {
+    var standIns = Collections.nCopies(batch.size(), firstRecord());
+    return new InFlightBatch(
+        new Batch(partition(), standIns, batch.topicId()),
+        epoch,
+        nextPosition,
+        isReplay,
+        bytes,
+        createdAt);
+  }
+
+  /** Where the records after the first one begin. */
+  public Position afterFirstRecord() {
+    return batch.size() == 1 ? nextPosition : Position.at(firstRecord().offset() + 1);
   }
 
   public Partition partition() {

@@ -122,6 +122,12 @@ public final class StartOffsetResolver {
     outOfRange.putAll(positions);
   }
 
+  /** Moves a partition back to records that it has read before. */
+  public void readAgain(ConsumerClient consumerClient, Partition partition, Position position) {
+    outOfRange.remove(partition);
+    consumerClient.seek(partition, position);
+  }
+
   /** Asks the brokers if partitions wait for their position, or if a topic check is due. */
   public void requestIfNeeded(ConsumerClient consumerClient, long now) {
     boolean hasPartitions = !partitions.all().isEmpty();

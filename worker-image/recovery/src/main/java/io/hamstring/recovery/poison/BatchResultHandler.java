@@ -50,7 +50,7 @@ public final class BatchResultHandler {
     outageDetector.succeeded(partitionState, result);
     var inFlightBatch = partitionState.runningBatch();
     if (result.rejectedRecords().isEmpty() || inFlightBatch.isReplay()) {
-      commit(partitionState, result);
+      transactions.add(partitionState, accepted(partitionState, result));
     } else if (poisonRecordHandler.canGiveUp() || inFlightBatch.batch().size() == 1) {
       poisonRecordHandler.giveUp(partitionState, result);
     } else {
@@ -59,12 +59,17 @@ public final class BatchResultHandler {
     }
   }
 
-  private void commit(PartitionState partitionState, Result<?> result) {
+  /** The running batch has a result without rejections, and would cost little to repeat. */
+  public void succeededQuickly(PartitionState partitionState, Result<?> result) {
+    outageDetector.succeeded(partitionState, result);
+    transactions.add(partitionState, accepted(partitionState, result).asQuick());
+  }
+
+  private ProcessedBatch accepted(PartitionState partitionState, Result<?> result) {
     var inFlightBatch = partitionState.runningBatch();
     partitionState.batchBisection.succeeded(inFlightBatch.batch().size());
     var auditRecords = auditTrail.auditRecords(result.recordsWithoutOutput());
-    var processedBatch = new ProcessedBatch(inFlightBatch, result, auditRecords, false);
-    transactions.add(partitionState, processedBatch);
+    return new ProcessedBatch(inFlightBatch, result, auditRecords, false);
   }
 
   /** Whether the result of a single record shows that there is no outage. */
@@ -116,7 +121,8 @@ public final class BatchResultHandler {
     if (isFinal(partitionState, failure, hasAttemptsLeft, followsSuccess)) {
       if (partitionState.runningBatch().isReplay()) {
         log.log(failure, "is left out of the look-back");
-        commit(partitionState, new Result.Builder().build(partitionState.stageState()));
+        var unchanged = new Result.Builder().build(partitionState.stageState());
+        transactions.add(partitionState, accepted(partitionState, unchanged));
       } else {
         poisonRecordHandler.giveUp(partitionState, failure);
       }

@@ -135,6 +135,11 @@ enum Mutant {
       LostOffsetsTest.class,
       "recordsFetchedBeforeAnOffsetBecameUnstableAreProcessedOnce",
       new Edit("partition/StartOffsetResolver", "partitionState.dropFetched();", "")),
+  FREED_RECORDS_ARE_NOT_READ_AGAIN(
+      BatchSeriesTest.class,
+      "quickBatchesAreReadAgainAfterAnAbort",
+      new Edit(
+          "commit/TransactionBuilder", "rewinds.put(partitionState.partition, position);", "")),
   A_RECORD_OVERTAKES_ITS_KEY(
       ParallelRecordsTest.class,
       "aRecordWaitsOnlyForItsKey",

@@ -1,0 +1,50 @@
+package io.hamstring.kafka;
+
+import java.util.ArrayDeque;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+
+/**
+ * Keeps a fast sender from running far ahead of the broker. The client's buffer limits only the
+ * bytes of records, not the objects that it keeps for each one until it is acknowledged. With small
+ * records, these would fill the heap. Used by one thread at a time.
+ */
+final class DeliveryWindow {
+
+  /** Approximate size of those objects, with the input record that they refer to. */
+  private static final int OVERHEAD = 400;
+
+  private static final int BYTES_PER_MARK = 1 << 20;
+  private static final int MAX_MARKS = 4;
+
+  private final ArrayDeque<Future<?>> marks = new ArrayDeque<>();
+  private long bytes;
+
+  /** Notes a record, and waits for a much earlier one. The delivery timeout ends the wait. */
+  void sent(int size, Future<?> delivery) {
+    bytes += size + OVERHEAD;
+    if (bytes < BYTES_PER_MARK) {
+      return;
+    }
+    bytes = 0;
+    marks.addLast(delivery);
+    if (marks.size() > MAX_MARKS) {
+      await(marks.removeFirst());
+    }
+  }
+
+  private static void await(Future<?> delivery) {
+    try {
+      delivery.get();
+    } catch (ExecutionException failed) {
+      // The record's callback reports it.
+    } catch (InterruptedException closing) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  void clear() {
+    marks.clear();
+    bytes = 0;
+  }
+}
