@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 
 /**
  * A sorted set that never changes. A changed copy shares all nodes with the original, except those
@@ -14,29 +15,65 @@ import java.util.function.Predicate;
  */
 final class ImmutableTree<E> {
 
-  private final Comparator<E> order;
+  private static final long HEIGHT_BITS = 0xff;
+
+  private final Order<E> order;
   private final Node<E> root;
 
-  private record Node<E>(Node<E> left, E element, Node<E> right, int height) {}
+  /**
+   * The order of the elements. Each node keeps the rank of its element, so that a search reads only
+   * the elements that have the same rank; few of them are in the processor's cache.
+   *
+   * @param rank never decreases from one element to the next; its lowest byte is ignored
+   */
+  record Order<E>(Comparator<E> comparator, ToLongFunction<E> rank) {
 
-  private ImmutableTree(Comparator<E> order, Node<E> root) {
+    private long rankOf(E element) {
+      return rank.applyAsLong(element) & ~HEIGHT_BITS;
+    }
+
+    private int compare(E element, long rankOfElement, Node<E> node) {
+      int side = Long.compare(rankOfElement, node.rank());
+      return side != 0 ? side : comparator.compare(element, node.element);
+    }
+  }
+
+  /** Rank and height share a field, which keeps a node at 32 bytes. */
+  private record Node<E>(Node<E> left, E element, Node<E> right, long rankAndHeight) {
+
+    long rank() {
+      return rankAndHeight & ~HEIGHT_BITS;
+    }
+
+    /** This element between other children. */
+    Node<E> between(Node<E> newLeft, Node<E> newRight) {
+      return node(newLeft, element, newRight, rank());
+    }
+  }
+
+  private ImmutableTree(Order<E> order, Node<E> root) {
     this.order = order;
     this.root = root;
   }
 
   /** A tree of elements that all differ in {@code order}. */
-  static <E> ImmutableTree<E> of(Comparator<E> order, Collection<E> elements) {
+  static <E> ImmutableTree<E> of(Order<E> order, Collection<E> elements) {
     var sorted = new ArrayList<>(elements);
-    sorted.sort(order);
-    return new ImmutableTree<>(order, build(sorted, 0, sorted.size()));
+    sorted.sort(order.comparator);
+    return new ImmutableTree<>(order, build(order, sorted, 0, sorted.size()));
   }
 
-  private static <E> Node<E> build(List<E> sorted, int from, int to) {
+  private static <E> Node<E> build(Order<E> order, List<E> sorted, int from, int to) {
     if (from == to) {
       return null;
     }
     int middle = (from + to) >>> 1;
-    return node(build(sorted, from, middle), sorted.get(middle), build(sorted, middle + 1, to));
+    var element = sorted.get(middle);
+    return node(
+        build(order, sorted, from, middle),
+        element,
+        build(order, sorted, middle + 1, to),
+        order.rankOf(element));
   }
 
   boolean isEmpty() {
@@ -45,18 +82,19 @@ final class ImmutableTree<E> {
 
   /** The smallest element. The tree must not be empty. */
   E first() {
-    return firstOf(root);
+    return firstOf(root).element;
   }
 
-  private static <E> E firstOf(Node<E> node) {
-    return node.left == null ? node.element : firstOf(node.left);
+  private static <E> Node<E> firstOf(Node<E> node) {
+    return node.left == null ? node : firstOf(node.left);
   }
 
   /** The element that has the place of {@code probe}, or null. */
   E find(E probe) {
+    long rank = order.rankOf(probe);
     var node = root;
     while (node != null) {
-      int side = order.compare(probe, node.element);
+      int side = order.compare(probe, rank, node);
       if (side == 0) {
         return node.element;
       }
@@ -74,7 +112,7 @@ final class ImmutableTree<E> {
     if (node == null) {
       return true;
     }
-    if (order.compare(node.element, probe) < 0) {
+    if (order.comparator.compare(node.element, probe) < 0) {
       return visit(node.right, probe, visitor);
     }
     return visit(node.left, probe, visitor)
@@ -83,75 +121,71 @@ final class ImmutableTree<E> {
   }
 
   ImmutableTree<E> with(E element) {
-    return new ImmutableTree<>(order, insert(root, element));
+    return new ImmutableTree<>(order, insert(root, element, order.rankOf(element)));
   }
 
-  private Node<E> insert(Node<E> node, E element) {
+  private Node<E> insert(Node<E> node, E element, long rank) {
     if (node == null) {
-      return node(null, element, null);
+      return node(null, element, null, rank);
     }
-    int side = order.compare(element, node.element);
+    int side = order.compare(element, rank, node);
     if (side == 0) {
-      return new Node<>(node.left, element, node.right, node.height);
+      return new Node<>(node.left, element, node.right, node.rankAndHeight);
     }
     var child = side < 0 ? node.left : node.right;
-    var changed = insert(child, element);
+    var changed = insert(child, element, rank);
     var left = side < 0 ? changed : node.left;
     var right = side < 0 ? node.right : changed;
     // Balancing reads the other child, which is rarely in the processor's cache.
-    return changed.height == height(child)
-        ? new Node<>(left, node.element, right, node.height)
-        : balanced(left, node.element, right);
+    return height(changed) == height(child)
+        ? new Node<>(left, node.element, right, node.rankAndHeight)
+        : balanced(left, node, right);
   }
 
   /** A copy without an element that the tree contains. */
   ImmutableTree<E> without(E element) {
-    return new ImmutableTree<>(order, remove(root, element));
+    return new ImmutableTree<>(order, remove(root, element, order.rankOf(element)));
   }
 
-  private Node<E> remove(Node<E> node, E element) {
-    int side = order.compare(element, node.element);
+  private Node<E> remove(Node<E> node, E element, long rank) {
+    int side = order.compare(element, rank, node);
     if (side < 0) {
-      return balanced(remove(node.left, element), node.element, node.right);
+      return balanced(remove(node.left, element, rank), node, node.right);
     }
     if (side > 0) {
-      return balanced(node.left, node.element, remove(node.right, element));
+      return balanced(node.left, node, remove(node.right, element, rank));
     }
     if (node.right == null) {
       return node.left;
     }
     var next = firstOf(node.right);
-    return balanced(node.left, next, remove(node.right, next));
+    return balanced(node.left, next, remove(node.right, next.element, next.rank()));
   }
 
-  private static <E> Node<E> balanced(Node<E> left, E element, Node<E> right) {
+  /** The element of {@code middle} between two trees whose heights differ by at most two. */
+  private static <E> Node<E> balanced(Node<E> left, Node<E> middle, Node<E> right) {
     if (height(left) > height(right) + 1) {
       var inner = left.right;
       return height(left.left) >= height(inner)
-          ? node(left.left, left.element, node(inner, element, right))
-          : node(
-              node(left.left, left.element, inner.left),
-              inner.element,
-              node(inner.right, element, right));
+          ? left.between(left.left, middle.between(inner, right))
+          : inner.between(left.between(left.left, inner.left), middle.between(inner.right, right));
     }
     if (height(right) > height(left) + 1) {
       var inner = right.left;
       return height(right.right) >= height(inner)
-          ? node(node(left, element, inner), right.element, right.right)
-          : node(
-              node(left, element, inner.left),
-              inner.element,
-              node(inner.right, right.element, right.right));
+          ? right.between(middle.between(left, inner), right.right)
+          : inner.between(
+              middle.between(left, inner.left), right.between(inner.right, right.right));
     }
-    return node(left, element, right);
+    return middle.between(left, right);
   }
 
-  private static <E> Node<E> node(Node<E> left, E element, Node<E> right) {
-    return new Node<>(left, element, right, 1 + Math.max(height(left), height(right)));
+  private static <E> Node<E> node(Node<E> left, E element, Node<E> right, long rank) {
+    return new Node<>(left, element, right, rank | (1 + Math.max(height(left), height(right))));
   }
 
   private static int height(Node<?> node) {
-    return node == null ? 0 : node.height;
+    return node == null ? 0 : (int) (node.rankAndHeight & HEIGHT_BITS);
   }
 
   /**
@@ -184,7 +218,7 @@ final class ImmutableTree<E> {
     if (!one.hasMore() || !other.hasMore()) {
       return one.hasMore() ? -1 : 1;
     }
-    return one.peek() == other.peek() ? 0 : order.compare(one.peek(), other.peek());
+    return one.peek() == other.peek() ? 0 : order.comparator.compare(one.peek(), other.peek());
   }
 
   /** What is left of a walk in order: a whole subtree, then each parent with its right side. */

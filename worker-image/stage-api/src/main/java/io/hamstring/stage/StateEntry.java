@@ -19,10 +19,13 @@ record StateEntry(byte[] key, byte[] value) {
   static final byte OF_STAGE = 'k';
 
   static final long NEVER = Long.MAX_VALUE;
-  static final Comparator<StateEntry> BY_KEY =
-      (one, other) -> Arrays.compareUnsigned(one.key, other.key);
-  static final Comparator<StateEntry> BY_EXPIRY =
-      Comparator.comparingLong(StateEntry::expiresAt).thenComparing(BY_KEY);
+  static final ImmutableTree.Order<StateEntry> BY_KEY =
+      new ImmutableTree.Order<>(
+          (one, other) -> Arrays.compareUnsigned(one.key, other.key), StateEntry::keyPrefix);
+  static final ImmutableTree.Order<StateEntry> BY_EXPIRY =
+      new ImmutableTree.Order<>(
+          Comparator.comparingLong(StateEntry::expiresAt).thenComparing(BY_KEY.comparator()),
+          StateEntry::expiresAt);
 
   private static final byte VERSION = 1;
   private static final int HEADER = 1 + Long.BYTES;
@@ -44,6 +47,15 @@ record StateEntry(byte[] key, byte[] value) {
     key[0] = OF_STAGE;
     System.arraycopy(stageKey, 0, key, 1, stageKey.length);
     return key;
+  }
+
+  /** The first bytes of the key, as a signed number that has the order of the keys. */
+  private long keyPrefix() {
+    long prefix = 0;
+    for (int i = 0; i < Long.BYTES; i++) {
+      prefix = prefix << Byte.SIZE | (i < key.length ? Byte.toUnsignedLong(key[i]) : 0);
+    }
+    return prefix ^ Long.MIN_VALUE;
   }
 
   boolean hasKnownFormat() {

@@ -63,7 +63,9 @@ public record ProcessedBatch(
     return isQuick ? inFlight.bytes() + outputBytes : 0;
   }
 
-  /** A copy without output records, to save memory. A quick batch also loses its inputs and state. */
+  /**
+   * A copy without output records, to save memory. A quick batch also loses its inputs and state.
+   */
   ProcessedBatch withoutOutputs() {
     var remaining =
         new Result<>(

@@ -412,7 +412,8 @@ public final class TransactionBuilder {
           .find(inFlightBatch)
           .ifPresent(
               partitionState ->
-                  partitionState.batchCommitted(inFlightBatch, committed.stateOf(partitionState.partition)));
+                  partitionState.batchCommitted(
+                      inFlightBatch, committed.stateOf(partitionState.partition)));
     }
     committed
         .offsets()

@@ -193,13 +193,16 @@ final class BatchExecutor implements StageExecutor {
     metrics.recordBatch(turn.lastNanos(), now);
     noteSpeed(partitionState.partition, turn);
     int records = turn.earlierRecords() + turn.lastRecords();
-    boolean isQuick = records / 2 >= partitions.batchSize && turn.lastNanos() < BatchSeries.TURN_NANOS;
+    boolean isQuick =
+        records / 2 >= partitions.batchSize && turn.lastNanos() < BatchSeries.TURN_NANOS;
     if (isQuick && outcome.isClean()) {
       // Several batches in one turn have not waited for anything.
       outage.resume(partitionState);
       partitionState.shortenRunningBatch(records);
-      results.succeededQuickly(partitionState, turn.earlier().add(outcome.partial().result()).build());
-    } else if (acceptFirst(partitionState, turn.earlierRecords(), turn.earlier().build(), turn.lastRecords(), now)) {
+      results.succeededQuickly(
+          partitionState, turn.earlier().add(outcome.partial().result()).build());
+    } else if (acceptFirst(
+        partitionState, turn.earlierRecords(), turn.earlier().build(), turn.lastRecords(), now)) {
       batchEnded(partitionState, outcome, now);
     }
   }
