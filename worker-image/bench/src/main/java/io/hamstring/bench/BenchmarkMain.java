@@ -65,7 +65,7 @@ public final class BenchmarkMain implements Callable<Integer> {
 
   private static final double MIN_SECONDS = 0.1;
 
-  /** The input for a window of this length already needs about 150 GB. */
+  /** The input for a window of this length can need 150 GB. */
   private static final int MAX_SECONDS = 300;
 
   /** A record must fit into the broker's default limit for a batch. */

@@ -38,7 +38,7 @@ record Candidates(List<Candidate> standard, List<Candidate> optional) {
       case STATEFUL -> counting(clients);
       case SLOW -> calling(SlowService.even(), clients);
       case SKEWED -> calling(SlowService.skewed(), clients);
-      case SIDECAR -> new Candidates(List.of(new PythonSidecar("python")), List.of());
+      case SIDECAR -> new Candidates(List.of(new PythonSidecar()), List.of());
     };
   }
 
@@ -75,9 +75,9 @@ record Candidates(List<Candidate> standard, List<Candidate> optional) {
     return new Candidates(
         List.of(
             LibraryCandidate.parallel(service::call, SlowService.MAX_CALLS),
-            parallelConsumer("parallel-consumer", SlowService.MAX_CALLS, service, clients),
-            parallelConsumer("parallel-consumer512", 2 * SlowService.MAX_CALLS, service, clients)),
+            parallelConsumer("parallel-consumer", 2 * SlowService.MAX_CALLS, service, clients)),
         List.of(
+            parallelConsumer("parallel-consumer256", SlowService.MAX_CALLS, service, clients),
             LibraryCandidate.mapping(service::call),
             new StreamsCandidate(
                 StreamsCandidate.PREFIX + Input.PARTITIONS,
@@ -87,7 +87,7 @@ record Candidates(List<Candidate> standard, List<Candidate> optional) {
                 clients)));
   }
 
-  /** Its threads also wait until their outputs are written, so it can need more than the calls. */
+  /** Its threads also wait until their outputs are written, so it is faster with more threads. */
   private static Candidate parallelConsumer(
       String name, int threads, SlowService service, ClientSettings clients) {
     return new ParallelConsumerCandidate(name, service::call, threads, COMMIT_INTERVAL, clients);

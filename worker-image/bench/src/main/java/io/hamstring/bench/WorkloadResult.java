@@ -1,6 +1,7 @@
 package io.hamstring.bench;
 
 import io.hamstring.bench.candidate.LibraryCandidate;
+import io.hamstring.bench.candidate.PythonSidecar;
 import io.hamstring.bench.measure.Throughput;
 import java.util.List;
 import java.util.stream.Stream;
@@ -19,7 +20,11 @@ record WorkloadResult(Workload workload, int size, List<List<Throughput>> rounds
 
   /** The candidate that is compared with the others. */
   String ours() {
-    return Stream.of(LibraryCandidate.PARALLEL, LibraryCandidate.DEFAULT, LibraryCandidate.CORE)
+    return Stream.of(
+            LibraryCandidate.PARALLEL,
+            LibraryCandidate.DEFAULT,
+            LibraryCandidate.CORE,
+            PythonSidecar.NAME)
         .filter(statistics().candidates()::contains)
         .findFirst()
         .orElse(LibraryCandidate.DEFAULT);

@@ -18,7 +18,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** A real worker with the memory of a default pod, and the transform in a Python sidecar. */
-public record PythonSidecar(String name) implements Candidate {
+public final class PythonSidecar implements Candidate {
+
+  public static final String NAME = "python";
 
   private static final String PYTHON = "python3";
   private static final String SCRIPT = "transform.py";
@@ -26,6 +28,11 @@ public record PythonSidecar(String name) implements Candidate {
   public static boolean isPythonInstalled() {
     return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
         .anyMatch(folder -> Files.isExecutable(Path.of(folder, PYTHON)));
+  }
+
+  @Override
+  public String name() {
+    return NAME;
   }
 
   @Override
