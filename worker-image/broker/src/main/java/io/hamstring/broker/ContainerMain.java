@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The main of the broker's image: one node with small buffers, reachable under one address. */
 final class ContainerMain {
@@ -14,12 +15,15 @@ final class ContainerMain {
   private ContainerMain() {}
 
   /**
-   * @param arguments {@code HOST:PORT}, under which clients reach port 9092 of this container, and
-   *     the folder for its data; or a command for the broker that runs in this container
+   * @param arguments {@code HOST:PORT}, under which clients reach port 9092 of this container, the
+   *     folder for its data, and any number of broker settings as {@code SETTING=VALUE}; or a
+   *     command for the broker that runs in this container
    */
   public static void main(String[] arguments) throws Exception {
-    if (arguments.length != 2) {
-      System.err.println("usage: HOST:PORT FOLDER, such as kafka-bootstrap.default.svc:9092 /data");
+    var settings = Stream.of(arguments).skip(2).map(text -> text.split("=", 2)).toList();
+    if (arguments.length < 2 || settings.stream().anyMatch(pair -> pair.length < 2)) {
+      System.err.println(
+          "usage: HOST:PORT FOLDER [SETTING=VALUE]..., such as kafka-bootstrap.default.svc:9092 /data");
       System.err.println(
           "   or: send TOPIC    sends each line of the standard input to this broker");
       System.err.println(
@@ -35,6 +39,9 @@ final class ContainerMain {
         "log4j2.loggerContextFactory",
         "org.apache.logging.log4j.simple.SimpleLoggerContextFactory");
     var options = options(arguments[0], Path.of(arguments[1]));
+    for (var pair : settings) {
+      options = options.with(pair[0], pair[1]);
+    }
     BrokerMain.run(new BrokerCluster(options, List.of(PORTS)).properties(1, options));
   }
 
