@@ -93,11 +93,13 @@ public final class HamstringMain implements Callable<Integer> {
           String file,
       @Parameters(
               paramLabel = "NAME",
+              arity = "0..1",
               defaultValue = "hamstring",
               description = "The pipeline's name. Default: hamstring.")
           String name,
       @Parameters(
               paramLabel = "NAMESPACE",
+              arity = "0..1",
               defaultValue = "default",
               description = "The pipeline's namespace. Default: default.")
           String namespace,
