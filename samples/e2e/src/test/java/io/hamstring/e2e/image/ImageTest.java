@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import org.apache.kafka.common.TopicPartition;
 import org.awaitility.core.ConditionTimeoutException;
@@ -187,6 +188,49 @@ class ImageTest {
 
     assertThat(bill.path("bomFormat").asText()).isEqualTo("CycloneDX");
     assertThat(bill.path("components").findValuesAsText("name")).contains("kafka-clients");
+  }
+
+  @Test
+  void billOfMaterialsListsTheImagesJavaAndCLibrary() throws Exception {
+    assumeTrue(
+        Files.exists(BILL_OF_MATERIALS),
+        "Maven was offline and did not create the bill of materials");
+    var versions = new HashMap<String, String>();
+    for (var part : new ObjectMapper().readTree(BILL_OF_MATERIALS.toFile()).path("components")) {
+      versions.put(part.path("name").asText(), part.path("version").asText());
+    }
+
+    var java = podman.run(List.of("--entrypoint=/opt/java/bin/java"), image, "-version");
+
+    assertThat(java.output()).contains("version \"" + versions.get("openjdk") + '"');
+    assertThat(versions.get("glibc")).matches("2\\.\\d+");
+  }
+
+  /** Uses the settings of the manual. */
+  @Test
+  @Tag("nightly")
+  void openTelemetryAgentContinuesATraceThroughTwoStages() throws Exception {
+    var stages =
+        new TracedStages(
+            broker.bootstrapServers(), folder.resolve("traced"), "orders", "checked", "shipped");
+    var first = podman.start(stages.containerOptions("orders", "checked"), image);
+    var second = podman.start(stages.containerOptions("checked", "shipped"), image);
+    var trace = "4bf92f3577b34da6a3ce929d0e0e4736";
+
+    stages.send("orders", "00-" + trace + "-00f067aa0ba902b7-01");
+
+    await()
+        .atMost(Duration.ofMinutes(3))
+        .pollInterval(Duration.ofSeconds(2))
+        .untilAsserted(
+            () -> {
+              assertThat(podman.podman("logs", first).output())
+                  .containsPattern("'(orders process|process orders)' : " + trace);
+              assertThat(podman.podman("logs", second).output())
+                  .containsPattern("'(checked process|process checked)' : " + trace);
+              assertThat(stages.traceParents("shipped")).singleElement().asString().contains(trace);
+            });
+    podman.podman("stop", "-t", "60", first, second);
   }
 
   /** The codec of the first batch in the broker's log: the lowest three bits of its attributes. */
