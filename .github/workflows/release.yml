@@ -1,12 +1,29 @@
 # Publishes the release of a tag such as v0.1.0. The repository needs two variables: REGISTRY, where images and chart go, such as
 # registry.example/team, and MAVEN_REPOSITORY, the URL for the Java libraries. If the registry does not accept the job's own
-# token, the secret REGISTRY_PASSWORD is needed, too.
+# token, the secret REGISTRY_PASSWORD is needed, too. The variable BASE_IMAGE can name another base image with Java.
 name: release
 on:
   push: {tags: ["v*"]}
 permissions: {contents: read}
 jobs:
+  # All architectures get the same base, even if its tag moves meanwhile.
+  base:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    outputs:
+      image: ${{ steps.pin.outputs.image }}
+    steps:
+      - uses: actions/checkout@v4
+      - uses: mamba-org/setup-micromamba@v2
+      - run: micromamba create -y -q -p "$PWD/target/tools" -c conda-forge --override-channels crane=0.21.1
+      - id: pin
+        run: |
+          image=$(.ci/release-images --pin "$BASE_IMAGE")
+          echo "image=$image" >>"$GITHUB_OUTPUT"
+        env:
+          BASE_IMAGE: ${{ vars.BASE_IMAGE || 'eclipse-temurin:17-jre' }}
   images:
+    needs: base
     strategy:
       matrix:
         include:
@@ -18,15 +35,22 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
         with: {distribution: temurin, java-version: 17, cache: maven}
-      - run: ./mvnw -B -ntp -Pimage -DskipTests -Dhamstring.image.revision=${{ github.sha }} package
+      - uses: mamba-org/setup-micromamba@v2
+      - run: micromamba create -y -q -p "$PWD/target/tools" -c conda-forge --override-channels crane=0.21.1
+      - run: sudo apt-get update && sudo apt-get install -y podman
+      - run: .ci/release-images "$BASE_IMAGE"
+        env:
+          BASE_IMAGE: ${{ needs.base.outputs.image }}
       - uses: actions/upload-artifact@v4
         with:
           name: ${{ matrix.architecture }}
           # Keeps the folders, because README.md is their common parent.
           path: |
             README.md
+            target/base-image.txt
+            target/started-images.sha256
             **/target/*-image.tar
-            **/target/bom.json
+            **/target/image/app/bom.json
   publish:
     needs: images
     runs-on: ubuntu-24.04
@@ -51,5 +75,5 @@ jobs:
           MAVEN_REPOSITORY: ${{ vars.MAVEN_REPOSITORY }}
           USER: ${{ github.actor }}
           PASSWORD: ${{ github.token }}
-      - run: gh release create "$GITHUB_REF_NAME" --notes-file target/release/notes.md target/release/*.tgz
+      - run: gh release create "$GITHUB_REF_NAME" --notes-file target/release/notes.md target/release/*.tgz target/release/*.tar.gz*
         env: {GH_TOKEN: "${{ github.token }}"}

@@ -6,6 +6,9 @@
 # TARGET/image/app contains the jars as in the image's /app. The script writes to TARGET/image/app and TARGET/image/root.
 # BASE is scratch, or a base image with its own C library. ARCHIVE is true or false, because the archive differs in each build.
 # TRAINING is a program in CLASSPATH. It runs the image's program once, which shows the classes for the archive.
+#
+# BASE_HAS_JAVA=true   BASE also has Java, so nothing is copied from this machine
+# BASE_FOLDER=FOLDER   what .ci/release-images found in BASE, and a program "java" that runs the Java of BASE
 set -euo pipefail
 
 target=$1 main=$2 base=$3 archive=$4 training=$5 training_path=$6
@@ -14,14 +17,13 @@ target=$1 main=$2 base=$3 archive=$4 training=$5 training_path=$6
 java_home=${JAVA_HOME:-$(dirname "$(dirname "$(readlink -f "$(command -v javac)")")")}
 app=$target/image/app root=$target/image/root java=$target/image/root/opt/java
 jars=/opt/hamstring/jars
+base_has_java=${BASE_HAS_JAVA:-false} base_folder=${BASE_FOLDER:-none}
 
 fail() {
   echo "stage.sh: $*" >&2
   exit 1
 }
 
-[ "$(uname -s)" = Linux ] || fail "images can only be built on Linux, because the Java runtime and its libraries are copied from this machine"
-[ -x "$java_home/bin/jlink" ] || fail "$java_home has no jlink; set JAVA_HOME to a JDK"
 [ -n "$(ls "$app"/libs/*.jar 2>/dev/null)" ] || fail "no jars in $app/libs"
 
 # The program's own jar.
@@ -55,13 +57,20 @@ providers() {
 }
 
 runtime() {
-  rm -rf "$root"
-  mkdir -p "$root/opt" "$root$jars" "$root/tmp" "$root/etc/hamstring" "$root/var/lib/hamstring"
+  [ "$(uname -s)" = Linux ] || fail "only Linux can give an image its own Java; add -Dhamstring.image.jre=eclipse-temurin:17-jre"
+  [ -x "$java_home/bin/jlink" ] || fail "$java_home has no jlink; set JAVA_HOME to a JDK"
+  mkdir -p "$root/tmp"
   "$java_home/bin/jlink" --add-modules "$modules" --no-header-files --no-man-pages --output "$java"
   providers "$java/conf/security/java.security" >"$target/image/java.security"
   mv "$target/image/java.security" "$java/conf/security/java.security"
   # On Debian the JDK's list of trusted certificates is only a link to this file.
   if [ -e /etc/ssl/certs/java/cacerts ]; then cp /etc/ssl/certs/java/cacerts "$java/lib/security/cacerts"; fi
+}
+
+# Java has the same path in all images. Jib cannot write a symbolic link, so only a release has one.
+forward_to_java_of_base() {
+  mkdir -p "$java/bin"
+  printf '#!/bin/sh\nexec java "$@"\n' >"$java/bin/java"
 }
 
 # Copies the shared libraries that the runtime needs, with the paths that it expects.
@@ -118,33 +127,56 @@ arguments() {
 }
 
 archive() {
-  local path loaded=$target/image/loaded.txt classes=$target/image/classes.txt
+  local path loaded=$target/image/loaded.txt trained=$java/bin/java dumper=(setarch -R "$java/bin/java")
+  # Any Java can list the classes, but an archive works only with the Java that wrote it.
+  [ "$base_has_java" != true ] || trained=$java_home/bin/java dumper=("$base_folder/java")
   # The archive also stores the jars' modification times, and Jib sets those in the image to one second after 1970.
   find "$app" -name '*.jar' -exec touch -d @1 {} +
   path=$(class_path)
   (
     cd "$app"
     "$java_home/bin/java" -Xmx512m -cp "$training_path" "$training" \
-      "$java/bin/java" -Xshare:off "-XX:DumpLoadedClassList=$loaded" @java.args
+      "$trained" -Xshare:off "-XX:DumpLoadedClassList=$loaded" @java.args
   ) >"$target/image/training.log" 2>&1 || fail "cannot run $main; see $target/image/training.log"
   # Generated classes have a source, and cannot be archived.
-  sed '/^#/d; / source: /d; s/ id: .*//' "$loaded" >"$classes"
+  sed '/^#/d; / source: /d; s/ id: .*//' "$loaded" >"$app/classes.txt"
   (
     cd "$app"
-    setarch -R "$java/bin/java" -Xshare:dump -XX:SharedClassListFile="$classes" -XX:SharedArchiveFile=classes.jsa \
+    "${dumper[@]}" -Xshare:dump -XX:SharedClassListFile=classes.txt -XX:SharedArchiveFile=classes.jsa \
       -XX:+UnlockExperimentalVMOptions -XX:hashCode=2 -cp "${path%:}"
   ) >"$target/image/archive.log" 2>&1 || fail "cannot create the class archive; see $target/image/archive.log"
+  mv "$app/classes.txt" "$target/image"
   chmod 644 "$app/classes.jsa"
 }
 
-runtime
+# Adds Java and the C library, or all that the base contains, to Maven's list of the jars.
+bill_of_materials() {
+  local parts=()
+  [ "$base_has_java" = true ] || parts+=("--java=$java/release")
+  if [ "$base" = scratch ]; then
+    parts+=("--glibc=$(getconf GNU_LIBC_VERSION | cut -d' ' -f2)")
+  else
+    parts+=("--base=$base")
+  fi
+  [ "$base_folder" = none ] || parts+=("--java=$base_folder/release" "--packages=$base_folder")
+  "$java_home/bin/java" -XX:TieredStopAtLevel=1 -cp "$app/libs/*" "$(dirname "$0")/BillOfMaterials.java" \
+    "$target/bom.json" "$app/bom.json" "${parts[@]}"
+}
+
+rm -rf "$root" "$app/classes.jsa" "$app/bom.json"
+mkdir -p "$root$jars" "$root/etc/hamstring" "$root/var/lib/hamstring"
+if [ "$base_has_java" != true ]; then
+  runtime
+elif [ "$base_folder" = none ]; then
+  forward_to_java_of_base
+  archive=false
+fi
 if [ "$base" = scratch ]; then
   library
   libraries_for_jars
   utf8_locale
 fi
 arguments "$@"
-rm -f "$app/classes.jsa"
 [ "$archive" != true ] || archive
-if [ -e "$target/bom.json" ]; then cp "$target/bom.json" "$app/bom.json"; fi
+[ ! -e "$target/bom.json" ] || bill_of_materials
 du -sh "$root" "$app" >&2
