@@ -87,6 +87,16 @@ class HamstringMainTest {
   }
 
   @Test
+  void theSettingsOfBuiltInStagesAreChecked() throws IOException {
+    var pipeline = Files.readString(Path.of("../minimal-pipeline.yaml"));
+
+    var result = hamstring(pipeline + "      config: {format: morse}\n", "validate", "-");
+
+    assertThat(result.out()).contains(":16: stage alerter, config.format", "morse");
+    assertThat(result.code()).isEqualTo(1);
+  }
+
+  @Test
   void everyFileAndPipelineIsChecked() throws IOException {
     var mixed =
         "kind: Namespace\n---\n---\n" + PIPELINE + "---\n" + PIPELINE.replace("custom", "x");

@@ -97,6 +97,18 @@ public final class PipelineChecker {
   }
 
   private static int lineOf(String message, YamlDocument document) {
-    return document.lineOf(message.split("[: ]", 2)[0]);
+    return document.lineOf(withStagePath(message, document).split("[: ]", 2)[0]);
+  }
+
+  /** Built-in stages name their settings as in {@code stage alerter, config.format}. */
+  private static String withStagePath(String message, YamlDocument document) {
+    var stages = document.content().at("/spec/stages");
+    for (int index = 0; stages.isArray() && index < stages.size(); index++) {
+      var prefix = "stage " + stages.get(index).path("name").asText() + ", ";
+      if (message.startsWith(prefix)) {
+        return "spec.stages[" + index + "]." + message.substring(prefix.length());
+      }
+    }
+    return message;
   }
 }

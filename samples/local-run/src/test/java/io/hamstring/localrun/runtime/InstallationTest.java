@@ -44,6 +44,17 @@ class InstallationTest {
         .hasMessage(lib.resolve("absent.jar") + " is missing; unpack the package again");
   }
 
+  /** The package has each library once. Set a version that differs in the parent POM. */
+  @Test
+  void theWorkerNeedsOnlyJarsThatThePackageHas() throws IOException {
+    var packaged = Files.readString(Path.of("target/local-run-classpath.txt"));
+
+    assertThat(Installation.current().workerClassPath())
+        .filteredOn(entry -> entry.toString().endsWith(".jar"))
+        .isNotEmpty()
+        .allSatisfy(jar -> assertThat(packaged).contains(jar.getFileName().toString()));
+  }
+
   private Path runs(Map<String, String> variables) throws IOException {
     return new Unpacked(folder, variables).writableFolder("runs");
   }
