@@ -23,6 +23,7 @@ import java.util.regex.Pattern;
 final class DnsLogDiagnosis {
 
   private static final int EXCERPT_LENGTH = 100;
+  private static final int MIN_CSV_COLUMNS = 10;
   private static final Pattern JSON_ARRAY = Pattern.compile("\\s*\\[\\s*(\\{.*)?", Pattern.DOTALL);
   private static final Pattern CSV_HEADER =
       Pattern.compile("(?:\"?[@_A-Za-z][\\w.@ -]*+\"?([,;]|$)){3,}+");
@@ -177,12 +178,14 @@ final class DnsLogDiagnosis {
           "is a CSV file; convert it to JSON lines, for example with mlr --icsv%s --ojsonl cat"
               .formatted(text.contains(";") ? " --ifs ';'" : ""));
     }
-    if (text.chars().filter(c -> c == '\t').count() > 1 && !text.isBlank()) {
+    boolean hasColumns =
+        text.strip().split("\t").length > 2 || text.split("[,;]").length > MIN_CSV_COLUMNS;
+    if (hasColumns && !text.contains("{")) {
       return new Refusal(
           Progress.BROKEN,
           "has columns in line %d that do not match Zeek's dns.log or the header; keep the line"
                   .formatted(number)
-              + " #fields, for example with zeek-cut -C");
+              + " #fields, for example with zeek-cut -C, and do not save the log with a spreadsheet");
     }
     return new Refusal(
         Progress.NOTHING,

@@ -84,6 +84,7 @@ class CheckedLogTest {
           [1772366400] unbound[1:0] query: ::1 a.de. A IN                | set 'log-replies: yes'
           ts;id.orig_h;query↵1;::1;a.de                                  | mlr --icsv --ifs ';' --ojsonl cat
           1.5\t::1\ta.de                                                 | zeek-cut -C
+          1.5;C1;::1;1;::2;53;udp;7;0,01;a.de;1                          | with a spreadsheet
           [named] client ::1 query: a.de                                 | unknown format: line 1 is '[named] client
           """)
   void aRefusalNamesTheCause(String log, String message) throws IOException {

@@ -53,6 +53,11 @@ final class JsonPaths {
 
   /** A text, or the digits of a whole number; empty for any other value. */
   static String text(JsonNode value) {
+    if (value.isFloatingPointNumber()) {
+      // Programs that keep all numbers as floats write 53.0.
+      int whole = (int) value.doubleValue();
+      return whole == value.doubleValue() ? String.valueOf(whole) : "";
+    }
     return value.isTextual() || value.isIntegralNumber() ? value.asText() : "";
   }
 

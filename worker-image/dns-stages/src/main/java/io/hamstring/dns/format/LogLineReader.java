@@ -31,9 +31,7 @@ public final class LogLineReader {
   public static final LogLineReader DEFAULT =
       new LogLineReader(Optional.empty(), LogLineReader::isSensorTime);
 
-  /** The result for JSON that ends too early. */
-  public static final LogLine INCOMPLETE_JSON = LogLine.invalid("value: incomplete JSON");
-
+  private static final LogLine INCOMPLETE_JSON = LogLine.invalid("value: incomplete JSON");
   private static final LogLine JSON_BEYOND_LIMITS =
       LogLine.invalid("value: JSON is nested too deeply or has an oversized number or key");
 
@@ -116,7 +114,8 @@ public final class LogLineReader {
     }
     var text = (raw.indexOf(TextEncoding.MARK) == 0 ? raw.substring(1) : raw).trim();
     if (text.startsWith("{") || text.startsWith("\"")) {
-      return ofJson(text, envelope);
+      // The lines of an exported list end with a comma.
+      return ofJson(text.endsWith("},") ? text.substring(0, text.length() - 1) : text, envelope);
     }
     if (ZeekColumns.isHeader(text)) {
       return LogLine.ignored("header of a Zeek log");

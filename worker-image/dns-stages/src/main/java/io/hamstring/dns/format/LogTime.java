@@ -54,6 +54,9 @@ final class LogTime {
   private static final Pattern NUMBER_IN_BRACKETS =
       Pattern.compile("\\[(\\d{10}(?:\\.\\d{1,9})?)[],]");
 
+  /** Tools that follow the logs of pods color their prefixes. */
+  private static final Pattern COLOR_CODE = Pattern.compile("\\e\\[[\\d;]{0,20}m");
+
   private LogTime() {}
 
   /**
@@ -88,7 +91,8 @@ final class LogTime {
   }
 
   /** Finds a time in the text before a record, such as the header of syslog. */
-  static OptionalLong inPrefix(String prefix, long now) {
+  static OptionalLong inPrefix(String text, long now) {
+    var prefix = COLOR_CODE.matcher(text).replaceAll("");
     var number = NUMBER_IN_BRACKETS.matcher(prefix);
     if (number.find()) {
       return of(number.group(1), now);

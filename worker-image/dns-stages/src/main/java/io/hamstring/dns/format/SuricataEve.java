@@ -26,7 +26,7 @@ final class SuricataEve implements JsonFormat {
       return Optional.of(ofDnsEvent(event, envelope));
     }
     // Other programs use the name event_type too.
-    boolean isEve = event.has("timestamp") || event.has("flow_id");
+    boolean isEve = event.has("flow_id") || (event.has("timestamp") && !event.has("message"));
     return isEve && !event.has(DnsFields.NAME) && !text(eventType).equals("dns")
         ? Optional.of(LogLine.ignored("not a DNS event of Suricata"))
         : Optional.empty();

@@ -32,7 +32,7 @@ class LogLineReaderTest {
         "{\"event\":{\"original\":%s}}",
         "{\"result\":{\"_raw\":%s}}",
         "{\"src_ip\":\"192.0.2.1\",\"message\":%s}",
-        "{\"event_type\":\"log\",\"message\":%s}",
+        "{\"event_type\":\"log\",\"timestamp\":1772366409,\"message\":%s}",
         "%s"
       })
   void everyFormatIsReadAsATextInAWrapper(String wrapper) {
@@ -121,6 +121,11 @@ class LogLineReaderTest {
         """
         10.9.8.7:1 - [01/Mar/2026:13:00:00 +0100] 7 "A IN qzkv.com. udp 41 false 512" NXDOMAIN \
         qr 68 0.03s""",
+        """
+        {"ts":1772366400,"id.orig_h":"10.9.8.7","query":"qzkv.com","qtype":1.0,"rcode":3.0},""",
+        """
+        \u001b[32m2026-03-01T12:00:00Z\u001b[0m [INFO] 10.9.8.7:1 - 7 "A IN qzkv.com. udp 41 false \
+        512" NXDOMAIN qr 68 0.03s""",
         "Mar  1 12:00:00 fw unbound: [796:0] info: 10.9.8.7 qzkv.com. A IN NXDOMAIN 0.000000 1 35"
       })
   void otherSpellingsGiveTheSameLine(String line) {
