@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.io.JsonEOFException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.base.CharMatcher;
 import io.hamstring.contract.settings.ConfigSection;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.support.Json;
@@ -49,6 +50,9 @@ public final class LogLineReader {
           ("message log _raw raw msg line body event textpayload"
                   + " short_message full_log payload data")
               .split(" "));
+
+  /** Blanks, line ends, the byte order mark, and the zero with which some senders end a text. */
+  private static final CharMatcher PADDING = CharMatcher.anyOf(" \t\r\n\ufeff\0");
 
   private static final Pattern OBJECT_START = Pattern.compile("\\{\\s{0,8}\"");
 
@@ -112,7 +116,7 @@ public final class LogLineReader {
     if (envelope.depth() > MAX_WRAPPERS) {
       return LogLine.UNKNOWN_FORMAT;
     }
-    var text = (raw.indexOf(TextEncoding.MARK) == 0 ? raw.substring(1) : raw).trim();
+    var text = PADDING.trimFrom(raw);
     if (text.startsWith("{") || text.startsWith("\"")) {
       // The lines of an exported list end with a comma.
       return ofJson(text.endsWith("},") ? text.substring(0, text.length() - 1) : text, envelope);

@@ -9,14 +9,11 @@ public final class TextEncoding {
   /** How many bytes {@link #of} needs. */
   public static final int START_BYTES = 4;
 
-  /** The byte order mark, which is a character after decoding. */
-  public static final char MARK = '\ufeff';
-
   private TextEncoding() {}
 
   /**
-   * The encoding of a text that begins with these bytes: UTF-16 if it has that mark or if every
-   * second byte is zero, otherwise UTF-8.
+   * The encoding of a text that begins with these bytes: UTF-16 if it has a byte order mark or if
+   * every second byte is zero, otherwise UTF-8.
    */
   public static Charset of(byte[] start) {
     if (start.length < START_BYTES) {

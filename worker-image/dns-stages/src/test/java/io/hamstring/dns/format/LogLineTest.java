@@ -65,13 +65,13 @@ class LogLineTest {
   void unsetAndEmptyValuesOfZeekAreLeftOut() {
     var unanswered =
         ZEEK_TEXT
-            .replace("NOERROR", "-")
+            .replace("0\tNOERROR", "-\t-")
             .replace("a\\x2cb.example,134.71.3.16", "(empty)")
             .replace("2230.000000,41830.000000", "-");
 
     assertThat(fields(unanswered))
         .contains("\"response_ip\":[]")
-        .doesNotContain("ttls", "status_code\"");
+        .doesNotContain("ttls", "status_code");
   }
 
   @Test
