@@ -172,10 +172,13 @@ public final class DetectionMain {
     var sites = names.heldOutSites();
     var clients = new ArrayList<ClientBehavior>();
     for (int i = 0; i < perVariant; i++) {
-      var domain = (i % 2 == 0 ? "t." : "") + sites.get(random.nextInt(sites.size()));
-      var tunnels = new TunnelBehaviors(domain, random);
-      for (var tunnel : heldOut ? tunnels.heldOut() : tunnels.forTuning()) {
-        clients.add(tunnel.with(benign.browsing(random)));
+      int variants = 1;
+      for (int variant = 0; variant < variants; variant++) {
+        var domain = (i % 2 == 0 ? "t." : "") + sites.get(random.nextInt(sites.size()));
+        var tools = new TunnelBehaviors(domain, random);
+        var tunnels = heldOut ? tools.heldOut() : tools.forTuning();
+        variants = tunnels.size();
+        clients.add(tunnels.get(variant).with(benign.browsing(random)));
       }
     }
     return clients;
