@@ -96,6 +96,24 @@ class SuspiciousNamesTest {
     assertThat(polls(10)).isEmpty();
   }
 
+  @Test
+  void aClientThatBrowsesMayMeetTwoOddNamesButNotGoOn() throws Exception {
+    assertThat(browsingWithOddNames(2)).isEmpty();
+    assertThat(browsingWithOddNames(4)).isNotEmpty();
+  }
+
+  /** One site every five seconds, and one generated name every four minutes. */
+  private static List<JsonNode> browsingWithOddNames(int names) throws Exception {
+    var lines =
+        IntStream.range(0, 48 * names)
+            .mapToObj(
+                i ->
+                    i % 48 == 0
+                        ? DetectionChain.missing(5 * i, hex(i, 16) + ".com")
+                        : DetectionChain.existing(5 * i, "www.shop" + i + ".com"));
+    return new DetectionChain().send(lines.toList(), 10);
+  }
+
   /** One query every 35 seconds, for this many names in turn. */
   private static List<JsonNode> polls(int names) throws Exception {
     var lines =

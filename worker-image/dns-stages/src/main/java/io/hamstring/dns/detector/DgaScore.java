@@ -44,6 +44,9 @@ final class DgaScore {
   /** The network has an outage if at least one in this many sites cannot be reached. */
   private static final int SITES_PER_FAILURE = 10;
 
+  /** The log-odds that two or three odd names lose if they can be a coincidence. */
+  private static final double COST_OF_COINCIDENCE = 2;
+
   private final List<MissingDomain> missing;
   private final double[] ratios;
   private final int[] lengths;
@@ -64,11 +67,14 @@ final class DgaScore {
    *
    * @param missing from 1 to {@value MissingDomains#MAX_DOMAINS} domains, the newest last
    * @param sites counts the real sites that the client asked for in the meantime
+   * @param mayBeCoincidence whether the client browses so much that it meets a few odd names
    */
-  static double probability(List<MissingDomain> missing, Supplier<VisitedSites.Count> sites) {
+  static double probability(
+      List<MissingDomain> missing, Supplier<VisitedSites.Count> sites, boolean mayBeCoincidence) {
     var score = new DgaScore(missing);
     double surplus = missing.size() > NORMAL_MISSING ? score.surplus(sites.get()) : 0;
     double logOdds = PRIOR + score.ofNames() + LOG_ODDS_PER_SURPLUS * Math.max(0, surplus);
+    logOdds -= mayBeCoincidence ? COST_OF_COINCIDENCE : 0;
     return 1 / (1 + StrictMath.exp(-logOdds));
   }
 

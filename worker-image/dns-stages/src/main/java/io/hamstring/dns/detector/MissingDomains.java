@@ -26,6 +26,12 @@ final class MissingDomains implements StateValue {
   /** So many names that look generated are kept beyond the allowed lateness. */
   private static final int ALWAYS_KEPT = 8;
 
+  // A client that visits many sites can mistype a few odd names. Malware goes on, also if it is
+  // slow.
+  private static final int FEW_DOMAINS = 3;
+  private static final int MANY_SITES = 10;
+  private static final long HISTORY = 4 * WINDOW;
+
   /** In the order of their first queries. */
   private final List<MissingDomain> missing;
 
@@ -78,14 +84,21 @@ final class MissingDomains implements StateValue {
   /** Adds a query for a real site. It counts as one even if its server failed. */
   void addSite(RegisteredDomain domain, DnsQuery query) {
     long time = query.time();
-    changed |=
-        missing.removeIf(
-            each -> each.overlaps(time - WINDOW, time) && each.domain().equals(domain));
-    if (missing.stream().anyMatch(each -> clock.isWithinReach(time, each.first(), each.last()))) {
-      changed |= sites.add(domain, time, query.response() == Response.FAILED);
-    } else {
-      changed |= missing.stream().anyMatch(each -> each.last() < time && !looksGenerated(each));
+    boolean isNeeded = false;
+    boolean hasOutdated = false;
+    for (int i = missing.size() - 1; i >= 0; i--) {
+      var each = missing.get(i);
+      if (each.overlaps(time - WINDOW, time) && each.domain().equals(domain)) {
+        missing.remove(i);
+        changed = true;
+      } else if (clock.isWithinReach(time, each.first(), each.last())) {
+        isNeeded = true;
+      } else {
+        hasOutdated |= each.last() < time && !looksGenerated(each);
+      }
     }
+    changed |=
+        isNeeded ? sites.add(domain, time, query.response() == Response.FAILED) : hasOutdated;
     clock.add(time);
   }
 
@@ -109,8 +122,8 @@ final class MissingDomains implements StateValue {
     if (isNew) {
       missing.removeAll(known);
       // A full window drops domains, so the collector's repetitions would look new.
-      boolean wasFull = makeRoom(time);
-      lateQueries += clock.isLate(time) && !wasFull && missing.size() < MAX_DOMAINS ? 1 : 0;
+      lateQueries += clock.isLate(time) && missing.size() < MAX_DOMAINS ? 1 : 0;
+      makeRoom(time);
       missing.add(countUpTo(added.first()), added);
       changed = true;
     }
@@ -118,17 +131,17 @@ final class MissingDomains implements StateValue {
     return isNew;
   }
 
-  private boolean makeRoom(long time) {
+  private void makeRoom(long time) {
+    if (missing.size() < MAX_DOMAINS) {
+      return;
+    }
     var before = missing.stream().filter(each -> each.overlaps(time - WINDOW, time)).toList();
     if (before.size() >= MAX_DOMAINS) {
-      return missing.remove(before.get(0));
-    }
-    if (missing.size() >= MAX_STORED) {
+      missing.remove(before.get(0));
+    } else if (missing.size() >= MAX_STORED) {
       boolean isInOlderHalf = countUpTo(time) < missing.size() / 2;
       missing.remove(isInOlderHalf ? missing.size() - 1 : 0);
-      return true;
     }
-    return false;
   }
 
   /**
@@ -150,7 +163,18 @@ final class MissingDomains implements StateValue {
     all.removeIf(each -> each.last() < end - WINDOW);
     var domains = all.subList(Math.max(0, all.size() - MAX_DOMAINS), all.size());
     long start = Math.max(end - WINDOW, domains.get(0).first());
-    return new Window(domains, end, DgaScore.probability(domains, () -> sites.count(start, end)));
+    boolean mayBeCoincidence =
+        domains.size() > 1
+            && domains.size() <= FEW_DOMAINS
+            && countGenerated(end - HISTORY, end) <= FEW_DOMAINS
+            && sites.count(end - WINDOW, end).sites() >= MANY_SITES;
+    double probability =
+        DgaScore.probability(domains, () -> sites.count(start, end), mayBeCoincidence);
+    return new Window(domains, end, probability);
+  }
+
+  private long countGenerated(long from, long to) {
+    return missing.stream().filter(each -> looksGenerated(each) && each.overlaps(from, to)).count();
   }
 
   /** The number of domains whose first query is not after this time. */
