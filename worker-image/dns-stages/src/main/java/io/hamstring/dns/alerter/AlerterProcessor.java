@@ -60,8 +60,9 @@ public record AlerterProcessor(
   public Result<Void> process(Batch batch, StateStore store) {
     var result = new Result.Builder();
     int alerts = settings.maxOngoingAlerts();
+    // One more key holds the earliest deadline.
     var limit =
-        new StateLimit(alerts, Math.max(StateLimit.DEFAULT_BYTES, alerts * BYTES_PER_ALERT));
+        new StateLimit(alerts + 1, Math.max(StateLimit.DEFAULT_BYTES, alerts * BYTES_PER_ALERT));
     var ongoing =
         new Deadlines<>(
             new BoundedStore(store, limit),

@@ -252,14 +252,17 @@ final class MonitoringRowGenerator {
     var found = bySource();
     for (var record : processedRecords()) {
       var in = LogLineBatch.parse(record.value());
-      var outputs = found.getOrDefault(record.offset(), List.of());
+      // The end of an earlier finding says nothing about this batch.
+      var outputs =
+          found.getOrDefault(record.offset(), List.of()).stream()
+              .flatMap(output -> Json.document(output.value()).stream())
+              .filter(output -> !output.at("/finding/ended").asBoolean())
+              .toList();
       var status = outputs.isEmpty() ? "filtered_out" : "finished";
       suspicious(in, text(record.key()), status, !outputs.isEmpty(), record);
-      for (var output : outputs) {
-        Json.line(output.value())
-            .filter(alert -> alert.has("overall_score"))
-            .ifPresent(alert -> alert(alert, record));
-      }
+      outputs.stream()
+          .filter(each -> each.has("overall_score"))
+          .forEach(each -> alert(each, record));
     }
   }
 
