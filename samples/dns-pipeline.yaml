@@ -26,6 +26,8 @@ spec:
       config:
         batchSize: 2000
         batchTimeout: 2s
+        # The built-in detectors have their own state, so batches need not repeat earlier lines.
+        lookBackLines: 0
     - name: dga-filter
       type: prefilter
       topicName: dga_filter

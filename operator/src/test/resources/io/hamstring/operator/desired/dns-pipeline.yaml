@@ -272,7 +272,7 @@ metadata:
     app.kubernetes.io/instance: "dns"
     app.kubernetes.io/managed-by: "hamstring-operator"
     app.kubernetes.io/name: "hamstring-worker"
-  name: "dns-dga-collector.f1df501d45"
+  name: "dns-dga-collector.b208dbad19"
   namespace: "security"
   ownerReferences:
   - apiVersion: "hamstring.io/v1alpha1"
@@ -330,6 +330,7 @@ data:
         config:
           batchSize: 2000
           batchTimeout: "2s"
+          lookBackLines: 0
 immutable: true
 ---
 apiVersion: "apps/v1"
@@ -368,7 +369,7 @@ spec:
   template:
     metadata:
       annotations:
-        hamstring.io/config-hash: "f1df501d45d90870"
+        hamstring.io/config-hash: "b208dbad1989dc6b"
       labels:
         app.kubernetes.io/component: "dga-collector"
         app.kubernetes.io/instance: "dns"
@@ -468,7 +469,7 @@ spec:
       terminationGracePeriodSeconds: 65
       volumes:
       - configMap:
-          name: "dns-dga-collector.f1df501d45"
+          name: "dns-dga-collector.b208dbad19"
         name: "config"
       - configMap:
           name: "dns-dga-collector.rollout"
