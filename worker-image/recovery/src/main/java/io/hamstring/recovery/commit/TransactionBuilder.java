@@ -69,7 +69,7 @@ public final class TransactionBuilder {
   private static final Duration BACKLOG_LINGER = Duration.ofMillis(20);
 
   /** Under steady input, a transaction takes records until this long after the previous one. */
-  private static final Duration TRANSACTION_PACE = Duration.ofMillis(12);
+  private static final Duration TRANSACTION_PACE = Duration.ofMillis(11);
 
   private final GroupCommit groupCommit;
   private final TransactionSizeLimit sizeLimit;
@@ -85,6 +85,7 @@ public final class TransactionBuilder {
   private Transaction openTransaction;
   private Transaction abortedTransaction;
   private long lastTransactionEndedAt;
+  private long lastTransactionRecords;
 
   /** When the next small transaction is due if they come at regular intervals. */
   private long nextSmallTransactionAt;
@@ -217,14 +218,7 @@ public final class TransactionBuilder {
     boolean hasRecords = !waiting.isEmpty();
     boolean isSmall = hasRecords && waitingRecords < SMALL_TRANSACTION;
     boolean alone = hasRecords && waiting.peekFirst().hasPoisonRecord();
-    boolean isSteady =
-        hasRecords && !isSmall && waiting.stream().allMatch(this::hasPartitionCommitted);
-    long pacedUntil =
-        lastTransactionEndedAt
-            + Math.min(TRANSACTION_PACE.toNanos(), groupCommit.maxDelay().toNanos());
-    if (isSteady && pacedUntil - now > 0 && waitingQuickBytes == 0) {
-      next.linger.pace(pacedUntil);
-    }
+    paceIfSteady(next, now);
     fill(next);
     if (!alone) {
       addPositions(!hasRecords, now, next);
@@ -238,6 +232,19 @@ public final class TransactionBuilder {
     updateLinger(next, now);
     openTransaction = next;
     return Optional.of(next);
+  }
+
+  /** First outputs of new partitions, single records and a backlog are not paced. */
+  private void paceIfSteady(Transaction next, long now) {
+    long pace = Math.min(TRANSACTION_PACE.toNanos(), groupCommit.maxDelay().toNanos());
+    boolean isSteady =
+        !waiting.isEmpty() && Math.max(waitingRecords, lastTransactionRecords) >= SMALL_TRANSACTION;
+    if (isSteady
+        && now - lastTransactionEndedAt < pace
+        && waitingQuickBytes == 0
+        && waiting.stream().allMatch(this::hasPartitionCommitted)) {
+      next.linger.pace(lastTransactionEndedAt + pace);
+    }
   }
 
   private void fill(Transaction transaction) {
@@ -440,6 +447,7 @@ public final class TransactionBuilder {
     }
     openTransaction = null;
     lastTransactionEndedAt = now;
+    lastTransactionRecords = ended == null ? 0 : ended.records();
     return ended;
   }
 

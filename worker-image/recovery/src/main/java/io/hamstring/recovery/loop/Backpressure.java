@@ -27,6 +27,7 @@ final class Backpressure {
   /** A queue is full at this many bytes, or earlier if half of the budget is used. */
   private static final long MAX_QUEUE_BYTES = 8L << 20;
 
+  /** About what one response has for a partition. */
   private static final long ENOUGH_BYTES = 256 << 10;
 
   private final AssignedPartitions assignedPartitions;

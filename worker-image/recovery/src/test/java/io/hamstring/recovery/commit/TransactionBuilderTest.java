@@ -80,6 +80,25 @@ class TransactionBuilderTest {
   }
 
   @Test
+  void aTransactionRightAfterALargeOneWaitsForMoreRecords() {
+    assign(FIRST);
+    committed(FIRST, 20, 1_000);
+    addProcessedBatch(FIRST, 1);
+
+    assertThat(next(1_004).orElseThrow().linger.isPaced()).isTrue();
+    assertThat(transactionBuilder.lingerNanos(1_004_000_000)).isEqualTo(7_000_000);
+  }
+
+  @Test
+  void aTransactionAfterASmallOneDoesNotWait() {
+    assign(FIRST);
+    committed(FIRST, 19, 1_000);
+    addProcessedBatch(FIRST, 1);
+
+    assertThat(next(1_004).orElseThrow().linger.isPaced()).isFalse();
+  }
+
+  @Test
   void largeTransactionsDelayNothing() {
     assign(FIRST);
     for (int i = 0; i < 100; i++) {
