@@ -151,7 +151,10 @@ enum Mutant {
   A_RETRYING_PARTITION_KEEPS_THE_MEMORY(
       BackpressureTest.class,
       "partitionsThatRetryLeaveMemoryToTheOthers",
-      new Edit("partition/PartitionState", " && !batchBisection.isRetrying();", ";"));
+      new Edit(
+          "partition/PartitionState",
+          "return isActive() && !batchBisection.isRetrying();",
+          "return isActive();"));
 
   final List<Edit> edits;
 
