@@ -24,7 +24,7 @@ replay() { kubectl get "hpl/$1" -o "jsonpath={.status.replays[0].$2}"; }
 has_begun() { [[ $(replay "$1" phase) =~ Stopping|Committing|Running|Completed ]]; }
 
 prepare_replay() {
-  wait_until 60 count_is "$1" sent -gt 150
+  [ "$1" = skip ] || wait_until 90 has_passed "$1" "$passed"
   case $1 in
     time) say "$1: $(run_page "$1" '"dryRun": true' | tail -n 1)" ;;
     skip) wait_until 60 has_reason "$1" PoisonRecords PartitionBlocked ;;
@@ -54,7 +54,7 @@ check_rewind() {
   case $1 in
     beginning) [ "$from" = 0 ] ;;
     offsets) [ "$from" = 42 ] ;;
-    time) [ "$from" -gt 0 ] && [ "$from" -lt 150 ] ;;
+    time) [ "$from" -gt 0 ] && [ "$from" -lt "$to" ] ;;
   esac || fail "$1: the stage was moved to offset $from"
   expect "$1" firstRepeated -eq "$from"
   expect "$1" lastRepeated -eq $((to - 1))
@@ -96,10 +96,11 @@ recreate_with_request() {
 }
 
 test_replays() {
-  local requests
+  local requests passed
   side_by_side create_replay_case "$@"
   start_traffic "$@"
-  rewind_to=$(date -u -d '+3 seconds' +%FT%TZ)
+  rewind_to=$(date -u +%FT%TZ)
+  passed=$(($(count "$1" sent) + 150))
   side_by_side prepare_replay "$@"
   side_by_side request_replay "$@" &
   requests=$!

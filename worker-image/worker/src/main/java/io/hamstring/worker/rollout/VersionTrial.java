@@ -1,6 +1,7 @@
 package io.hamstring.worker.rollout;
 
 import io.hamstring.contract.DurationFormat;
+import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.RolloutState;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport;
@@ -11,6 +12,7 @@ import io.hamstring.stage.Partition;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +37,10 @@ public final class VersionTrial {
   static final Duration FIRST_WAIT = Duration.ofSeconds(40);
 
   private static final int MAX_DOUBLINGS = 4;
+
+  /** Waiting does not end these failures. */
+  private static final Set<FailureKind> NEED_A_PERSON =
+      Set.of(FailureKind.NOT_AUTHORIZED, FailureKind.MISCONFIGURED);
 
   private static final Logger LOG = LoggerFactory.getLogger(VersionTrial.class);
 
@@ -156,7 +162,8 @@ public final class VersionTrial {
 
   private void onTrouble(WorkerReport report, String trouble, Duration lasted, long now) {
     if (report.partitions().isEmpty()) {
-      if (lasted.compareTo(MAX_TROUBLE_WITHOUT_PARTITIONS) >= 0) {
+      if (NEED_A_PERSON.contains(report.recovery().cause())
+          || lasted.compareTo(MAX_TROUBLE_WITHOUT_PARTITIONS) >= 0) {
         fail(report, trouble);
       }
     } else if (lasted.compareTo(MAX_TROUBLE) >= 0) {

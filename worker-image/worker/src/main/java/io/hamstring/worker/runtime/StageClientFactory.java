@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 
 /**
@@ -111,7 +112,17 @@ record StageClientFactory(
     @Override
     public void sendOffsets(
         Map<Partition, CommittedOffset> offsets, GroupMembership groupMembership) {
-      producerClient.sendOffsets(offsets, groupMembership);
+      disableTopicOnFailure(() -> producerClient.sendOffsets(offsets, groupMembership));
+    }
+
+    @Override
+    public void flush() {
+      disableTopicOnFailure(producerClient::flush);
+    }
+
+    @Override
+    public boolean await(Semaphore signal, Duration timeout) {
+      return producerClient.await(signal, timeout);
     }
 
     @Override

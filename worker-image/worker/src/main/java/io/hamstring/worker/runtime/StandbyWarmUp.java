@@ -83,7 +83,7 @@ final class StandbyWarmUp {
   }
 
   private void run() {
-    try (var workerThreads = new WorkerThreads(settings.stage().concurrency())) {
+    try (var workerThreads = new WorkerThreads(settings.stage().maxCalls())) {
       var restartCounter = RestartCounter.openAndIncrement(folder, clock.instant());
       var warmUpIncarnation =
           new Incarnation(

@@ -4,6 +4,7 @@ import io.hamstring.contract.settings.BatchSettings.BatchLimits;
 import io.hamstring.contract.settings.InvalidSettingsException;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.kafka.KafkaClientFactory;
+import io.hamstring.kafka.LoopMeters;
 import io.hamstring.kafka.RecoveryLogger;
 import io.hamstring.kafka.RestartCounter;
 import io.hamstring.kafka.SecretFiles;
@@ -77,7 +78,7 @@ public record WorkerProcess(
       var cluster =
           new StageClientFactory(
               clusterDecorator.apply(clientFactory), processor, monitoringTopics, deadLetters);
-      try (var workerThreads = new WorkerThreads(settings.stage().concurrency())) {
+      try (var workerThreads = new WorkerThreads(settings.stage().maxCalls())) {
         var standbyWarmUp =
             new StandbyWarmUp(settings, incarnation, pod.stateFolder(), secrets, clock);
         var processingLoop =
@@ -95,6 +96,7 @@ public record WorkerProcess(
                             warmUpWhileStandby(event, standbyWarmUp);
                           }
                         }));
+        processingLoop.observe(new LoopMeters(registry, processingLoop.report()));
         try (var trial =
                 new TrialRunner(
                     pod,

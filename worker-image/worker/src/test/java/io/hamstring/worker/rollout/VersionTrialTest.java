@@ -99,14 +99,26 @@ class VersionTrialTest implements VersionTrial.Worker {
   void workerThatCannotJoinIsReportedAndKeepsTrying() {
     recovery =
         new RecoveryInProgress(
-            FailureKind.NOT_AUTHORIZED, "wrong password", List.of(), 1, Instant.EPOCH);
+            FailureKind.PROCESSOR_UNAVAILABLE, "no sidecar", List.of(), 1, Instant.EPOCH);
 
     run(20);
     assertThat(trial.failure()).isEmpty();
     run(6);
 
-    assertThat(trial.failure().orElseThrow().detail()).contains("NOT_AUTHORIZED: wrong password");
+    assertThat(trial.failure().orElseThrow().detail())
+        .contains("PROCESSOR_UNAVAILABLE: no sidecar");
     assertThat(role).isEqualTo(WorkerRole.ACTIVE);
+  }
+
+  @Test
+  void wrongPasswordIsReportedAtOnce() {
+    recovery =
+        new RecoveryInProgress(
+            FailureKind.NOT_AUTHORIZED, "wrong password", List.of(), 1, Instant.EPOCH);
+
+    run(1);
+
+    assertThat(trial.failure().orElseThrow().detail()).contains("NOT_AUTHORIZED: wrong password");
   }
 
   @Test
