@@ -55,7 +55,7 @@ up_to_date || build
 
 # launch MAIN [ARGUMENT]...
 launch() {
-  exec "$java" -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData \
+  exec "$java" -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Dfile.encoding=UTF-8 \
     -Dsun.net.httpserver.nodelay=true -Dlogback.configurationFile=logback-local-run.xml \
     -cp "$target/classes:$(cat "$run_path")" "$@"
 }

@@ -71,8 +71,7 @@ public final class HamstringMain implements Callable<Integer> {
   private static String runHelp() {
     try {
       return Files.readString(Installation.current().runHelp())
-          .replace("run-local.sh", "hamstring run")
-          .replace("dns-pipeline.yaml beside this script", "samples/dns-pipeline.yaml");
+          .replace("run-local.sh", "hamstring run");
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
