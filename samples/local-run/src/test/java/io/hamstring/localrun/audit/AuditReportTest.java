@@ -81,6 +81,12 @@ class AuditReportTest {
         .endsWith("duplicated; 5 went to a dead-letter topic; 1 failed and got skipped");
   }
 
+  @Test
+  void aReasonThatQuotesARecordStaysOneLine() {
+    assertThat(report(0, 0, 0, Map.of("bad \u001b[31m\nforged", 3L)).lines())
+        .contains("  filter rejected: 3 (bad \\x1b[31m\\nforged)");
+  }
+
   private static AuditReport report(long lost, long doubled, long missing) {
     return report(lost, doubled, missing, Map.of("ts: Timestamp", 3L));
   }
