@@ -1049,7 +1049,7 @@ spec:
                 items:
                   properties:
                     action:
-                      description: "fromBeginning, fromTime and fromOffsets move the stage's offsets; it then writes its outputs again, and its state starts empty. skip passes records that block their partitions. deadLetters processes the stage's dead letters again."
+                      description: "The actions fromBeginning, fromTime and fromOffsets move the stage's offsets; it then writes its outputs again, and its state starts empty. skip passes records that block their partitions. deadLetters processes the stage's dead letters again."
                       enum:
                       - deadLetters
                       - fromBeginning
@@ -1072,10 +1072,12 @@ spec:
                         properties:
                           offset:
                             description: Offset of the record.
+                            maximum: 1000000000000000
                             minimum: 0
                             type: integer
                           partition:
                             description: Number of the partition.
+                            maximum: 1000000
                             minimum: 0
                             type: integer
                           topic:

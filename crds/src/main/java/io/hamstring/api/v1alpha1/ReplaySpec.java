@@ -3,6 +3,7 @@ package io.hamstring.api.v1alpha1;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
+import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
@@ -26,7 +27,7 @@ public class ReplaySpec extends ApiObject {
   public String id;
 
   @JsonPropertyDescription(
-      "fromBeginning, fromTime and fromOffsets move the stage's offsets; it then writes its outputs again, and its state starts empty. skip passes records that block their partitions. deadLetters processes the stage's dead letters again.")
+      "The actions fromBeginning, fromTime and fromOffsets move the stage's offsets; it then writes its outputs again, and its state starts empty. skip passes records that block their partitions. deadLetters processes the stage's dead letters again.")
   @Required
   public ReplayAction action;
 
@@ -69,11 +70,13 @@ public class ReplaySpec extends ApiObject {
     @JsonPropertyDescription("Number of the partition.")
     @Required
     @Min(0)
+    @Max(1_000_000)
     public Integer partition;
 
     @JsonPropertyDescription("Offset of the record.")
     @Required
     @Min(0)
+    @Max(1_000_000_000_000_000L)
     public Long offset;
   }
 }
