@@ -36,7 +36,8 @@ class ArchitectureTest {
           .allow("dns", "contract", "stage", "support")
           .allow("clickhouse", "contract", "stage", "support")
           .allow("worker", "contract", "kafka", "recovery", "stage", "support")
-          .allow("operator", "api", "contract")
+          // The operator checks the settings of built-in stages through their providers.
+          .allow("operator", "api", "contract", "support")
           .allow(
               "localrun",
               "api",

@@ -53,6 +53,7 @@ final class SchemaComparison {
       case "description", "title" -> true;
       case "required" -> containsAll(before, now);
       case "enum" -> now.isMissingNode() || before.isArray() && containsAll(now, before);
+      case "type" -> now.equals(before) || now.valueStream().anyMatch(before::equals);
       case "pattern" -> now.isMissingNode() || now.equals(before);
       case "minimum", "minLength", "minItems" ->
           now.asLong(Long.MIN_VALUE) <= before.asLong(Long.MIN_VALUE);
