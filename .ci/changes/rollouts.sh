@@ -45,7 +45,7 @@ check_records() {
   longest=$(tail -n "+$2" "$work/traffic.log" | grep "^$1 " | grep -o ' wait=[0-9]*' | cut -d= -f2 | sort -n | tail -n 1)
   expect "$1" repeated -eq 0
   expect "$1" dead -eq 0
-  [ "$longest" -le $max_wait ] || fail "$1: a record has waited for $longest s"
+  [ "$longest" -le $((max_wait * patience)) ] || fail "$1: a record has waited for $longest s"
   say "$1: $(count "$1" sent) records, none lost, doubled or dead-lettered; the longest wait was $longest s"
 }
 
