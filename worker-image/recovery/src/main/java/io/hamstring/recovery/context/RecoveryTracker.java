@@ -3,12 +3,14 @@ package io.hamstring.recovery.context;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.OffsetJump;
 import io.hamstring.contract.report.WorkerReport.RecoveryReport;
+import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.recovery.client.KafkaCallException;
 import io.hamstring.recovery.plan.OngoingRecovery;
 import io.hamstring.recovery.plan.OpenClients;
 import io.hamstring.recovery.plan.RecoveryCore;
 import io.hamstring.recovery.plan.RecoveryEvent;
 import io.hamstring.recovery.plan.RecoveryState;
+import io.hamstring.recovery.plan.RecoveryStep;
 import java.time.Duration;
 import java.util.function.Consumer;
 
@@ -32,8 +34,20 @@ public final class RecoveryTracker {
   /** Whether the process has stood still since it last lost a producer. */
   private boolean wasFrozen;
 
+  /** The group drops a member that stands still for this long, in nanoseconds. */
+  private final long membershipTimeout;
+
+  /** When the process continued after such a time; null once the loss is counted. */
+  private Long expiredAt;
+
   public RecoveryTracker(
-      boolean joinsGroup, LoopContext context, LoopMetrics metrics, Consumer<WorkerEvent> events) {
+      boolean joinsGroup,
+      WorkerSettings.Timeouts timeouts,
+      LoopContext context,
+      LoopMetrics metrics,
+      Consumer<WorkerEvent> events) {
+    this.membershipTimeout =
+        Math.min(timeouts.session().toNanos(), timeouts.maxPollInterval().toNanos());
     this.context = context;
     this.lastRunAt = context.nanos();
     this.metrics = metrics;
@@ -89,6 +103,9 @@ public final class RecoveryTracker {
   public void loopRuns() {
     long now = context.nanos();
     wasFrozen |= isStable() && now - lastRunAt > FREEZE.toNanos();
+    if (isStable() && openClients().consumer() && now - lastRunAt > membershipTimeout) {
+      expiredAt = now;
+    }
     lastRunAt = now;
   }
 
@@ -121,6 +138,7 @@ public final class RecoveryTracker {
         if (previousCause == FailureKind.MEMBERSHIP_LOST) {
           metrics.recordRecoveryEnd(previous.orElseThrow().report(context.moment()));
         }
+        countExpiredMembership(recovery);
         recoveryStarted(recovery);
       }
     }
@@ -133,6 +151,22 @@ public final class RecoveryTracker {
               }
               recoveryEnded(report);
             });
+  }
+
+  /** After a long freeze, a timeout can close the consumer before it reports its loss. */
+  private void countExpiredMembership(OngoingRecovery recovery) {
+    if (expiredAt == null || !recovery.steps().contains(RecoveryStep.CLOSE_CONSUMER)) {
+      return;
+    }
+    if (recovery.cause() != FailureKind.MEMBERSHIP_LOST
+        && context.nanos() - expiredAt < membershipTimeout) {
+      var detail = "the worker stood still for longer than its group waits";
+      metrics.recordRecoveryStart(FailureKind.MEMBERSHIP_LOST);
+      metrics.recordRecoveryEnd(
+          new RecoveryReport(
+              recovery.since().wallClock(), FailureKind.MEMBERSHIP_LOST, detail, 1, Duration.ZERO));
+    }
+    expiredAt = null;
   }
 
   public void recoveryStarted(OngoingRecovery recovery) {

@@ -149,7 +149,12 @@ public final class ProcessingLoop implements Runnable {
     var auditTrail = new AuditTrail(settings.stage().name(), settings.audit());
     var timeouts = settings.timeouts();
     this.recoveryTracker =
-        new RecoveryTracker(!settings.stage().startsAsStandby(), context, loopMetrics, this.events);
+        new RecoveryTracker(
+            !settings.stage().startsAsStandby(),
+            settings.timeouts(),
+            context,
+            loopMetrics,
+            this.events);
     this.consumerHolder = new ConsumerHolder(clientFactory, incarnation, context, recoveryTracker);
     var failureLog = new FailureLog(context, events);
     var outageDetector =

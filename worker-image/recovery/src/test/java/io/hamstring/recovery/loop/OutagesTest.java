@@ -218,6 +218,29 @@ class OutagesTest {
   }
 
   @Test
+  void aLostMembershipIsCountedIfATimeoutClosesTheConsumerFirst() {
+    var scenario = Scenario.of(CopyProcessor.everything(), "a");
+    var worker = scenario.start("pod");
+    scenario.runUntilNoLag();
+    worker.client.cutOff(true);
+    scenario.write(0, "b");
+
+    worker.paused = true;
+    worker.client.stopped(true);
+    scenario.runFor(Duration.ofMinutes(1));
+    worker.paused = false;
+    worker.client.stopped(false);
+    scenario.runFor(Duration.ofMinutes(1));
+
+    var report = worker.processingLoop.report();
+    assertThat(report.recovery().cause()).isEqualTo(FailureKind.TRANSPORT_LOST);
+    assertThat(report.counters().recoveries()).containsEntry(FailureKind.MEMBERSHIP_LOST, 1L);
+    assertThat(report.recoveries())
+        .singleElement()
+        .satisfies(loss -> assertThat(loss.at()).isEqualTo(report.recovery().since()));
+  }
+
+  @Test
   void aLostMembershipStaysInTheReportIfAnOutageFollows() {
     var scenario = Scenario.of(CopyProcessor.everything(), "a");
     var worker = scenario.start("pod");
