@@ -191,6 +191,13 @@ public record PipelineConditions(
     return active;
   }
 
+  /** The reason of {@code Progressing} if a rollout has failed, which explains other symptoms. */
+  public Optional<String> failedRollout() {
+    return Optional.ofNullable(conditions.get(SummaryConditions.PROGRESSING))
+        .map(progressing -> progressing.observed().reason())
+        .filter(SummaryConditions.ROLLOUT_FAILED::equals);
+  }
+
   /**
    * Why the pipeline is not ready or healthy, or why it processes nothing new; empty if all is
    * well.

@@ -1,5 +1,7 @@
 package io.hamstring.operator.spec;
 
+import static java.util.stream.Collectors.joining;
+
 import io.hamstring.api.v1alpha1.ReplaySpec;
 import io.hamstring.contract.StageType;
 import java.time.Instant;
@@ -24,7 +26,8 @@ record ReplayResolver(StageGraph graph, ProblemCollector problems) {
         problems.add(
             path + ".stage",
             "there is no stage '" + spec.stage + "'",
-            "correct it, or remove the request");
+            "use one of "
+                + graph.nodes().stream().map(StageGraph.Node::name).collect(joining(", ")));
       } else if (!stages.add(spec.stage)) {
         problems.add(
             path + ".stage",
@@ -67,7 +70,12 @@ record ReplayResolver(StageGraph graph, ProblemCollector problems) {
   }
 
   private void checkDeadLetters(String path, StageGraph.Node node) {
-    if (node.spec().onPoison.deadLetterTopic == null) {
+    if (node.type() == StageType.DETECTOR && node.spec().processor == null) {
+      problems.add(
+          path + ".action",
+          "a detector has state, which belongs to its input partitions",
+          "use fromTime instead");
+    } else if (node.spec().onPoison.deadLetterTopic == null) {
       problems.add(
           path + ".action", "the stage has no onPoison.deadLetterTopic", "remove the request");
     } else if (node.type() == StageType.MONITORING) {

@@ -119,7 +119,10 @@ public record StatusBuilder(TelemetryStore telemetryStore) {
                         .map(SymptomType::id)
                         .collect(Collectors.joining(", ", stage.getKey() + ": ", "")))
             .collect(Collectors.joining("; "));
-    return problems.isEmpty() ? conditions.notableReason().orElse("") : problems;
+    if (problems.isEmpty()) {
+      return conditions.notableReason().orElse("");
+    }
+    return conditions.failedRollout().map(reason -> reason + "; " + problems).orElse(problems);
   }
 
   private List<StageStatus> stages(

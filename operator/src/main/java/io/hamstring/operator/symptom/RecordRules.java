@@ -112,14 +112,19 @@ final class RecordRules {
     return evidence.alert(
         "PartitionBlocked",
         blocked.size(),
-        "stage %s stopped in %s at the record with offset %s%s, which it cannot process: %s; set"
-            + " the stage's onPoison.deadLetterTopic, or onPoison.then: skip. To see the record:"
+        "stage %s stopped in %s at the record with offset %s%s, which it cannot process: %s; %s."
+            + " To see the record:"
             + " kafka-console-consumer.sh --bootstrap-server <brokers> --topic %s --partition %s"
             + " --offset %s --max-messages 1",
         Partition.of(oldest),
         oldest.waiting().offset(),
         blocked.size() > 1 ? ", and in " + (blocked.size() - 1) + " more partitions" : "",
         oldest.waiting().detail(),
+        evidence.stage().deadLetterTopic() == null
+            ? "if a change of the stage caused this, undo it; otherwise set the stage's"
+                + " onPoison.deadLetterTopic, or skip the record with spec.replays"
+            : "a new version writes no dead letter until it has committed records, so undo or"
+                + " correct the last change",
         oldest.topic(),
         oldest.partition(),
         oldest.waiting().offset());

@@ -96,6 +96,7 @@ class SafeRolloutTest {
       setStatus(2, 1, null);
 
       eventually(() -> assertThat(api.condition(name, "Stalled")).isEqualTo("True RolloutFailed"));
+      assertThat(api.pipeline(name).getStatus().summary.problems).contains("RolloutFailed");
       assertThat(api.full(name, "Progressing").message)
           .contains(stage + "-new fails: HTTP 500", "old workers continue", "undo or correct");
       assertThat(accepted()).isEqualTo(old);
