@@ -8,5 +8,5 @@ import org.junit.jupiter.params.provider.EnumSource.Mode;
 /** The oldest supported Kafka with both group protocols. */
 @ParameterizedClass
 @EnumSource(names = "KAFKA_4_0_.*", mode = Mode.MATCH_ANY)
-@Tag("slow")
+@Tag("nightly")
 class OlderKafkaConformanceTest extends KafkaConformance {}

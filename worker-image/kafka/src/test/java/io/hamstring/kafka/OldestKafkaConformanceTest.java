@@ -8,5 +8,5 @@ import org.junit.jupiter.params.provider.EnumSource.Mode;
 /** The oldest supported Kafka, which only knows the classic group protocol. */
 @ParameterizedClass
 @EnumSource(names = "KAFKA_3_9_.*", mode = Mode.MATCH_ANY)
-@Tag("slow")
+@Tag("nightly")
 class OldestKafkaConformanceTest extends KafkaConformance {}
