@@ -8,6 +8,7 @@ import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.broker.BrokerOptions;
 import io.hamstring.broker.BrokerProcess;
 import io.hamstring.broker.ChildProcess;
+import io.hamstring.kafka.LoopMeters;
 import io.hamstring.localrun.apiserver.LocalApiServer;
 import io.hamstring.localrun.kubelet.KubeletSettings;
 import io.hamstring.localrun.kubelet.LocalKubelet;
@@ -16,6 +17,9 @@ import io.hamstring.operator.HamstringOperator;
 import io.hamstring.operator.OperatorSettings;
 import io.hamstring.operator.desired.WorkerImage;
 import io.hamstring.operator.symptom.TimeScale;
+import io.hamstring.operator.telemetry.runtime.WorkerClient;
+import io.hamstring.recovery.context.LoopObserver;
+import io.hamstring.stage.Partition;
 import io.javaoperatorsdk.operator.monitoring.micrometer.MicrometerMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -190,9 +194,10 @@ final class ExportedMetrics implements AutoCloseable {
   }
 
   /**
-   * Creates the series of a failed reconciliation and of a dead worker, because none occur here.
+   * Creates the series of a failed reconciliation, a dead worker and a paused partition, because
+   * none occur here.
    */
-  private static List<String> seriesOfFailures() {
+  private List<String> seriesOfFailures() {
     var registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     var pipeline = new HamstringPipeline();
     pipeline.getMetadata().setName("minimal");
@@ -200,6 +205,9 @@ final class ExportedMetrics implements AutoCloseable {
     MicrometerMetrics.withoutPerResourceMetrics(registry)
         .failedReconciliation(pipeline, new IllegalStateException("planted"), Map.of());
     registry.timer("hamstring_fencing", "result", "removed").record(Duration.ofSeconds(1));
+    var report = URI.create("http://" + worker.address() + ":8080/report");
+    new LoopMeters(registry, new WorkerClient(TIMEOUT).fetchReport(report).join())
+        .paused(new Partition("detections", 0), LoopObserver.PauseReason.MEMORY, 1);
     return seriesIn(registry.scrape());
   }
 
