@@ -10,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,6 +60,28 @@ final class PodFolder {
     var message = terminationLog(container);
     Files.createDirectories(message.getParent());
     Files.writeString(message, "");
+  }
+
+  /** Brings the files of mounted ConfigMaps up to date. A reader never sees half of a file. */
+  void refreshConfigMaps(PodEnvironment environment) throws IOException {
+    for (var volume : pod.getSpec().getVolumes()) {
+      var folder = volume(volume.getName());
+      if (volume.getConfigMap() == null || !Files.isDirectory(folder)) {
+        continue;
+      }
+      var entries = environment.entries(volume);
+      for (var entry : entries.entrySet()) {
+        var next = Files.write(root.resolve("next"), entry.getValue());
+        Files.move(next, folder.resolve(entry.getKey()), StandardCopyOption.ATOMIC_MOVE);
+      }
+      try (var files = Files.list(folder)) {
+        for (var file : files.filter(Files::isRegularFile).toList()) {
+          if (!entries.containsKey(file.getFileName().toString())) {
+            Files.delete(file);
+          }
+        }
+      }
+    }
   }
 
   Path workingFolder(Container container) {

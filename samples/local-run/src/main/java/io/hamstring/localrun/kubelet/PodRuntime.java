@@ -7,6 +7,9 @@ import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.PodStatusBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.hamstring.localrun.kubelet.PodEnvironment.MissingConfigException;
+import java.io.IOException;
 import java.net.http.HttpClient;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,6 +22,7 @@ import java.util.stream.Stream;
 final class PodRuntime {
 
   private static final long DEFAULT_GRACE_SECONDS = 30;
+  private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(5);
 
   /** The pod as it was when it was assigned to this machine. */
   final Pod pod;
@@ -44,6 +48,8 @@ final class PodRuntime {
 
   /** The end of the grace period; null until the pod is stopped. */
   private Instant killAt;
+
+  private Instant refreshAt = Instant.now().plus(REFRESH_INTERVAL);
 
   PodRuntime(
       Pod pod,
@@ -91,6 +97,13 @@ final class PodRuntime {
     containers.forEach(container -> container.update(now));
     if (killAt != null) {
       stopSidecarsIfDue(now);
+    } else if (!now.isBefore(refreshAt)) {
+      refreshAt = now.plus(REFRESH_INTERVAL);
+      try {
+        folder.refreshConfigMaps(environment);
+      } catch (IOException | KubernetesClientException | MissingConfigException unavailable) {
+        // As in Kubernetes, the files stay as they are until the next attempt.
+      }
     }
   }
 
