@@ -4,54 +4,34 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
  * A sorted set that never changes. A changed copy shares all nodes with the original, except those
- * on the way to the changed element. It is an AVL tree.
+ * on the way to the changed element. It is a B+ tree, because a search in a binary tree spends most
+ * of its time waiting for the memory.
  */
 final class ImmutableTree<E> {
 
-  private static final long HEIGHT_BITS = 0xff;
+  private static final int MAX_SLOTS = 32;
+
+  /** Only the root can have fewer. */
+  private static final int MIN_SLOTS = MAX_SLOTS / 4;
 
   private final Order<E> order;
-  private final Node<E> root;
+  private final TreeNode<E> root;
 
   /**
-   * The order of the elements. Each node keeps the rank of its element, so that a search reads only
-   * the elements that have the same rank; few of them are in the processor's cache.
+   * The order of the elements. Nodes keep the ranks of their elements, so that a search reads only
+   * the elements that have the same rank.
    *
-   * @param rank never decreases from one element to the next; its lowest byte is ignored
+   * @param rank never decreases from one element to the next
    */
-  record Order<E>(Comparator<E> comparator, ToLongFunction<E> rank) {
+  record Order<E>(Comparator<E> comparator, ToLongFunction<E> rank) {}
 
-    private long rankOf(E element) {
-      return rank.applyAsLong(element) & ~HEIGHT_BITS;
-    }
-
-    private int compare(E element, long rankOfElement, Node<E> node) {
-      int side = Long.compare(rankOfElement, node.rank());
-      return side != 0 ? side : comparator.compare(element, node.element);
-    }
-  }
-
-  /** Rank and height share a field, which keeps a node at 32 bytes. */
-  private record Node<E>(Node<E> left, E element, Node<E> right, long rankAndHeight) {
-
-    long rank() {
-      return rankAndHeight & ~HEIGHT_BITS;
-    }
-
-    /** This element between other children. */
-    Node<E> between(Node<E> newLeft, Node<E> newRight) {
-      return node(newLeft, element, newRight, rank());
-    }
-  }
-
-  private ImmutableTree(Order<E> order, Node<E> root) {
+  private ImmutableTree(Order<E> order, TreeNode<E> root) {
     this.order = order;
     this.root = root;
   }
@@ -60,132 +40,102 @@ final class ImmutableTree<E> {
   static <E> ImmutableTree<E> of(Order<E> order, Collection<E> elements) {
     var sorted = new ArrayList<>(elements);
     sorted.sort(order.comparator);
-    return new ImmutableTree<>(order, build(order, sorted, 0, sorted.size()));
+    return withRoot(order, TreeNode.leaf(sorted, order.rank));
   }
 
-  private static <E> Node<E> build(Order<E> order, List<E> sorted, int from, int to) {
-    if (from == to) {
-      return null;
+  /** Adds or removes levels until the root has an allowed size. */
+  private static <E> ImmutableTree<E> withRoot(Order<E> order, TreeNode<E> node) {
+    var root = node;
+    while (root.size() > MAX_SLOTS) {
+      root = root.split(MAX_SLOTS);
     }
-    int middle = (from + to) >>> 1;
-    var element = sorted.get(middle);
-    return node(
-        build(order, sorted, from, middle),
-        element,
-        build(order, sorted, middle + 1, to),
-        order.rankOf(element));
+    return new ImmutableTree<>(order, root.size() == 1 && !root.isLeaf() ? root.child(0) : root);
   }
 
   boolean isEmpty() {
-    return root == null;
+    return root.size() == 0;
   }
 
   /** The smallest element. The tree must not be empty. */
   E first() {
-    return firstOf(root).element;
-  }
-
-  private static <E> Node<E> firstOf(Node<E> node) {
-    return node.left == null ? node : firstOf(node.left);
+    return root.firstOf(0);
   }
 
   /** The element that has the place of {@code probe}, or null. */
   E find(E probe) {
-    long rank = order.rankOf(probe);
+    long rank = order.rank.applyAsLong(probe);
     var node = root;
-    while (node != null) {
-      int side = order.compare(probe, rank, node);
-      if (side == 0) {
-        return node.element;
-      }
-      node = side < 0 ? node.left : node.right;
+    while (!node.isLeaf()) {
+      node = node.child(childFor(node, probe, rank));
     }
-    return null;
+    int index = node.search(probe, rank, order.comparator);
+    return index < 0 ? null : node.firstOf(index);
+  }
+
+  private int childFor(TreeNode<E> parent, E probe, long rank) {
+    int index = parent.search(probe, rank, order.comparator);
+    return index >= 0 ? index : Math.max(0, ~index - 1);
   }
 
   /** Visits the elements from {@code probe} on, in order, until the visitor returns false. */
   void visitFrom(E probe, Predicate<E> visitor) {
-    visit(root, probe, visitor);
+    visit(root, probe, order.rank.applyAsLong(probe), visitor);
   }
 
-  private boolean visit(Node<E> node, E probe, Predicate<E> visitor) {
-    if (node == null) {
-      return true;
+  private boolean visit(TreeNode<E> node, E probe, long rank, Predicate<E> visitor) {
+    int start =
+        node.isLeaf() ? node.search(probe, rank, order.comparator) : childFor(node, probe, rank);
+    for (int i = start < 0 ? ~start : start; i < node.size(); i++) {
+      boolean continues =
+          node.isLeaf()
+              ? visitor.test(node.firstOf(i))
+              : visit(node.child(i), probe, rank, visitor);
+      if (!continues) {
+        return false;
+      }
     }
-    if (order.comparator.compare(node.element, probe) < 0) {
-      return visit(node.right, probe, visitor);
-    }
-    return visit(node.left, probe, visitor)
-        && visitor.test(node.element)
-        && visit(node.right, probe, visitor);
+    return true;
   }
 
   ImmutableTree<E> with(E element) {
-    return new ImmutableTree<>(order, insert(root, element, order.rankOf(element)));
+    return withRoot(order, insert(root, element, order.rank.applyAsLong(element)));
   }
 
-  private Node<E> insert(Node<E> node, E element, long rank) {
-    if (node == null) {
-      return node(null, element, null, rank);
+  private TreeNode<E> insert(TreeNode<E> node, E element, long rank) {
+    if (!node.isLeaf()) {
+      int index = childFor(node, element, rank);
+      return balanced(node, index, insert(node.child(index), element, rank));
     }
-    int side = order.compare(element, rank, node);
-    if (side == 0) {
-      return new Node<>(node.left, element, node.right, node.rankAndHeight);
-    }
-    var child = side < 0 ? node.left : node.right;
-    var changed = insert(child, element, rank);
-    var left = side < 0 ? changed : node.left;
-    var right = side < 0 ? node.right : changed;
-    // Balancing reads the other child, which is rarely in the processor's cache.
-    return height(changed) == height(child)
-        ? new Node<>(left, node.element, right, node.rankAndHeight)
-        : balanced(left, node, right);
+    int index = node.search(element, rank, order.comparator);
+    return index >= 0 ? node.withElement(index, element) : node.inserted(~index, element, rank);
   }
 
   /** A copy without an element that the tree contains. */
   ImmutableTree<E> without(E element) {
-    return new ImmutableTree<>(order, remove(root, element, order.rankOf(element)));
+    return withRoot(order, remove(root, element, order.rank.applyAsLong(element)));
   }
 
-  private Node<E> remove(Node<E> node, E element, long rank) {
-    int side = order.compare(element, rank, node);
-    if (side < 0) {
-      return balanced(remove(node.left, element, rank), node, node.right);
-    }
-    if (side > 0) {
-      return balanced(node.left, node, remove(node.right, element, rank));
-    }
-    if (node.right == null) {
-      return node.left;
-    }
-    var next = firstOf(node.right);
-    return balanced(node.left, next, remove(node.right, next.element, next.rank()));
+  private TreeNode<E> remove(TreeNode<E> node, E element, long rank) {
+    int index = childFor(node, element, rank);
+    return node.isLeaf()
+        ? node.removed(index)
+        : balanced(node, index, remove(node.child(index), element, rank));
   }
 
-  /** The element of {@code middle} between two trees whose heights differ by at most two. */
-  private static <E> Node<E> balanced(Node<E> left, Node<E> middle, Node<E> right) {
-    if (height(left) > height(right) + 1) {
-      var inner = left.right;
-      return height(left.left) >= height(inner)
-          ? left.between(left.left, middle.between(inner, right))
-          : inner.between(left.between(left.left, inner.left), middle.between(inner.right, right));
+  /** A parent with a changed child, which is split or joined with its neighbour if necessary. */
+  private static <E> TreeNode<E> balanced(TreeNode<E> parent, int index, TreeNode<E> changed) {
+    if (changed.size() > MAX_SLOTS) {
+      return parent.replaced(index, index + 1, changed.split(MAX_SLOTS));
     }
-    if (height(right) > height(left) + 1) {
-      var inner = right.left;
-      return height(right.right) >= height(inner)
-          ? right.between(middle.between(left, inner), right.right)
-          : inner.between(
-              middle.between(left, inner.left), right.between(inner.right, right.right));
+    if (changed.size() >= MIN_SLOTS) {
+      return parent.withChild(index, changed);
     }
-    return middle.between(left, right);
-  }
-
-  private static <E> Node<E> node(Node<E> left, E element, Node<E> right, long rank) {
-    return new Node<>(left, element, right, rank | (1 + Math.max(height(left), height(right))));
-  }
-
-  private static int height(Node<?> node) {
-    return node == null ? 0 : (int) (node.rankAndHeight & HEIGHT_BITS);
+    var joined =
+        index == 0
+            ? changed.followedBy(parent.child(1))
+            : parent.child(index - 1).followedBy(changed);
+    int left = Math.max(0, index - 1);
+    return parent.replaced(left, left + 2, joined.split(MAX_SLOTS));
   }
 
   /**
@@ -196,19 +146,18 @@ final class ImmutableTree<E> {
     var before = new Cursor<>(earlier.root);
     var after = new Cursor<>(root);
     while (before.hasMore() || after.hasMore()) {
-      if (before.subtree != after.subtree) {
-        (height(before.subtree) > height(after.subtree) ? before : after).descend();
-      } else if (before.subtree != null) {
-        before.subtree = null;
-        after.subtree = null;
+      if (before.slot() == after.slot()) {
+        before.skip();
+        after.skip();
+      } else if (before.height() > 0 || after.height() > 0) {
+        (before.height() > after.height() ? before : after).descend();
       } else {
         int side = compareNext(before, after);
         var old = side <= 0 ? before.take() : null;
-        var current = side >= 0 ? after.take() : null;
-        if (current == null) {
+        if (side < 0) {
           removed.accept(old);
-        } else if (current != old) {
-          written.accept(current);
+        } else {
+          written.accept(after.take());
         }
       }
     }
@@ -218,35 +167,58 @@ final class ImmutableTree<E> {
     if (!one.hasMore() || !other.hasMore()) {
       return one.hasMore() ? -1 : 1;
     }
-    return one.peek() == other.peek() ? 0 : order.comparator.compare(one.peek(), other.peek());
+    if (one.index == other.index && one.node.hasPlacesOf(other.node)) {
+      return 0;
+    }
+    return order.comparator.compare(one.node.firstOf(one.index), other.node.firstOf(other.index));
   }
 
-  /** What is left of a walk in order: a whole subtree, then each parent with its right side. */
+  /** A walk in order. It stands at a slot, which it can skip as a whole. */
   private static final class Cursor<E> {
-    private final ArrayDeque<Node<E>> parents = new ArrayDeque<>();
-    private Node<E> subtree;
 
-    Cursor(Node<E> root) {
-      subtree = root;
+    private record Resumption<E>(TreeNode<E> node, int index) {}
+
+    private final ArrayDeque<Resumption<E>> parents = new ArrayDeque<>();
+    private TreeNode<E> node;
+    private int index;
+
+    Cursor(TreeNode<E> root) {
+      node = root;
     }
 
     boolean hasMore() {
-      return subtree != null || !parents.isEmpty();
+      return index < node.size();
+    }
+
+    /** The element or child, or null at the end. */
+    Object slot() {
+      return hasMore() ? node.slot(index) : null;
+    }
+
+    /** Zero at an element and at the end. */
+    int height() {
+      return hasMore() ? node.height() : 0;
     }
 
     void descend() {
-      parents.push(subtree);
-      subtree = subtree.left;
+      parents.push(new Resumption<>(node, index + 1));
+      node = node.child(index);
+      index = 0;
     }
 
-    E peek() {
-      return parents.element().element;
+    void skip() {
+      index++;
+      while (!hasMore() && !parents.isEmpty()) {
+        var parent = parents.pop();
+        node = parent.node;
+        index = parent.index;
+      }
     }
 
     E take() {
-      var parent = parents.pop();
-      subtree = parent.right;
-      return parent.element;
+      var element = node.firstOf(index);
+      skip();
+      return element;
     }
   }
 }

@@ -148,11 +148,13 @@ public final class StateSnapshot {
     return byKey.find(StateEntry.probe(key));
   }
 
-  StateSnapshot with(StateEntry entry) {
-    var old = byKey.find(entry);
-    if (old != null && Arrays.equals(old.value(), entry.value())) {
+  StateSnapshot with(StateEntry written) {
+    var old = byKey.find(written);
+    if (old != null && Arrays.equals(old.value(), written.value())) {
       return this;
     }
+    // The garbage collector would have to move a new array for the same key.
+    var entry = old == null ? written : new StateEntry(old.key(), written.value());
     var expiring = old != null && old.expires() ? byExpiry.without(old) : byExpiry;
     var rest = old == null ? totals : totals.plus(old, -1);
     return new StateSnapshot(

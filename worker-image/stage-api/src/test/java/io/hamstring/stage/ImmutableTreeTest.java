@@ -1,0 +1,80 @@
+package io.hamstring.stage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ImmutableTreeTest {
+
+  private static final int KEYS = 6_000;
+  private static final int ROUNDS = 60;
+
+  private record Item(int key, int version) {}
+
+  /** The tree grows to three levels, loses all elements and grows again. */
+  @ParameterizedTest
+  @CsvSource({"1, 1, 0", "2, 50, 33", "3, 1000000, 1025", "4, 7, 6000"})
+  void behavesLikeASortedMapAndKeepsItsEarlierVersions(long seed, int keysPerRank, int firstSize) {
+    var random = new Random(seed);
+    var order =
+        new ImmutableTree.Order<Item>(
+            Comparator.comparingInt(Item::key), item -> item.key() / keysPerRank);
+    var expected = new TreeMap<Integer, Item>();
+    IntStream.range(0, firstSize).forEach(key -> expected.put(key, new Item(key, -1)));
+    var tree = ImmutableTree.of(order, expected.descendingMap().values());
+
+    for (int round = 0; round < ROUNDS; round++) {
+      var earlier = tree;
+      var expectedEarlier = new TreeMap<>(expected);
+      boolean shrinks = round / (ROUNDS / 3) == 1;
+      for (int i = random.nextInt(round % 2 == 0 ? 2_500 : 5); i > 0; i--) {
+        int key = random.nextInt(KEYS);
+        assertThat(tree.find(new Item(key, 0))).isSameAs(expected.get(key));
+        if (random.nextInt(10) >= (shrinks ? 10 : 2)) {
+          expected.put(key, new Item(key, round));
+          tree = tree.with(expected.get(key));
+        } else if (!expected.isEmpty()) {
+          var next = expected.ceilingKey(key);
+          tree = tree.without(expected.remove(next == null ? expected.firstKey() : next));
+        }
+      }
+
+      int from = random.nextInt(KEYS);
+      assertThat(visit(tree, from)).isEqualTo(List.copyOf(expected.tailMap(from).values()));
+      assertThat(visit(earlier, 0)).isEqualTo(List.copyOf(expectedEarlier.values()));
+      assertThat(tree.isEmpty() ? null : tree.first())
+          .isSameAs(expected.values().stream().findFirst().orElse(null));
+      assertChanges(earlier, expectedEarlier, tree, expected);
+      assertChanges(tree, expected, earlier, expectedEarlier);
+    }
+  }
+
+  private static List<Item> visit(ImmutableTree<Item> tree, int from) {
+    var visited = new ArrayList<Item>();
+    tree.visitFrom(new Item(from, 0), visited::add);
+    return visited;
+  }
+
+  private static void assertChanges(
+      ImmutableTree<Item> from,
+      TreeMap<Integer, Item> before,
+      ImmutableTree<Item> to,
+      TreeMap<Integer, Item> after) {
+    var written = new ArrayList<Item>();
+    var removed = new ArrayList<Item>();
+    to.changesSince(from, written::add, removed::add);
+    assertThat(written)
+        .isEqualTo(
+            after.values().stream().filter(item -> !item.equals(before.get(item.key()))).toList());
+    assertThat(removed)
+        .isEqualTo(
+            before.values().stream().filter(item -> !after.containsKey(item.key())).toList());
+  }
+}
