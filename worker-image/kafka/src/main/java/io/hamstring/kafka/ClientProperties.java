@@ -32,6 +32,9 @@ record ClientProperties(
   private static final String FILE_SCHEME = "file://";
   private static final String ASSIGNORS = "partition.assignment.strategy";
 
+  /** The clients' own sizes of socket buffers allow only 64 or 128 KiB in each round trip. */
+  private static final int SIZED_BY_SYSTEM = -1;
+
   private static final List<Class<? extends ConsumerPartitionAssignor>> KAFKA_ASSIGNORS =
       List.of(
           CooperativeStickyAssignor.class,
@@ -52,6 +55,7 @@ record ClientProperties(
     properties.put("max.poll.records", 2_000);
     properties.put("fetch.max.bytes", memoryBudget.response());
     properties.put("max.partition.fetch.bytes", memoryBudget.partitionInResponse());
+    properties.put("receive.buffer.bytes", SIZED_BY_SYSTEM);
     properties.put("metadata.max.age.ms", 60_000);
     // Limits how long joining again can block the processing.
     properties.put("default.api.timeout.ms", millis(worker.timeouts().transactionApi()));
@@ -120,6 +124,7 @@ record ClientProperties(
     properties.put("linger.ms", 5);
     properties.put("batch.size", 64 * 1024);
     properties.put("buffer.memory", memoryBudget.producer());
+    properties.put("send.buffer.bytes", SIZED_BY_SYSTEM);
     // A new transaction retries after this time while the previous one is still being completed.
     properties.put("retry.backoff.ms", 2);
     disableMetricReporters(properties);
