@@ -52,7 +52,7 @@ record ClientProperties(
     var properties = new LinkedHashMap<String, Object>();
     // After a takeover, the first fetch of a new partition waits until the current one ends.
     properties.put("fetch.max.wait.ms", 250);
-    properties.put("max.poll.records", 2_000);
+    properties.put("max.poll.records", 1_000);
     properties.put("fetch.max.bytes", memoryBudget.response());
     properties.put("max.partition.fetch.bytes", memoryBudget.partitionInResponse());
     properties.put("receive.buffer.bytes", SIZED_BY_SYSTEM);

@@ -14,7 +14,7 @@ final class DeliveryWindow {
   /** Approximate size of those objects, with the input record that they refer to. */
   private static final int OVERHEAD = 400;
 
-  private static final int BYTES_PER_MARK = 1 << 20;
+  private static final int BYTES_PER_MARK = 512 << 10;
   private static final int MAX_MARKS = 4;
 
   private final ArrayDeque<Future<?>> marks = new ArrayDeque<>();

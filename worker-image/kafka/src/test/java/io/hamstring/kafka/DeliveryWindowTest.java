@@ -16,11 +16,11 @@ class DeliveryWindowTest {
   void aSenderWaitsOnlyForMuchEarlierRecordsAndIgnoresTheirFailure() {
     var window = new DeliveryWindow();
 
-    for (int number = 0; number < 12_000; number++) {
+    for (int number = 0; number < 6_000; number++) {
       window.sent(100, new FailedDelivery(number));
     }
 
-    assertThat(awaited).singleElement().matches(number -> number < 3_000);
+    assertThat(awaited).singleElement().matches(number -> number < 1_500);
   }
 
   private final class FailedDelivery extends CompletableFuture<Void> {

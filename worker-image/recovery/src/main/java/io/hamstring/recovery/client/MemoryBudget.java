@@ -25,9 +25,12 @@ public record MemoryBudget(long heap) {
     return heap / 16;
   }
 
-  /** For one response of a broker. A larger record batch is still returned, on its own. */
+  /**
+   * For one response of a broker. A larger record batch is still returned, on its own. Larger
+   * responses are slower, because they outlive young collections and then cause full ones.
+   */
   public int response() {
-    return (int) Math.max(MEBIBYTE, Math.min(heap / 128, 50 * MEBIBYTE));
+    return (int) Math.max(MEBIBYTE, Math.min(heap / 256, 50 * MEBIBYTE));
   }
 
   /**
@@ -35,7 +38,7 @@ public record MemoryBudget(long heap) {
    * with few records does not wait until all others have had a whole response.
    */
   public int partitionInResponse() {
-    return response() / 8;
+    return response() / 4;
   }
 
   /** For responses that the client keeps, because it fetched them for paused partitions. */

@@ -61,7 +61,7 @@ public final class TransactionBuilder {
    * Maximum memory of quick batches that are not sent yet. A stage that is faster than the producer
    * would pile up records, and the garbage collector would copy each of them.
    */
-  private static final long MAX_UNSENT_BYTES = 2L << 20;
+  private static final long MAX_UNSENT_BYTES = 1L << 20;
 
   /** A quick batch of this size comes from a backlog, so more will follow. */
   private static final long BACKLOG_BATCH_BYTES = 128 << 10;
