@@ -197,7 +197,8 @@ record SummaryConditions(
         "AllStagesReady",
         incomplete.isEmpty()
             ? "all stages have their workers and process their input"
-            : "all stages process their input; some workers are missing or outdated: " + incomplete);
+            : "all stages process their input; some workers are missing or outdated: "
+                + incomplete);
   }
 
   private ObservedCondition healthy(ObservedCondition progressing) {
