@@ -78,6 +78,22 @@ class BackpressureTest {
     assertThat(scenario.outputs()).hasSize(RECORDS);
   }
 
+  /** Its queue is never full, so only the memory can stop the fetching. */
+  @Test
+  void aStageThatKeepsUpStopsAtTheLimitWhileCommitsWait() {
+    var scenario = backlog(CopyProcessor.everything());
+    scenario.kafka.maxFetchRecords(2);
+    scenario.memoryBudget = new MemoryBudget(1 << 18);
+    var worker = scenario.start("pod");
+    scenario.runUntil(() -> !scenario.outputs().isEmpty());
+    worker.commitsHang = true;
+
+    scenario.runFor(Duration.ofMinutes(1));
+
+    assertThat(worker.processingLoop.usedMemory())
+        .isBetween(limit(scenario), limit(scenario) + limit(scenario) / 10);
+  }
+
   @Test
   void oneQueueUsesOnlyAPartOfTheMemory() {
     var scenario = backlog(CopyProcessor.everything());

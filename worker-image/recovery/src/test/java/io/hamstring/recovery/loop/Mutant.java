@@ -91,7 +91,7 @@ enum Mutant {
       new Edit("state/PartitionRestorer", "partition.checkpoint.storeReplayLimits();", "")),
   MEMORY_IS_NOT_LIMITED(
       BackpressureTest.class,
-      "memoryIsLimitedWhileCommitsWait",
+      "aStageThatKeepsUpStopsAtTheLimitWhileCommitsWait",
       new Edit(
           "loop/Backpressure",
           "exhausted = used >= limit || (exhausted && used > limit - limit / 8);",
