@@ -90,7 +90,8 @@ public final class AssignedPartitions {
     var assigned =
         new AssignedPartitions(
             batch.size(),
-            batch.timeout(),
+            // Parallel records start one by one, so there is no batch to wait for.
+            settings.stage().recordLimits().isParallel() ? Duration.ZERO : batch.timeout(),
             allowsPartialBatches,
             processor::initialState,
             () ->

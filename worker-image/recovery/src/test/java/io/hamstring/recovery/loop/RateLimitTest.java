@@ -2,8 +2,12 @@ package io.hamstring.recovery.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.contract.settings.BatchSettings;
+import io.hamstring.contract.settings.BatchSettings.BatchLimits;
+import io.hamstring.contract.settings.BatchSettings.GroupCommit;
 import io.hamstring.contract.settings.WorkerSettings.RecordLimits;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,6 +31,24 @@ class RateLimitTest {
     scenario.runFor(Duration.ofSeconds(100));
 
     assertThat(processor.batchSizes.stream().mapToInt(size -> size).sum()).isBetween(180, 202);
+  }
+
+  @Test
+  void aLongBatchTimeoutDoesNotSlowParallelRecords() {
+    var processor = CopyProcessor.everything();
+    var scenario = Scenario.of(processor);
+    scenario.kafka.create(Scenario.IN, 1, 1_000_000);
+    scenario.writeNumbers(0, 500);
+    var limits = new BatchLimits(1_000, Duration.ofSeconds(30));
+    scenario.batch = new BatchSettings(limits, Map.of(), Map.of(), GroupCommit.DEFAULT);
+    scenario.recordLimits = new RecordLimits(8, 5);
+    var worker = scenario.start("pod");
+    scenario.runUntil(() -> !processor.batchSizes.isEmpty());
+    worker.client.longestPoll = Duration.ZERO;
+
+    scenario.runFor(Duration.ofSeconds(20));
+
+    assertThat(worker.client.longestPoll).isBetween(Duration.ofMillis(1), Duration.ofMillis(200));
   }
 
   @Test

@@ -29,6 +29,9 @@ public final class SimulatedClientFactory implements ClientFactory {
   boolean polledWhilePaused;
   boolean joinedAgain;
 
+  /** The longest time that a poll was allowed to wait. */
+  public Duration longestPoll = Duration.ZERO;
+
   /** Whether the brokers always say that partitions are free for this worker. */
   public boolean hasReleasedPartitions;
 

@@ -49,6 +49,7 @@ final class SimulatedConsumer implements ConsumerClient {
   public PollResult poll(Duration timeout) {
     client.polledWhilePaused |= !paused.isEmpty() && !timeout.isZero();
     client.waitedForRecords |= !timeout.isZero();
+    client.longestPoll = timeout.compareTo(client.longestPoll) > 0 ? timeout : client.longestPoll;
     kafka.runOtherActivity();
     if (client.isCutOff()) {
       return PollResult.EMPTY;
