@@ -34,6 +34,12 @@ final class ParallelExecutor implements StageExecutor {
   /** This part of the memory for records is for results that wait for earlier records. */
   private static final int RESULTS_DIVISOR = 4;
 
+  /** About this many calls run until the first result shows how much memory one needs. */
+  private static final int FIRST_CALLS = 32;
+
+  /** With each result, the size expected from an earlier, larger one falls by this part. */
+  private static final int DECAY_DIVISOR = 8;
+
   private static final Comparator<RecordWindow> FEWEST_THREADS_FIRST =
       Comparator.comparingInt(RecordWindow::running).thenComparingLong(window -> window.lastTurn);
 
@@ -48,6 +54,9 @@ final class ParallelExecutor implements StageExecutor {
   private final RunningCalls<WindowSlot> running;
   private final Map<Partition, RecordWindow> windows = new TreeMap<>();
   private long turns;
+
+  /** The memory that each running call reserves for its result; zero before the first result. */
+  private long expectedBytes;
 
   /** The latest start of a call whose result has shown that there is no outage. */
   private long provenAt;
@@ -161,7 +170,9 @@ final class ParallelExecutor implements StageExecutor {
     if (awaitsProbe || !partitions.hasTurn(state)) {
       return 0;
     }
-    boolean hasMemory = window.resultBytes() < maxResultBytes / windows.size();
+    long reserved =
+        window.running() * (expectedBytes > 0 ? expectedBytes : maxResultBytes / FIRST_CALLS);
+    boolean hasMemory = window.resultBytes() + reserved < maxResultBytes / windows.size();
     return Math.min(state.maxParallelRecords(), hasMemory ? Integer.MAX_VALUE : 1);
   }
 
@@ -230,6 +241,7 @@ final class ParallelExecutor implements StageExecutor {
       provenAt = slot.startedAt;
     }
     window.finish(slot, outcome);
+    expectedBytes = Math.max(slot.bytes, expectedBytes - expectedBytes / DECAY_DIVISOR);
   }
 
   /** The calls that were running when the outage began count as one attempt. */

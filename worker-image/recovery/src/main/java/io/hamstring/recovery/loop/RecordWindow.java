@@ -2,6 +2,7 @@ package io.hamstring.recovery.loop;
 
 import io.hamstring.recovery.loop.WindowSlot.Phase;
 import io.hamstring.recovery.partition.PartitionState;
+import io.hamstring.stage.Result;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,6 +23,12 @@ final class RecordWindow {
   /** Approximate size of the objects that hold a result, besides its output records' content. */
   private static final int RESULT_OVERHEAD = 300;
 
+  /** The same for each output record. */
+  private static final int OUTPUT_OVERHEAD = 100;
+
+  /** Approximate size of an exception with its stack trace. */
+  private static final int FAILURE_BYTES = 2 << 10;
+
   private final ArrayDeque<WindowSlot> slots = new ArrayDeque<>();
   private final PriorityQueue<WindowSlot> ready =
       new PriorityQueue<>(Comparator.comparingLong(slot -> slot.number));
@@ -36,7 +43,7 @@ final class RecordWindow {
   private PartitionState partition;
   private long resultBytes;
 
-  /** The number of records that have failed and have no result. */
+  /** The number of slots that {@link WindowSlot#isFailing}. */
   private int failing;
 
   /** Whether the records behind the first were dropped for their memory. */
@@ -130,7 +137,12 @@ final class RecordWindow {
   private void forget(WindowSlot slot) {
     slot.isDropped = true;
     resultBytes -= slot.bytes;
-    failing -= slot.failures > 0 && !slot.hasResult() ? 1 : 0;
+    setFailing(slot, false);
+  }
+
+  private void setFailing(WindowSlot slot, boolean isFailing) {
+    failing += Boolean.compare(isFailing, slot.isFailing);
+    slot.isFailing = isFailing;
   }
 
   /** The record that can start now, among the first {@code limit} of the queue, or null. */
@@ -185,8 +197,8 @@ final class RecordWindow {
   void countFailure(WindowSlot slot, long now) {
     if (slot.failures++ == 0) {
       slot.firstFailedAt = now;
-      failing++;
     }
+    setFailing(slot, true);
   }
 
   void retryAt(WindowSlot slot, long at) {
@@ -198,14 +210,18 @@ final class RecordWindow {
   void finish(WindowSlot slot, StageCaller.Outcome outcome) {
     slot.phase = Phase.FINISHED;
     slot.outcome = outcome;
-    if (slot.hasResult()) {
-      failing -= slot.failures > 0 ? 1 : 0;
-      slot.bytes = RESULT_OVERHEAD + JoinedResult.outputBytes(outcome.partial().result());
-      resultBytes += slot.bytes;
-    }
+    slot.bytes = slot.hasResult() ? bytesOf(outcome.partial().result()) : FAILURE_BYTES;
+    resultBytes += slot.bytes;
+    setFailing(slot, !slot.hasResult() && isFirst(slot));
     if (!slot.holdsKey()) {
       releaseKey(slot);
     }
+  }
+
+  private static long bytesOf(Result<?> result) {
+    return RESULT_OVERHEAD
+        + (long) OUTPUT_OVERHEAD * result.outputs().size()
+        + JoinedResult.outputBytes(result);
   }
 
   private void releaseKey(WindowSlot slot) {
@@ -257,7 +273,7 @@ final class RecordWindow {
       truncate(0);
       return;
     }
-    failing += first.hasResult() && first.failures > 0 ? 1 : 0;
+    setFailing(first, first.failures > 0);
     resultBytes -= first.bytes;
     first.bytes = 0;
     retryAt(first, at);

@@ -132,6 +132,57 @@ class ParallelRecordsTest {
   }
 
   @Test
+  void manyThreadsStartOnlyCallsWhoseResultsHaveRoom() {
+    isSlow = record -> record.offset() == 0;
+    service = (record, output) -> output.send(Scenario.OUT, null, new byte[1_500]);
+    var worker =
+        start(
+            1,
+            () -> {
+              scenario.memoryBudget = new MemoryBudget(1 << 20);
+              scenario.recordLimits = new RecordLimits(256, 0);
+            });
+    scenario.writeNumbers(0, 1_000);
+
+    scenario.runFor(LONG_ENOUGH);
+    assertThat(calls).hasSizeBetween(2 * THREADS, 50);
+
+    worker.finishSlowBatches();
+    scenario.runUntilNoLag();
+    assertThat(calls).hasSize(1_000);
+  }
+
+  @Test
+  void manyTinyOutputsCountWithTheirObjects() {
+    isSlow = record -> record.offset() == 0;
+    service =
+        (record, output) ->
+            IntStream.range(0, 1_000).forEach(i -> output.send(Scenario.OUT, null, new byte[1]));
+    start(1, () -> scenario.memoryBudget = new MemoryBudget(1 << 20));
+    scenario.writeNumbers(0, 100);
+
+    scenario.runFor(LONG_ENOUGH);
+
+    assertThat(calls).hasSizeBetween(2, 2 * THREADS);
+  }
+
+  @Test
+  void poisonRecordsBehindASlowOneDoNotStopTheOthers() {
+    isSlow = record -> record.offset() == 0;
+    failFor(record -> record.offset() % 10 == 5);
+    var worker = start(1);
+    scenario.writeNumbers(0, 500);
+
+    scenario.runFor(LONG_ENOUGH);
+    assertThat(calls.stream().distinct()).hasSize(500);
+
+    worker.finishSlowBatches();
+    scenario.runUntilNoLag();
+    assertThat(scenario.texts(Scenario.DEAD)).hasSize(50);
+    assertThat(scenario.outputs()).hasSize(450);
+  }
+
+  @Test
   void poisonRecordsRepeatNoOtherCall() {
     failFor(record -> record.offset() % 50 == 10);
     start(1);
