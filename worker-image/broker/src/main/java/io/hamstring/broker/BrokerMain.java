@@ -1,5 +1,6 @@
 package io.hamstring.broker;
 
+import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
@@ -50,7 +51,9 @@ final class BrokerMain {
     var data = Path.of(properties.getProperty("log.dirs"));
     if (Files.notExists(data.resolve("meta.properties"))) {
       format(properties, cluster, users.lines().toList());
-    } else if (Files.exists(data.resolve(HAS_ANSWERED)) && isOnlyNode(properties)) {
+    } else if (Files.exists(data.resolve(HAS_ANSWERED))
+        && isOnlyNode(properties)
+        && canExpireAlone()) {
       expirePreviousSession(properties);
     }
     var server = new KafkaRaftServer(KafkaConfig.fromProps(properties, false), Time.SYSTEM);
@@ -89,6 +92,15 @@ final class BrokerMain {
   /** Whether no other controller can detect that the broker died. */
   private static boolean isOnlyNode(Properties properties) {
     return !properties.getProperty("controller.quorum.voters").contains(",");
+  }
+
+  /** Before Kafka 4, a controller looks for expired sessions only after a broker has called it. */
+  private static boolean canExpireAlone() throws IOException {
+    var release = new Properties();
+    try (var in = KafkaRaftServer.class.getResourceAsStream("/kafka/kafka-version.properties")) {
+      release.load(in);
+    }
+    return !release.getProperty("version").startsWith("3.");
   }
 
   /**
