@@ -43,8 +43,8 @@ final class RecordWindow {
   private PartitionState partition;
   private long resultBytes;
 
-  /** The number of slots that {@link WindowSlot#isFailing}. */
-  private int failing;
+  /** The records that fail as in an outage: they have no result, and are not known to be bad. */
+  private final Set<WindowSlot> failing = new HashSet<>();
 
   /** Whether the records behind the first were dropped for their memory. */
   private boolean isCut;
@@ -137,12 +137,7 @@ final class RecordWindow {
   private void forget(WindowSlot slot) {
     slot.isDropped = true;
     resultBytes -= slot.bytes;
-    setFailing(slot, false);
-  }
-
-  private void setFailing(WindowSlot slot, boolean isFailing) {
-    failing += Boolean.compare(isFailing, slot.isFailing);
-    slot.isFailing = isFailing;
+    failing.remove(slot);
   }
 
   /** The record that can start now, among the first {@code limit} of the queue, or null. */
@@ -153,7 +148,7 @@ final class RecordWindow {
     }
     while (ready.isEmpty()
         && slots.size() < Math.min(reach, partition.queued())
-        && failing < maxFailing) {
+        && failing.size() < maxFailing) {
       admit();
     }
     var oldest = ready.peek();
@@ -198,7 +193,7 @@ final class RecordWindow {
     if (slot.failures++ == 0) {
       slot.firstFailedAt = now;
     }
-    setFailing(slot, true);
+    failing.add(slot);
   }
 
   void retryAt(WindowSlot slot, long at) {
@@ -212,7 +207,10 @@ final class RecordWindow {
     slot.outcome = outcome;
     slot.bytes = slot.hasResult() ? bytesOf(outcome.partial().result()) : FAILURE_BYTES;
     resultBytes += slot.bytes;
-    setFailing(slot, !slot.hasResult() && isFirst(slot));
+    // Behind the first record, only one that is known to be bad finishes with a failure.
+    if (slot.hasResult() || !isFirst(slot)) {
+      failing.remove(slot);
+    }
     if (!slot.holdsKey()) {
       releaseKey(slot);
     }
@@ -273,7 +271,9 @@ final class RecordWindow {
       truncate(0);
       return;
     }
-    setFailing(first, first.failures > 0);
+    if (first.failures > 0) {
+      failing.add(first);
+    }
     resultBytes -= first.bytes;
     first.bytes = 0;
     retryAt(first, at);

@@ -39,9 +39,6 @@ final class WindowSlot {
   int failures;
   long firstFailedAt;
 
-  /** Whether it fails as records do in an outage: it has no result, and is not known to be bad. */
-  boolean isFailing;
-
   /** Whether its latest attempt began after another record had proven that there is no outage. */
   boolean followsSuccess;
 
