@@ -89,6 +89,7 @@ record ClientProperties(
   Map<String, Object> changelogConsumer() {
     var properties = new LinkedHashMap<String, Object>();
     disableMetricReporters(properties);
+    properties.put("receive.buffer.bytes", SIZED_BY_SYSTEM);
     properties.putAll(worker.kafka().consumerConfig());
     properties.keySet().removeIf(name -> name.startsWith("group."));
     addCommon(properties);
