@@ -48,6 +48,9 @@ class ImmutableTreeTest {
 
       int from = random.nextInt(KEYS);
       assertThat(visit(tree, from)).isEqualTo(List.copyOf(expected.tailMap(from).values()));
+      var firstFew = new ArrayList<Item>();
+      tree.visitFrom(new Item(from, 0), item -> firstFew.add(item) && firstFew.size() < 50);
+      assertThat(firstFew).isEqualTo(expected.tailMap(from).values().stream().limit(50).toList());
       assertThat(visit(earlier, 0)).isEqualTo(List.copyOf(expectedEarlier.values()));
       assertThat(tree.isEmpty() ? null : tree.first())
           .isSameAs(expected.values().stream().findFirst().orElse(null));

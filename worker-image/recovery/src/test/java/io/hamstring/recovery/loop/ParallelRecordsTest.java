@@ -153,6 +153,20 @@ class ParallelRecordsTest {
   }
 
   @Test
+  void allThreadsAreUsedOnceAResultHasShownThatThereIsRoom() {
+    isSlow = record -> record.partition().number() == 0;
+    var worker = start(2, () -> scenario.recordLimits = new RecordLimits(256, 0));
+    scenario.writeNumbers(0, 1_000);
+    scenario.runFor(Duration.ofSeconds(30));
+    assertThat(worker.runningBatches()).isBetween(1, 33);
+
+    scenario.write(1, "small");
+    scenario.runFor(Duration.ofSeconds(5));
+
+    assertThat(worker.runningBatches()).isEqualTo(255);
+  }
+
+  @Test
   void manyTinyOutputsCountWithTheirObjects() {
     isSlow = record -> record.offset() == 0;
     service =
