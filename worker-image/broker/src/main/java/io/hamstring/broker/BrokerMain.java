@@ -94,7 +94,7 @@ final class BrokerMain {
     return !properties.getProperty("controller.quorum.voters").contains(",");
   }
 
-  /** Before Kafka 4, a controller looks for expired sessions only after a broker has called it. */
+  /** A controller of Kafka 3.9 that runs alone does not end the previous session. */
   private static boolean canExpireAlone() throws IOException {
     var release = new Properties();
     try (var in = KafkaRaftServer.class.getResourceAsStream("/kafka/kafka-version.properties")) {
