@@ -124,6 +124,10 @@ final class WorkerConnections implements AutoCloseable {
       channel.configureBlocking(false);
       workers.replace(connection.worker(), connection);
       channel.register(selector, SelectionKey.OP_READ, connection);
+      // The worker may have been forgotten meanwhile.
+      if (!isCurrent(connection)) {
+        mustCloseConnections = true;
+      }
       selector.wakeup();
       channel.write(ByteBuffer.wrap(REQUEST));
     } catch (IOException failed) {

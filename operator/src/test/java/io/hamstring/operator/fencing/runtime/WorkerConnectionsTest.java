@@ -109,6 +109,7 @@ class WorkerConnectionsTest {
     var server = listen(0);
     connections.keep(worker("a", 1), address(server));
     var connection = server.accept();
+    connection.setSoTimeout((int) PATIENCE.toMillis());
 
     connections.keepOnly(
         Set.of(new PipelineKey("security", "dns")), Map.of(worker("other", 1), address(other)));
@@ -116,6 +117,24 @@ class WorkerConnectionsTest {
     // The operator closes the connection, so it cannot notice a refusal any more.
     connection.getInputStream().readAllBytes();
     server.close();
+    await().atMost(PATIENCE).until(() -> connections.count() == 1);
+    assertThat(dead).isEmpty();
+  }
+
+  @Test
+  void connectionIsClosedIfItsWorkerIsForgottenWhileItOpens() throws IOException {
+    try (var server = listen(0)) {
+      for (int restart = 1; restart <= 50; restart++) {
+        connections.keep(worker("a", restart), address(server));
+        connections.keepOnly(
+            Set.of(new PipelineKey("security", "dns")), Map.of(worker("other", 1), address(other)));
+
+        try (var connection = server.accept()) {
+          connection.setSoTimeout((int) PATIENCE.toMillis());
+          connection.getInputStream().readAllBytes();
+        }
+      }
+    }
     await().atMost(PATIENCE).until(() -> connections.count() == 1);
     assertThat(dead).isEmpty();
   }
