@@ -26,6 +26,9 @@ public record ProcessedBatch(
     int outputCount,
     long outputBytes) {
 
+  /** A smaller output counts as this, because its objects need more memory than its content. */
+  private static final int MIN_OUTPUT_BYTES = 64;
+
   public ProcessedBatch(
       InFlightBatch inFlightBatch,
       Result<?> result,
@@ -39,7 +42,7 @@ public record ProcessedBatch(
         false,
         true,
         result.outputs().size(),
-        bytes(result));
+        outputBytesOf(result));
   }
 
   public ProcessedBatch asQuick() {
@@ -104,10 +107,11 @@ public record ProcessedBatch(
     return this;
   }
 
-  private static long bytes(Result<?> result) {
+  /** The size of the output records, as the limits of transactions and memory count it. */
+  public static long outputBytesOf(Result<?> result) {
     long bytes = 0;
     for (var output : result.outputs()) {
-      bytes += output.size();
+      bytes += Math.max(MIN_OUTPUT_BYTES, output.size());
     }
     return bytes;
   }

@@ -1,5 +1,6 @@
 package io.hamstring.recovery.loop;
 
+import io.hamstring.recovery.commit.ProcessedBatch;
 import io.hamstring.recovery.context.LoopContext;
 import io.hamstring.recovery.loop.StageCaller.Outcome;
 import io.hamstring.stage.Batch;
@@ -40,7 +41,7 @@ record BatchSeries(
       var outcome = caller.call(part(all, from, to), state);
       long now = context.nanos();
       boolean mayContinue = to < all.size() && outcome.isClean() && now - startedAt < TURN_NANOS;
-      bytes += mayContinue ? JoinedResult.outputBytes(outcome.partial().result()) : 0;
+      bytes += mayContinue ? ProcessedBatch.outputBytesOf(outcome.partial().result()) : 0;
       if (!mayContinue || bytes >= maxOutputBytes || isStopping.getAsBoolean()) {
         return new Turn(earlier, from, outcome, to - from, now - batchStartedAt);
       }

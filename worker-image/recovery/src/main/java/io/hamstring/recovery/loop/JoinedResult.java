@@ -19,15 +19,6 @@ final class JoinedResult {
     outputs = new ArrayList<>(records);
   }
 
-  /** The size of the output records. */
-  static long outputBytes(Result<?> result) {
-    long bytes = 0;
-    for (var output : result.outputs()) {
-      bytes += output.size();
-    }
-    return bytes;
-  }
-
   JoinedResult add(Result<?> next) {
     outputs.addAll(next.outputs());
     withoutOutput.addAll(next.recordsWithoutOutput());

@@ -1,5 +1,6 @@
 package io.hamstring.recovery.loop;
 
+import io.hamstring.recovery.commit.ProcessedBatch;
 import io.hamstring.recovery.loop.WindowSlot.Phase;
 import io.hamstring.recovery.partition.PartitionState;
 import io.hamstring.stage.Result;
@@ -219,7 +220,7 @@ final class RecordWindow {
   private static long bytesOf(Result<?> result) {
     return RESULT_OVERHEAD
         + (long) OUTPUT_OVERHEAD * result.outputs().size()
-        + JoinedResult.outputBytes(result);
+        + ProcessedBatch.outputBytesOf(result);
   }
 
   private void releaseKey(WindowSlot slot) {

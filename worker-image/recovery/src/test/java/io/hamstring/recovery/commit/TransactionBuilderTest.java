@@ -55,6 +55,22 @@ class TransactionBuilderTest {
   }
 
   @Test
+  void manyEmptyOutputsStopFurtherBatches() {
+    assign(FIRST);
+    var batch = cut(FIRST, 1);
+    var result = new Result.Builder();
+    for (int i = 0; i < 200_000; i++) {
+      result.output("out", null, null, batch.firstRecord());
+    }
+
+    transactionBuilder.add(
+        assignedPartitions.find(FIRST).orElseThrow(),
+        new ProcessedBatch(batch, result.build(), List.of(), false));
+
+    assertThat(transactionBuilder.isFull()).isTrue();
+  }
+
+  @Test
   void twentyRecordsAreCommittedWithoutDelay() {
     assign(FIRST);
     committed(FIRST, 1, 0);
