@@ -53,6 +53,12 @@ class WorkerConnectionsTest {
     return server;
   }
 
+  private static Socket accept(ServerSocket server) throws IOException {
+    var connection = server.accept();
+    connection.setSoTimeout((int) PATIENCE.toMillis());
+    return connection;
+  }
+
   private static InetSocketAddress address(ServerSocket server) {
     return (InetSocketAddress) server.getLocalSocketAddress();
   }
@@ -93,9 +99,9 @@ class WorkerConnectionsTest {
     // The operator checks whether the worker is alive, and connects again after the next poll.
     server.accept();
     connections.keep(worker("a", 1), address(server));
-    var connection = server.accept();
+    var connection = accept(server);
     while (connection.getInputStream().read() < 0) {
-      connection = server.accept();
+      connection = accept(server);
     }
     assertThat(dead).isEmpty();
 
@@ -108,8 +114,7 @@ class WorkerConnectionsTest {
   void workerThatDoesNotAnswerAnyMoreIsForgotten() throws IOException {
     var server = listen(0);
     connections.keep(worker("a", 1), address(server));
-    var connection = server.accept();
-    connection.setSoTimeout((int) PATIENCE.toMillis());
+    var connection = accept(server);
 
     connections.keepOnly(
         Set.of(new PipelineKey("security", "dns")), Map.of(worker("other", 1), address(other)));
@@ -129,8 +134,7 @@ class WorkerConnectionsTest {
         connections.keepOnly(
             Set.of(new PipelineKey("security", "dns")), Map.of(worker("other", 1), address(other)));
 
-        try (var connection = server.accept()) {
-          connection.setSoTimeout((int) PATIENCE.toMillis());
+        try (var connection = accept(server)) {
           connection.getInputStream().readAllBytes();
         }
       }
@@ -145,13 +149,12 @@ class WorkerConnectionsTest {
     var reachable = Map.of(worker("a", 1), address(server), worker("other", 1), address(other));
     try (var shortLived = new WorkerConnections(dead::add, Duration.ZERO)) {
       shortLived.keepOnly(Set.of(), reachable);
-      var old = server.accept();
-      old.setSoTimeout((int) PATIENCE.toMillis());
+      var old = accept(server);
       assertThat(old.getInputStream().read()).isPositive();
 
       shortLived.keepOnly(Set.of(), reachable);
 
-      var replacement = server.accept();
+      var replacement = accept(server);
       assertThat(replacement.getInputStream().read()).isPositive();
       shortLived.keepOnly(Set.of(), Map.of());
       // Returns when the operator has closed the old connection.
@@ -170,7 +173,7 @@ class WorkerConnectionsTest {
     try (var shortLived = new WorkerConnections(dead::add, Duration.ZERO)) {
       shortLived.keep(worker("other", 1), address(other));
       shortLived.keep(worker("a", 1), address);
-      var old = server.accept();
+      var old = accept(server);
       assertThat(old.getInputStream().read()).isPositive();
       server.close();
 
