@@ -53,6 +53,7 @@
     <fabric8.version>7.9.0</fabric8.version>
     <kube-api-test.version>7.6.1</kube-api-test.version>
     <google-java-format.version>1.28.0</google-java-format.version>
+    <guava.version>33.7.2-jre</guava.version>
     <helm-java.version>0.0.21</helm-java.version>
     <jackson.version>2.21.4</jackson.version>
     <josdk.version>5.2.3</josdk.version>
@@ -120,6 +121,11 @@
         <groupId>ch.qos.logback</groupId>
         <artifactId>logback-classic</artifactId>
         <version>${logback.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.guava</groupId>
+        <artifactId>guava</artifactId>
+        <version>${guava.version}</version>
       </dependency>
       <!-- 75 MB of native code for every platform: compiled against, and brought by who needs it. -->
       <dependency>

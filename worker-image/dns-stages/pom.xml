@@ -11,10 +11,6 @@
   <artifactId>hamstring-dns-stages</artifactId>
   <name>Hamstring: the stages that find malware in DNS logs</name>
 
-  <properties>
-    <guava.version>33.7.2-jre</guava.version>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.hamstring</groupId>
@@ -25,7 +21,6 @@
     <dependency>
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>
-      <version>${guava.version}</version>
     </dependency>
     <dependency>
       <groupId>com.microsoft.onnxruntime</groupId>

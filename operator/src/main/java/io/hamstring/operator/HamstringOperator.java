@@ -74,7 +74,7 @@ public final class HamstringOperator implements AutoCloseable {
               .withFieldManager(ResourceApplier.FIELD_MANAGER)
               .withGenerationAware(false)
               .withOnUpdateFilter(HamstringPipelineReconciler::needsReconcile)
-              .withItemStore(OwnedResourceCache.itemStore(settings.namespaces()))
+              .withItemStore(OwnedResourceCache.itemStore(settings.namespaces(), client))
               .withReconciliationMaxInterval(MAX_RECONCILE_INTERVAL)
               .withRetry(
                   new GenericRetry()

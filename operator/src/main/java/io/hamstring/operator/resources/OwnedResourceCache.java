@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.cache.ItemStore;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.contract.names.WorkerPodConstants;
@@ -62,7 +63,9 @@ public final class OwnedResourceCache {
                 .withNamespacesInheritedFromController()
                 .withLabelSelector(ReservedPodNames.MANAGED_BY + "=" + ReservedPodNames.OPERATOR)
                 .withItemStore(
-                    itemStore(context.getControllerConfiguration().getEffectiveNamespaces()))
+                    itemStore(
+                        context.getControllerConfiguration().getEffectiveNamespaces(),
+                        context.getClient()))
                 .withOnUpdateFilter((newer, older) -> !isOnlyStatusChanged(newer, older))
                 .build(),
             context) {
@@ -77,19 +80,16 @@ public final class OwnedResourceCache {
   }
 
   /**
-   * A store without {@code managedFields}, which the operator never reads and which take half of
-   * the heap; null for the framework's own store. If it watches several namespaces, JOSDK 5.2.3 has
-   * one informer for each and gives all of them the same store, in which each deletes what is not
-   * in its own namespace.
+   * A store of {@link CachedObjects compact objects}; null for the framework's own store. If it
+   * watches several namespaces, JOSDK 5.2.3 has one informer for each and gives all of them the
+   * same store, in which each deletes what is not in its own namespace.
    */
-  public static <R extends HasMetadata> ItemStore<R> itemStore(Set<String> namespaces) {
+  public static <R extends HasMetadata> ItemStore<R> itemStore(
+      Set<String> namespaces, KubernetesClient client) {
     return namespaces.size() > 1
         ? null
-        : new TransformingItemStore<>(
-            object -> {
-              object.getMetadata().setManagedFields(List.of());
-              return object;
-            });
+        : new TransformingItemStore<R>(
+            new CachedObjects(client.getKubernetesSerialization())::compact);
   }
 
   public void addStatusListener(Consumer<ResourceID> listener) {

@@ -67,7 +67,7 @@ public final class WorkerPodCache implements PodLookup, StagePodSource {
                 .withLabelSelector(ReservedPodNames.NAME + "=" + ReservedPodNames.WORKER)
                 .withItemStore(
                     OwnedResourceCache.itemStore(
-                        context.getControllerConfiguration().getEffectiveNamespaces()))
+                        context.getControllerConfiguration().getEffectiveNamespaces(), client))
                 .withSecondaryToPrimaryMapper(pod -> Set.of())
                 .build(),
             context) {

@@ -1,0 +1,89 @@
+package io.hamstring.operator.resources;
+
+import com.google.common.collect.MapMaker;
+import com.google.common.hash.HashCode;
+import com.google.common.hash.Hashing;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Makes objects smaller before an informer keeps them. Pods and Deployments are mostly alike, so
+ * they share their equal parts. Nobody may change a cached object; change a copy.
+ */
+final class CachedObjects {
+
+  /** Not the part itself: its {@code hashCode} computes quantities, which can fail or take long. */
+  private record Content(Class<?> type, HashCode json) {}
+
+  private final Map<Content, Object> parts = new MapMaker().weakValues().makeMap();
+  private final KubernetesSerialization serialization;
+
+  CachedObjects(KubernetesSerialization serialization) {
+    this.serialization = serialization;
+  }
+
+  /** Also removes {@code managedFields}, which are large and which the operator never reads. */
+  <R extends HasMetadata> R compact(R object) {
+    object.getMetadata().setManagedFields(List.of());
+    compact(object.getMetadata());
+    if (object instanceof Pod pod) {
+      Optional.ofNullable(pod.getSpec()).ifPresent(this::compact);
+    } else if (object instanceof Deployment deployment && deployment.getSpec() != null) {
+      var template = Optional.ofNullable(deployment.getSpec().getTemplate());
+      template.map(PodTemplateSpec::getMetadata).ifPresent(this::compact);
+      template.map(PodTemplateSpec::getSpec).ifPresent(this::compact);
+    }
+    return object;
+  }
+
+  private void compact(ObjectMeta metadata) {
+    metadata.setLabels(shared(metadata.getLabels()));
+    metadata.setOwnerReferences(eachShared(metadata.getOwnerReferences()));
+  }
+
+  private void compact(PodSpec pod) {
+    pod.setVolumes(eachShared(pod.getVolumes()));
+    pod.setSecurityContext(shared(pod.getSecurityContext()));
+    Stream.of(pod.getInitContainers(), pod.getContainers())
+        .filter(Objects::nonNull)
+        .flatMap(List::stream)
+        .forEach(this::compact);
+  }
+
+  private void compact(Container container) {
+    container.setEnv(eachShared(container.getEnv()));
+    container.setPorts(eachShared(container.getPorts()));
+    container.setVolumeMounts(eachShared(container.getVolumeMounts()));
+    container.setResources(shared(container.getResources()));
+    container.setSecurityContext(shared(container.getSecurityContext()));
+    container.setStartupProbe(shared(container.getStartupProbe()));
+    container.setLivenessProbe(shared(container.getLivenessProbe()));
+    container.setReadinessProbe(shared(container.getReadinessProbe()));
+  }
+
+  private <T> List<T> eachShared(List<T> parts) {
+    return parts == null ? null : parts.stream().map(this::shared).toList();
+  }
+
+  // The content includes the type.
+  @SuppressWarnings("unchecked")
+  private <T> T shared(T part) {
+    if (part == null) {
+      return null;
+    }
+    var json = Hashing.sha256().hashString(serialization.asJson(part), StandardCharsets.UTF_8);
+    return (T) parts.computeIfAbsent(new Content(part.getClass(), json), absent -> part);
+  }
+}
