@@ -6,6 +6,8 @@ import io.fabric8.kubernetes.client.Config;
 public final class OperatorMain {
 
   private static final String LOG_SETTINGS = "logback.configurationFile";
+  private static final String COMMON_POOL_SIZE =
+      "java.util.concurrent.ForkJoinPool.common.parallelism";
 
   private OperatorMain() {}
 
@@ -17,8 +19,7 @@ public final class OperatorMain {
       System.exit(command(arguments));
       return;
     }
-    // Without this, the JDK's HTTP server delays each answer of the webhook by 40 ms.
-    System.setProperty("sun.net.httpserver.nodelay", "true");
+    configureJdk();
     OperatorSettings settings;
     try {
       settings = OperatorSettings.of(System.getenv());
@@ -38,6 +39,16 @@ public final class OperatorMain {
                 },
                 "stop"));
     Thread.currentThread().join();
+  }
+
+  /** Sets the system properties of the operator's process. Call it before anything else starts. */
+  public static void configureJdk() {
+    // Without this, the JDK's HTTP server delays each answer of the webhook by 40 ms.
+    System.setProperty("sun.net.httpserver.nodelay", "true");
+    // Without a common pool of two threads, its HTTP client starts a new thread for each answer.
+    if (Runtime.getRuntime().availableProcessors() <= 2) {
+      System.getProperties().putIfAbsent(COMMON_POOL_SIZE, "2");
+    }
   }
 
   private static int command(String... arguments) throws InterruptedException {

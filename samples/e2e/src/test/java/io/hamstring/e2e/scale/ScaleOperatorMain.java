@@ -4,16 +4,18 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.hamstring.operator.HamstringOperator;
 import io.hamstring.operator.KubernetesClientFactory;
+import io.hamstring.operator.OperatorMain;
 import io.hamstring.operator.OperatorSettings;
 import io.hamstring.operator.desired.WorkerImage;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 
 /**
  * Runs the operator in its own process. The argument is the URL of the API server. Prints the port
- * of the metrics, then for each line of input the heap in use after a garbage collection, in MiB.
- * Ends when standard input is closed.
+ * of the metrics, then for each line of input the heap in use after a garbage collection, in MiB,
+ * and the number of threads that it has started. Ends when standard input is closed.
  */
 public final class ScaleOperatorMain {
 
@@ -22,6 +24,7 @@ public final class ScaleOperatorMain {
   private ScaleOperatorMain() {}
 
   public static void main(String[] arguments) throws Exception {
+    OperatorMain.configureJdk();
     var config =
         new ConfigBuilder(Config.empty())
             .withMasterUrl(arguments[0])
@@ -39,6 +42,7 @@ public final class ScaleOperatorMain {
         System.gc();
         var runtime = Runtime.getRuntime();
         System.out.println((runtime.totalMemory() - runtime.freeMemory()) / MIB);
+        System.out.println(ManagementFactory.getThreadMXBean().getTotalStartedThreadCount());
       }
     }
     System.exit(0);

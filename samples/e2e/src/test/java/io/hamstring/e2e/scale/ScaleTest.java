@@ -51,6 +51,9 @@ class ScaleTest {
   private static final int MAX_LIVE_HEAP_MIB = 384;
   private static final int HEAP_MIB = 2 * MAX_LIVE_HEAP_MIB;
 
+  /** Enough for the pools; a thread for each request would be far more. */
+  private static final int MAX_STARTED_THREADS = 1_000;
+
   @TempDir static Path folder;
 
   @Test
@@ -85,11 +88,12 @@ class ScaleTest {
       var delays = measureEdits(client);
       operator.writeLine("heap");
       var heap = Long.parseLong(operator.readLine());
+      var startedThreads = Long.parseLong(operator.readLine());
 
       var figures =
           ("%d pipelines of %d stages: ready %.1f s and %.1f s after the first and second half"
                   + " was created; poll %.2f s and %.2f s; from edit to Deployment p50 %d ms, p99 %d"
-                  + " ms; heap %d MiB")
+                  + " ms; heap %d MiB; %d threads started")
               .formatted(
                   PIPELINES,
                   STAGES,
@@ -99,9 +103,11 @@ class ScaleTest {
                   wholePollSeconds,
                   delays.get(EDITS / 2).toMillis(),
                   delays.get(EDITS * 99 / 100).toMillis(),
-                  heap);
+                  heap,
+                  startedThreads);
       Files.writeString(Path.of("target", "scale.txt"), figures + "\n");
       assertThat(heap).as(figures).isLessThanOrEqualTo(MAX_LIVE_HEAP_MIB);
+      assertThat(startedThreads).as(figures).isLessThan(MAX_STARTED_THREADS);
       // Twice as many pipelines should take twice as long; the rest is reserve for a busy machine.
       // A busy machine needs some seconds for a poll of any size.
       assertThat(wholePollSeconds).as(figures).isLessThan(Math.max(10, 4 * halfPollSeconds));
