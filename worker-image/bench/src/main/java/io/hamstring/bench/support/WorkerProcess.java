@@ -94,6 +94,15 @@ public final class WorkerProcess implements AutoCloseable {
     return process.pid();
   }
 
+  /** The most resident memory since its start, including mapped files. Needs Linux. */
+  public long peakResidentKibibytes() throws IOException {
+    return Files.readAllLines(Path.of("/proc", String.valueOf(pid()), "status")).stream()
+        .filter(line -> line.startsWith("VmHWM:"))
+        .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
+        .findFirst()
+        .orElseThrow();
+  }
+
   public boolean isAlive() {
     return process.isAlive();
   }

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -97,6 +98,15 @@ final class StageChain implements AutoCloseable {
   List<Duration> cpuTimes() {
     var now = processorTimes();
     return IntStream.range(0, now.size()).mapToObj(i -> now.get(i).minus(before.get(i))).toList();
+  }
+
+  /** The most memory that each worker has had, in MiB. */
+  LongSummaryStatistics peakMemory() throws IOException {
+    var peaks = new LongSummaryStatistics();
+    for (var worker : workers) {
+      peaks.accept(worker.peakResidentKibibytes() / 1024);
+    }
+    return peaks;
   }
 
   private List<Duration> processorTimes() {

@@ -3,6 +3,7 @@ package io.hamstring.bench.throughput;
 import io.hamstring.bench.support.BenchBroker;
 import io.hamstring.bench.support.WorkerJvm;
 import io.hamstring.broker.BrokerOptions;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -173,6 +174,7 @@ public final class ThroughputMain implements Callable<Integer> {
       write(testBench, stageChain, run);
       stageChain.awaitDone(testBench.groupProgress);
       rate(testBench.build.label + "7 whole chain", stageChain);
+      memory(testBench.build.label + "7 whole chain", stageChain);
       audited(new RecordLineage(testBench.groupProgress, stageChain.topics()), warmUp + lines);
     }
   }
@@ -225,6 +227,7 @@ public final class ThroughputMain implements Callable<Integer> {
                 }
               });
       System.out.printf("at %d lines/s, batch timeout %s:%n", rate, batchTimeout);
+      memory(testBench.build.label + "at a steady rate", stageChain);
       percentiles(
           testBench.build.label + "ms from a batch's newest line to its alert", sinceNewest);
       percentiles(
@@ -258,6 +261,12 @@ public final class ThroughputMain implements Callable<Integer> {
     System.out.println("  CPU time of the workers and the broker: " + stageChain.cpuTimes());
     note(what + ": lines per second", lines / took);
     note(what + ": lines per second of CPU time", lines / used);
+  }
+
+  private void memory(String what, StageChain stageChain) throws IOException {
+    var peaks = stageChain.peakMemory();
+    note(what + ": MiB of the smallest worker", peaks.getMin());
+    note(what + ": MiB of the largest worker", peaks.getMax());
   }
 
   private void percentiles(String what, List<Long> values) {
