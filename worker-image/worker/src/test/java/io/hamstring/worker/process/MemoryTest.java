@@ -48,12 +48,7 @@ class MemoryTest {
     MANY_PARTITIONS(GroupProtocol.CONSUMER, 200, 1_000, 2_000, 1),
     LARGE_RECORDS(GroupProtocol.CLASSIC, 36, 300, 30_000, 1),
     /** About twenty records of this size fit into a batch of 1 MB. */
-    COMPRESSED(
-        GroupProtocol.CONSUMER,
-        36,
-        12,
-        900_000,
-        Integer.getInteger("hamstring.memory.compression", 20));
+    COMPRESSED(GroupProtocol.CONSUMER, 36, 12, 900_000, 20);
 
     private final GroupProtocol protocol;
     private final int partitions;
