@@ -80,7 +80,7 @@ public final class OwnedResourceCache {
   }
 
   /**
-   * A store of {@link CachedObjects compact objects}; null for the framework's own store. If it
+   * A store of {@link ObjectCompactor compact objects}; null for the framework's own store. If it
    * watches several namespaces, JOSDK 5.2.3 has one informer for each and gives all of them the
    * same store, in which each deletes what is not in its own namespace.
    */
@@ -89,7 +89,7 @@ public final class OwnedResourceCache {
     return namespaces.size() > 1
         ? null
         : new TransformingItemStore<R>(
-            new CachedObjects(client.getKubernetesSerialization())::compact);
+            new ObjectCompactor(client.getKubernetesSerialization())::compact);
   }
 
   public void addStatusListener(Consumer<ResourceID> listener) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class CachedObjectsTest {
+class ObjectCompactorTest {
 
   private static final KubernetesSerialization YAML = new KubernetesSerialization();
 
@@ -37,13 +38,29 @@ class CachedObjectsTest {
   }
 
   @Test
-  void podsAndDeploymentsShareTheirEqualParts() {
-    var pod = cached(pod("a", "384Mi")).getSpec();
-    var template = cached(deployment("b")).getSpec().getTemplate().getSpec();
+  void podsShareTheirEqualParts() {
+    assertShared(cached(pod("a", "384Mi")).getSpec(), cached(pod("b", "384Mi")).getSpec());
+  }
 
-    assertThat(pod.getVolumes().get(0)).isSameAs(template.getVolumes().get(0));
-    var container = pod.getContainers().get(0);
-    var other = template.getContainers().get(0);
+  @Test
+  void deploymentsShareTheirEqualParts() {
+    assertShared(
+        cached(deployment("a")).getSpec().getTemplate().getSpec(),
+        cached(deployment("b")).getSpec().getTemplate().getSpec());
+  }
+
+  @Test
+  void managedFieldsAreRemoved() {
+    var pod = YAML.unmarshal("metadata: {name: a, managedFields: [{manager: kubelet}]}", Pod.class);
+    assertThat(pod.getMetadata().getManagedFields()).hasSize(1);
+
+    assertThat(cached(pod).getMetadata().getManagedFields()).isEmpty();
+  }
+
+  private static void assertShared(PodSpec first, PodSpec second) {
+    assertThat(first.getVolumes().get(0)).isSameAs(second.getVolumes().get(0));
+    var container = first.getContainers().get(0);
+    var other = second.getContainers().get(0);
     assertThat(container.getResources()).isSameAs(other.getResources());
     assertThat(container.getEnv().get(0)).isSameAs(other.getEnv().get(0));
   }

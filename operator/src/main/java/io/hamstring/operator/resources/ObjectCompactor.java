@@ -19,18 +19,21 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Makes objects smaller before an informer keeps them. Pods and Deployments are mostly alike, so
- * they share their equal parts. Nobody may change a cached object; change a copy.
+ * Makes objects smaller before an informer keeps them. The objects of one informer are mostly
+ * alike, so they share their equal parts. Nobody may change a cached object; change a copy.
  */
-final class CachedObjects {
+final class ObjectCompactor {
 
-  /** Not the part itself: its {@code hashCode} computes quantities, which can fail or take long. */
+  /**
+   * Identifies a part. The part's own {@code hashCode} computes quantities, which can fail or take
+   * long. The hash has its full length, because a collision would mix the pods of two tenants.
+   */
   private record Content(Class<?> type, HashCode json) {}
 
   private final Map<Content, Object> parts = new MapMaker().weakValues().makeMap();
   private final KubernetesSerialization serialization;
 
-  CachedObjects(KubernetesSerialization serialization) {
+  ObjectCompactor(KubernetesSerialization serialization) {
     this.serialization = serialization;
   }
 
