@@ -161,7 +161,7 @@ public class KafkaClientFactory implements ClientFactory {
             authorizationHints(),
             commitRetry,
             partitions -> checkInputTopics(partitions, commitRetry.callTimeout()),
-            new RoutedTopics(clientProperties, this::topicExists)::check,
+            new RoutedTopics(clientProperties, this::topicExists)::route,
             writeProblems,
             bindMetrics(new KafkaClientMetrics(producer, clientTag("producer"))));
     try {

@@ -17,6 +17,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.Producer;
@@ -45,7 +46,7 @@ final class KafkaTransactionalProducer implements ProducerClient {
 
   private final CommitRetry commitRetry;
   private final Consumer<Set<Partition>> inputCheck;
-  private final Consumer<OutputRecord> outputCheck;
+  private final UnaryOperator<OutputRecord> routing;
   private final WriteProblems writeProblems;
   private final Metric throttleTime;
   private final DeliveryWindow deliveryWindow = new DeliveryWindow();
@@ -66,7 +67,7 @@ final class KafkaTransactionalProducer implements ProducerClient {
       AuthorizationHints authorizationHints,
       CommitRetry commitRetry,
       Consumer<Set<Partition>> inputCheck,
-      Consumer<OutputRecord> outputCheck,
+      UnaryOperator<OutputRecord> routing,
       WriteProblems writeProblems,
       Runnable closeMetrics) {
     this.producer = producer;
@@ -75,7 +76,7 @@ final class KafkaTransactionalProducer implements ProducerClient {
     this.commitRetry = commitRetry;
     this.retries = commitRetry.newWindow();
     this.inputCheck = inputCheck;
-    this.outputCheck = outputCheck;
+    this.routing = routing;
     this.writeProblems = writeProblems;
     this.batchSplits = metric("batch-split-total");
     this.throttleTime = metric("produce-throttle-time-max");
@@ -99,8 +100,8 @@ final class KafkaTransactionalProducer implements ProducerClient {
   }
 
   @Override
-  public void send(OutputRecord record) {
-    outputCheck.accept(record);
+  public void send(OutputRecord output) {
+    var record = routing.apply(output);
     hasRecords = true;
     try {
       var delivery =

@@ -5,19 +5,27 @@ import io.hamstring.contract.StageType;
 import io.hamstring.contract.names.ChangelogTopics;
 import io.hamstring.contract.names.TopicNames;
 import io.hamstring.recovery.client.OutputRecordRejectedException;
+import io.hamstring.stage.Destinations;
 import io.hamstring.stage.OutputRecord;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.KafkaException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Checks topics that a custom stage names in its code but not in its settings. If one does not
- * exist, the fault is with the record that was sent there. The producer itself would wait for the
- * topic and then fail for all partitions. Used by one thread at a time.
+ * Finds the topic for a name that a custom stage uses in its code. An existing topic of that name
+ * wins over a following stage. If there is neither, the fault is with the record that was sent
+ * there; the producer itself would wait for the topic and then fail for all partitions. Used by one
+ * thread at a time.
  */
 final class RoutedTopics {
+
+  private static final Logger LOG = LoggerFactory.getLogger(RoutedTopics.class);
 
   /** Brokers that create topics on demand get this long, once for each topic. */
   private static final int CREATION_TIMEOUT_MILLIS = 3_000;
@@ -25,6 +33,8 @@ final class RoutedTopics {
   private final ClientProperties properties;
   private final Predicate<String> exists;
   private final boolean isCustom;
+  private final Destinations destinations;
+  private final Map<String, String> topicsByStage = new HashMap<>();
   private final Set<String> accepted = new HashSet<>();
   private final Set<String> missing = new HashSet<>();
 
@@ -33,6 +43,7 @@ final class RoutedTopics {
     this.exists = exists;
     var stage = properties.worker().stage();
     isCustom = stage.type() == StageType.CUSTOM || stage.className() != null;
+    destinations = Destinations.of(stage.outputTopics(reader -> true));
     accepted.addAll(stage.outputTopics(reader -> true));
     accepted.add(stage.onPoison().deadLetterTopic());
     accepted.add(properties.worker().audit().topic());
@@ -40,15 +51,37 @@ final class RoutedTopics {
   }
 
   /**
-   * Checks the topic of an output.
+   * Returns the output with the topic that it is written to.
    *
-   * @throws OutputRecordRejectedException if it does not exist
+   * @throws OutputRecordRejectedException if there is no such topic
    */
-  void check(OutputRecord output) {
-    var topic = output.topic();
-    if (!isCustom || topic == null || accepted.contains(topic)) {
-      return;
+  OutputRecord route(OutputRecord output) {
+    var name = output.topic();
+    if (!isCustom || name == null || accepted.contains(name)) {
+      return output;
     }
+    if (destinations.topicOf(name).isPresent()) {
+      return output.withTopic(topicsByStage.computeIfAbsent(name, this::topicOfStage));
+    }
+    requireTopic(output);
+    return output;
+  }
+
+  /** Asks without a producer, for which a broker might create a topic of the stage's name. */
+  private String topicOfStage(String name) {
+    var topic = destinations.topicOf(name).orElseThrow();
+    if (!exists.test(name)) {
+      return topic;
+    }
+    LOG.warn(
+        "Records for '{}' go to the existing topic of this name, not to the following stage; to reach the stage, send them to '{}'",
+        name,
+        topic);
+    return name;
+  }
+
+  private void requireTopic(OutputRecord output) {
+    var topic = output.topic();
     if (!TopicNames.isValid(topic)
         || (missing.contains(topic) ? !exists.test(topic) : isMissing(topic))) {
       missing.add(topic);
@@ -57,7 +90,8 @@ final class RoutedTopics {
           output.source(),
           "missing topic: the stage sent a record to '"
               + topic
-              + "', which does not exist; correct the name, or list the topic in outputs.topics",
+              + "', which does not exist; correct the name, or list the topic in outputs.topics; the stage's destinations are "
+              + destinations.names(),
           null);
     }
     accepted.add(topic);

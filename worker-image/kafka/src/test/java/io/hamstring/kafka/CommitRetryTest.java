@@ -98,7 +98,7 @@ class CommitRetryTest {
             new AuthorizationHints("user", "group", "id"),
             retry,
             partitions -> {},
-            output -> {},
+            output -> output,
             new WriteProblems(Optional::empty),
             () -> {});
     producer.beginTransaction();

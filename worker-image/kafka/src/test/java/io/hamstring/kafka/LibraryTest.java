@@ -1,8 +1,10 @@
 package io.hamstring.kafka;
 
+import static io.hamstring.contract.StageType.CUSTOM;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.hamstring.contract.names.TopicNames;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.WorkerState;
 import io.hamstring.stage.Batch;
@@ -150,6 +152,25 @@ class LibraryTest {
     assertThat(kafka.values(dead)).containsExactly("a", "not a name");
     assertThat(kafka.values(out)).containsExactly("routed");
     assertThat(kafka.values(undeclared)).containsExactly("routed");
+  }
+
+  @Test
+  void theNameOfAFollowingStageIsADestinationUnlessATopicHasIt() throws IOException {
+    var existing = kafka.createTopic(1);
+    var toSink = kafka.createTopicNamed(TopicNames.betweenStages(CUSTOM, CUSTOM, "a"), 1);
+    var toNamesake = kafka.createTopicNamed(TopicNames.betweenStages(CUSTOM, CUSTOM, existing), 1);
+    kafka.write(in, 0, existing, toNamesake);
+
+    try (var processor =
+        builder()
+            .to(toSink, toNamesake)
+            .start((record, output) -> output.sendText(record.text(), null, record.text()))) {
+      awaitRecordsIn(processor, 3);
+    }
+
+    assertThat(kafka.values(toSink)).containsExactly("a");
+    assertThat(kafka.values(existing)).containsExactly(existing);
+    assertThat(kafka.values(toNamesake)).containsExactly(toNamesake);
   }
 
   private ExactlyOnceProcessor.Builder builder() {

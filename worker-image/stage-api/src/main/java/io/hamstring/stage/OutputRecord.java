@@ -125,6 +125,14 @@ public record OutputRecord(
     return value == null ? null : new String(value, StandardCharsets.UTF_8);
   }
 
+  /** The same record for another topic. */
+  public OutputRecord withTopic(String other) {
+    return other.equals(topic)
+        ? this
+        : new OutputRecord(
+            other, key, value, headers, source, sources, ordinal, lookBack, timestamp, partition);
+  }
+
   public OutputRecord withHeaders(List<RecordHeader> others) {
     return new OutputRecord(
         topic, key, value, others, source, sources, ordinal, lookBack, timestamp, partition);

@@ -85,13 +85,13 @@ public final class RecordOutput {
     sendToAll(OutputArrays.copy(key, source), utf8(value));
   }
 
-  /** Writes a record to one topic. */
+  /** Writes a record to one topic or following stage, see {@link Destinations}. */
   public void send(String topic, byte[] key, byte[] value) {
     write(topic, OutputArrays.copy(key, source), OutputArrays.copy(value, source));
     sent();
   }
 
-  /** Writes a record with a UTF-8 text to one topic. */
+  /** Writes a record with a UTF-8 text to one topic or following stage. */
   public void sendText(String topic, byte[] key, String value) {
     write(topic, OutputArrays.copy(key, source), utf8(value));
     sent();

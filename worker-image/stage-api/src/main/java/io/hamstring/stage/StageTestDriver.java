@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -17,6 +18,9 @@ import java.util.stream.Stream;
  *   <li>It fails if an input record disappears without an output, a rule or a reason.
  *   <li>If a batch fails, it finds the failing record and rejects only that one.
  *   <li>A state store refuses values that do not fit into a record with Kafka's default settings.
+ *   <li>It fails if a worker would refuse an output. If the test passes a {@link StageContext},
+ *       these are outputs above 1 MB, and those for other {@link Destinations} than the context's.
+ *   <li>Each {@link #input(String) input} has its own offsets and its own state.
  * </ul>
  *
  * <p>Not thread-safe.
@@ -30,21 +34,39 @@ public final class StageTestDriver<S> {
 
   private static final Partition INPUT = new Partition("input", 0);
 
-  /** The default of the producer's {@code max.request.size}. */
-  private static final int MAX_RECORD_BYTES = 1 << 20;
-
+  private final Worker<S> worker;
   private final StageProcessor<S> processor;
+  private final Partition partition;
   private final List<InputRecord> processed = new ArrayList<>();
   private long nextOffset;
-  private Duration clock = Duration.ZERO;
-  private int changelogLimit = MAX_RECORD_BYTES;
   private S state;
-  private boolean checksRepetition = true;
 
-  private StageTestDriver(StageProcessor<S> processor, StageContext context) {
+  /** What the drivers of all input partitions share. */
+  private static final class Worker<S> {
+    private final Map<Partition, StageTestDriver<S>> inputs = new HashMap<>();
+    private final OutputCheck outputCheck;
+    private Duration clock = Duration.ZERO;
+    private int changelogLimit = OutputCheck.MAX_RECORD_BYTES;
+    private boolean checksRepetition = true;
+
+    Worker(OutputCheck outputCheck) {
+      this.outputCheck = outputCheck;
+    }
+  }
+
+  private StageTestDriver(Worker<S> worker, StageProcessor<S> processor, Partition partition) {
+    this.worker = worker;
     this.processor = processor;
-    processor.init(context);
+    this.partition = partition;
     state = processor.initialState();
+  }
+
+  private static <S> StageTestDriver<S> start(
+      StageProcessor<S> processor, StageContext context, OutputCheck outputCheck) {
+    processor.init(context);
+    var driver = new StageTestDriver<>(new Worker<S>(outputCheck), processor, INPUT);
+    driver.worker.inputs.put(INPUT, driver);
+    return driver;
   }
 
   /** Starts a stage without configuration. */
@@ -76,27 +98,58 @@ public final class StageTestDriver<S> {
   /** Starts a stage that processes batches, with its {@code config}. */
   public static <S> StageTestDriver<S> ofBatches(
       StageProcessor<S> processor, Map<String, Object> config) {
-    return inContext(processor, new StageContext("test", List.of(OUTPUT_TOPIC), config));
+    var context = new StageContext("test", List.of(OUTPUT_TOPIC), config);
+    return start(processor, context, OutputCheck.ofAnyPipeline());
   }
 
   /**
    * Starts a stage with its own name, output topics and configuration. {@link StageProcessor#of}
-   * and {@link StatefulStageProcessor#of} convert a processor of single records.
+   * and {@link StatefulStageProcessor#of} convert a processor of single records. For a following
+   * stage, list its name among the output topics.
    */
   public static <S> StageTestDriver<S> inContext(
       StageProcessor<S> processor, StageContext context) {
-    return new StageTestDriver<>(processor, context);
+    return start(processor, context, OutputCheck.of(context.outputTopics()));
+  }
+
+  /** The driver for another input topic of the same stage, with one partition. */
+  public StageTestDriver<S> input(String topic) {
+    return input(topic, 0);
+  }
+
+  /**
+   * The driver for another input partition of the same stage. As in a worker, it has its own state.
+   * All drivers of a stage share their clock and their settings.
+   */
+  public StageTestDriver<S> input(String topic, int partitionNumber) {
+    return worker.inputs.computeIfAbsent(
+        new Partition(topic, partitionNumber),
+        added -> new StageTestDriver<>(worker, processor, added));
+  }
+
+  /** Lets the stage write to topics that exist in Kafka, but are not among its output topics. */
+  public StageTestDriver<S> withExistingTopics(String... topics) {
+    worker.outputCheck.allow(List.of(topics));
+    return this;
+  }
+
+  /**
+   * Sets the largest size of an output, for a stage whose topics and producer have another limit.
+   */
+  public StageTestDriver<S> withOutputLimit(int maxRecordBytes) {
+    worker.outputCheck.limitTo(maxRecordBytes);
+    return this;
   }
 
   /** Processes each batch only once, for a stage whose calls to a service the test counts. */
   public StageTestDriver<S> withoutRepetition() {
-    checksRepetition = false;
+    worker.checksRepetition = false;
     return this;
   }
 
   /** Lets the store take larger values, for a stage whose changelog and producer allow them. */
   public StageTestDriver<S> withChangelogLimit(int maxRecordBytes) {
-    changelogLimit = maxRecordBytes;
+    worker.changelogLimit = maxRecordBytes;
     return this;
   }
 
@@ -105,7 +158,7 @@ public final class StageTestDriver<S> {
    * offset in milliseconds, plus the time of {@link #advanceClock}.
    */
   public InputRecord record(String key, String value) {
-    return record(key, value, Instant.ofEpochMilli(nextOffset).plus(clock));
+    return record(key, value, Instant.ofEpochMilli(nextOffset).plus(worker.clock));
   }
 
   /** Creates the next record with a timestamp, which decides about the expiry of state. */
@@ -116,7 +169,8 @@ public final class StageTestDriver<S> {
   /** Creates the next record with a timestamp and headers. */
   public InputRecord record(
       String key, String value, Instant timestamp, List<RecordHeader> headers) {
-    return new Record(nextOffset++, timestamp.toEpochMilli(), bytes(key), bytes(value), headers);
+    return new Record(
+        partition, nextOffset++, timestamp.toEpochMilli(), bytes(key), bytes(value), headers);
   }
 
   /**
@@ -128,8 +182,8 @@ public final class StageTestDriver<S> {
     if (time.isNegative()) {
       throw new IllegalArgumentException("the clock cannot go back, but time is " + time);
     }
-    state = forBatch(state);
-    clock = clock.plus(time);
+    worker.inputs.values().forEach(input -> input.state = forBatch(input.state));
+    worker.clock = worker.clock.plus(time);
   }
 
   /** A copy of the stage's state store, to look at its content. Changing it has no effect. */
@@ -150,13 +204,22 @@ public final class StageTestDriver<S> {
    *
    * @throws ProcessorUnavailableException if the stage throws it; a worker would wait and process
    *     the same records again
-   * @throws AssertionError if a replay gives another result, or a record disappears
+   * @throws AssertionError if a replay gives another result, a record disappears, or a worker would
+   *     refuse an output
    */
   public Result<S> process(List<InputRecord> records) throws Exception {
+    for (var record : records) {
+      if (record instanceof Record created && !created.partition().equals(partition)) {
+        throw new IllegalArgumentException(
+            "the record %s belongs to %s, not to %s; process it with the driver that created it"
+                .formatted(record, created.partition(), partition));
+      }
+    }
     var result = processPart(records, forBatch(state));
+    var outputs = worker.outputCheck.routed(result.outputs());
     state = result.state();
     processed.addAll(records);
-    return result;
+    return new Result<>(outputs, result.recordsWithoutOutput(), result.rejectedRecords(), state);
   }
 
   /**
@@ -183,12 +246,12 @@ public final class StageTestDriver<S> {
   @SuppressWarnings("unchecked")
   private S forBatch(S before) {
     return before instanceof StateSnapshot snapshot
-        ? (S) snapshot.at(clock.toNanos()).withRecordLimit(changelogLimit)
+        ? (S) snapshot.at(worker.clock.toNanos()).withRecordLimit(worker.changelogLimit)
         : before;
   }
 
   private Result<S> processPart(List<InputRecord> records, S before) throws Exception {
-    var batch = new Batch(INPUT, records);
+    var batch = new Batch(partition, records);
     PartialResult<S> partial;
     try {
       partial = processor.processUntilFailure(batch, before);
@@ -200,7 +263,7 @@ public final class StageTestDriver<S> {
     var result = partial.checkedFor(batch).result();
     int done = partial.records();
     if (done > 0) {
-      check(new Batch(INPUT, records.subList(0, done)), before, result);
+      check(new Batch(partition, records.subList(0, done)), before, result);
     }
     var failure = partial.failure();
     if (failure == null) {
@@ -218,7 +281,7 @@ public final class StageTestDriver<S> {
 
   private void check(Batch batch, S before, Result<S> result) throws Exception {
     requireAllRecords(List.copyOf(batch.records()), result);
-    if (!checksRepetition) {
+    if (!worker.checksRepetition) {
       return;
     }
     var first = describe(result);
@@ -302,13 +365,13 @@ public final class StageTestDriver<S> {
   }
 
   private record Record(
-      long offset, long timestamp, byte[] key, byte[] value, List<RecordHeader> headers)
+      Partition partition,
+      long offset,
+      long timestamp,
+      byte[] key,
+      byte[] value,
+      List<RecordHeader> headers)
       implements InputRecord {
-
-    @Override
-    public Partition partition() {
-      return INPUT;
-    }
 
     @Override
     public String toString() {
