@@ -1,21 +1,29 @@
 package io.hamstring.bench.candidate;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.hamstring.bench.support.StageSettings;
 import io.hamstring.bench.support.WorkerJvm;
 import io.hamstring.bench.support.WorkerProcess;
+import io.hamstring.bench.workload.Input;
 import io.hamstring.broker.ChildProcess;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.names.WorkerPodConstants;
 import io.hamstring.contract.settings.WorkerSettings.Audit;
 import io.hamstring.contract.settings.WorkerSettings.Output;
+import io.hamstring.support.Json;
 import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.apache.kafka.common.Uuid;
 
 /** A real worker with the memory of a default pod, and the transform in a Python sidecar. */
 public final class PythonSidecar implements Candidate {
@@ -24,6 +32,10 @@ public final class PythonSidecar implements Candidate {
 
   private static final String PYTHON = "python3";
   private static final String SCRIPT = "transform.py";
+  private static final int RECORDS_IN_MEMORY = 4_000;
+
+  /** Python needs more time for each record of a smaller or a larger request. */
+  private static final int FASTEST_REQUEST_SIZE = 200;
 
   public static boolean isPythonInstalled() {
     return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
@@ -59,12 +71,68 @@ public final class PythonSidecar implements Candidate {
     }
   }
 
-  private static ChildProcess startPython(Path folder, int port) throws IOException {
+  /**
+   * How fast the same Python code is without HTTP and without a worker. It reads the requests from
+   * memory, parses their JSON, transforms the records and writes the JSON of the answers.
+   *
+   * @param folder for the script and the requests
+   * @param time how long it is measured
+   */
+  public static double recordsPerSecondFromMemory(Input input, Path folder, Duration time)
+      throws IOException {
+    var requests = Files.write(folder.resolve("requests.jsonl"), requests(input));
+    var seconds = String.valueOf(time.toMillis() / 1e3);
+    var python =
+        new ProcessBuilder(PYTHON, script(folder).toString(), requests.toString(), seconds)
+            .redirectError(Redirect.INHERIT)
+            .start();
+    try (var out = python.inputReader()) {
+      var rate = out.readLine();
+      if (rate == null) {
+        throw new IllegalStateException(SCRIPT + " has failed; see above");
+      }
+      return Double.parseDouble(rate);
+    } finally {
+      python.destroyForcibly();
+    }
+  }
+
+  /** Requests with the fields that a worker sends. */
+  private static List<String> requests(Input input) {
+    var topicId = Uuid.randomUuid();
+    var requests = new ArrayList<String>();
+    for (int first = 0; first < RECORDS_IN_MEMORY; first += FASTEST_REQUEST_SIZE) {
+      var request = Json.object().put("requestId", "input-0-" + first).put("stage", "custom");
+      request.put("topic", "input").put("partition", 0).putArray("outputTopics").add("output");
+      var records = request.putArray("records");
+      for (int offset = first; offset < first + FASTEST_REQUEST_SIZE; offset++) {
+        var record = input.record("input", offset * Input.PARTITIONS);
+        records
+            .addObject()
+            .put("id", "input-0-" + offset)
+            .put("uniqueId", topicId + "-0-" + offset)
+            .put("offset", offset)
+            .put("timestamp", System.currentTimeMillis())
+            .put("key", record.key() == null ? null : new String(record.key(), UTF_8))
+            .put("valueBase64", record.value())
+            .putArray("headers");
+      }
+      requests.add(request.toString());
+    }
+    return requests;
+  }
+
+  private static Path script(Path folder) throws IOException {
     var script = folder.resolve(SCRIPT);
     try (var source = PythonSidecar.class.getResourceAsStream(SCRIPT)) {
-      Files.copy(source, script);
+      Files.copy(source, script, StandardCopyOption.REPLACE_EXISTING);
     }
-    var command = new ProcessBuilder(PYTHON, script.toString()).redirectError(Redirect.INHERIT);
+    return script;
+  }
+
+  private static ChildProcess startPython(Path folder, int port) throws IOException {
+    var command =
+        new ProcessBuilder(PYTHON, script(folder).toString()).redirectError(Redirect.INHERIT);
     command.environment().put(WorkerPodConstants.SIDECAR_PORT_VARIABLE, String.valueOf(port));
     return ChildProcess.start(command);
   }

@@ -1,7 +1,13 @@
-"""The transform workload as a sidecar, with the standard library only."""
+"""The transform workload as a sidecar, with the standard library only.
+
+With the arguments FILE and SECONDS, it processes the requests in the lines of that file from memory
+instead, and prints the records per second.
+"""
 import base64
 import json
 import os
+import sys
+import time
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 XOR: bytes = bytes(byte ^ 0x5A for byte in range(256))
@@ -9,6 +15,26 @@ XOR: bytes = bytes(byte ^ 0x5A for byte in range(256))
 
 def transform(value: str) -> str:
     return base64.b64encode(base64.b64decode(value).translate(XOR)).decode()
+
+
+def process(body: bytes) -> bytes:
+    request = json.loads(body)
+    outputs = [
+        {"key": record["key"], "valueBase64": transform(record["valueBase64"]), "sources": [record["id"]]}
+        for record in request["records"]
+    ]
+    return json.dumps({"requestId": request["requestId"], "outputs": outputs}).encode()
+
+
+def records_per_second(bodies: list[bytes], seconds: float) -> float:
+    records = sum(len(json.loads(process(body))["outputs"]) for body in bodies)
+    rounds = 0
+    began = time.perf_counter()
+    while time.perf_counter() - began < seconds:
+        for body in bodies:
+            process(body)
+        rounds += 1
+    return rounds * records / (time.perf_counter() - began)
 
 
 class Transformer(BaseHTTPRequestHandler):
@@ -19,12 +45,7 @@ class Transformer(BaseHTTPRequestHandler):
         self.answer(b"{}")
 
     def do_POST(self) -> None:
-        request = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
-        outputs = [
-            {"key": record["key"], "valueBase64": transform(record["valueBase64"]), "sources": [record["id"]]}
-            for record in request["records"]
-        ]
-        self.answer(json.dumps({"requestId": request["requestId"], "outputs": outputs}).encode())
+        self.answer(process(self.rfile.read(int(self.headers["Content-Length"]))))
 
     def answer(self, body: bytes) -> None:
         self.send_response(200)
@@ -36,4 +57,8 @@ class Transformer(BaseHTTPRequestHandler):
         pass
 
 
-ThreadingHTTPServer(("127.0.0.1", int(os.environ["HAMSTRING_SIDECAR_PORT"])), Transformer).serve_forever()
+if len(sys.argv) > 1:
+    with open(sys.argv[1], "rb") as requests:
+        print(records_per_second(requests.read().splitlines(), float(sys.argv[2])))
+else:
+    ThreadingHTTPServer(("127.0.0.1", int(os.environ["HAMSTRING_SIDECAR_PORT"])), Transformer).serve_forever()
