@@ -7,7 +7,7 @@ info:
     environment variable HAMSTRING_SIDECAR_PORT. The worker sends the batches of a partition one
     after another, in the order of their offsets. If the stage's concurrency is above 1, batches of
     different partitions arrive at the same time. The worker can send a batch again after a failure,
-    so the answer must depend only on the records.
+    so the answer must depend only on the request.
 servers:
   - url: http://127.0.0.1:8090
 paths:
@@ -79,6 +79,13 @@ components:
         keyBase64: {type: string, format: byte, description: A key that is not valid UTF-8.}
         value: {nullable: true, description: The value as JSON. Null if the record has no value.}
         valueBase64: {type: string, format: byte, description: 'A value that is not valid JSON, or is the JSON text null. With the setting values: base64, all values.'}
+        state:
+          nullable: true
+          description: >-
+            Only with the setting state: true. The stored value of the record's key, as JSON. Null if the key has
+            no value, if that has expired, or if the record has no key. A key occurs only once in a request, and
+            the next request has the changes of the previous one.
+        stateBase64: {type: string, format: byte, description: 'Replaces state if the stored value is not valid JSON. With the setting values: base64, it replaces every state that is not null.'}
         headers: {type: array, items: {$ref: '#/components/schemas/Header'}}
     Header:
       type: object
@@ -98,11 +105,12 @@ components:
         outputs: {type: array, items: {$ref: '#/components/schemas/Output'}}
         drops: {type: array, items: {$ref: '#/components/schemas/Drop'}}
         rejections: {type: array, items: {$ref: '#/components/schemas/Rejection'}}
+        states: {type: array, items: {$ref: '#/components/schemas/State'}, description: 'Only with the setting state: true. A record that is not listed keeps the state of its key.'}
     Output:
       type: object
       required: [sources]
       properties:
-        topic: {type: string, description: Can be omitted if the stage has only one output topic.}
+        topic: {type: string, description: 'An output topic, or the name of a following stage. Can be omitted if the stage has only one output topic.'}
         key: {type: string, nullable: true}
         keyBase64: {type: string, format: byte}
         value: {nullable: true, description: Any JSON value. The worker writes it without spaces.}
@@ -124,3 +132,20 @@ components:
       properties:
         id: {type: string}
         reason: {type: string, description: 'The reason, for people. At most 1,000 characters.'}
+    State:
+      type: object
+      required: [id]
+      additionalProperties: false
+      description: >-
+        The next state of a record's key. It contains either value or valueBase64. The worker commits it together
+        with the outputs and the offset. It stores the change of a dropped record, and ignores that of a rejected one.
+      properties:
+        id: {type: string, description: The id of the record. The record must have a key.}
+        value: {nullable: true, description: Any JSON value. Null deletes the state.}
+        valueBase64: {type: string, format: byte, nullable: true, description: The value as bytes.}
+        timeToLive:
+          type: string
+          example: 1h30m
+          description: >-
+            The state expires this long after the record's timestamp. The units are h, m, s and ms. Without this
+            field, the new value does not expire.

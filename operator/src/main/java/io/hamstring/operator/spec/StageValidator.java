@@ -126,6 +126,13 @@ record StageValidator(StageGraph graph, ProblemCollector problems) {
           node.path() + ".parallelRecords",
           "is only for your own processors, because built-in stages need their records in order",
           "remove it, and raise replicas or concurrency");
+    } else if (stage.processor.container != null
+        && stage.config != null
+        && stage.config.path("sidecar").path("state").asBoolean()) {
+      problems.add(
+          node.path() + ".parallelRecords",
+          "is set for a sidecar with state, which needs the records of each partition in order",
+          "remove it, and raise replicas or concurrency");
     } else if (stage.concurrency > 1) {
       problems.warn(node.path() + ".concurrency", "has no effect, because parallelRecords is set");
     }

@@ -30,6 +30,7 @@ class ProblemTableTest {
           /kafka/authentication             | {type: plain}    | spec: violates a rule of the CRD that this operator was released with; apply that CRD, then apply the pipeline again
           /stages/4/parallelRecords         | 8                | spec.stages[4].parallelRecords: is only for your own processors, because built-in stages need their records in order; remove it, and raise replicas or concurrency
           /kafka/authentication             | {type: oauthbearer, tokenFile: /a, extensions: {extension_logicalCluster: a}} | spec.kafka.authentication.extensions.extension_logicalCluster: is not a valid name of a SASL extension; use only letters, without the prefix extension_, and not the name auth
+          /stages                           | [{name: a, type: custom, inputs: {topics: [in]}, processor: {container: {image: a}}, config: {sidecar: {state: true}}, parallelRecords: 8}] | spec.stages[0].parallelRecords: is set for a sidecar with state, which needs the records of each partition in order; remove it, and raise replicas or concurrency
           # the graph
           /stages/5/inputs/stages           | [detekt]         | spec.stages[5].inputs.stages[0]: is 'detekt', but there is no stage with this name; use one of in, collect, filter, inspect, detect, alert
           /stages/5/inputs/stages           | [filter]         | spec.stages[5].inputs.stages[0]: is 'filter' with type prefilter, whose records a stage of type alerter cannot read; use a stage of type detector or alerter or custom

@@ -26,8 +26,16 @@ public final class StateStore {
 
   /** The value of a key, or null if it has none or has expired at the current record's time. */
   public byte[] get(byte[] key) {
+    return getFor(current, key);
+  }
+
+  /**
+   * The value of a key at the time of a later record, which does not become the current one. It is
+   * for a stage that reads the values for several records before it changes them.
+   */
+  public byte[] getFor(InputRecord record, byte[] key) {
     var entry = content.find(StateEntry.keyOfStage(key));
-    return entry != null && isVisible(entry) ? entry.content() : null;
+    return entry != null && isVisible(entry, record) ? entry.content() : null;
   }
 
   public byte[] get(String key) {
@@ -143,7 +151,7 @@ public final class StateStore {
             StateEntry.probe(first),
             entry -> {
               boolean matches = entry.startsWith(first);
-              if (matches && isVisible(entry)) {
+              if (matches && isVisible(entry, current)) {
                 visitor.accept(entry.stageKey(), entry.content());
               }
               return matches;
@@ -231,9 +239,9 @@ public final class StateStore {
   }
 
   /** Another program may have written an entry of a changelog that a person decided to keep. */
-  private boolean isVisible(StateEntry entry) {
+  private static boolean isVisible(StateEntry entry, InputRecord record) {
     return entry.hasKnownFormat()
-        && (current == null || !entry.expires() || entry.expiresAt() > current.timestamp());
+        && (record == null || !entry.expires() || entry.expiresAt() > record.timestamp());
   }
 
   private static byte[] utf8(String text) {

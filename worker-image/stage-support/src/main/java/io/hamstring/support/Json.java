@@ -1,6 +1,7 @@
 package io.hamstring.support;
 
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
@@ -60,6 +61,11 @@ public final class Json {
   /** Parses a whole document, such as a batch. */
   public static Optional<JsonNode> document(byte[] text) {
     return read(() -> DOCUMENTS.readTree(text));
+  }
+
+  /** A parser for a whole document, for callers that need no tree. */
+  public static JsonParser documentParser(byte[] text) throws IOException {
+    return DOCUMENTS.createParser(text);
   }
 
   /**

@@ -16,6 +16,7 @@ import io.hamstring.support.ExtensibleStageProvider;
 import io.hamstring.support.StageEnvironment;
 import io.hamstring.support.WritableMonitoringTopics;
 import io.hamstring.worker.stage.sidecar.SidecarProcessor;
+import io.hamstring.worker.stage.sidecar.StatefulSidecarProcessor;
 import java.lang.reflect.InvocationTargetException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -141,6 +142,7 @@ public record StageProcessorFactory(ClassLoader classLoader, Clock clock, Path s
     if (!problems.isEmpty()) {
       throw new InvalidSettingsException(problems);
     }
-    return new SidecarProcessor(settings, stage.name(), stage.outputTopics(reader -> true));
+    var sidecar = new SidecarProcessor(settings, stage.name(), stage.outputTopics(reader -> true));
+    return settings.state() ? initialized(new StatefulSidecarProcessor(sidecar), stage) : sidecar;
   }
 }

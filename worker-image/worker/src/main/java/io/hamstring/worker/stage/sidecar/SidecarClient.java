@@ -4,18 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.hamstring.stage.ProcessorUnavailableException;
 import io.hamstring.support.HttpClients;
-import io.hamstring.support.HttpSender;
 import io.hamstring.worker.stage.sidecar.SidecarProcessor.BatchRejectedException;
-import io.hamstring.worker.stage.sidecar.SidecarRequest.InvalidResponseException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodySubscribers;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.Optional;
@@ -41,23 +36,22 @@ final class SidecarClient {
     var base = "http://127.0.0.1:" + settings.port();
     this.process = URI.create(base + "/process");
     this.ready = URI.create(base + "/ready");
-    this.http = HttpClients.newBuilder().proxy(HttpClient.Builder.NO_PROXY).build();
+    // No task of this client blocks, so none needs to be handed to another thread.
+    this.http =
+        HttpClients.newBuilder().proxy(HttpClient.Builder.NO_PROXY).executor(Runnable::run).build();
   }
 
   /**
    * @throws BatchRejectedException if the sidecar says that the records are invalid
    * @throws ProcessorUnavailableException if the sidecar cannot process any records now
    */
-  byte[] process(byte[] body)
+  byte[] process(HttpRequest.BodyPublisher body)
       throws ProcessorUnavailableException,
           BatchRejectedException,
           InvalidResponseException,
           InterruptedException {
     var request =
-        HttpRequest.newBuilder(process)
-            .header("Content-Type", "application/json")
-            .POST(HttpRequest.BodyPublishers.ofByteArray(body))
-            .build();
+        HttpRequest.newBuilder(process).header("Content-Type", "application/json").POST(body);
     var answer = send(request, settings.timeout());
     var text = answer.body();
     return switch (answer.statusCode()) {
@@ -84,7 +78,7 @@ final class SidecarClient {
   /** Why the sidecar is not ready; empty if it is ready. Returns within one second. */
   Optional<String> whyUnready() {
     try {
-      int status = send(HttpRequest.newBuilder(ready).build(), READY_TIMEOUT).statusCode();
+      int status = send(HttpRequest.newBuilder(ready), READY_TIMEOUT).statusCode();
       return status / 100 == 2
           ? Optional.empty()
           : Optional.of("the sidecar returned status " + status + " for GET " + ready);
@@ -96,20 +90,25 @@ final class SidecarClient {
     }
   }
 
-  private HttpResponse<Optional<byte[]>> send(HttpRequest request, Duration timeout)
+  /** Repeats the request once if the sidecar closed the connection, which may have been idle. */
+  private HttpResponse<Optional<byte[]>> send(HttpRequest.Builder builder, Duration timeout)
       throws ProcessorUnavailableException, InterruptedException {
-    try {
-      return HttpSender.send(
-          http,
-          request,
-          head -> BodySubscribers.mapping(BodySubscribers.ofInputStream(), this::read),
-          timeout);
-    } catch (HttpTimeoutException late) {
-      throw unavailable(late.getMessage(), null);
-    } catch (ConnectException e) {
-      throw unavailable("cannot be reached", e);
-    } catch (IOException closed) {
-      throw unavailable("closed the connection without a response", closed);
+    var request = builder.timeout(timeout).build();
+    for (boolean mayRepeat = true; ; mayRepeat = false) {
+      long deadline = System.nanoTime() + timeout.toNanos();
+      try {
+        // Unlike send, sendAsync starts a thread for each call on a machine with one or two cores.
+        return http.send(request, head -> new LimitedBody(settings.maxAnswerBytes(), deadline));
+      } catch (ConnectException e) {
+        throw unavailable("cannot be reached", e);
+      } catch (IOException e) {
+        if (e instanceof HttpTimeoutException || System.nanoTime() - deadline >= 0) {
+          throw unavailable("did not respond within " + timeout.toMillis() + " ms", null);
+        }
+        if (!mayRepeat) {
+          throw unavailable("closed the connection without a response", e);
+        }
+      }
     }
   }
 
@@ -126,16 +125,5 @@ final class SidecarClient {
   private static String excerpt(Optional<byte[]> body) {
     var text = body.map(bytes -> new String(bytes, UTF_8).strip()).orElse("");
     return text.isEmpty() ? "" : ": " + text.substring(0, Math.min(EXCERPT, text.length()));
-  }
-
-  /** Returns an empty result if the body is larger than the maximum; the rest is not read. */
-  private Optional<byte[]> read(InputStream body) {
-    try (body) {
-      var bytes = body.readNBytes(settings.maxAnswerBytes() + 1);
-      return bytes.length > settings.maxAnswerBytes() ? Optional.empty() : Optional.of(bytes);
-    } catch (IOException closed) {
-      // The JDK's stream wraps the exception that says what happened.
-      throw new UncheckedIOException(closed.getCause() instanceof IOException e ? e : closed);
-    }
   }
 }

@@ -3,13 +3,14 @@ package io.hamstring.worker.stage.sidecar;
 import io.hamstring.contract.names.WorkerPodConstants;
 import io.hamstring.contract.settings.ConfigSection;
 import io.hamstring.stage.Batch;
+import io.hamstring.stage.Destinations;
+import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.Partition;
 import io.hamstring.stage.ProcessorUnavailableException;
 import io.hamstring.stage.Result;
 import io.hamstring.stage.StageProcessor;
-import io.hamstring.worker.stage.sidecar.SidecarRequest.InvalidResponseException;
+import io.hamstring.stage.StateStore;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -28,6 +29,7 @@ public final class SidecarProcessor implements StageProcessor<Void> {
   private final Settings settings;
   private final String stage;
   private final List<String> topics;
+  private final Destinations destinations;
   private final SidecarClient client;
   private final ConcurrentMap<Partition, SuspectRecords> suspects = new ConcurrentHashMap<>();
   private final AtomicLong requests = new AtomicLong();
@@ -39,16 +41,28 @@ public final class SidecarProcessor implements StageProcessor<Void> {
     this.settings = settings;
     this.stage = stage;
     this.topics = topics;
+    this.destinations = Destinations.of(topics);
     this.client = new SidecarClient(settings);
   }
 
   @Override
   public Result<Void> process(Batch batch, Void state)
       throws ProcessorUnavailableException, BatchRejectedException, InterruptedException {
+    return send(batch, null);
+  }
+
+  /**
+   * Sends a batch in as few requests as possible, one after another.
+   *
+   * @param store null if the stage has no state
+   */
+  Result<Void> send(Batch batch, StateStore store)
+      throws ProcessorUnavailableException, BatchRejectedException, InterruptedException {
     var result = new Result.Builder();
     try {
-      for (var request : requests(batch, result)) {
-        request.addResponse(client.process(request.bytes()), result);
+      int done = 0;
+      while (done < batch.size()) {
+        done += sendFirst(batch.records().subList(done, batch.size()), store, result);
       }
     } catch (InvalidResponseException e) {
       var message = "invalid response from the sidecar: " + e.getMessage();
@@ -95,30 +109,29 @@ public final class SidecarProcessor implements StageProcessor<Void> {
   }
 
   /**
-   * Splits a batch into as few requests as possible. A record that is too large for any request is
-   * rejected.
+   * Sends the records that fit into one request, and returns their number. A record that is too
+   * large for any request is rejected.
    */
-  private List<SidecarRequest> requests(Batch batch, Result.Builder result) {
-    var made = new ArrayList<SidecarRequest>();
-    SidecarRequest open = null;
-    for (var record : batch.records()) {
-      var written = SidecarRequest.toJson(record, settings.values());
-      if (open == null || open.sizeWith(written) > settings.maxRequestBytes()) {
-        var id = record.id() + "/" + requests.incrementAndGet();
-        var next = new SidecarRequest(id, stage, batch.partition(), topics);
-        if (next.sizeWith(written) > settings.maxRequestBytes()) {
-          result.reject(
-              record,
-              "a request with this record is %d bytes long, above maxRequestBytes"
-                  .formatted(next.sizeWith(written)));
-          continue;
-        }
-        made.add(next);
-        open = next;
-      }
-      open.add(record, written);
+  private int sendFirst(
+      List<? extends InputRecord> records, StateStore store, Result.Builder result)
+      throws ProcessorUnavailableException,
+          BatchRejectedException,
+          InvalidResponseException,
+          InterruptedException {
+    var first = records.get(0);
+    var id = first.id() + "/" + requests.incrementAndGet();
+    var body = new RequestBody(id, stage, first.partition(), topics, settings);
+    var request = new SidecarRequest(id, body, topics, destinations, store);
+    int taken = request.fill(records);
+    if (taken == 0) {
+      result.reject(
+          first,
+          "a request with this record is %d bytes long, above maxRequestBytes"
+              .formatted(body.neededBytes()));
+      return 1;
     }
-    return made;
+    request.apply(AnswerParser.parse(client.process(body.finish()), settings.state()), result);
+    return taken;
   }
 
   @Override
@@ -151,9 +164,15 @@ public final class SidecarProcessor implements StageProcessor<Void> {
   /**
    * @param maxRequestBytes a batch that needs a larger request is split
    * @param maxAnswerBytes a larger response is invalid
+   * @param state whether the worker stores a value for each key
    */
   public record Settings(
-      int port, Duration timeout, int maxRequestBytes, int maxAnswerBytes, Values values) {
+      int port,
+      Duration timeout,
+      int maxRequestBytes,
+      int maxAnswerBytes,
+      Values values,
+      boolean state) {
 
     /** How record values are written in a request. */
     public enum Values {
@@ -170,7 +189,8 @@ public final class SidecarProcessor implements StageProcessor<Void> {
                   "timeout", Duration.ofSeconds(30), Duration.ofMillis(1), Duration.ofHours(1)),
               config.bytes("maxRequestBytes", 8 << 20),
               config.bytes("maxAnswerBytes", 16 << 20),
-              config.choice("values", Values.class, Values.JSON));
+              config.choice("values", Values.class, Values.JSON),
+              config.flag("state", false));
       config.rejectUnknownKeys();
       return settings;
     }

@@ -1,36 +1,22 @@
 package io.hamstring.worker.stage.sidecar;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.util.RawValue;
+import io.hamstring.stage.Destinations;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.OutputRecord;
-import io.hamstring.stage.Partition;
-import io.hamstring.stage.RecordHeader;
 import io.hamstring.stage.RecordOutcome;
 import io.hamstring.stage.Result;
+import io.hamstring.stage.StateStore;
 import io.hamstring.stage.TraceHeaders;
-import io.hamstring.support.Json;
-import io.hamstring.worker.stage.sidecar.SidecarProcessor.Settings.Values;
-import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.util.ArrayList;
-import java.util.Base64;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 
-/**
- * A request to the sidecar, which also reads its response. It is written record by record, so that
- * its size is known before another record is added.
- */
+/** The records of one request to the sidecar, and what its answer makes of them. */
 final class SidecarRequest {
 
   /** Rules appear in the audit topic and reasons become headers, so both are shortened. */
@@ -40,253 +26,200 @@ final class SidecarRequest {
 
   private final String id;
   private final List<String> topics;
-  private final Map<String, InputRecord> records = new HashMap<>();
-  private final ByteArrayOutputStream body = new ByteArrayOutputStream();
+  private final Destinations destinations;
+  private final StateStore store;
+  private final RequestBody body;
+
+  /** By the ID of the record, in the order of the offsets. */
+  private final Map<String, Entry> entries = new LinkedHashMap<>();
+
+  /** A record, and what the answer has said about it so far. */
+  private static final class Entry {
+
+    private final InputRecord record;
+    private boolean hasResult;
+    private boolean isRejected;
+    private Answer.StateChange stateChange;
+
+    Entry(InputRecord record) {
+      this.record = record;
+    }
+  }
 
   /**
    * @param id unique in this process; the response must repeat it
+   * @param store null if the stage has no state
    */
-  SidecarRequest(String id, String stage, Partition partition, List<String> outputTopics) {
+  SidecarRequest(
+      String id,
+      RequestBody body,
+      List<String> outputTopics,
+      Destinations destinations,
+      StateStore store) {
     this.id = id;
+    this.body = body;
     this.topics = outputTopics;
-    var head =
-        Json.object()
-            .put("requestId", id)
-            .put("stage", stage)
-            .put("topic", partition.topic())
-            .put("partition", partition.number());
-    outputTopics.forEach(head.putArray("outputTopics")::add);
-    var bytes = Json.bytes(head);
-    body.write(bytes, 0, bytes.length - 1);
-    body.writeBytes(",\"records\":[".getBytes(UTF_8));
-  }
-
-  static byte[] toJson(InputRecord record, Values values) {
-    var json =
-        Json.object()
-            .put("id", record.id())
-            .put("uniqueId", record.uniqueId())
-            .put("offset", record.offset())
-            .put("timestamp", record.timestamp());
-    putText(json, "key", record.key());
-    putValue(json, record.value(), values);
-    var headers = json.putArray("headers");
-    for (var header : record.headers()) {
-      putText(headers.addObject().put("name", header.name()), "value", header.value());
-    }
-    return Json.bytes(json);
-  }
-
-  private static void putValue(ObjectNode json, byte[] value, Values values) {
-    var text =
-        value == null || values == Values.BASE64
-            ? Optional.<String>empty()
-            : Json.documentText(value);
-    if (value == null) {
-      json.putNull("value");
-    } else if (text.isPresent()) {
-      json.putRawValue("value", new RawValue(text.get()));
-    } else {
-      json.put("valueBase64", Base64.getEncoder().encodeToString(value));
-    }
-  }
-
-  private static void putText(ObjectNode json, String name, byte[] bytes) {
-    if (bytes == null) {
-      json.putNull(name);
-      return;
-    }
-    try {
-      json.put(name, UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString());
-    } catch (CharacterCodingException noText) {
-      json.put(name + "Base64", Base64.getEncoder().encodeToString(bytes));
-    }
-  }
-
-  int sizeWith(byte[] record) {
-    return body.size() + record.length + 3;
-  }
-
-  void add(InputRecord record, byte[] written) {
-    if (!records.isEmpty()) {
-      body.write(',');
-    }
-    body.writeBytes(written);
-    records.put(record.id(), record);
-  }
-
-  byte[] bytes() {
-    var whole = new ByteArrayOutputStream(body.size() + 2);
-    whole.writeBytes(body.toByteArray());
-    whole.writeBytes("]}".getBytes(UTF_8));
-    return whole.toByteArray();
+    this.destinations = destinations;
+    this.store = store;
   }
 
   /**
-   * Adds the outputs of a response to {@code result}, which must be discarded if this throws. Each
-   * record must be the source of an output, dropped or rejected, and only one of these.
+   * Takes the first records that fit, and returns their number. With state, it ends before a key
+   * occurs again, because that record needs the state that the answer will set.
    */
-  void addResponse(byte[] response, Result.Builder result) throws InvalidResponseException {
-    var document =
-        Json.document(response)
-            .filter(JsonNode::isObject)
-            .orElseThrow(() -> new InvalidResponseException("not a JSON object"));
-    var responseId = Json.text(document, "requestId").orElse("none");
-    if (!responseId.equals(id)) {
-      throw new InvalidResponseException("requestId is " + responseId + ", expected " + id);
+  int fill(List<? extends InputRecord> records) {
+    var keys = new HashSet<ByteBuffer>();
+    for (var record : records) {
+      boolean hasState = store != null && record.key() != null;
+      if (hasState && !keys.add(ByteBuffer.wrap(record.key()))) {
+        break;
+      }
+      var recordId = record.id();
+      if (!body.add(record, recordId, hasState ? store.getFor(record, record.key()) : null)) {
+        break;
+      }
+      entries.put(recordId, new Entry(record));
     }
-    var missing = new HashSet<>(records.keySet());
-    for (var output : list(document, "outputs")) {
-      addOutput(output, result, missing);
-    }
-    for (var drop : list(document, "drops")) {
-      var rule = truncate(required(drop, "rule", "a drop"), RULE_LENGTH);
-      var record = recordWithoutOutput(required(drop, "id", "a drop"), missing);
-      result.withoutOutput(record, RecordOutcome.FILTERED, rule);
-    }
-    for (var rejection : list(document, "rejections")) {
-      var reason = truncate(required(rejection, "reason", "a rejection"), REASON_LENGTH);
-      var record = recordWithoutOutput(required(rejection, "id", "a rejection"), missing);
-      result.reject(record, reason);
-    }
-    if (!missing.isEmpty()) {
+    return entries.size();
+  }
+
+  /**
+   * Adds the outputs of an answer to {@code result} and changes the store. Both must be discarded
+   * if this throws. Each record must be the source of an output, dropped or rejected, and only one
+   * of these.
+   */
+  void apply(Answer answer, Result.Builder result) throws InvalidResponseException {
+    if (!id.equals(answer.requestId())) {
       throw new InvalidResponseException(
-          "record %s is missing; list it under drops if it has no output"
-              .formatted(missing.iterator().next()));
+          "requestId is %s, expected %s"
+              .formatted(Objects.requireNonNullElse(answer.requestId(), "none"), id));
+    }
+    for (var output : answer.outputs()) {
+      addOutput(output, result);
+    }
+    for (var drop : answer.drops()) {
+      var record = withoutOutput(drop.id()).record;
+      result.withoutOutput(record, RecordOutcome.FILTERED, truncate(drop.why(), RULE_LENGTH));
+    }
+    for (var rejection : answer.rejections()) {
+      var entry = withoutOutput(rejection.id());
+      entry.isRejected = true;
+      result.reject(entry.record, truncate(rejection.why(), REASON_LENGTH));
+    }
+    for (var entry : entries.values()) {
+      if (!entry.hasResult) {
+        throw new InvalidResponseException(
+            "record %s is missing; list it under drops if it has no output"
+                .formatted(entry.record.id()));
+      }
+    }
+    if (store != null) {
+      changeStates(answer.states());
     }
   }
 
-  private void addOutput(JsonNode output, Result.Builder result, Set<String> missing)
+  private void addOutput(Answer.Output output, Result.Builder result)
       throws InvalidResponseException {
-    var sources = new TreeMap<Long, InputRecord>();
-    for (var source : list(output, "sources")) {
-      var record = record(source.asText());
-      sources.put(record.offset(), record);
-      missing.remove(source.asText());
+    if (output.sources().size() == 1) {
+      var source = source(output.sources().get(0));
+      var headers = TraceHeaders.passOn(source, output.headers());
+      result.output(topic(output), output.key(), output.value(), headers, source);
+    } else {
+      var sources = new TreeMap<Long, InputRecord>();
+      for (var recordId : output.sources()) {
+        var source = source(recordId);
+        sources.put(source.offset(), source);
+      }
+      result.output(
+          topic(output),
+          output.key(),
+          output.value(),
+          TraceHeaders.passOn(sources.firstEntry().getValue(), output.headers()),
+          List.copyOf(sources.values()),
+          OutputRecord.NO_LOOK_BACK);
     }
-    if (sources.isEmpty()) {
-      throw new InvalidResponseException("an output has no sources");
+    if (output.timestamp() != Answer.UNSET) {
+      result.timestamp(output.timestamp());
     }
-    result.output(
-        topic(output),
-        text(output, "key"),
-        value(output),
-        TraceHeaders.passOn(sources.firstEntry().getValue(), headers(output)),
-        List.copyOf(sources.values()),
-        OutputRecord.NO_LOOK_BACK);
-    if (output.hasNonNull("timestamp")) {
-      result.timestamp(number(output, "timestamp"));
-    }
-    if (output.hasNonNull("partition")) {
-      result.partition((int) Math.min(number(output, "partition"), Integer.MAX_VALUE));
+    if (output.partition() != Answer.UNSET) {
+      result.partition((int) Math.min(output.partition(), Integer.MAX_VALUE));
     }
   }
 
-  private static long number(JsonNode output, String name) throws InvalidResponseException {
-    var number = output.get(name);
-    if (!number.canConvertToExactIntegral() || !number.canConvertToLong() || number.asLong() < 0) {
-      throw new InvalidResponseException(name + " is not a whole number from 0");
-    }
-    return number.asLong();
-  }
-
-  private String topic(JsonNode output) throws InvalidResponseException {
-    var topic = Json.text(output, "topic");
-    if (topic.isEmpty() && topics.size() == 1) {
+  private String topic(Answer.Output output) throws InvalidResponseException {
+    var topic = output.topic();
+    if (topic == null && topics.size() == 1) {
       return topics.get(0);
     }
-    return topic
-        .filter(topics::contains)
+    return Optional.ofNullable(topic)
+        .flatMap(destinations::topicOf)
         .orElseThrow(
             () ->
                 new InvalidResponseException(
-                    topic
-                            .map(name -> "an output has the unknown topic " + name)
-                            .orElse("an output has no topic")
-                        + "; the stage's topics are "
-                        + topics));
+                    (topic == null
+                            ? "an output has no topic"
+                            : "an output has the unknown topic " + topic)
+                        + "; use one of "
+                        + destinations.names()));
   }
 
-  private InputRecord record(String recordId) throws InvalidResponseException {
-    var record = records.get(recordId);
-    if (record == null) {
+  /** As in a Java stage, a rejected record leaves no trace in the store. */
+  private void changeStates(List<Answer.StateChange> changes) throws InvalidResponseException {
+    for (var change : changes) {
+      var entry = entry(change.id());
+      if (entry.stateChange != null) {
+        throw new InvalidResponseException("record " + change.id() + " has more than one state");
+      }
+      entry.stateChange = change;
+    }
+    for (var entry : entries.values()) {
+      if (!entry.isRejected) {
+        store.advanceTo(entry.record);
+        changeState(entry.record.key(), entry.stateChange);
+      }
+    }
+  }
+
+  private void changeState(byte[] key, Answer.StateChange change) throws InvalidResponseException {
+    if (change == null) {
+      return;
+    }
+    if (key == null) {
+      throw new InvalidResponseException(
+          "record %s has no key, so it can have no state; reject it, or give it a key in an earlier stage"
+              .formatted(change.id()));
+    }
+    if (change.timeToLive() == null) {
+      store.put(key, change.value());
+    } else {
+      store.put(key, change.value(), change.timeToLive());
+    }
+  }
+
+  private Entry entry(String recordId) throws InvalidResponseException {
+    var entry = entries.get(recordId);
+    if (entry == null) {
       throw new InvalidResponseException("record " + recordId + " is not part of the request");
     }
-    return record;
+    return entry;
   }
 
-  private InputRecord recordWithoutOutput(String recordId, Set<String> missing)
-      throws InvalidResponseException {
-    var record = record(recordId);
-    if (!missing.remove(recordId)) {
+  private InputRecord source(String recordId) throws InvalidResponseException {
+    var entry = entry(recordId);
+    entry.hasResult = true;
+    return entry.record;
+  }
+
+  private Entry withoutOutput(String recordId) throws InvalidResponseException {
+    var entry = entry(recordId);
+    if (entry.hasResult) {
       throw new InvalidResponseException("record " + recordId + " has more than one result");
     }
-    return record;
-  }
-
-  private static List<RecordHeader> headers(JsonNode output) throws InvalidResponseException {
-    var headers = new ArrayList<RecordHeader>();
-    for (var header : list(output, "headers")) {
-      headers.add(new RecordHeader(required(header, "name", "a header"), text(header, "value")));
-    }
-    return headers;
-  }
-
-  private static byte[] value(JsonNode output) throws InvalidResponseException {
-    return output.hasNonNull("value")
-        ? Json.bytes(output.get("value"))
-        : base64(output, "valueBase64");
-  }
-
-  private static byte[] text(JsonNode node, String name) throws InvalidResponseException {
-    if (!node.hasNonNull(name)) {
-      return base64(node, name + "Base64");
-    }
-    if (!node.get(name).isTextual()) {
-      throw new InvalidResponseException(name + " is not a text");
-    }
-    return node.get(name).textValue().getBytes(UTF_8);
-  }
-
-  private static byte[] base64(JsonNode node, String name) throws InvalidResponseException {
-    if (!node.hasNonNull(name)) {
-      return null;
-    }
-    try {
-      return Base64.getDecoder().decode(node.get(name).asText());
-    } catch (IllegalArgumentException none) {
-      throw new InvalidResponseException(name + " is not valid base64");
-    }
-  }
-
-  private static Iterable<JsonNode> list(JsonNode node, String name)
-      throws InvalidResponseException {
-    if (!node.hasNonNull(name)) {
-      return List.of();
-    }
-    if (!node.get(name).isArray()) {
-      throw new InvalidResponseException(name + " is not a list");
-    }
-    return node.get(name);
-  }
-
-  private static String required(JsonNode node, String name, String what)
-      throws InvalidResponseException {
-    return Json.text(node, name)
-        .orElseThrow(() -> new InvalidResponseException(what + " has no text field " + name));
+    entry.hasResult = true;
+    return entry;
   }
 
   private static String truncate(String text, int length) {
     return text.length() <= length ? text : text.substring(0, length);
-  }
-
-  /** Thrown if a response does not follow the protocol. */
-  static final class InvalidResponseException extends Exception {
-
-    private static final long serialVersionUID = 1L;
-
-    InvalidResponseException(String message) {
-      super(message);
-    }
   }
 }

@@ -14,16 +14,20 @@ import io.hamstring.stage.OutputRecord;
 import io.hamstring.stage.ProcessorUnavailableException;
 import io.hamstring.stage.RecordHeader;
 import io.hamstring.stage.Result;
+import io.hamstring.support.Json;
 import io.hamstring.support.TestRecords;
 import io.hamstring.support.TestStageSettings;
 import io.hamstring.worker.stage.TestProcessors;
 import io.hamstring.worker.stage.sidecar.SidecarProcessor.BatchRejectedException;
 import io.hamstring.worker.stage.sidecar.TestSidecar.Response;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
@@ -231,6 +235,19 @@ class SidecarProcessorTest {
   }
 
   @Test
+  void theNameOfAFollowingStageIsADestination() throws Exception {
+    sidecar.respondsWith(
+        id ->
+            "{\"requestId\":\"%s\",\"outputs\":[{\"topic\":\"sink\",\"sources\":[\"in-3-100\"]}]}"
+                .formatted(id));
+    var topic = "pipeline-custom_to_custom-sink";
+
+    var result = sidecar.processor(Map.of(), "out", topic).process(ONE, null);
+
+    assertThat(result.outputs()).extracting(OutputRecord::topic).containsExactly(topic);
+  }
+
+  @Test
   void traceHeadersArePassedOn() throws Exception {
     sidecar.respondsWith(
         id -> "{\"requestId\":\"" + id + "\",\"outputs\":[{\"sources\":[\"in-3-7\"]}]}");
@@ -275,6 +292,44 @@ class SidecarProcessorTest {
           .singleElement()
           .matches(recordWithoutOutput -> recordWithoutOutput.record().offset() == 200);
     }
+  }
+
+  @Test
+  void aResponseWhoseBodyStallsIsLate() throws Exception {
+    try (var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      var config = Map.<String, Object>of("port", server.getLocalPort(), "timeout", "300ms");
+      var processor = TestProcessors.processor(StageType.CUSTOM, Map.of("sidecar", config));
+      var call = new FutureTask<>(() -> processor.process(ONE, null));
+      new Thread(call).start();
+      try (var connection = server.accept()) {
+        connection.setSoTimeout(30_000);
+        var request = connection.getInputStream();
+        assertThat(request.read()).isEqualTo('P');
+        connection
+            .getOutputStream()
+            .write("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\n{".getBytes(UTF_8));
+
+        assertThatThrownBy(call::get).hasMessageContaining("did not respond within 300 ms");
+        assertThat(request.readAllBytes()).as("the connection is closed").isNotEmpty();
+      }
+    }
+  }
+
+  @Test
+  void aValueIsWrittenWithItsDigitsAndWithoutSpaces() throws Exception {
+    var value = "[1e3, 12345678901234567890, 0.10, true, null, {\"\u00e4\": \"\\ud800\\n\"}, []]";
+    sidecar.respondsWith(
+        id ->
+            """
+            {"outputs":[{"other":{"a":[1]},"value":%s,"sources":["in-3-100"]},
+              {"key":null,"value":"a","sources":["in-3-100"]}],"drops":null,"requestId":"%s"}\
+            """
+                .formatted(value, id));
+
+    assertThat(process(ONE).outputs())
+        .extracting(output -> text(output.value()))
+        .containsExactly(
+            text(Json.bytes(Json.document(value.getBytes(UTF_8)).orElseThrow())), "\"a\"");
   }
 
   @Test

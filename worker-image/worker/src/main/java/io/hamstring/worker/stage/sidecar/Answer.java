@@ -1,0 +1,48 @@
+package io.hamstring.worker.stage.sidecar;
+
+import io.hamstring.stage.RecordHeader;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * The content of a response. It has not been compared with its request yet.
+ *
+ * @param requestId null if it has none
+ */
+record Answer(
+    String requestId,
+    List<Output> outputs,
+    List<NoOutput> drops,
+    List<NoOutput> rejections,
+    List<StateChange> states) {
+
+  /** For a number that the sidecar has not set. */
+  static final long UNSET = -1;
+
+  /**
+   * A record to write.
+   *
+   * @param topic null if it has none
+   */
+  @SuppressWarnings("ArrayRecordComponent")
+  record Output(
+      String topic,
+      byte[] key,
+      byte[] value,
+      List<RecordHeader> headers,
+      List<String> sources,
+      long timestamp,
+      long partition) {}
+
+  /** A dropped record with its rule, or a rejected one with its reason. */
+  record NoOutput(String id, String why) {}
+
+  /**
+   * The next state of a record's key.
+   *
+   * @param value null deletes the state
+   * @param timeToLive null if the state does not expire
+   */
+  @SuppressWarnings("ArrayRecordComponent")
+  record StateChange(String id, byte[] value, Duration timeToLive) {}
+}

@@ -1,0 +1,315 @@
+package io.hamstring.worker.stage.sidecar;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.util.ByteArrayBuilder;
+import io.hamstring.contract.DurationFormat;
+import io.hamstring.stage.ProcessorUnavailableException;
+import io.hamstring.stage.RecordHeader;
+import io.hamstring.support.Json;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+
+/**
+ * Reads a response in one pass, without a tree. A field that is null counts as missing, and unknown
+ * fields are ignored unless a state would be lost with them.
+ */
+final class AnswerParser {
+
+  private final JsonParser json;
+  private final boolean hasState;
+  private final JsonGenerator copier;
+  private final ByteArrayBuilder copy;
+
+  private interface Element<T> {
+    T read() throws IOException, InvalidResponseException;
+  }
+
+  private AnswerParser(
+      JsonParser json, JsonGenerator copier, ByteArrayBuilder copy, boolean hasState) {
+    this.json = json;
+    this.copier = copier;
+    this.copy = copy;
+    this.hasState = hasState;
+  }
+
+  /**
+   * Reads the body of a response.
+   *
+   * @param hasState whether the stage has the setting {@code state}
+   * @throws ProcessorUnavailableException if it sets states without that setting, which is not the
+   *     fault of any record
+   */
+  static Answer parse(byte[] response, boolean hasState)
+      throws InvalidResponseException, ProcessorUnavailableException {
+    var copy = new ByteArrayBuilder();
+    try (var json = Json.documentParser(response);
+        var copier = Json.factory().createGenerator(copy).setRootValueSeparator(null)) {
+      return new AnswerParser(json, copier, copy, hasState).answer();
+    } catch (JsonProcessingException notJson) {
+      throw new InvalidResponseException("not a JSON object: " + notJson.getOriginalMessage());
+    } catch (IOException | NumberFormatException notJson) {
+      // Jackson throws NumberFormatException for huge exponents.
+      throw new InvalidResponseException("not a JSON object: " + notJson.getMessage());
+    }
+  }
+
+  private Answer answer()
+      throws IOException, InvalidResponseException, ProcessorUnavailableException {
+    if (json.nextToken() != JsonToken.START_OBJECT) {
+      throw new InvalidResponseException("not a JSON object");
+    }
+    String requestId = null;
+    List<Answer.Output> outputs = List.of();
+    List<Answer.NoOutput> drops = List.of();
+    List<Answer.NoOutput> rejections = List.of();
+    List<Answer.StateChange> states = List.of();
+    for (var field = nextField(); field != null; field = nextField()) {
+      switch (field) {
+        case "requestId" -> requestId = textOrNull();
+        case "outputs" -> outputs = list(field, this::output);
+        case "drops" -> drops = list(field, () -> noOutput("a drop", "rule"));
+        case "rejections" -> rejections = list(field, () -> noOutput("a rejection", "reason"));
+        case "states" -> states = hasState ? list(field, this::stateChange) : refuseStates();
+        default -> skip(field);
+      }
+    }
+    if (json.nextToken() != null) {
+      throw new InvalidResponseException("not a JSON object: more text follows it");
+    }
+    return new Answer(requestId, outputs, drops, rejections, states);
+  }
+
+  private Answer.Output output() throws IOException, InvalidResponseException {
+    requireObject("an output has no sources");
+    String topic = null;
+    byte[] key = null;
+    String keyBase64 = null;
+    byte[] value = null;
+    String valueBase64 = null;
+    List<RecordHeader> headers = List.of();
+    List<String> sources = List.of();
+    long timestamp = Answer.UNSET;
+    long partition = Answer.UNSET;
+    for (var field = nextField(); field != null; field = nextField()) {
+      switch (field) {
+        case "topic" -> topic = textOrNull();
+        case "key" -> key = utf8(field);
+        case "keyBase64" -> keyBase64 = asText();
+        case "value" -> value = document();
+        case "valueBase64" -> valueBase64 = asText();
+        case "headers" -> headers = list(field, this::header);
+        case "sources" -> sources = list(field, this::asText);
+        case "timestamp" -> timestamp = number(field);
+        case "partition" -> partition = number(field);
+        default -> skip(field);
+      }
+    }
+    if (sources.isEmpty()) {
+      throw new InvalidResponseException("an output has no sources");
+    }
+    return new Answer.Output(
+        topic,
+        key == null ? decode(keyBase64, "keyBase64") : key,
+        value == null ? decode(valueBase64, "valueBase64") : value,
+        headers,
+        sources,
+        timestamp,
+        partition);
+  }
+
+  private RecordHeader header() throws IOException, InvalidResponseException {
+    requireObject("a header is not an object");
+    String name = null;
+    byte[] value = null;
+    String valueBase64 = null;
+    for (var field = nextField(); field != null; field = nextField()) {
+      switch (field) {
+        case "name" -> name = textOrNull();
+        case "value" -> value = utf8(field);
+        case "valueBase64" -> valueBase64 = asText();
+        default -> json.skipChildren();
+      }
+    }
+    return new RecordHeader(
+        required(name, "a header", "name"),
+        value == null ? decode(valueBase64, "valueBase64") : value);
+  }
+
+  private Answer.NoOutput noOutput(String what, String whyField)
+      throws IOException, InvalidResponseException {
+    requireObject("a drop or a rejection is not an object");
+    String id = null;
+    String why = null;
+    for (var field = nextField(); field != null; field = nextField()) {
+      if (field.equals("id")) {
+        id = textOrNull();
+      } else if (field.equals(whyField)) {
+        why = textOrNull();
+      } else {
+        skip(field);
+      }
+    }
+    return new Answer.NoOutput(required(id, what, "id"), required(why, what, whyField));
+  }
+
+  /** A mistake here would delete a state or keep it for ever, so nothing is ignored. */
+  private Answer.StateChange stateChange() throws IOException, InvalidResponseException {
+    requireObject("an entry of states is not an object with id and value");
+    String id = null;
+    boolean hasValue = false;
+    byte[] value = null;
+    String valueBase64 = null;
+    Duration timeToLive = null;
+    for (var field = json.nextFieldName(); field != null; field = json.nextFieldName()) {
+      boolean isNull = json.nextToken() == JsonToken.VALUE_NULL;
+      hasValue |= field.equals("value") || field.equals("valueBase64");
+      switch (field) {
+        case "id" -> id = textOrNull();
+        case "value" -> value = isNull ? null : document();
+        case "valueBase64" -> valueBase64 = isNull ? null : text(field);
+        case "timeToLive" -> timeToLive = isNull ? null : timeToLive();
+        default ->
+            throw new InvalidResponseException(
+                "an entry of states has the unknown field %s; use id, value or valueBase64, and timeToLive"
+                    .formatted(field));
+      }
+    }
+    required(id, "an entry of states", "id");
+    if (!hasValue) {
+      throw new InvalidResponseException(
+          "the state of record " + id + " has no value; set value to null to delete the state");
+    }
+    return new Answer.StateChange(
+        id, value == null ? decode(valueBase64, "valueBase64") : value, timeToLive);
+  }
+
+  private Duration timeToLive() throws IOException, InvalidResponseException {
+    Duration duration;
+    try {
+      duration = DurationFormat.parse(asText());
+    } catch (IllegalArgumentException invalid) {
+      throw new InvalidResponseException("timeToLive: " + invalid.getMessage());
+    }
+    if (duration.isZero()) {
+      throw new InvalidResponseException(
+          "timeToLive is zero; leave it out for a state that does not expire");
+    }
+    return duration;
+  }
+
+  private List<Answer.StateChange> refuseStates()
+      throws IOException, ProcessorUnavailableException {
+    if (Json.document(document()).filter(states -> states.path(0).has("id")).isPresent()) {
+      throw new ProcessorUnavailableException(
+          "the sidecar answers with states, but the stage has no state; set config.sidecar.state to true",
+          null);
+    }
+    return List.of();
+  }
+
+  private void skip(String field) throws IOException, InvalidResponseException {
+    if (hasState && field.startsWith("state")) {
+      throw new InvalidResponseException(
+          "the field %s would not be stored; list each change as {id, value} under states, beside outputs"
+              .formatted(field));
+    }
+    json.skipChildren();
+  }
+
+  /** Moves to the next value of an object that is not null. Returns its name; null at the end. */
+  private String nextField() throws IOException {
+    var name = json.nextFieldName();
+    while (name != null && json.nextToken() == JsonToken.VALUE_NULL) {
+      name = json.nextFieldName();
+    }
+    return name;
+  }
+
+  private <T> List<T> list(String field, Element<T> element)
+      throws IOException, InvalidResponseException {
+    if (!json.isExpectedStartArrayToken()) {
+      throw new InvalidResponseException(field + " is not a list");
+    }
+    var list = new ArrayList<T>(1);
+    while (json.nextToken() != JsonToken.END_ARRAY) {
+      list.add(element.read());
+    }
+    return list;
+  }
+
+  private void requireObject(String otherwise) throws InvalidResponseException {
+    if (!json.isExpectedStartObjectToken()) {
+      throw new InvalidResponseException(otherwise);
+    }
+  }
+
+  /** The current value without spaces. */
+  private byte[] document() throws IOException {
+    int depth = 0;
+    do {
+      var token = json.currentToken();
+      depth += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;
+      copier.copyCurrentEventExact(json);
+    } while (depth > 0 && json.nextToken() != null);
+    copier.flush();
+    var bytes = copy.toByteArray();
+    copy.reset();
+    return bytes;
+  }
+
+  private String textOrNull() throws IOException {
+    return json.skipChildren().hasToken(JsonToken.VALUE_STRING) ? json.getText() : null;
+  }
+
+  /** Any value as a text; empty for a list or an object. */
+  private String asText() throws IOException {
+    return json.skipChildren().currentToken().isStructEnd() ? "" : json.getText();
+  }
+
+  private String text(String field) throws IOException, InvalidResponseException {
+    if (!json.hasToken(JsonToken.VALUE_STRING)) {
+      throw new InvalidResponseException(field + " is not a text");
+    }
+    return json.getText();
+  }
+
+  private byte[] utf8(String field) throws IOException, InvalidResponseException {
+    return text(field).getBytes(UTF_8);
+  }
+
+  private long number(String field) throws IOException, InvalidResponseException {
+    var number = json.currentToken().isNumeric() ? json.getDecimalValue() : null;
+    if (number == null
+        || number.signum() < 0
+        || number.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) > 0
+        || number.stripTrailingZeros().scale() > 0) {
+      throw new InvalidResponseException(field + " is not a whole number from 0");
+    }
+    return number.longValue();
+  }
+
+  private static byte[] decode(String base64, String field) throws InvalidResponseException {
+    try {
+      return base64 == null ? null : Base64.getDecoder().decode(base64);
+    } catch (IllegalArgumentException none) {
+      throw new InvalidResponseException(field + " is not valid base64");
+    }
+  }
+
+  private static String required(String text, String what, String field)
+      throws InvalidResponseException {
+    if (text == null) {
+      throw new InvalidResponseException(what + " has no text field " + field);
+    }
+    return text;
+  }
+}

@@ -1,0 +1,11 @@
+package io.hamstring.worker.stage.sidecar;
+
+/** Thrown if a response does not follow the protocol. */
+final class InvalidResponseException extends Exception {
+
+  private static final long serialVersionUID = 1L;
+
+  InvalidResponseException(String message) {
+    super(message);
+  }
+}

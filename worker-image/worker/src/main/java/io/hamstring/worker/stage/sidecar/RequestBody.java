@@ -1,0 +1,192 @@
+package io.hamstring.worker.stage.sidecar;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.SerializableString;
+import com.fasterxml.jackson.core.io.SerializedString;
+import io.hamstring.stage.InputRecord;
+import io.hamstring.stage.Partition;
+import io.hamstring.support.Json;
+import io.hamstring.worker.stage.sidecar.SidecarProcessor.Settings;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.http.HttpRequest.BodyPublisher;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.CharsetDecoder;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The JSON of a request. It is written record by record, and a record that makes it too long is
+ * taken back.
+ */
+final class RequestBody {
+
+  private static final byte[] END = "]}".getBytes(UTF_8);
+
+  private static final SerializableString ID = new SerializedString("id");
+  private static final SerializableString UNIQUE_ID = new SerializedString("uniqueId");
+  private static final SerializableString OFFSET = new SerializedString("offset");
+  private static final SerializableString TIMESTAMP = new SerializedString("timestamp");
+  private static final SerializableString HEADERS = new SerializedString("headers");
+  private static final BytesField KEY = BytesField.named("key");
+  private static final BytesField VALUE = BytesField.named("value");
+  private static final BytesField STATE = BytesField.named("state");
+
+  /** The names of a field whose bytes are written in a readable form if possible. */
+  private record BytesField(SerializableString readable, SerializableString base64) {
+
+    static BytesField named(String name) {
+      return new BytesField(new SerializedString(name), new SerializedString(name + "Base64"));
+    }
+  }
+
+  private final Settings settings;
+  private final Buffer buffer = new Buffer();
+  private final CharsetDecoder utf8 = UTF_8.newDecoder();
+  private final JsonGenerator json;
+
+  /** The length up to the last record that fits. */
+  private int length;
+
+  RequestBody(
+      String id, String stage, Partition partition, List<String> outputTopics, Settings settings) {
+    this.settings = settings;
+    try {
+      json = Json.factory().createGenerator(buffer);
+      json.writeStartObject();
+      json.writeStringField("requestId", id);
+      json.writeStringField("stage", stage);
+      json.writeStringField("topic", partition.topic());
+      json.writeNumberField("partition", partition.number());
+      json.writeArrayFieldStart("outputTopics");
+      for (var topic : outputTopics) {
+        json.writeString(topic);
+      }
+      json.writeEndArray();
+      json.writeArrayFieldStart("records");
+    } catch (IOException e) {
+      throw unwritable(e);
+    }
+  }
+
+  /**
+   * Adds a record, and returns whether it fits. If it does not, no other one may be added.
+   *
+   * @param state the stored value of its key, or null
+   */
+  boolean add(InputRecord record, String recordId, byte[] state) {
+    try {
+      write(record, recordId, state);
+      json.flush();
+    } catch (IOException e) {
+      throw unwritable(e);
+    }
+    boolean fits = neededBytes() <= settings.maxRequestBytes();
+    length = fits ? buffer.size() : length;
+    return fits;
+  }
+
+  /** The length with all records, including one that did not fit. */
+  int neededBytes() {
+    return buffer.size() + END.length;
+  }
+
+  /** Ends the request after the last record that fits. */
+  BodyPublisher finish() {
+    try {
+      // This returns the generator's buffers to its pool.
+      json.close();
+    } catch (IOException e) {
+      throw unwritable(e);
+    }
+    return buffer.endAt(length);
+  }
+
+  private void write(InputRecord record, String recordId, byte[] state) throws IOException {
+    json.writeStartObject();
+    json.writeFieldName(ID);
+    json.writeString(recordId);
+    json.writeFieldName(UNIQUE_ID);
+    json.writeString(record.uniqueId());
+    json.writeFieldName(OFFSET);
+    json.writeNumber(record.offset());
+    json.writeFieldName(TIMESTAMP);
+    json.writeNumber(record.timestamp());
+    writeText(KEY, record.key());
+    writeDocument(VALUE, record.value());
+    if (settings.state()) {
+      writeDocument(STATE, state);
+    }
+    json.writeFieldName(HEADERS);
+    json.writeStartArray();
+    for (var header : record.headers()) {
+      json.writeStartObject();
+      json.writeStringField("name", header.name());
+      writeText(VALUE, header.value());
+      json.writeEndObject();
+    }
+    json.writeEndArray();
+    json.writeEndObject();
+  }
+
+  private void writeDocument(BytesField field, byte[] bytes) throws IOException {
+    var text =
+        bytes == null || settings.values() == Settings.Values.BASE64
+            ? Optional.<String>empty()
+            : Json.documentText(bytes);
+    if (text.isPresent()) {
+      json.writeFieldName(field.readable());
+      json.writeRawValue(text.get());
+    } else {
+      writeBytes(field, bytes);
+    }
+  }
+
+  private void writeText(BytesField field, byte[] bytes) throws IOException {
+    var text = bytes == null ? Optional.<String>empty() : decode(bytes);
+    if (text.isPresent()) {
+      json.writeFieldName(field.readable());
+      json.writeString(text.get());
+    } else {
+      writeBytes(field, bytes);
+    }
+  }
+
+  private Optional<String> decode(byte[] bytes) {
+    try {
+      return Optional.of(utf8.decode(ByteBuffer.wrap(bytes)).toString());
+    } catch (CharacterCodingException noText) {
+      return Optional.empty();
+    }
+  }
+
+  private void writeBytes(BytesField field, byte[] bytes) throws IOException {
+    if (bytes == null) {
+      json.writeFieldName(field.readable());
+      json.writeNull();
+    } else {
+      var base64 = Base64.getEncoder().encode(bytes);
+      json.writeFieldName(field.base64());
+      json.writeRawUTF8String(base64, 0, base64.length);
+    }
+  }
+
+  private static UncheckedIOException unwritable(IOException cause) {
+    return new UncheckedIOException("a request cannot be written", cause);
+  }
+
+  private static final class Buffer extends ByteArrayOutputStream {
+
+    BodyPublisher endAt(int length) {
+      count = length;
+      writeBytes(END);
+      return BodyPublishers.ofByteArray(buf, 0, count);
+    }
+  }
+}
