@@ -51,6 +51,11 @@ public final class ResourceValidator {
     return problems;
   }
 
+  /** The problems of the metadata of any kind of object, each as {@code field: explanation}. */
+  public static List<String> metadataProblems(JsonNode metadata) {
+    return MetadataRules.problems(metadata);
+  }
+
   private String alternatives(String field) {
     int dot = field.lastIndexOf('.');
     var given = field.substring(dot + 1).toLowerCase(Locale.ROOT);

@@ -16,18 +16,22 @@ import io.hamstring.localrun.audit.AuditReport.StageResult;
 import io.hamstring.localrun.traffic.DnsTraffic;
 import io.hamstring.localrun.view.AlertView;
 import io.hamstring.localrun.watch.CommittedReader;
+import io.hamstring.localrun.watch.KafkaConnection;
 import io.hamstring.localrun.watch.PipelineSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.TopicPartition;
 
 /**
  * Checks for each stage that every input record was processed exactly once, based on the committed
@@ -42,9 +46,16 @@ public final class Audit {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final List<StageAudit> stages;
+  private final AuditScope scope;
+  private final Map<String, Long> consumedByTopic = new HashMap<>();
 
   Audit(Collection<Stage> stages) {
-    this.stages = stages.stream().map(StageAudit::new).toList();
+    this(stages, AuditScope.EVERYTHING);
+  }
+
+  Audit(Collection<Stage> stages, AuditScope scope) {
+    this.stages = stages.stream().map(stage -> new StageAudit(stage, scope.start())).toList();
+    this.scope = scope;
   }
 
   /**
@@ -66,35 +77,57 @@ public final class Audit {
   public static AuditReport report(
       String bootstrapServers, PipelineSettings settings, Run run, ClickHouseServer sink)
       throws IOException {
-    var audit = new Audit(settings.stages());
-    audit.readTopics(bootstrapServers, settings.auditTopic());
-    long input = count(bootstrapServers, Set.of(settings.inputTopic()));
-    var alerts = new HashSet<String>();
-    long alertCount =
-        CommittedReader.readAll(
-            bootstrapServers,
-            settings.alertTopics(),
-            record -> AlertView.of(record.value()).map(AlertView::client).ifPresent(alerts::add));
+    return report(
+        KafkaConnection.plaintext(bootstrapServers), settings, AuditScope.EVERYTHING, run, sink);
+  }
+
+  /** The same for the records of a scope. */
+  public static AuditReport report(
+      KafkaConnection kafka,
+      PipelineSettings settings,
+      AuditScope scope,
+      Run run,
+      ClickHouseServer sink)
+      throws IOException {
+    var audit = new Audit(settings.stages(), scope);
+    audit.readTopics(kafka, settings.auditTopic());
+    long input =
+        settings.inputTopics().stream()
+            .mapToLong(topic -> audit.consumedByTopic.getOrDefault(topic, 0L))
+            .sum();
+    // An incident has one alert, which is written again with each update.
+    var incidents = new HashSet<String>();
+    var clients = new HashSet<String>();
+    read(
+        kafka,
+        settings.alertTopics(),
+        scope.start().ends(),
+        record ->
+            AlertView.of(record.value())
+                .ifPresent(
+                    alert -> {
+                      incidents.add(alert.id());
+                      clients.add(alert.client());
+                    }));
     var planted =
         run.seed() == null || !settings.has(StageType.DETECTOR)
             ? null
             : new DnsTraffic(run.seed()).planted();
     return new AuditReport(
-        run.acknowledged(),
+        scope.isShared() ? Math.max(input, run.acknowledged()) : run.acknowledged(),
         run.duration().toMillis() / 1_000.0,
         Math.max(0, run.acknowledged() - input),
-        alertCount,
+        incidents.size(),
         run.seed(),
         run.killed(),
-        planted == null ? null : DetectionQuality.of(planted, alerts),
+        planted == null ? null : DetectionQuality.of(planted, clients),
         planted,
         audit.results(),
-        sink == null ? null : monitoringRows(bootstrapServers, settings, sink));
+        sink == null ? null : monitoringRows(kafka, settings, sink));
   }
 
   private static MonitoringRows monitoringRows(
-      String bootstrapServers, PipelineSettings settings, ClickHouseServer sink)
-      throws IOException {
+      KafkaConnection kafka, PipelineSettings settings, ClickHouseServer sink) throws IOException {
     var deadLetterTopics =
         settings.stages().stream()
             .filter(stage -> stage.type() == StageType.MONITORING)
@@ -102,7 +135,7 @@ public final class Audit {
             .filter(Objects::nonNull)
             .toList();
     return new MonitoringRows(
-        count(bootstrapServers, MonitoringTopics.all()) - count(bootstrapServers, deadLetterTopics),
+        count(kafka, MonitoringTopics.all()) - count(kafka, deadLetterTopics),
         countRows(sink),
         MonitoringTopics.tables().stream()
             .mapToLong(
@@ -122,12 +155,23 @@ public final class Audit {
     }
   }
 
-  private static long count(String bootstrapServers, Collection<String> topics) throws IOException {
-    return CommittedReader.readAll(bootstrapServers, topics, record -> {});
+  private static long count(KafkaConnection kafka, Collection<String> topics) throws IOException {
+    return read(kafka, topics, Map.of(), record -> {});
+  }
+
+  private static long read(
+      KafkaConnection kafka,
+      Collection<String> topics,
+      Map<TopicPartition, Long> firstOffsets,
+      Consumer<ConsumerRecord<byte[], byte[]>> receiver)
+      throws IOException {
+    try (var reader = new CommittedReader(kafka, topics, firstOffsets)) {
+      return reader.readToEnd(receiver);
+    }
   }
 
   /** Adds every committed record of the pipeline's topics. */
-  void readTopics(String bootstrapServers, String auditTopic) throws IOException {
+  void readTopics(KafkaConnection kafka, String auditTopic) throws IOException {
     var topics = new TreeSet<String>();
     var deadLetterTopics = new TreeSet<String>();
     for (var stage : stages) {
@@ -137,10 +181,10 @@ public final class Audit {
           .ifPresent(deadLetterTopics::add);
     }
     topics.remove(auditTopic);
-    CommittedReader.readAll(bootstrapServers, topics, this::addRecord);
-    CommittedReader.readAll(bootstrapServers, deadLetterTopics, this::addDeadLetter);
-    CommittedReader.readAll(
-        bootstrapServers, List.of(auditTopic), record -> addAuditRecord(auditRecord(record)));
+    var start = scope.start();
+    read(kafka, topics, start.firstOffsets(), this::addRecord);
+    read(kafka, deadLetterTopics, start.ends(), this::addDeadLetter);
+    read(kafka, List.of(auditTopic), start.ends(), record -> addAuditRecord(auditRecord(record)));
   }
 
   private static AuditRecord auditRecord(ConsumerRecord<byte[], byte[]> record) {
@@ -153,11 +197,18 @@ public final class Audit {
   }
 
   void addRecord(ConsumerRecord<byte[], byte[]> record) {
-    stages.stream()
-        .filter(stage -> stage.reads(record.topic()))
-        .forEach(stage -> stage.addInput(record));
+    var partition = new TopicPartition(record.topic(), record.partition());
+    var readers =
+        stages.stream()
+            .filter(stage -> stage.reads(record.topic()))
+            .filter(stage -> scope.wasConsumed(stage.stage.name(), partition, record.offset()))
+            .toList();
+    readers.forEach(stage -> stage.addInput(record));
+    if (!readers.isEmpty()) {
+      consumedByTopic.merge(record.topic(), 1L, Long::sum);
+    }
     var writers = stages.stream().filter(stage -> stage.writes(record.topic())).toList();
-    if (writers.isEmpty()) {
+    if (writers.isEmpty() || record.offset() < scope.start().end(partition)) {
       return;
     }
     var sources = sources(header(record, SourceRecordIds.HEADER));
@@ -168,7 +219,9 @@ public final class Audit {
             .filter(stage -> stageHeader == null || stage.stage.name().equals(stageHeader))
             .toList();
     if (candidates.isEmpty()) {
-      writers.get(0).addUntracedOutput(record);
+      if (!scope.isShared()) {
+        writers.get(0).addUntracedOutput(record);
+      }
       return;
     }
     var writer =
@@ -190,6 +243,9 @@ public final class Audit {
 
   void addAuditRecord(AuditRecord record) {
     var sources = SourceRecordIds.parse(record.sources());
+    if (isOfAnotherPipeline(record.stage(), sources.topic())) {
+      return;
+    }
     stages.stream()
         .filter(stage -> stage.stage.name().equals(record.stage()))
         .findFirst()
@@ -203,6 +259,9 @@ public final class Audit {
   /** Adds a record of a dead-letter topic. Ignores records that no stage wrote. */
   void addDeadLetter(ConsumerRecord<byte[], byte[]> record) {
     var name = header(record, DeadLetterHeaders.STAGE);
+    if (isOfAnotherPipeline(name, header(record, DeadLetterHeaders.TOPIC))) {
+      return;
+    }
     for (var stage : stages) {
       if (stage.stage.name().equals(name)
           && record.topic().equals(stage.stage.onPoison().deadLetterTopic())) {
@@ -212,6 +271,14 @@ public final class Audit {
             Long.parseLong(header(record, DeadLetterHeaders.OFFSET)));
       }
     }
+  }
+
+  private boolean isOfAnotherPipeline(String stageName, String input) {
+    return scope.isShared()
+        && stages.stream()
+            .noneMatch(
+                stage ->
+                    stage.stage.name().equals(stageName) && input != null && stage.reads(input));
   }
 
   List<StageResult> results() {

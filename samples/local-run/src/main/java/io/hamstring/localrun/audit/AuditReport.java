@@ -18,10 +18,11 @@ import java.util.Set;
 /**
  * The audit of a whole run, written to the report file as JSON.
  *
- * @param records input records that the broker acknowledged
+ * @param records input records that the broker acknowledged; on the user's Kafka, all that the run
+ *     has consumed
  * @param seconds from the first record sent to the last one processed
  * @param missing acknowledged records that are not on the input topic
- * @param alerts number of alerts
+ * @param alerts number of incidents; the updates of an alert do not count
  * @param seed of the generated traffic, or null for a file
  * @param killed workers that were killed on request
  * @param detection how well the alerts match the planted clients, or null for a file

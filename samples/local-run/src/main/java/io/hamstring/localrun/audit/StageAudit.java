@@ -6,6 +6,7 @@ import io.hamstring.contract.records.AuditRecord.Outcome;
 import io.hamstring.contract.records.SourceRecordIds;
 import io.hamstring.contract.settings.WorkerSettings.Stage;
 import io.hamstring.localrun.audit.AuditReport.StageResult;
+import io.hamstring.localrun.watch.RunStart;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
@@ -25,6 +27,7 @@ final class StageAudit {
 
   final Stage stage;
   final List<String> outputs;
+  private final RunStart start;
   private final Map<TopicPartition, PartitionAudit> partitions = new LinkedHashMap<>();
   private final Map<String, Long> rejected = new TreeMap<>();
   private final Map<String, Long> dropped = new TreeMap<>();
@@ -35,7 +38,8 @@ final class StageAudit {
   private long doubled;
   private long untraced;
 
-  StageAudit(Stage stage) {
+  StageAudit(Stage stage, RunStart start) {
+    this.start = start;
     this.stage = stage;
     outputs = stage.outputTopics(reader -> true);
   }
@@ -141,10 +145,11 @@ final class StageAudit {
     return partitions.values().stream().map(offsets).mapToLong(BitSet::cardinality).sum();
   }
 
-  private static void addExamples(
+  private void addExamples(
       List<String> notes, String what, TopicPartition partition, BitSet offsets) {
     offsets.stream()
         .limit(MAX_EXAMPLES)
+        .mapToLong(index -> start.position(stage.name(), partition) + index)
         .mapToObj(
             offset -> SourceRecordIds.recordId(partition.topic(), partition.partition(), offset))
         .forEach(record -> notes.add(what + ": " + record));
@@ -169,7 +174,8 @@ final class StageAudit {
 
   private PartitionAudit partition(String topic, int number) {
     return partitions.computeIfAbsent(
-        new TopicPartition(topic, number), partition -> new PartitionAudit());
+        new TopicPartition(topic, number),
+        partition -> new PartitionAudit(start.position(stage.name(), partition)));
   }
 
   /**
@@ -184,10 +190,12 @@ final class StageAudit {
 
   /**
    * Compares the records of one input partition with the stage's outputs, dead letters and audit
-   * records. All sets contain offsets.
+   * records. All sets contain offsets, counted from the first one of the run. Earlier offsets occur
+   * only in a replay, and are ignored.
    */
   private final class PartitionAudit {
 
+    private final long first;
     private final BitSet input = new BitSet();
     private final Map<String, BitSet> outputsByTopic = new HashMap<>();
     private final BitSet withoutOutput = new BitSet();
@@ -195,12 +203,13 @@ final class StageAudit {
     private final BitSet deadLetters = new BitSet();
     private final List<BitSet> seenByOrdinal = new ArrayList<>();
 
-    private PartitionAudit() {
+    private PartitionAudit(long first) {
+      this.first = first;
       outputs.forEach(topic -> outputsByTopic.put(topic, new BitSet()));
     }
 
     void addInput(long offset) {
-      input.set((int) offset);
+      input.set(index(offset));
     }
 
     long inputCount() {
@@ -210,8 +219,7 @@ final class StageAudit {
     /** Whether none of the sources has an output with this ordinal yet. */
     boolean isNew(SourceRecordIds sources) {
       return sources.ordinal() >= seenByOrdinal.size()
-          || sources.offsets().stream()
-              .noneMatch(offset -> seenByOrdinal.get(sources.ordinal()).get((int) (long) offset));
+          || indexes(sources).noneMatch(seenByOrdinal.get(sources.ordinal())::get);
     }
 
     /**
@@ -233,8 +241,11 @@ final class StageAudit {
 
     /** Adds a record found on the dead-letter topic. Returns false for a duplicate. */
     boolean addDeadLetter(long offset) {
-      boolean isNew = !deadLetters.get((int) offset);
-      deadLetters.set((int) offset);
+      if (offset < first) {
+        return true;
+      }
+      boolean isNew = !deadLetters.get(index(offset));
+      deadLetters.set(index(offset));
       return isNew;
     }
 
@@ -280,16 +291,25 @@ final class StageAudit {
     }
 
     /** Adds the offsets of the sources to a set, and returns those that it already contained. */
-    private static List<Long> add(BitSet set, SourceRecordIds sources) {
+    private List<Long> add(BitSet set, SourceRecordIds sources) {
       var known = new ArrayList<Long>();
-      for (long offset : sources.offsets()) {
-        int index = Math.toIntExact(offset);
-        if (set.get(index)) {
-          known.add(offset);
-        }
-        set.set(index);
-      }
+      indexes(sources)
+          .forEach(
+              index -> {
+                if (set.get(index)) {
+                  known.add(first + index);
+                }
+                set.set(index);
+              });
       return known;
+    }
+
+    private IntStream indexes(SourceRecordIds sources) {
+      return sources.offsets().stream().filter(offset -> offset >= first).mapToInt(this::index);
+    }
+
+    private int index(long offset) {
+      return Math.toIntExact(offset - first);
     }
 
     private static BitSet combine(

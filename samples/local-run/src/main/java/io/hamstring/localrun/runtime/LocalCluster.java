@@ -1,7 +1,9 @@
 package io.hamstring.localrun.runtime;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.base.Utf8;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
-import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.hamstring.broker.BrokerOptions;
 import io.hamstring.broker.BrokerProcess;
@@ -15,18 +17,23 @@ import io.hamstring.operator.HamstringOperator;
 import io.hamstring.operator.KubernetesClientFactory;
 import io.hamstring.operator.OperatorSettings;
 import io.hamstring.operator.desired.WorkerImage;
+import io.hamstring.operator.spec.SecretKeyReference.Kind;
+import io.hamstring.operator.spec.SecretKeyReference.Source;
 import io.hamstring.operator.symptom.TimeScale;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Base64;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
@@ -57,7 +64,11 @@ public final class LocalCluster implements AutoCloseable {
     this.folder = folder;
   }
 
-  /** Starts a cluster with logs and data in {@code folder}, and changed operator settings. */
+  /**
+   * Starts a cluster with logs and data in {@code folder}, and changed operator settings.
+   *
+   * @param security that of the broker; null for a cluster without a broker
+   */
   public static LocalCluster start(
       Path folder,
       KubeletSettings pods,
@@ -124,14 +135,13 @@ public final class LocalCluster implements AutoCloseable {
    * Changes each HamstringPipeline that anybody writes so that it runs here, as a mutating webhook
    * does.
    *
-   * @param sink the run's ClickHouse server, or null
+   * @param toKafka changes its settings for Kafka
    */
-  void adaptPipelines(ClickHouseServer sink) {
-    var servers = broker.bootstrapServers();
+  void adaptPipelines(Consumer<ObjectNode> toKafka) {
     api.setMutation(
         (kind, object) -> {
           if (kind.equals(PipelineFile.KIND)) {
-            PipelineFile.adapt(object, servers, sink);
+            toKafka.accept(object);
             database().ifPresent(local -> local.adapt(object));
           }
         });
@@ -163,13 +173,27 @@ public final class LocalCluster implements AutoCloseable {
     client.resource(object).inNamespace(namespace).serverSideApply();
   }
 
-  void createSecret(String namespace, String name, Map<String, String> values) {
-    var secret = new SecretBuilder().withNewMetadata().withName(name).endMetadata();
-    create(
-        namespace,
-        client.getKubernetesSerialization().asJson(secret.withStringData(values).build()));
+  /** Creates a Secret or ConfigMap. */
+  void create(String namespace, Source source, Map<String, byte[]> entries) {
+    var object = JsonNodeFactory.instance.objectNode().put("apiVersion", "v1");
+    boolean isSecret = source.kind() == Kind.SECRET;
+    object.put("kind", isSecret ? "Secret" : "ConfigMap");
+    object.putObject("metadata").put("name", source.name());
+    entries.forEach(
+        (key, bytes) -> {
+          var base64 = Base64.getEncoder().encodeToString(bytes);
+          if (isSecret) {
+            object.withObject("/data").put(key, base64);
+          } else if (Utf8.isWellFormed(bytes)) {
+            object.withObject("/data").put(key, new String(bytes, StandardCharsets.UTF_8));
+          } else {
+            object.withObject("/binaryData").put(key, base64);
+          }
+        });
+    create(namespace, object.toString());
   }
 
+  /** Null if the cluster has no broker. */
   public BrokerProcess broker() {
     return broker;
   }
@@ -208,8 +232,10 @@ public final class LocalCluster implements AutoCloseable {
   private void startAll(
       KubeletSettings pods, BrokerSecurity security, UnaryOperator<OperatorSettings> settings)
       throws IOException {
-    var options = BrokerOptions.withDefaults(folder.resolve("broker")).with(security);
-    broker = closeLater(BrokerProcess.start(options));
+    if (security != null) {
+      var options = BrokerOptions.withDefaults(folder.resolve("broker")).with(security);
+      broker = closeLater(BrokerProcess.start(options));
+    }
     api = closeLater(LocalApiServer.start());
     try (var crd = PipelineChecker.openCrd()) {
       api.createCrd(crd);
@@ -240,7 +266,8 @@ public final class LocalCluster implements AutoCloseable {
     }
   }
 
-  private synchronized <T extends AutoCloseable> T closeLater(T part) {
+  /** Closes {@code part} with the cluster, before the parts that exist already. */
+  synchronized <T extends AutoCloseable> T closeLater(T part) {
     closeables.push(part);
     return part;
   }

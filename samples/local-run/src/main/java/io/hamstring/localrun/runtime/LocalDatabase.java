@@ -5,12 +5,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hamstring.broker.PostgresServer;
 import io.hamstring.contract.PrintableText;
 import io.hamstring.contract.StageType;
+import io.hamstring.localrun.validation.ConfigEntries;
+import io.hamstring.operator.spec.SecretKeyReference.Source;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -54,9 +55,9 @@ final class LocalDatabase implements AutoCloseable {
     }
   }
 
-  /** The entries of {@link #SECRET}. */
-  Map<String, String> secret() {
-    return Map.of(PASSWORD_KEY, password);
+  /** Adds {@link #SECRET}. */
+  void addSecret(ConfigEntries entries) {
+    entries.put(Source.secret(SECRET), PASSWORD_KEY, password);
   }
 
   String address() {

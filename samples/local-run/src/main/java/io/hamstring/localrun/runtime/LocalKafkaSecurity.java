@@ -5,6 +5,7 @@ import io.hamstring.broker.BrokerSecurity;
 import io.hamstring.broker.BrokerSecurity.Sasl;
 import io.hamstring.contract.settings.KafkaSecurity.Mechanism;
 import io.hamstring.contract.settings.KafkaSecurity.Transport;
+import io.hamstring.localrun.validation.ConfigEntries;
 import io.hamstring.operator.spec.KafkaAccess;
 import io.hamstring.operator.spec.KafkaAccess.Credentials;
 import io.hamstring.operator.spec.SecretKeyReference;
@@ -13,25 +14,25 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
 /**
- * The security that a pipeline expects of its broker, and the Secrets with its credentials.
- *
- * @param secrets values by key, for each Secret
+ * Gives the run's broker the security that a pipeline expects, and the pipeline its credentials.
  */
-record LocalKafkaSecurity(BrokerSecurity broker, Map<String, Map<String, String>> secrets) {
+final class LocalKafkaSecurity {
 
   private static final String PASSWORD = "local-run";
   private static final String CERTIFICATE_USER = "local-run";
 
+  private LocalKafkaSecurity() {}
+
   /**
-   * Creates certificates and Secrets for the credentials of a pipeline.
+   * Creates certificates and passwords for the credentials of a pipeline.
    *
    * @param folder for the certificates
+   * @param entries gets the credentials; they replace those of the user's own Kafka
    */
-  static LocalKafkaSecurity of(KafkaAccess access, Path folder) throws IOException {
+  static BrokerSecurity prepare(KafkaAccess access, Path folder, ConfigEntries entries)
+      throws IOException {
     var security = access.workers().security();
     var users = new HashMap<String, String>();
     for (var credentials : List.of(access.workers(), access.operator())) {
@@ -51,29 +52,27 @@ record LocalKafkaSecurity(BrokerSecurity broker, Map<String, Map<String, String>
             ? BrokerSecurity.NONE.with(Sasl.valueOf(mechanism.name()), users)
             : BrokerSecurity.NONE;
     if (security.transport() == Transport.PLAINTEXT) {
-      return new LocalKafkaSecurity(broker, secrets(access, null));
+      addCredentials(access, null, entries);
+      return broker;
     }
     var certificates = BrokerCertificates.in(folder);
-    return new LocalKafkaSecurity(
-        mechanism == Mechanism.TLS
-            ? BrokerSecurity.mutualTls(certificates)
-            : broker.withTls(certificates),
-        secrets(access, certificates));
+    addCredentials(access, certificates, entries);
+    return mechanism == Mechanism.TLS
+        ? BrokerSecurity.mutualTls(certificates)
+        : broker.withTls(certificates);
   }
 
-  private static Map<String, Map<String, String>> secrets(
-      KafkaAccess access, BrokerCertificates certificates) throws IOException {
-    var secrets = new TreeMap<String, Map<String, String>>();
+  private static void addCredentials(
+      KafkaAccess access, BrokerCertificates certificates, ConfigEntries entries)
+      throws IOException {
     for (var credentials : List.of(access.workers(), access.operator())) {
       for (var file : credentials.files().entrySet()) {
-        secrets
-            .computeIfAbsent(file.getValue().source().name(), name -> new TreeMap<>())
-            .put(
-                file.getValue().key(),
-                content(file.getKey(), file.getValue(), credentials, certificates));
+        entries.put(
+            file.getValue().source(),
+            file.getValue().key(),
+            content(file.getKey(), file.getValue(), credentials, certificates));
       }
     }
-    return secrets;
   }
 
   private static String content(

@@ -5,17 +5,17 @@ import io.hamstring.contract.StageType;
 import io.hamstring.localrun.audit.Audit;
 import io.hamstring.localrun.audit.AuditReport;
 import io.hamstring.localrun.kubelet.KubeletSettings;
-import io.hamstring.localrun.traffic.CheckedLog;
 import io.hamstring.localrun.traffic.DnsTraffic;
-import io.hamstring.localrun.traffic.LogFile;
+import io.hamstring.localrun.userkafka.UserKafka;
 import io.hamstring.localrun.view.ProgressDisplay;
 import io.hamstring.localrun.watch.PipelineSettings;
+import io.hamstring.operator.spec.SecretKeyReference.Source;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
@@ -87,12 +87,15 @@ public final class LocalRunMain implements Callable<Integer> {
     // The folder comes first, because checking the files already opens the log.
     try (var folder = RunFolder.create("runs")) {
       var file = checkedPipeline(folder);
-      long total = options.recordsToFeed(options.checkedInput().map(CheckedLog::lines));
-      options
-          .checkedInput()
-          .ifPresent(log -> log.notes().forEach(note -> out.println("input       " + note)));
+      var input = checkedInput(folder, file);
+      input.notes().forEach(note -> out.println("input       " + note));
       folder.requireSpace();
-      return run(folder.path(), file, total).code();
+      try (var userKafka = options.kafka == null ? null : userKafka(folder, file)) {
+        if (userKafka != null) {
+          inspect(userKafka, input);
+        }
+        return run(folder.path(), file, input, userKafka).code();
+      }
     } catch (IOException e) {
       throw new RunFailedException(e.getMessage());
     }
@@ -110,34 +113,84 @@ public final class LocalRunMain implements Callable<Integer> {
     }
   }
 
-  private ExitStatus run(Path folder, PipelineFile file, long total)
+  private RunInput checkedInput(RunFolder folder, PipelineFile file)
+      throws RunFailedException, IOException {
+    try {
+      return options.input(PipelineSettings.of(file.resolve()));
+    } catch (IOException invalid) {
+      folder.discard();
+      throw new RunFailedException(ExitStatus.USAGE, invalid.getMessage());
+    }
+  }
+
+  private UserKafka userKafka(RunFolder folder, PipelineFile file)
+      throws RunFailedException, IOException {
+    try {
+      var adapted = file.object().deepCopy();
+      file.adaptToUserKafka(adapted, options.kafka, options.once);
+      return new UserKafka(file.resolve(adapted), file.configEntries());
+    } catch (IOException invalid) {
+      folder.discard();
+      throw new RunFailedException(ExitStatus.USAGE, invalid.getMessage());
+    }
+  }
+
+  private void inspect(UserKafka kafka, RunInput input)
+      throws RunFailedException, IOException, InterruptedException {
+    progressDisplay.print(
+        "kafka       " + options.kafka + "; topics and offsets stay after the run");
+    var refusals =
+        kafka.inspect(
+            Installation.current().writableFolder("offsets"),
+            input.topics(),
+            options.confirmedGroups,
+            progressDisplay::print);
+    if (!refusals.isEmpty()) {
+      throw new RunFailedException(
+          ExitStatus.USAGE,
+          "the run has not started, and has changed nothing in Kafka\n  "
+              + String.join("\n  ", refusals));
+    }
+  }
+
+  /** Starts a broker if {@code userKafka} is null. */
+  private ExitStatus run(Path folder, PipelineFile file, RunInput input, UserKafka userKafka)
       throws RunFailedException, InterruptedException, IOException {
-    progressDisplay.print("starting    a Kafka broker, a Kubernetes API server and the operator …");
-    var security = LocalKafkaSecurity.of(file.resolve().access(), folder.resolve("certificates"));
+    progressDisplay.print(
+        "starting    %sa Kubernetes API server and the operator …"
+            .formatted(userKafka == null ? "a Kafka broker, " : ""));
+    var entries = file.configEntries();
+    var security =
+        userKafka == null
+            ? LocalKafkaSecurity.prepare(
+                file.resolve().access(), folder.resolve("certificates"), entries)
+            : null;
+    // The volumes of pods contain the user's Secrets.
+    Files.createDirectories(
+        folder.resolve("pods"),
+        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     var pods =
         KubeletSettings.of(folder.resolve("pods"), LocalCluster.workerCommand(options.classPath))
             .withImageFiles(options.pipeline.toAbsolutePath().getParent());
-    try (var cluster =
-        LocalCluster.start(folder, pods, security.broker(), UnaryOperator.identity())) {
-      var secrets = new TreeMap<>(security.secrets());
+    try (var cluster = LocalCluster.start(folder, pods, security, UnaryOperator.identity())) {
       ClickHouseServer sink = null;
       if (options.needsClickHouse(file)) {
         var password = UUID.randomUUID().toString();
         sink = cluster.startClickHouse(password);
-        secrets.put(PipelineFile.CLICKHOUSE_SECRET, Map.of("password", password));
+        entries.put(Source.secret(PipelineFile.CLICKHOUSE_SECRET), "password", password);
       }
       if (options.postgres != null) {
         cluster.startDatabase(options.postgres);
       }
-      cluster.database().ifPresent(local -> secrets.put(LocalDatabase.SECRET, local.secret()));
-      try (var run = new PipelineRun(options, cluster, file, progressDisplay, sink)) {
-        printAddresses(cluster, file);
+      cluster.database().ifPresent(local -> local.addSecret(entries));
+      try (var run = new PipelineRun(options, cluster, file, progressDisplay, sink, userKafka)) {
+        printAddresses(cluster, file, run);
         if (sink != null) {
           out.println("clickhouse  " + sink.url() + ", database " + PipelineFile.DATABASE);
         }
         cluster.database().ifPresent(local -> out.println("postgres    " + local.address()));
-        run.create(secrets);
-        return feedAndAudit(cluster, run, total, sink);
+        run.create(entries);
+        return feedAndAudit(cluster, run, input, sink);
       } catch (RuntimeException e) {
         if (cluster.isShuttingDown()) {
           return ExitStatus.INTERRUPTED;
@@ -150,33 +203,29 @@ public final class LocalRunMain implements Callable<Integer> {
   }
 
   private ExitStatus feedAndAudit(
-      LocalCluster cluster, PipelineRun run, long total, ClickHouseServer sink)
+      LocalCluster cluster, PipelineRun run, RunInput input, ClickHouseServer sink)
       throws RunFailedException, InterruptedException, IOException {
     var settings = run.awaitWorkers();
-    var topic = settings.inputTopic();
-    progressDisplay.print(
-        "feeding %s into %s%s"
-            .formatted(
-                total == Long.MAX_VALUE ? "records" : total + " records",
-                topic,
-                options.once ? "" : " at a low rate; Ctrl-C ends the run"));
-    var records = input(settings).limit(total);
+    long total = options.recordsToFeed(input.count());
+    progressDisplay.print(describeFeed(settings, input, total));
+    var records = options.generatesTraffic() ? generated(settings) : input.records();
     try (var feed =
         new RecordFeed(
-            cluster.bootstrapServers(),
-            records,
+            run.asWorker(),
+            records.limit(total),
             options.feedRate(run.workerKiller(), total),
-            "zstd")) {
-      var duration = run.awaitCompletion(feed, total);
+            options.kafka == null ? "zstd" : "none")) {
+      var scope = run.awaitCompletion(feed, total);
       progressDisplay.print("all input is processed; reading every topic for the audit …");
       var report =
           Audit.report(
-              cluster.bootstrapServers(),
+              run.asOperator(),
               settings,
+              scope,
               new Audit.Run(
                   feed.acknowledged(),
-                  duration,
-                  options.input == null ? options.seed : null,
+                  run.duration(),
+                  options.generatesTraffic() ? options.seed : null,
                   run.workerKiller().completed()),
               sink);
       cluster.database().ifPresent(local -> local.tables().forEach(out::println));
@@ -184,17 +233,24 @@ public final class LocalRunMain implements Callable<Integer> {
     }
   }
 
-  private Stream<ProducerRecord<byte[], byte[]>> input(PipelineSettings settings)
-      throws IOException {
-    var topic = settings.inputTopic();
-    if (options.inputFormat == RunOptions.InputFormat.RECORDS) {
-      return LogFile.records(options.input, topic);
+  private String describeFeed(PipelineSettings settings, RunInput input, long total) {
+    if (total == 0) {
+      return "reading "
+          + String.join(", ", settings.inputTopics())
+          + (options.once ? "" : "; Ctrl-C ends the run");
     }
-    var lines =
-        options.input == null
-            ? new DnsTraffic(options.seed).lines(!settings.has(StageType.LOGSERVER))
-            : LogFile.lines(options.input);
-    return lines.map(line -> new ProducerRecord<>(topic, line));
+    return "feeding %s into %s%s"
+        .formatted(
+            total == Long.MAX_VALUE ? "records" : total + " records",
+            options.generatesTraffic() ? settings.inputTopic() : String.join(", ", input.topics()),
+            options.once ? "" : " at a low rate; Ctrl-C ends the run");
+  }
+
+  private Stream<ProducerRecord<byte[], byte[]>> generated(PipelineSettings settings) {
+    var topic = settings.inputTopic();
+    return new DnsTraffic(options.seed)
+        .lines(!settings.has(StageType.LOGSERVER))
+        .map(line -> new ProducerRecord<>(topic, line));
   }
 
   private ExitStatus write(AuditReport report, Path folder, PipelineRun run) throws IOException {
@@ -213,20 +269,21 @@ public final class LocalRunMain implements Callable<Integer> {
     return report.exactlyOnce() ? ExitStatus.OK : ExitStatus.FAILED;
   }
 
-  private void printAddresses(LocalCluster cluster, PipelineFile file) {
+  private void printAddresses(LocalCluster cluster, PipelineFile file, PipelineRun run) {
     progressDisplay.print(
         """
         live        %s#/%s/%s
         broker      %s
         logs        %s
         page        %s
-        kubectl     KUBECONFIG=%s kubectl -n %2$s get hpl %3$s -o yaml\
+        status      KUBECONFIG=%7$s hamstring status -n %2$s %3$s
+        kubectl     KUBECONFIG=%7$s kubectl -n %2$s get hpl %3$s -o yaml\
         """
             .formatted(
                 cluster.statusPage(),
                 file.namespace(),
                 file.name(),
-                cluster.bootstrapServers(),
+                run.asOperator(),
                 cluster.folder(),
                 cluster.folder().resolve(PipelineRun.PAGE),
                 forShell(cluster.kubeconfig().toString())));

@@ -3,11 +3,12 @@ package io.hamstring.localrun.runtime;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hamstring.broker.ClickHouseServer;
+import io.hamstring.localrun.validation.ConfigEntries;
+import io.hamstring.localrun.validation.ConfigObject;
 import io.hamstring.localrun.validation.PipelineChecker;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineIdentity;
 import io.hamstring.operator.spec.PipelinePolicy;
-import io.hamstring.operator.spec.SpecResolution;
 import io.hamstring.operator.spec.SpecResolver;
 import io.hamstring.operator.yaml.YamlDocument;
 import io.hamstring.operator.yaml.YamlReader;
@@ -18,8 +19,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A HamstringPipeline read from a YAML file, with the changes that the local run needs. */
-public record PipelineFile(Path path, YamlDocument document) {
+/**
+ * A HamstringPipeline read from a YAML file, with the changes that the local run needs.
+ *
+ * @param configObjects the Secrets and ConfigMaps of the file
+ */
+public record PipelineFile(Path path, YamlDocument document, List<ConfigObject> configObjects) {
 
   /** The topic with the ids of records that ended without an output. */
   public static final String AUDIT_TOPIC = "hamstring-audit";
@@ -39,8 +44,9 @@ public record PipelineFile(Path path, YamlDocument document) {
     if (!Files.isRegularFile(path)) {
       throw new IOException(path + " is not a readable file");
     }
+    var documents = YamlReader.read(path);
     var found =
-        YamlReader.read(path).stream()
+        documents.stream()
             .filter(document -> document.content().path("kind").asText().equals(KIND))
             .toList();
     if (found.size() != 1) {
@@ -48,7 +54,7 @@ public record PipelineFile(Path path, YamlDocument document) {
           "%s contains %d objects of kind %s, but must contain one"
               .formatted(path, found.size(), KIND));
     }
-    return new PipelineFile(path, found.get(0)).validated();
+    return new PipelineFile(path, found.get(0), ConfigObject.in(documents)).validated();
   }
 
   /** The complete resource. */
@@ -62,8 +68,13 @@ public record PipelineFile(Path path, YamlDocument document) {
    * @throws IOException if it is invalid; the message has the line and the field of each problem
    */
   void check() throws IOException {
+    // References are not checked here, because the run supplies some of the Secrets.
     var problems =
-        new PipelineChecker(PipelinePolicy.NONE).check(path.toString(), document).problems();
+        new ArrayList<>(
+            new PipelineChecker(PipelinePolicy.NONE)
+                .check(path.toString(), document, List.of())
+                .problems());
+    configObjects.forEach(object -> problems.addAll(object.problems(path.toString())));
     if (!problems.isEmpty()) {
       throw new IOException(
           problems.stream()
@@ -72,9 +83,9 @@ public record PipelineFile(Path path, YamlDocument document) {
     }
   }
 
-  private SpecResolution resolution() {
-    return SpecResolver.resolve(
-        object().path("spec"), new PipelineIdentity(namespace(), name(), ""));
+  /** The entries of the file's Secrets and ConfigMaps. Call {@link #check} first. */
+  ConfigEntries configEntries() {
+    return ConfigEntries.of(configObjects, namespace());
   }
 
   public String name() {
@@ -110,6 +121,16 @@ public record PipelineFile(Path path, YamlDocument document) {
         .toList();
   }
 
+  /** Whether a stage that is not made for DNS logs names this topic as an input. */
+  boolean isReadByOwnStage(String topic) {
+    return object()
+        .at("/spec/stages")
+        .valueStream()
+        .filter(stage -> List.of("custom", "sql").contains(stage.path("type").asText()))
+        .flatMap(stage -> stage.at("/inputs/topics").valueStream())
+        .anyMatch(input -> input.asText().equals(topic));
+  }
+
   boolean writesMonitoringRows() {
     return object().at("/spec/monitoring/clickhouse").isObject();
   }
@@ -120,7 +141,13 @@ public record PipelineFile(Path path, YamlDocument document) {
    * @throws IOException if the spec is invalid; the message lists all problems
    */
   Pipeline resolve() throws IOException {
-    var resolution = resolution();
+    return resolve(object());
+  }
+
+  /** The same for a changed copy of the pipeline. */
+  Pipeline resolve(ObjectNode changed) throws IOException {
+    var resolution =
+        SpecResolver.resolve(changed.path("spec"), new PipelineIdentity(namespace(), name(), ""));
     return resolution
         .pipeline()
         .orElseThrow(
@@ -152,6 +179,21 @@ public record PipelineFile(Path path, YamlDocument document) {
       server.putObject("passwordSecret").put("name", CLICKHOUSE_SECRET).put("key", "password");
       // Larger than HAMSTRING's 50, because the whole input arrives at once.
       server.put("batchSize", 1_000).put("kafkaBatchSize", 1_000);
+    }
+  }
+
+  /**
+   * Changes a HamstringPipeline so that it runs on the user's Kafka, where it keeps its settings.
+   *
+   * @param isAudited whether it writes the record ids, to a topic of its own unless it names one
+   */
+  void adaptToUserKafka(ObjectNode pipeline, String bootstrapServers, boolean isAudited) {
+    pipeline.withObject("/spec/kafka").put("bootstrapServers", bootstrapServers);
+    if (isAudited) {
+      var audit = pipeline.withObject("/spec/audit").put("recordIds", true);
+      if (!audit.hasNonNull("topic")) {
+        audit.put("topic", "hamstring_%s_%s_audit".formatted(namespace(), name()));
+      }
     }
   }
 

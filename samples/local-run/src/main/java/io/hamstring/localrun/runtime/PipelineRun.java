@@ -6,26 +6,32 @@ import io.hamstring.broker.ClickHouseServer;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.settings.WorkerSettings.Stage;
 import io.hamstring.localrun.audit.Audit;
+import io.hamstring.localrun.audit.AuditScope;
+import io.hamstring.localrun.userkafka.UserKafka;
+import io.hamstring.localrun.validation.ConfigEntries;
 import io.hamstring.localrun.view.ProgressDisplay;
 import io.hamstring.localrun.view.RunPage;
 import io.hamstring.localrun.view.Takeovers;
 import io.hamstring.localrun.watch.BrokerMonitor;
+import io.hamstring.localrun.watch.CatchUpDetector;
 import io.hamstring.localrun.watch.CompletionDetector;
+import io.hamstring.localrun.watch.KafkaConnection;
 import io.hamstring.localrun.watch.OutputFiles;
 import io.hamstring.localrun.watch.OutputPrinter;
 import io.hamstring.localrun.watch.PipelineMonitor;
 import io.hamstring.localrun.watch.PipelineProgressSnapshot;
 import io.hamstring.localrun.watch.PipelineSettings;
 import io.hamstring.localrun.watch.ProgressEstimate;
+import io.hamstring.localrun.watch.RunStart;
+import io.hamstring.localrun.watch.StateFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 
 /**
@@ -47,6 +53,9 @@ final class PipelineRun implements AutoCloseable {
   private static final String COMPILE_CLASS = "compile it and name the folder with --classpath";
   private static final String UNKNOWN_LIBRARY = "add the stage's libraries to the worker's image";
   private static final String ADD_LIBRARY = "add the stage's libraries with --classpath 'DIR/*'";
+  private static final String CREATE_OBJECT = "create it or correct the name";
+  private static final String ADD_OBJECT = "add it to the pipeline's file, or correct the name";
+  private static final String OPERATOR_NOTICES = "; the operator notices the change";
 
   // Longer than a dead worker's session and transaction timeouts together.
   private static final Duration STALL_TIMEOUT = Duration.ofMinutes(4);
@@ -64,16 +73,23 @@ final class PipelineRun implements AutoCloseable {
   private final WorkerKiller workerKiller;
   private final RunPage page = new RunPage();
   private final Takeovers takeovers = new Takeovers(page);
+  private final UserKafka userKafka;
+  private final WorkerShutdown workerShutdown;
   private PipelineSettings settings;
+  private RunStart start = RunStart.EMPTY;
+  private Duration duration;
   private int failedPolls;
 
-  /** Uses the ClickHouse server {@code sink} if it is not null. */
+  /** Uses the ClickHouse server {@code sink} and {@code userKafka} if they are not null. */
   PipelineRun(
       RunOptions options,
       LocalCluster cluster,
       PipelineFile file,
       ProgressDisplay progressDisplay,
-      ClickHouseServer sink) {
+      ClickHouseServer sink,
+      UserKafka userKafka) {
+    this.userKafka = userKafka;
+    workerShutdown = new WorkerShutdown(cluster, file, userKafka);
     this.options = options;
     this.cluster = cluster;
     this.progressDisplay = progressDisplay;
@@ -81,7 +97,7 @@ final class PipelineRun implements AutoCloseable {
     this.file = file;
     var stages = file.stagesWithMonitoring();
     pipelineMonitor = new PipelineMonitor(cluster.client(), file.namespace(), file.name(), stages);
-    brokerMonitor = new BrokerMonitor(cluster.bootstrapServers());
+    brokerMonitor = new BrokerMonitor(asOperator());
     workerKiller = new WorkerKiller(options.kills);
   }
 
@@ -89,11 +105,20 @@ final class PipelineRun implements AutoCloseable {
    * Creates the HamstringPipeline. Whoever applies the file again gets the same changes as this
    * run.
    *
-   * @param secrets values by key, for each Secret that the pipeline needs
+   * @param entries of the Secrets and ConfigMaps to create before it
    */
-  void create(Map<String, Map<String, String>> secrets) throws RunFailedException {
-    cluster.adaptPipelines(sink);
-    secrets.forEach((name, values) -> cluster.createSecret(file.namespace(), name, values));
+  void create(ConfigEntries entries) throws RunFailedException {
+    if (userKafka == null) {
+      var servers = cluster.broker().bootstrapServers();
+      cluster.adaptPipelines(pipeline -> PipelineFile.adapt(pipeline, servers, sink));
+    } else {
+      cluster.adaptPipelines(
+          pipeline -> file.adaptToUserKafka(pipeline, options.kafka, options.once));
+      cluster.closeLater(this::stopWorkers);
+    }
+    entries
+        .bySource()
+        .forEach((source, values) -> cluster.create(file.namespace(), source, values));
     try {
       cluster.create(file.namespace(), file.object().toString());
     } catch (KubernetesClientException e) {
@@ -102,10 +127,12 @@ final class PipelineRun implements AutoCloseable {
   }
 
   /** Waits until all workers of all stages are ready, and returns their settings. */
-  PipelineSettings awaitWorkers() throws RunFailedException, InterruptedException {
+  PipelineSettings awaitWorkers() throws RunFailedException, InterruptedException, IOException {
     while (!pipelineMonitor.isReady()) {
       failIfBrokerEnded();
       failIf("SpecValid", "False");
+      failIf("NotAuthorized", "True");
+      failIf("Misconfigured", "True");
       failIf("WorkersNotReady", "True");
       failIfTimedOut(() -> "the workers are not ready");
       progressDisplay.showStart(
@@ -113,62 +140,126 @@ final class PipelineRun implements AutoCloseable {
       Thread.sleep(POLL_INTERVAL.toMillis());
     }
     settings = pipelineMonitor.settings();
+    if (userKafka != null) {
+      start = userKafka.start();
+    }
     return settings;
   }
 
   /**
    * Waits until all input is processed. Without {@code once}, it never returns.
    *
-   * @return the time since the start of the feed
+   * @return the records that the audit must cover
    */
-  Duration awaitCompletion(RecordFeed feed, long total)
+  AuditScope awaitCompletion(RecordFeed feed, long total)
       throws RunFailedException, InterruptedException, IOException {
-    var stages = settings.stages();
-    var completionDetector = new CompletionDetector(stages, STALL_TIMEOUT);
-    try (var outputs = new OutputPrinter(cluster.bootstrapServers(), settings, options.alerts);
+    try (var outputs = new OutputPrinter(asOperator(), settings, start, options.alerts);
         var files =
             options.output == null
                 ? null
-                : new OutputFiles(
-                    cluster.bootstrapServers(), settings.writtenTopics(), options.output)) {
-      for (int polls = 0; ; polls++) {
-        failIfBrokerEnded();
-        if (feed.failure().isPresent()) {
-          throw new RunFailedException("the feed failed: " + feed.failure().get());
-        }
-        try {
-          var snapshot = brokerMonitor.poll(stages, Set.of(settings.auditTopic()));
-          brokerMonitor.addAssignments(stages, page, seconds(feed));
-          failedPolls = 0;
-          takeovers.poll().forEach(progressDisplay::print);
-          killDueWorker(feed, snapshot);
-          boolean complete = isComplete(completionDetector, snapshot, feed);
-          if (files != null) {
-            files.update();
-          }
-          outputs.poll().forEach(progressDisplay::print);
-          progressDisplay.show(
-              cluster.age(),
-              figures(feed, outputs, snapshot, stages) + timeLeft(feed, snapshot, total),
-              pipelineMonitor.conditions());
-          if (complete) {
-            return feed.elapsed();
-          }
-        } catch (KafkaException e) {
-          countFailedPoll(e);
-        }
-        if (polls % POLLS_PER_PAGE == 0) {
-          writePage(List.of());
-        }
-        failIfTimedOut(completionDetector::describeRemainingWork);
-        var idle = completionDetector.idle(Instant.now());
-        for (var condition : pipelineMonitor.conditions()) {
-          if (staysBlocked(condition.type, condition.reason, idle)) {
-            failIf(condition.type, "True");
-          }
-        }
-        Thread.sleep(POLL_INTERVAL.toMillis());
+                : new OutputFiles(asOperator(), settings.writtenTopics(), start, options.output);
+        var state =
+            options.output == null
+                ? null
+                : new StateFiles(asWorker(), settings.stages(), options.output)) {
+      watch(feed, total, outputs, files, state);
+      duration = feed.elapsed();
+      var scope = AuditScope.EVERYTHING;
+      if (userKafka != null) {
+        progressDisplay.print("stopping the workers …");
+        workerShutdown.run();
+        var end = brokerMonitor.awaitOpenTransactions(settings, STALL_TIMEOUT);
+        scope = new AuditScope(start, end.committed());
+        outputs.poll().forEach(progressDisplay::print);
       }
+      if (options.output != null) {
+        files.update();
+        state.update();
+      }
+      return scope;
+    }
+  }
+
+  /** The time from the start of the feed until all input was processed. */
+  Duration duration() {
+    return duration;
+  }
+
+  /** The connection with which the run reads offsets and results. */
+  KafkaConnection asOperator() {
+    return userKafka == null
+        ? KafkaConnection.plaintext(cluster.bootstrapServers())
+        : userKafka.asOperator();
+  }
+
+  /** The connection with which the run writes input and reads state. */
+  KafkaConnection asWorker() {
+    return userKafka == null ? asOperator() : userKafka.asWorker();
+  }
+
+  /** For a run that has failed or is interrupted. */
+  private void stopWorkers() throws InterruptedException {
+    if (cluster.isShuttingDown()) {
+      progressDisplay.print("stopping the workers …");
+    }
+    try {
+      workerShutdown.run();
+    } catch (IOException e) {
+      progressDisplay.print(e.getMessage());
+    }
+  }
+
+  /**
+   * Shows the progress until all input is processed. {@code files} and {@code state} may be null.
+   */
+  private void watch(
+      RecordFeed feed, long total, OutputPrinter outputs, OutputFiles files, StateFiles state)
+      throws RunFailedException, InterruptedException, IOException {
+    var stages = settings.stages();
+    var completionDetector = new CompletionDetector(stages, STALL_TIMEOUT);
+    var catchUpDetector = new CatchUpDetector(stages, settings.inputTopics());
+    var auditTopics = Stream.ofNullable(settings.auditTopic()).collect(Collectors.toSet());
+    for (int polls = 0; ; polls++) {
+      failIfBrokerEnded();
+      if (feed.failure().isPresent()) {
+        throw new RunFailedException("the feed failed: " + feed.failure().get());
+      }
+      try {
+        var polled = brokerMonitor.poll(stages, auditTopics);
+        var snapshot = start.completed(polled);
+        brokerMonitor.addAssignments(stages, page, seconds(feed));
+        failedPolls = 0;
+        takeovers.poll().forEach(progressDisplay::print);
+        killDueWorker(feed, polled);
+        boolean complete = isComplete(completionDetector, catchUpDetector, snapshot, feed);
+        if (files != null) {
+          files.update();
+        }
+        if (state != null && !options.once && polls % POLLS_PER_PAGE == 0) {
+          state.update();
+        }
+        outputs.poll().forEach(progressDisplay::print);
+        progressDisplay.show(
+            cluster.age(),
+            figures(feed, outputs, snapshot, stages) + timeLeft(feed, snapshot, total),
+            pipelineMonitor.conditions());
+        if (complete) {
+          return;
+        }
+      } catch (KafkaException e) {
+        countFailedPoll(e);
+      }
+      if (polls % POLLS_PER_PAGE == 0) {
+        writePage(List.of());
+      }
+      failIfTimedOut(completionDetector::describeRemainingWork);
+      var idle = completionDetector.idle(Instant.now());
+      for (var condition : pipelineMonitor.conditions()) {
+        if (staysBlocked(condition.type, condition.reason, idle)) {
+          failIf(condition.type, "True");
+        }
+      }
+      Thread.sleep(POLL_INTERVAL.toMillis());
     }
   }
 
@@ -189,7 +280,10 @@ final class PipelineRun implements AutoCloseable {
   }
 
   private boolean isComplete(
-      CompletionDetector completionDetector, PipelineProgressSnapshot snapshot, RecordFeed feed)
+      CompletionDetector completionDetector,
+      CatchUpDetector catchUpDetector,
+      PipelineProgressSnapshot snapshot,
+      RecordFeed feed)
       throws RunFailedException {
     boolean inputComplete = feed.isDone() && workerKiller.pending().isEmpty();
     var state = completionDetector.update(snapshot, inputComplete, Instant.now());
@@ -202,7 +296,11 @@ final class PipelineRun implements AutoCloseable {
                   completionDetector.describeRemainingWork(),
                   workerKiller.pending()));
     }
-    return options.once && state == CompletionDetector.State.COMPLETED;
+    // The user's Kafka may never be idle.
+    return options.once
+        && (userKafka == null
+            ? state == CompletionDetector.State.COMPLETED
+            : inputComplete && catchUpDetector.update(snapshot));
   }
 
   private void killDueWorker(RecordFeed feed, PipelineProgressSnapshot snapshot) {
@@ -233,8 +331,7 @@ final class PipelineRun implements AutoCloseable {
             .collect(Collectors.joining(", "));
     return "workers "
         + pipelineMonitor.workers()
-        + ", fed "
-        + feed.acknowledged()
+        + (userKafka != null && options.inputs.isEmpty() ? "" : ", fed " + feed.acknowledged())
         + (settings.has(StageType.DETECTOR) ? ", alerts " + outputs.alerts() : "")
         + (sink == null ? "" : ", monitoring rows " + Audit.countRows(sink))
         + (lags.isEmpty() ? ", no lag" : ", lag: " + lags);
@@ -243,7 +340,7 @@ final class PipelineRun implements AutoCloseable {
   private String timeLeft(RecordFeed feed, PipelineProgressSnapshot snapshot, long total) {
     return ProgressEstimate.of(snapshot, settings.stages(), (double) feed.acknowledged() / total)
         .describe(feed.elapsed())
-        .filter(text -> options.once)
+        .filter(text -> options.once && userKafka == null)
         .map(text -> "; " + text)
         .orElse("");
   }
@@ -252,13 +349,13 @@ final class PipelineRun implements AutoCloseable {
   static boolean staysBlocked(String type, String reason, Duration idle) {
     return switch (type) {
       case "ProcessorUnavailable" -> "StageCannotRun".equals(reason);
-      case "PoisonRecords" -> idle.compareTo(BLOCKED_TIMEOUT) > 0;
+      case "PoisonRecords", "NotAuthorized" -> idle.compareTo(BLOCKED_TIMEOUT) > 0;
       default -> false;
     };
   }
 
   private void failIfBrokerEnded() throws RunFailedException {
-    if (!cluster.broker().isRunning() && !cluster.isShuttingDown()) {
+    if (userKafka == null && !cluster.broker().isRunning() && !cluster.isShuttingDown()) {
       throw new RunFailedException(
           RunFolder.explain(
               "the broker process has ended unexpectedly; see " + cluster.broker().log(),
@@ -275,7 +372,9 @@ final class PipelineRun implements AutoCloseable {
               .get()
               .message
               .replace(UNKNOWN_CLASS, COMPILE_CLASS)
-              .replace(UNKNOWN_LIBRARY, ADD_LIBRARY);
+              .replace(UNKNOWN_LIBRARY, ADD_LIBRARY)
+              .replace(CREATE_OBJECT, ADD_OBJECT)
+              .replace(OPERATOR_NOTICES, "");
       throw new RunFailedException(type + ": " + message);
     }
   }
@@ -293,7 +392,10 @@ final class PipelineRun implements AutoCloseable {
     progressDisplay.print(e.getMessage() + ": " + e.getCause());
     failedPolls++;
     if (options.once && failedPolls > MAX_FAILED_POLLS) {
-      throw new RunFailedException("the broker does not answer; see " + cluster.broker().log());
+      throw new RunFailedException(
+          userKafka == null
+              ? "the broker does not answer; see " + cluster.broker().log()
+              : "Kafka at " + options.kafka + " does not answer");
     }
   }
 

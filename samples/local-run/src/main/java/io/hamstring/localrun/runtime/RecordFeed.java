@@ -1,5 +1,6 @@
 package io.hamstring.localrun.runtime;
 
+import io.hamstring.localrun.watch.KafkaConnection;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Map;
@@ -58,23 +59,30 @@ public final class RecordFeed implements AutoCloseable {
       Stream<ProducerRecord<byte[], byte[]>> records,
       FeedRate feedRate,
       String compressionType) {
+    this(KafkaConnection.plaintext(bootstrapServers), records, feedRate, compressionType);
+  }
+
+  RecordFeed(
+      KafkaConnection kafka,
+      Stream<ProducerRecord<byte[], byte[]>> records,
+      FeedRate feedRate,
+      String compressionType) {
     this.records = records;
     this.feedRate = feedRate;
     producer =
         new KafkaProducer<>(
-            Map.of(
-                "bootstrap.servers",
-                bootstrapServers,
-                "acks",
-                "all",
-                "enable.idempotence",
-                "true",
-                "linger.ms",
-                "5",
-                "compression.type",
-                compressionType,
-                "client.id",
-                "hamstring-feed"),
+            kafka.clientSettings(
+                Map.of(
+                    "acks",
+                    "all",
+                    "enable.idempotence",
+                    "true",
+                    "linger.ms",
+                    "5",
+                    "compression.type",
+                    compressionType,
+                    "client.id",
+                    "hamstring-feed")),
             new ByteArraySerializer(),
             new ByteArraySerializer());
     thread.setDaemon(true);

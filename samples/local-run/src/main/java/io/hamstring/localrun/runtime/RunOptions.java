@@ -1,16 +1,21 @@
 package io.hamstring.localrun.runtime;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.hamstring.broker.ClickHouseServer;
 import io.hamstring.broker.PostgresServer;
 import io.hamstring.contract.DurationFormat;
 import io.hamstring.localrun.runtime.RecordFeed.FeedRate;
+import io.hamstring.localrun.runtime.RunInput.CheckedFile;
 import io.hamstring.localrun.runtime.WorkerKiller.KillRequest;
 import io.hamstring.localrun.traffic.CheckedLog;
 import io.hamstring.localrun.traffic.LogFile;
+import io.hamstring.localrun.watch.PipelineSettings;
+import io.hamstring.localrun.watch.StateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -24,12 +29,19 @@ public final class RunOptions {
 
   private static final long DEFAULT_GENERATED_RECORDS = 20_000;
   private static final double CONTINUOUS_RATE = 200;
+  private static final String ADDRESS = "([\\w.-]+|\\[[0-9a-fA-F:.]+]):\\d{1,5}";
 
   @Parameters(arity = "0..1")
   Path pipeline = Installation.current().samples().resolve("dns-pipeline.yaml");
 
-  @Option(names = "--input")
-  Path input;
+  @Option(names = "--kafka")
+  String kafka;
+
+  @Option(names = "--confirm-group")
+  List<String> confirmedGroups = List.of();
+
+  @Option(names = "--input", converter = InputFile.Converter.class)
+  List<InputFile> inputs = List.of();
 
   @Option(names = "--input-format")
   InputFormat inputFormat = InputFormat.LINES;
@@ -67,7 +79,7 @@ public final class RunOptions {
   @Option(names = "--timeout", converter = DurationConverter.class)
   Duration timeout = Duration.ofMinutes(30);
 
-  private CheckedLog checkedInput;
+  private final List<CheckedFile> checkedInputs = new ArrayList<>();
 
   /** What a line of the input file is. */
   enum InputFormat {
@@ -94,6 +106,7 @@ public final class RunOptions {
     // Workers have another working directory.
     classPath = classPath.stream().map(Path::toAbsolutePath).toList();
     var file = pipelineFile();
+    validateKafka(file);
     if (needsClickHouse(file) && ClickHouseServer.program().isEmpty()) {
       throw usage(
           "the run needs clickhouse-server; on Debian, install the package clickhouse-server");
@@ -121,15 +134,31 @@ public final class RunOptions {
     if (alerts != null && !Files.isWritable(existing(alerts))) {
       throw usage("--alerts: this user cannot write " + alerts);
     }
-    if (input == null && inputFormat != InputFormat.LINES) {
+    if (inputs.isEmpty() && inputFormat != InputFormat.LINES) {
       throw usage("--input-format needs --input");
     }
     validateDatabase(file);
-    checkedInput = checkInput(file);
+    checkInputs(file);
     try {
       validateOutputs();
     } catch (IOException e) {
       throw usage("cannot write " + e.getMessage());
+    }
+  }
+
+  private void validateKafka(PipelineFile file) throws RunFailedException {
+    if (kafka == null) {
+      if (!confirmedGroups.isEmpty()) {
+        throw usage("--confirm-group needs --kafka");
+      }
+    } else if (!kafka.matches(ADDRESS + "(," + ADDRESS + ")*")) {
+      throw usage("--kafka must be HOST:PORT, such as localhost:9092, but is '" + kafka + "'");
+    } else if (needsClickHouse(file)) {
+      throw usage(
+          "--kafka does not work with --clickhouse or spec.monitoring.clickhouse, because other"
+              + " pipelines may use the same monitoring topics; remove it for this run");
+    } else if (records != null && inputs.isEmpty()) {
+      throw usage("--records needs --input here: with --kafka, the run generates no traffic");
     }
   }
 
@@ -147,9 +176,13 @@ public final class RunOptions {
 
   /** A result must never replace a file that the run reads. */
   private void validateOutputs() throws IOException, RunFailedException {
+    var read = new ArrayList<>(Arrays.asList(pipeline, postgres));
+    inputs.forEach(input -> read.add(input.path()));
     for (var result : Arrays.asList(alerts, report)) {
-      if (isSame(result, input) || isSame(result, pipeline) || isSame(result, postgres)) {
-        throw usage("the run reads " + result + "; name another file for --alerts and --report");
+      for (var file : read) {
+        if (isSame(result, file)) {
+          throw usage("the run reads " + result + "; name another file for --alerts and --report");
+        }
       }
     }
     if (output == null) {
@@ -158,8 +191,15 @@ public final class RunOptions {
     if (Files.isRegularFile(output) || !Files.isWritable(Files.createDirectories(output))) {
       throw usage("--output must be a folder that this user can write: " + output);
     }
-    if (input != null && isSame(output, input.toRealPath().getParent())) {
-      throw usage("--output could replace the input file; name another folder than " + output);
+    for (var input : inputs) {
+      var folder = input.path().toRealPath().getParent();
+      if (isSame(output, folder) || isSame(output.resolve(StateFiles.FOLDER), folder)) {
+        throw usage("--output could replace the input file; name another folder than " + output);
+      }
+    }
+    if (Files.isRegularFile(output.resolve(StateFiles.FOLDER))) {
+      throw usage(
+          "--output needs a folder 'state', but %s has a file of that name".formatted(output));
     }
   }
 
@@ -185,22 +225,31 @@ public final class RunOptions {
     }
   }
 
-  /** What {@link #validate} found in the input file; empty for generated traffic. */
-  Optional<CheckedLog> checkedInput() {
-    return Optional.ofNullable(checkedInput);
+  /** The files that {@link #validate} has checked, for a pipeline that is valid. */
+  RunInput input(PipelineSettings settings) throws IOException {
+    return new RunInput(checkedInputs, inputFormat, settings.inputTopics());
   }
 
-  private CheckedLog checkInput(PipelineFile file) throws RunFailedException {
-    if (input == null) {
-      return null;
-    }
+  private void checkInputs(PipelineFile file) throws RunFailedException {
     try {
-      return inputFormat == InputFormat.RECORDS
-          ? new CheckedLog(LogFile.countRecords(input), List.of())
-          : CheckedLog.of(input, file.collectorConfigs());
+      for (var input : inputs) {
+        var collectors =
+            file.isReadByOwnStage(input.topic()) ? List.<JsonNode>of() : file.collectorConfigs();
+        checkedInputs.add(
+            new CheckedFile(
+                input,
+                inputFormat == InputFormat.RECORDS
+                    ? new CheckedLog(LogFile.countRecords(input.path()), List.of())
+                    : CheckedLog.of(input.path(), collectors)));
+      }
     } catch (IOException e) {
       throw usage("--input: " + e.getMessage());
     }
+  }
+
+  /** Whether the run feeds generated DNS traffic. */
+  boolean generatesTraffic() {
+    return inputs.isEmpty() && kafka == null;
   }
 
   private static RunFailedException usage(String message) {
@@ -209,6 +258,9 @@ public final class RunOptions {
 
   /** Returns how many records to feed, given the lines of the input file if there is one. */
   long recordsToFeed(Optional<Long> inFile) {
+    if (kafka != null && inFile.isEmpty()) {
+      return 0;
+    }
     long otherwise = inFile.orElse(once ? DEFAULT_GENERATED_RECORDS : Long.MAX_VALUE);
     long wanted = records == null ? otherwise : records;
     return inFile.map(lines -> Math.min(lines, wanted)).orElse(wanted);

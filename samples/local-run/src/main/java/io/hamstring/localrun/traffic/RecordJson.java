@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.hamstring.support.Json;
 import java.util.Arrays;
@@ -114,9 +115,7 @@ public final class RecordJson {
 
   /** Writes a record so that {@link #parse} gives the same bytes. */
   public static String format(ConsumerRecord<byte[], byte[]> record) {
-    var json = Json.object();
-    json.put(field("key", record.key()), text(record.key()));
-    json.put(field("value", record.value()), text(record.value()));
+    var json = keyAndValue(record.key(), record.value());
     for (var header : record.headers()) {
       var headers = json.withObjectProperty(field("headers", header.value()));
       var earlier = headers.get(header.key());
@@ -132,6 +131,11 @@ public final class RecordJson {
       json.put("timestamp", record.timestamp());
     }
     return json.put("partition", record.partition()).put("offset", record.offset()).toString();
+  }
+
+  /** An object with only the key and the value of a record; each may be null. */
+  public static ObjectNode keyAndValue(byte[] key, byte[] value) {
+    return Json.object().put(field("key", key), text(key)).put(field("value", value), text(value));
   }
 
   private static String field(String name, byte[] bytes) {

@@ -8,11 +8,15 @@ import io.hamstring.localrun.apiserver.ResourceValidator;
 import io.hamstring.operator.spec.ExclusiveResources;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelinePolicy;
+import io.hamstring.operator.spec.SecretContent;
+import io.hamstring.operator.spec.SecretKeyReference.Source;
+import io.hamstring.operator.spec.SecretResolver;
 import io.hamstring.operator.spec.SpecResolution;
 import io.hamstring.operator.spec.SpecResolver;
 import io.hamstring.operator.yaml.YamlDocument;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -20,7 +24,7 @@ import java.util.Map;
 
 /**
  * Checks pipelines as the API server and the operator will, except for what only a cluster knows,
- * such as its Secrets. It compares each pipeline with those that it checked before.
+ * such as which Secrets exist. It compares each pipeline with those that it checked before.
  */
 public final class PipelineChecker {
 
@@ -50,8 +54,13 @@ public final class PipelineChecker {
         "/io/hamstring/api/hamstringpipelines.hamstring.io-v1.yml");
   }
 
-  /** Checks a document of the kind HamstringPipeline. */
-  public Findings check(String file, YamlDocument document) {
+  /**
+   * Checks a document of the kind HamstringPipeline.
+   *
+   * @param objects valid Secrets and ConfigMaps; if the pipeline refers to one of them, that must
+   *     have the key
+   */
+  public Findings check(String file, YamlDocument document, List<ConfigObject> objects) {
     var problems = crd.problems((ObjectNode) document.content());
     var warnings = List.<String>of();
     // The CRD's rules for the whole spec name no field, but the operator's checks do.
@@ -62,7 +71,8 @@ public final class PipelineChecker {
       if (!resolution.problems().isEmpty()) {
         problems = resolution.problems();
       } else if (problems.isEmpty()) {
-        problems = claimNames(resolution.pipeline().orElseThrow());
+        problems = new ArrayList<>(claimNames(resolution.pipeline().orElseThrow()));
+        problems.addAll(referenceProblems(resolution, objects));
       }
     }
     return new Findings(
@@ -73,6 +83,21 @@ public final class PipelineChecker {
     var resource = written.<ObjectNode>deepCopy().retain("metadata", "spec");
     resource.withObject("/metadata").retain("name", "namespace", "annotations");
     return policy.check(SpecResolver.resolve(JSON.convertValue(resource, HamstringPipeline.class)));
+  }
+
+  /** Objects that are not in the file may exist in the cluster. */
+  private static List<String> referenceProblems(
+      SpecResolution resolution, List<ConfigObject> objects) {
+    var contents = new HashMap<Source, SecretContent>();
+    ConfigEntries.of(objects, resolution.pipeline().orElseThrow().namespace())
+        .bySource()
+        .forEach((source, entries) -> contents.put(source, SecretContent.of(entries)));
+    return SecretResolver.resolve(resolution, contents).problems().stream()
+        .filter(
+            problem ->
+                contents.keySet().stream().anyMatch(source -> problem.contains(source.toString())))
+        .map(problem -> problem.replace("; the operator notices the change", ""))
+        .toList();
   }
 
   private List<String> claimNames(Pipeline pipeline) {

@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -26,8 +27,8 @@ import picocli.CommandLine.Spec;
     header = "Checks pipelines as the API server and the operator will, without a cluster.",
     description = {
       "Prints each problem with its file, line, field and remedy. Two pipelines must not use the"
-          + " same consumer group or inner topic. Secrets, images and the classes of your own"
-          + " stages are not checked."
+          + " same consumer group or inner topic. Secrets and ConfigMaps are checked if they are in"
+          + " the pipeline's file. Images and the classes of your own stages are not checked."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
@@ -80,7 +81,9 @@ public final class ValidateCommand implements Callable<Integer> {
     var checker = new PipelineChecker(policy());
     for (var file : files) {
       try {
-        read(file).forEach(document -> check(checker, nameOf(file), document));
+        var documents = read(file);
+        var objects = validConfigObjects(nameOf(file), documents);
+        documents.forEach(document -> check(checker, nameOf(file), document, objects));
       } catch (IOException unreadable) {
         fail(unreadable.getMessage());
       }
@@ -91,7 +94,23 @@ public final class ValidateCommand implements Callable<Integer> {
     return failed ? INVALID : ExitCode.OK;
   }
 
-  private void check(PipelineChecker checker, String file, YamlDocument document) {
+  /** Reports the others. Those of a file without a pipeline have nothing to do with us. */
+  private List<ConfigObject> validConfigObjects(String file, List<YamlDocument> documents) {
+    var valid = new ArrayList<ConfigObject>();
+    if (documents.stream().anyMatch(document -> isMeantAsPipeline(document.content()))) {
+      for (var object : ConfigObject.in(documents)) {
+        var problems = object.problems(file);
+        problems.forEach(this::fail);
+        if (problems.isEmpty()) {
+          valid.add(object);
+        }
+      }
+    }
+    return valid;
+  }
+
+  private void check(
+      PipelineChecker checker, String file, YamlDocument document, List<ConfigObject> objects) {
     var object = document.content();
     if (!PipelineChecker.KIND.equals(object.path("kind").asText())) {
       if (isMeantAsPipeline(object)) {
@@ -103,7 +122,7 @@ public final class ValidateCommand implements Callable<Integer> {
       return;
     }
     pipelines++;
-    var findings = checker.check(file, document);
+    var findings = checker.check(file, document, objects);
     findings.problems().forEach(this::fail);
     findings.warnings().forEach(strict ? this::fail : out::println);
     if (findings.problems().isEmpty() && (!strict || findings.warnings().isEmpty())) {

@@ -3,6 +3,7 @@ package io.hamstring.localrun.watch;
 import io.hamstring.contract.settings.WorkerSettings.Stage;
 import io.hamstring.localrun.view.RunPage;
 import io.hamstring.localrun.watch.PipelineProgressSnapshot.End;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,17 +34,20 @@ public final class BrokerMonitor implements AutoCloseable {
   private final Admin admin;
 
   public BrokerMonitor(String bootstrapServers) {
+    this(KafkaConnection.plaintext(bootstrapServers));
+  }
+
+  public BrokerMonitor(KafkaConnection kafka) {
     admin =
         Admin.create(
-            Map.of(
-                "bootstrap.servers",
-                bootstrapServers,
-                "client.id",
-                "hamstring-local-run",
-                "request.timeout.ms",
-                String.valueOf(REQUEST_TIMEOUT.toMillis()),
-                "default.api.timeout.ms",
-                String.valueOf(REQUEST_TIMEOUT.toMillis())));
+            kafka.clientSettings(
+                Map.of(
+                    "client.id",
+                    "hamstring-local-run",
+                    "request.timeout.ms",
+                    String.valueOf(REQUEST_TIMEOUT.toMillis()),
+                    "default.api.timeout.ms",
+                    String.valueOf(REQUEST_TIMEOUT.toMillis()))));
   }
 
   /**
@@ -101,6 +105,39 @@ public final class BrokerMonitor implements AutoCloseable {
         if (Duration.between(lastAnswer, Instant.now()).compareTo(stallTimeout) > 0) {
           throw unavailable;
         }
+      }
+      Thread.sleep(POLL_INTERVAL.toMillis());
+    }
+  }
+
+  /**
+   * Waits until the transactions that are open now in a pipeline's topics have ended. Until then,
+   * they hide the committed records behind them.
+   *
+   * @return the offsets after that
+   * @throws IOException if a transaction is still open after {@code timeout}
+   */
+  public PipelineProgressSnapshot awaitOpenTransactions(PipelineSettings pipeline, Duration timeout)
+      throws InterruptedException, IOException {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    var topics = new HashSet<>(pipeline.writtenTopics());
+    topics.add(pipeline.auditTopic());
+    var ends = poll(pipeline.stages(), topics).logEnds();
+    while (true) {
+      var snapshot = poll(pipeline.stages(), topics);
+      var open =
+          snapshot.ends().entrySet().stream()
+              .filter(end -> end.getValue().lastStable() < ends.getOrDefault(end.getKey(), 0L))
+              .map(end -> end.getKey().toString())
+              .sorted()
+              .toList();
+      if (open.isEmpty()) {
+        return snapshot;
+      }
+      if (System.nanoTime() - deadline > 0) {
+        throw new IOException(
+            "an open transaction hides records in %s from the audit; stop its producer"
+                .formatted(String.join(", ", open)));
       }
       Thread.sleep(POLL_INTERVAL.toMillis());
     }

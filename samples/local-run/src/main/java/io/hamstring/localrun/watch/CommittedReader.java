@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -20,26 +21,47 @@ public final class CommittedReader implements AutoCloseable {
   private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(2);
 
   private final KafkaConsumer<byte[], byte[]> consumer;
+  private final Collection<String> topics;
+  private final Map<TopicPartition, Long> firstOffsets;
 
   /** Opens all partitions of {@code topics}. Ignores topics that do not exist. */
   public CommittedReader(String bootstrapServers, Collection<String> topics) {
+    this(KafkaConnection.plaintext(bootstrapServers), topics, Map.of());
+  }
+
+  /** The same, but partitions that are in {@code firstOffsets} are read from there. */
+  public CommittedReader(
+      KafkaConnection kafka, Collection<String> topics, Map<TopicPartition, Long> firstOffsets) {
+    this.topics = topics;
+    this.firstOffsets = firstOffsets;
     consumer =
         new KafkaConsumer<>(
-            Map.of(
-                "bootstrap.servers", bootstrapServers,
-                "isolation.level", "read_committed",
-                "enable.auto.commit", "false",
-                "auto.offset.reset", "earliest",
-                "allow.auto.create.topics", "false",
-                "client.id", "hamstring-reader"),
+            kafka.clientSettings(
+                Map.of(
+                    "isolation.level", "read_committed",
+                    "enable.auto.commit", "false",
+                    "auto.offset.reset", "earliest",
+                    "allow.auto.create.topics", "false",
+                    "client.id", "hamstring-reader")),
             new ByteArrayDeserializer(),
             new ByteArrayDeserializer());
+    openNewPartitions();
+  }
+
+  /** Also reads the partitions that were created meanwhile. Returns the topics that exist. */
+  List<String> openNewPartitions() {
     var existing = consumer.listTopics(IDLE_TIMEOUT);
-    consumer.assign(
+    var opened = Set.copyOf(consumer.assignment());
+    var partitions =
         topics.stream()
             .flatMap(topic -> existing.getOrDefault(topic, List.of()).stream())
             .map(partition -> new TopicPartition(partition.topic(), partition.partition()))
-            .toList());
+            .toList();
+    consumer.assign(partitions);
+    partitions.stream()
+        .filter(partition -> !opened.contains(partition) && firstOffsets.containsKey(partition))
+        .forEach(partition -> consumer.seek(partition, firstOffsets.get(partition)));
+    return topics.stream().filter(existing::containsKey).toList();
   }
 
   /**
@@ -67,7 +89,7 @@ public final class CommittedReader implements AutoCloseable {
   /**
    * Passes all other records that are committed now to {@code reader}, and returns their number.
    */
-  long readToEnd(Consumer<ConsumerRecord<byte[], byte[]>> reader) throws IOException {
+  public long readToEnd(Consumer<ConsumerRecord<byte[], byte[]>> reader) throws IOException {
     // For a read_committed consumer the end is the last stable offset.
     var ends = new HashMap<>(consumer.endOffsets(consumer.assignment(), IDLE_TIMEOUT));
     long idleSince = System.nanoTime();

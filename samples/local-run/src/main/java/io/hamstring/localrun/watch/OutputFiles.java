@@ -11,19 +11,20 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/** Copies the committed records of topics to a file each. Not thread-safe. */
+/** Copies the records that are committed during a run to a file each. Not thread-safe. */
 public final class OutputFiles implements AutoCloseable {
 
   private final Map<String, Writer> files = new HashMap<>();
   private final CommittedReader reader;
 
   /** Replaces the files of these topics in the folder. */
-  public OutputFiles(String bootstrapServers, Set<String> topics, Path folder) throws IOException {
+  public OutputFiles(KafkaConnection kafka, Set<String> topics, RunStart start, Path folder)
+      throws IOException {
     Files.createDirectories(folder);
     for (var topic : topics) {
       files.put(topic, Files.newBufferedWriter(folder.resolve(topic + ".jsonl")));
     }
-    reader = new CommittedReader(bootstrapServers, topics);
+    reader = new CommittedReader(kafka, topics, start.ends());
   }
 
   /** Appends the records that were committed since the last call. */

@@ -32,12 +32,12 @@ public final class OutputPrinter implements AutoCloseable {
   private int printedRecords;
 
   /** Writes the alerts to {@code file} if it is not null. */
-  public OutputPrinter(String bootstrapServers, PipelineSettings settings, Path file)
+  public OutputPrinter(KafkaConnection kafka, PipelineSettings settings, RunStart start, Path file)
       throws IOException {
     detects = settings.has(StageType.DETECTOR);
     reader =
         new CommittedReader(
-            bootstrapServers, detects ? settings.alertTopics() : settings.finalTopics());
+            kafka, detects ? settings.alertTopics() : settings.finalTopics(), start.ends());
     this.file = file;
     writeFile();
   }
@@ -55,7 +55,7 @@ public final class OutputPrinter implements AutoCloseable {
     int hidden = lines.size() - MAX_PRINTED_ALERTS;
     if (hidden > 0) {
       lines.subList(0, hidden).clear();
-      lines.add("alert  " + hidden + " more clients; --alerts writes all to a file");
+      lines.add("alert  " + hidden + " more alerts; --alerts writes all to a file");
     }
     return lines;
   }

@@ -3,6 +3,7 @@ package io.hamstring.localrun.watch;
 import io.hamstring.contract.settings.WorkerSettings.Stage;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -38,6 +39,11 @@ public record PipelineProgressSnapshot(
             end ->
                 Math.max(0, end.getValue().lastStable() - offsets.getOrDefault(end.getKey(), 0L)))
         .sum();
+  }
+
+  Map<TopicPartition, Long> logEnds() {
+    return ends.entrySet().stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, end -> end.getValue().logEnd()));
   }
 
   public boolean hasCommitted(String stage) {

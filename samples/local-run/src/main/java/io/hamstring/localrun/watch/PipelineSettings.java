@@ -3,15 +3,19 @@ package io.hamstring.localrun.watch;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import io.hamstring.contract.StageType;
+import io.hamstring.contract.names.ChangelogTopics;
 import io.hamstring.contract.settings.WorkerConfigFormat;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.contract.settings.WorkerSettings.Output;
 import io.hamstring.contract.settings.WorkerSettings.Stage;
+import io.hamstring.operator.spec.Pipeline;
+import io.hamstring.operator.spec.PipelineStage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -25,6 +29,11 @@ import java.util.stream.Collectors;
 public record PipelineSettings(List<WorkerSettings> workers) {
 
   private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
+
+  /** The settings that the workers of this pipeline will get. */
+  public static PipelineSettings of(Pipeline pipeline) {
+    return new PipelineSettings(pipeline.stages().stream().map(PipelineStage::settings).toList());
+  }
 
   public static WorkerSettings parse(String yaml) {
     try {
@@ -56,15 +65,37 @@ public record PipelineSettings(List<WorkerSettings> workers) {
    * @throws IllegalStateException if there is none
    */
   public String inputTopic() {
-    var outputs = topics(stage -> true);
-    return stages().stream()
-        .flatMap(stage -> stage.inputs().stream())
-        .filter(topic -> !outputs.contains(topic))
+    return inputTopics().stream()
         .findFirst()
         .orElseThrow(
             () ->
                 new IllegalStateException(
                     "every input of the pipeline is written by one of its own stages"));
+  }
+
+  /** The topics that the pipeline reads and does not write, in the order of its stages. */
+  public List<String> inputTopics() {
+    var outputs = topics(stage -> true);
+    // The other stages write the monitoring topics, although these are not among their outputs.
+    boolean onlyMonitors =
+        stages().stream().allMatch(stage -> stage.type() == StageType.MONITORING);
+    return stages().stream()
+        .filter(stage -> onlyMonitors || stage.type() != StageType.MONITORING)
+        .flatMap(stage -> stage.inputs().stream())
+        .filter(topic -> !outputs.contains(topic))
+        .distinct()
+        .toList();
+  }
+
+  /** All topics that the pipeline may use, including changelogs and the audit topic. */
+  public Set<String> allTopics() {
+    var topics = writtenTopics();
+    Optional.ofNullable(auditTopic()).ifPresent(topics::add);
+    for (var stage : stages()) {
+      topics.addAll(stage.inputs());
+      stage.inputs().forEach(input -> topics.add(ChangelogTopics.name(stage.group(), input)));
+    }
+    return topics;
   }
 
   /** The output topics and the dead-letter topics of all stages. */

@@ -10,11 +10,13 @@ import io.hamstring.contract.records.DeadLetterHeaders;
 import io.hamstring.contract.records.SourceRecordIds;
 import io.hamstring.contract.settings.WorkerSettings.Stage;
 import io.hamstring.localrun.audit.AuditReport.StageResult;
+import io.hamstring.localrun.watch.RunStart;
 import io.hamstring.localrun.watch.TestStage;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -254,6 +256,30 @@ class AuditTest {
     var record = new AuditRecord("ghost", "in-0-0/0", Outcome.FILTERED, "rule");
 
     assertThatThrownBy(() -> audit.addAuditRecord(record)).hasMessageContaining("'ghost'");
+  }
+
+  @Test
+  void inSharedTopicsOnlyTheRecordsOfThisRunCount() {
+    long first = 5_000_000_000L;
+    var in = new TopicPartition("in", 0);
+    var start =
+        new RunStart(Map.of(new TopicPartition("a", 0), 1L), Map.of("filter", Map.of(in, first)));
+    var scope = new AuditScope(start, Map.of("filter", Map.of(in, first + 3)));
+    audit = new Audit(List.of(FILTER), scope);
+
+    input("in", first - 1, first, first + 1, first + 2, first + 3);
+    output("a", "in-0-" + first + "/0");
+    output("a", "in-0-" + first + "/0");
+    output("a", null);
+    output("a", "in-0-" + (first + 1) + "/0");
+    output("a", "in-0-" + (first + 1) + "/0");
+    audit.addAuditRecord(new AuditRecord("another", "in-0-1/0", Outcome.FILTERED, "rule"));
+
+    assertThat(result())
+        .returns(3L, StageResult::in)
+        .returns(0L, StageResult::untraced)
+        .returns(
+            List.of("doubled: in-0-5000000001/0", "lost: in-0-5000000002"), StageResult::examples);
   }
 
   private void input(String topic, long... offsets) {

@@ -13,6 +13,7 @@ import io.hamstring.localrun.runtime.RecordFeed;
 import io.hamstring.localrun.runtime.RecordFeed.FeedRate;
 import io.hamstring.localrun.traffic.DnsTraffic;
 import io.hamstring.localrun.watch.BrokerMonitor;
+import io.hamstring.localrun.watch.KafkaConnection;
 import io.hamstring.localrun.watch.TestStage;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -184,7 +185,7 @@ class AuditTopicsTest {
   private StageResult auditStage() throws Exception {
     awaitMarkers();
     var audit = new Audit(List.of(stage));
-    audit.readTopics(broker.bootstrapServers(), auditTopic);
+    audit.readTopics(KafkaConnection.plaintext(broker.bootstrapServers()), auditTopic);
     return audit.results().get(0);
   }
 

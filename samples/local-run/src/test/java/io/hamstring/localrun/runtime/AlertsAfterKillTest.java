@@ -76,6 +76,7 @@ class AlertsAfterKillTest {
       }
     }
     assertThat(incidentById.values()).as(text).containsExactlyInAnyOrderElementsOf(log.incidents());
+    assertThat(text).contains(" s, " + log.incidents().size() + " alerts: ");
     assertThat(updates).as(text).doesNotHaveDuplicates();
     assertThat(text.lines().filter(line -> line.contains(" took over the partitions ")))
         .as(text)

@@ -42,7 +42,8 @@ class DeadBrokerTest {
     try (var cluster =
             LocalCluster.start(folder, pods, BrokerSecurity.NONE, UnaryOperator.identity());
         var run =
-            new PipelineRun(options, cluster, options.pipelineFile(), progressDisplay, null)) {
+            new PipelineRun(
+                options, cluster, options.pipelineFile(), progressDisplay, null, null)) {
       cluster.broker().kill();
 
       assertThatThrownBy(run::awaitWorkers)

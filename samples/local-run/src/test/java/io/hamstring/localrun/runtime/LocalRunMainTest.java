@@ -45,6 +45,8 @@ class LocalRunMainTest {
         "--timeout soon",
         "--input-format records",
         "--output pom.xml",
+        "--kafka localhost",
+        "--confirm-group g",
         "--unknown",
         "one.yaml two.yaml"
       })
