@@ -6,7 +6,7 @@ import java.time.Duration;
  * The request with which the operator assigns a role to a worker ({@code POST /role}). It needs a
  * bearer token. Sending the same role again has no effect.
  *
- * @param incarnation {@link WorkerReport#instanceId()} of the worker; the request is not valid for
+ * @param instanceId {@link WorkerReport#instanceId()} of the worker; the request is not valid for
  *     another container start
  * @param role {@link WorkerRole#ACTIVE}, or {@link WorkerRole#STANDBY} for the duration of {@link
  *     #LEASE}

@@ -5,7 +5,7 @@ import java.util.Set;
 
 /**
  * Receives changes of the assignment, during {@link ConsumerClient#poll}, {@link
- * ConsumerClient#takeReleasedPartitions} and {@link ConsumerClient#close}.
+ * ConsumerClient#searchReleasedPartitions} and {@link ConsumerClient#close}.
  */
 public interface RebalanceListener {
 
