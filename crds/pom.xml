@@ -10,10 +10,12 @@
 
   <artifactId>hamstring-crds</artifactId>
   <name>Hamstring: the API</name>
+  <description>The Java types and the definition of the custom resource HamstringPipeline.</description>
 
   <properties>
     <!-- Whether the build writes the checked-in CRD and API reference, instead of checking them. -->
     <hamstring.renew>false</hamstring.renew>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>
 
   <dependencies>
@@ -128,6 +130,14 @@
             </configuration>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-source-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-javadoc-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

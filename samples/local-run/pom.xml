@@ -102,6 +102,26 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>3.1.0</version>
+        <executions>
+          <execution>
+            <id>libraries</id>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <phase>prepare-package</phase>
+            <configuration>
+              <skip>${assembly.skipAssembly}</skip>
+              <target>
+                <ant antfile="src/package/libraries.xml" />
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Builds hamstring-VERSION.tar.gz in the folder target of the project's root. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

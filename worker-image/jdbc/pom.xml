@@ -10,6 +10,7 @@
 
   <artifactId>hamstring-jdbc</artifactId>
   <name>Hamstring: exactly-once writes to a SQL database</name>
+  <description>Writes Kafka records to a SQL database exactly once, in a stage or with the library.</description>
 
   <dependencies>
     <dependency>
@@ -82,4 +83,17 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-source-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-javadoc-plugin</artifactId>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -10,6 +10,7 @@
 
   <artifactId>hamstring-kafka</artifactId>
   <name>Hamstring: the recovery core on kafka-clients</name>
+  <description>Processes Kafka records exactly once in any Java program, and recovers from failures.</description>
 
   <properties>
     <test.processes>3</test.processes>
@@ -132,6 +133,14 @@
             </configuration>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-source-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-javadoc-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

@@ -10,10 +10,12 @@
 
   <artifactId>hamstring-recovery</artifactId>
   <name>Hamstring: the recovery core</name>
+  <description>The exactly-once processing loop, without a Kafka client.</description>
 
   <properties>
     <!-- These tests use no broker, so a failure is never repeated. -->
     <surefire.rerunFailingTestsCount>0</surefire.rerunFailingTestsCount>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>
 
   <dependencies>
@@ -64,6 +66,14 @@
             </goals>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-source-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-javadoc-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

@@ -10,6 +10,7 @@
 
   <artifactId>hamstring-stage-api</artifactId>
   <name>Hamstring: the API for custom stages</name>
+  <description>The API for writing and testing a stage. It depends on the JDK only.</description>
 
   <dependencies>
     <dependency>
@@ -35,4 +36,17 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-source-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-javadoc-plugin</artifactId>
+      </plugin>
+    </plugins>
+  </build>
 </project>
