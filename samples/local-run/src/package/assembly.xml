@@ -31,6 +31,17 @@
       <outputDirectory>lib</outputDirectory>
       <fileMode>0644</fileMode>
     </file>
+    <file>
+      <source>../../mvnw</source>
+      <outputDirectory>templates/java</outputDirectory>
+      <fileMode>0755</fileMode>
+      <lineEnding>unix</lineEnding>
+    </file>
+    <file>
+      <source>../../.mvn/wrapper/maven-wrapper.properties</source>
+      <outputDirectory>templates/java/.mvn/wrapper</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
   </files>
   <fileSets>
     <fileSet>
@@ -43,6 +54,31 @@
         <include>sidecar/*.py</include>
         <include>sidecar/*.yaml</include>
       </includes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <directory>src/package/templates</directory>
+      <outputDirectory>templates</outputDirectory>
+      <!-- The default would leave out .gitignore. -->
+      <useDefaultExcludes>false</useDefaultExcludes>
+      <excludes>
+        <exclude>*/target/**</exclude>
+        <exclude>*/__pycache__/**</exclude>
+      </excludes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <!-- libraries.xml writes these two. -->
+    <fileSet>
+      <directory>target/repository</directory>
+      <outputDirectory>repository</outputDirectory>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <directory>target/api</directory>
+      <outputDirectory>docs/api</outputDirectory>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>

@@ -1,7 +1,9 @@
 package io.hamstring.localrun;
 
+import io.hamstring.localrun.project.NewCommand;
 import io.hamstring.localrun.runtime.Installation;
 import io.hamstring.localrun.runtime.LocalRunMain;
+import io.hamstring.localrun.status.StatusCommand;
 import io.hamstring.localrun.validation.ValidateCommand;
 import io.hamstring.operator.ConvertConfigCommand;
 import java.io.IOException;
@@ -27,7 +29,7 @@ import picocli.CommandLine.Parameters;
     name = "hamstring",
     mixinStandardHelpOptions = true,
     versionProvider = HamstringMain.Version.class,
-    description = "Runs and checks Hamstring pipelines on this machine, without a cluster.",
+    description = "Creates, runs and checks Hamstring pipelines, and shows their status.",
     footer = "Each command has --help.")
 public final class HamstringMain implements Callable<Integer> {
 
@@ -48,8 +50,10 @@ public final class HamstringMain implements Callable<Integer> {
   static CommandLine commandLine(InputStream in, PrintStream out, PrintStream err) {
     var commands =
         new CommandLine(new HamstringMain(in, out, err))
+            .addSubcommand(new NewCommand(Installation::current, out))
             .addSubcommand("run", runCommand(out))
-            .addSubcommand(new ValidateCommand(in, out));
+            .addSubcommand(new ValidateCommand(in, out))
+            .addSubcommand(new StatusCommand(out));
     return LocalRunMain.withShortErrors(commands)
         .setExpandAtFiles(false)
         .setOut(new PrintWriter(out, true))

@@ -26,6 +26,12 @@ public sealed interface Installation {
   /** The text that describes the options of a run. */
   Path runHelp();
 
+  /** The folder with the files of a new project. */
+  Path template(String name) throws IOException;
+
+  /** The folder with Hamstring's Java libraries, in the layout of Maven. */
+  Path mavenRepository() throws IOException;
+
   /** The worker's classes and libraries, without those that only the operator needs. */
   List<Path> workerClassPath() throws IOException;
 
@@ -77,6 +83,16 @@ public sealed interface Installation {
     }
 
     @Override
+    public Path template(String name) {
+      return module.resolve("src/package/templates").resolve(name);
+    }
+
+    @Override
+    public Path mavenRepository() throws IOException {
+      return existing(module.resolve("target/repository"), "build with ./mvnw package");
+    }
+
+    @Override
     public List<Path> workerClassPath() throws IOException {
       var target = samples().resolveSibling("worker-image/worker/target");
       var entries = new ArrayList<>(List.of(target.resolve("classes")));
@@ -100,6 +116,7 @@ public sealed interface Installation {
   record Unpacked(Path home, Map<String, String> variables) implements Installation {
 
     private static final String CACHE_VARIABLE = "XDG_CACHE_HOME";
+    private static final String REMEDY = "unpack the package again";
 
     @Override
     public Path samples() {
@@ -112,11 +129,20 @@ public sealed interface Installation {
     }
 
     @Override
+    public Path template(String name) throws IOException {
+      return existing(home.resolve("templates").resolve(name), REMEDY);
+    }
+
+    @Override
+    public Path mavenRepository() throws IOException {
+      return existing(home.resolve("repository"), REMEDY);
+    }
+
+    @Override
     public List<Path> workerClassPath() throws IOException {
-      var remedy = "unpack the package again";
       var entries = new ArrayList<Path>();
-      entries.add(existing(home.resolve("lib/hamstring-worker-" + version() + ".jar"), remedy));
-      entries.addAll(readClassPath(home.resolve("lib/worker-jars.txt"), home, remedy));
+      entries.add(existing(home.resolve("lib/hamstring-worker-" + version() + ".jar"), REMEDY));
+      entries.addAll(readClassPath(home.resolve("lib/worker-jars.txt"), home, REMEDY));
       return entries;
     }
 

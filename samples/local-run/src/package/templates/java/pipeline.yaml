@@ -1,0 +1,23 @@
+# README.md shows how to run this pipeline. "hamstring validate pipeline.yaml" checks it.
+apiVersion: hamstring.io/v1alpha1
+kind: HamstringPipeline
+metadata:
+  name: "@name@"
+spec:
+  kafka:
+    # "hamstring run" starts a broker of its own. On a cluster, write the address of yours.
+    bootstrapServers: kafka-bootstrap:9092
+  stages:
+    - name: totals
+      type: custom
+      inputs:
+        topics: [orders]
+      outputs:
+        topics: [customer-totals]
+      processor:
+        className: org.example.OrderTotals
+      onPoison:
+        deadLetterTopic: invalid-orders
+      # Only a cluster needs the image; see Dockerfile.
+      template:
+        image: registry.example/team/@name@:1

@@ -1,0 +1,32 @@
+# README.md shows how to run this pipeline. "hamstring validate pipeline.yaml" checks it.
+apiVersion: hamstring.io/v1alpha1
+kind: HamstringPipeline
+metadata:
+  name: "@name@"
+spec:
+  kafka:
+    # "hamstring run" starts a broker of its own. On a cluster, write the address of yours.
+    bootstrapServers: kafka-bootstrap:9092
+  stages:
+    - name: totals
+      type: custom
+      inputs:
+        topics: [orders]
+      outputs:
+        topics: [customer-totals]
+      processor:
+        container:
+          # Only a cluster needs the image; see Dockerfile. "hamstring run" finds the script in this folder.
+          image: registry.example/team/@name@:1
+          command: [python3, /app/order_totals.py]
+          # The container stops only after the worker has finished. On Kubernetes 1.28, remove this line.
+          restartPolicy: Always
+          resources:
+            requests: {cpu: 100m, memory: 64Mi}
+            limits: {memory: 128Mi}
+      config:
+        sidecar:
+          # The worker stores a value for each key. Remove this line if your stage needs none.
+          state: true
+      onPoison:
+        deadLetterTopic: invalid-orders
