@@ -1,6 +1,8 @@
 # Publishes the release of a tag such as v0.1.0. The repository needs two variables: REGISTRY, where images and chart go, such as
 # registry.example/team, and MAVEN_REPOSITORY, the URL for the Java libraries. If the registry does not accept the job's own
 # token, the secret REGISTRY_PASSWORD is needed, too. The variable BASE_IMAGE can name another base image with Java.
+# For the libraries, the secrets MAVEN_USERNAME and MAVEN_PASSWORD have the account; only GitHub Packages needs none. MAVEN_GPG_KEY and
+# MAVEN_GPG_PASSPHRASE sign them. CONTRIBUTING.md says what Maven Central needs. If the job publish fails, run it again.
 name: release
 on:
   push: {tags: ["v*"]}
@@ -54,12 +56,12 @@ jobs:
   publish:
     needs: images
     runs-on: ubuntu-24.04
-    timeout-minutes: 30
+    timeout-minutes: 45
     permissions: {contents: write, packages: write, id-token: write}
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
-        with: {distribution: temurin, java-version: 17, cache: maven, server-id: release, server-username: USER, server-password: PASSWORD}
+        with: {distribution: temurin, java-version: 17, cache: maven, server-id: release, server-username: MAVEN_USERNAME, server-password: MAVEN_PASSWORD}
       - uses: mamba-org/setup-micromamba@v2
       - uses: actions/download-artifact@v4
         with: {path: images}
@@ -73,7 +75,10 @@ jobs:
         env:
           REGISTRY: ${{ vars.REGISTRY }}
           MAVEN_REPOSITORY: ${{ vars.MAVEN_REPOSITORY }}
-          USER: ${{ github.actor }}
-          PASSWORD: ${{ github.token }}
+          MAVEN_USERNAME: ${{ secrets.MAVEN_USERNAME || github.actor }}
+          # No other repository may get the job's token.
+          MAVEN_PASSWORD: ${{ secrets.MAVEN_PASSWORD || startsWith(vars.MAVEN_REPOSITORY, 'https://maven.pkg.github.com/') && github.token || '' }}
+          MAVEN_GPG_KEY: ${{ secrets.MAVEN_GPG_KEY }}
+          MAVEN_GPG_PASSPHRASE: ${{ secrets.MAVEN_GPG_PASSPHRASE }}
       - run: gh release create "$GITHUB_REF_NAME" --notes-file target/release/notes.md target/release/*.tgz target/release/*.tar.gz*
         env: {GH_TOKEN: "${{ github.token }}"}
