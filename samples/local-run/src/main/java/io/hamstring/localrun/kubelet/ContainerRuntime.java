@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Runs one container: its process and its probes. Used only on the kubelet's thread, except {@link
@@ -34,7 +33,7 @@ final class ContainerRuntime {
   private static final Duration STABLE_AFTER = Duration.ofMinutes(1);
 
   /** An absolute path with a file extension. */
-  private static final Pattern FILE = Pattern.compile("/.+\\.\\w+");
+  private static final Pattern FILE = Pattern.compile("(/.+|[\\w./-]+)\\.\\w+");
 
   /** How far below the folder with the files of images to look. */
   private static final int MAX_DEPTH = 3;
@@ -213,29 +212,44 @@ final class ContainerRuntime {
     for (var part : container.getCommand()) {
       command.add(localFile(toLocalPaths(part, variables)));
     }
-    container.getArgs().forEach(part -> command.add(toLocalPaths(part, variables)));
+    for (var part : container.getArgs()) {
+      var argument = toLocalPaths(part, variables);
+      // After an interpreter alone, the first argument is its script.
+      boolean isScript = command.size() == 1 && !container.getCommand().isEmpty();
+      command.add(isScript ? copyOf(argument).orElse(argument) : argument);
+    }
     return command;
   }
 
   /** Replaces a file of the image, such as a script, by its copy with the same name. */
   private String localFile(String path) throws IOException {
-    if (!FILE.matcher(path).matches() || Files.exists(Path.of(path))) {
-      return path;
+    var copy = copyOf(path);
+    if (copy.isEmpty() && path.startsWith("/") && isOnlyInImage(path)) {
+      throw new MissingConfigException(
+          "its command needs the file "
+              + path
+              + " of its image; put a copy beside the pipeline file");
     }
+    return copy.orElse(path);
+  }
+
+  private Optional<String> copyOf(String path) throws IOException {
     var copies = pod.settings.imageFiles();
-    try (var files = copies == null ? Stream.<Path>empty() : Files.walk(copies, MAX_DEPTH)) {
+    if (copies == null || !isOnlyInImage(path)) {
+      return Optional.empty();
+    }
+    try (var files = Files.walk(copies, MAX_DEPTH)) {
       return files
           .filter(file -> file.endsWith(Path.of(path).getFileName()))
           .sorted()
           .findFirst()
-          .orElseThrow(
-              () ->
-                  new MissingConfigException(
-                      "its command needs the file "
-                          + path
-                          + " of its image; put a copy beside the pipeline file"))
-          .toString();
+          .map(Path::toString);
     }
+  }
+
+  /** A relative path begins in the image's working directory. */
+  private static boolean isOnlyInImage(String path) {
+    return FILE.matcher(path).matches() && !(path.startsWith("/") && Files.exists(Path.of(path)));
   }
 
   private String toLocalPaths(String text, Map<String, String> variables) {

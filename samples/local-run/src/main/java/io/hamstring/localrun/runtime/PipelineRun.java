@@ -29,6 +29,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -139,6 +140,8 @@ final class PipelineRun implements AutoCloseable {
           cluster.age(), "workers " + pipelineMonitor.workers(), pipelineMonitor.conditions());
       Thread.sleep(POLL_INTERVAL.toMillis());
     }
+    // A suspended pipeline is ready too, but must get no input.
+    endIfInterrupted();
     settings = pipelineMonitor.settings();
     if (userKafka != null) {
       start = userKafka.start();
@@ -220,6 +223,7 @@ final class PipelineRun implements AutoCloseable {
     var catchUpDetector = new CatchUpDetector(stages, settings.inputTopics());
     var auditTopics = Stream.ofNullable(settings.auditTopic()).collect(Collectors.toSet());
     for (int polls = 0; ; polls++) {
+      endIfInterrupted();
       failIfBrokerEnded();
       if (feed.failure().isPresent()) {
         throw new RunFailedException("the feed failed: " + feed.failure().get());
@@ -352,6 +356,13 @@ final class PipelineRun implements AutoCloseable {
       case "PoisonRecords", "NotAuthorized" -> idle.compareTo(BLOCKED_TIMEOUT) > 0;
       default -> false;
     };
+  }
+
+  /** On the user's Kafka, this process outlives a signal until the workers have stopped. */
+  private void endIfInterrupted() {
+    if (cluster.isShuttingDown()) {
+      throw new CancellationException("a signal has ended the run");
+    }
   }
 
   private void failIfBrokerEnded() throws RunFailedException {

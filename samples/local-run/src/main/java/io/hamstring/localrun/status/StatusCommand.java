@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -163,7 +164,9 @@ public final class StatusCommand implements Callable<Integer> {
       default ->
           failure.getStatus() == null
               ? "cannot reach the API server (%s); check the kubeconfig. That of a local run ends with the run"
-                  .formatted(Throwables.getRootCause(failure))
+                  .formatted(
+                      Objects.requireNonNullElse(
+                          Throwables.getRootCause(failure).getMessage(), "no connection"))
               : "the API server answers: " + failure.getStatus().getMessage();
     };
   }

@@ -31,6 +31,10 @@ class ContainerCommandTest {
 
     assertThat(command("{name: processor, command: [python3, /app/detector.py]}"))
         .containsExactly("python3", script.toString());
+    assertThat(command("{name: processor, command: [python3.11, ./detector.py, a.b]}"))
+        .containsExactly("python3.11", script.toString(), "a.b");
+    assertThat(command("{name: processor, command: [python3], args: [detector.py, detector.py]}"))
+        .containsExactly("python3", script.toString(), "detector.py");
     assertThatThrownBy(() -> command("{name: processor, command: [python3, /app/other.py]}"))
         .hasMessageContaining("/app/other.py of its image; put a copy beside the pipeline file");
   }
