@@ -7,7 +7,8 @@ info:
     environment variable HAMSTRING_SIDECAR_PORT. The worker sends the batches of a partition one
     after another, in the order of their offsets. If the stage's concurrency is above 1, batches of
     different partitions arrive at the same time. The worker can send a batch again after a failure,
-    so the answer must depend only on the request.
+    so the answer must depend only on the request. Under a backlog, requests grow from 50 to at most
+    2,000 records while the sidecar answers quickly, unless the pipeline sets a batch size.
 servers:
   - url: http://127.0.0.1:8090
 paths:

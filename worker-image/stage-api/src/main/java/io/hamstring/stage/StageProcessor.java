@@ -103,6 +103,15 @@ public interface StageProcessor<S> extends AutoCloseable {
   }
 
   /**
+   * Lets batches grow under a backlog until one takes about this long, unless a batch size is set.
+   * It is for a stage that pays for each batch, such as with a round trip. If a grown batch fails,
+   * the worker passes its records again in batches of the default size.
+   */
+  default Optional<Duration> targetBatchTime() {
+    return Optional.empty();
+  }
+
+  /**
    * How long an incomplete batch waits for more records; overrides the configured timeout if it is
    * present.
    */

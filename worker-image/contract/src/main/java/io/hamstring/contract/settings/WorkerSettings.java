@@ -31,6 +31,8 @@ public record WorkerSettings(
     Audit audit,
     String monitoringTopicPrefix) {
 
+  private static final String GLOBAL = "global";
+
   public boolean monitoringRows() {
     return monitoringTopicPrefix != null;
   }
@@ -39,7 +41,13 @@ public record WorkerSettings(
    * @param sizeFrom the level that set the size, such as {@code topics.pipeline-x}
    */
   public record EffectiveBatchLimits(
-      int size, String sizeFrom, Duration timeout, String timeoutFrom) {}
+      int size, String sizeFrom, Duration timeout, String timeoutFrom) {
+
+    /** The API server fills in the global size, so its default value counts as not set. */
+    public boolean hasDefaultSize() {
+      return sizeFrom.equals(GLOBAL) && size == BatchSettings.DEFAULT_LIMITS.size();
+    }
+  }
 
   private record Limit<T>(T value, String level) {}
 
@@ -62,7 +70,7 @@ public record WorkerSettings(
         Stream.of(stage.name, stage.type.fullName(), stage.type.id())
             .flatMap(key -> limit(batch.stages().get(key), field, "stages." + key).stream())
             .findFirst()
-            .orElseGet(() -> new Limit<>(field.apply(batch.global()), "global"));
+            .orElseGet(() -> new Limit<>(field.apply(batch.global()), GLOBAL));
     return limit(own, field, "config")
         .or(() -> limit(environmentBatchLimits, field, "environment"))
         .or(

@@ -154,16 +154,17 @@ final class LaneExecutor implements RunningBatches {
     var batch =
         new Batch(
             name, call.records, position.topicId(), position, batchResults.canGiveUp(partition));
+    var growth = partition.batchGrowth;
     var state = stateManager.stateForBatch(partition);
     long maxBytes = memory.maxOutputBytesOfCall(transactions.sizeLimit().groupCommit());
     long latestSuccess = policy.latestSuccess();
     if (!settings.isBlocking()) {
-      callEnded(name, call, caller.call(call, batch, state, maxBytes), latestSuccess);
+      callEnded(name, call, caller.call(call, batch, growth, state, maxBytes), latestSuccess);
       return;
     }
     Runnable task =
         () -> {
-          var outcome = caller.call(call, batch, state, maxBytes);
+          var outcome = caller.call(call, batch, growth, state, maxBytes);
           context.post(() -> callEnded(name, call, running.ended(call, outcome), latestSuccess));
         };
     running.started(call, context.submitBatch(task));

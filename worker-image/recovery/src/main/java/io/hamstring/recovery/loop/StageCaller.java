@@ -3,6 +3,7 @@ package io.hamstring.recovery.loop;
 import io.hamstring.recovery.client.UnreadableRecords;
 import io.hamstring.recovery.commit.ProcessedBatch;
 import io.hamstring.recovery.context.LoopContext;
+import io.hamstring.recovery.partition.BatchGrowth;
 import io.hamstring.recovery.partition.Call;
 import io.hamstring.recovery.partition.CallOutcome;
 import io.hamstring.recovery.partition.PartitionSettings;
@@ -36,6 +37,9 @@ record StageCaller(
   /** After this time no further batch starts, and the thread is offered to the other partitions. */
   private static final long TURN_NANOS = 5_000_000;
 
+  /** A grown batch that fails within this time is repeated in smaller ones, without a report. */
+  private static final long REPEAT_NANOS = 1_000_000_000;
+
   /** What the stage has made of one batch; {@code result} is null if no record has one. */
   private record Attempt(int records, Result<?> result, Throwable failure, int failedRecords) {
 
@@ -45,7 +49,8 @@ record StageCaller(
   }
 
   /** Processes at least one record, and more until one fails or a limit is reached. */
-  CallOutcome call(Call call, Batch all, Object stageState, long maxOutputBytes) {
+  CallOutcome call(
+      Call call, Batch all, BatchGrowth growth, Object stageState, long maxOutputBytes) {
     BooleanSupplier shouldStop = () -> call.shouldStop() || isStopping.getAsBoolean();
     JoinedResult earlier = null;
     var state = stageState;
@@ -54,9 +59,16 @@ record StageCaller(
     long bytes = 0;
     int from = 0;
     while (true) {
-      int to = from + Math.min(settings.batchSize(), all.size() - from);
+      int to = from + growth.nextSize(all.records(), from, maxOutputBytes);
       var last = attempt(part(all, from, to), state, shouldStop);
       long now = context.nanos();
+      adjust(growth, last, now - batchStartedAt, maxOutputBytes, now);
+      if (last.failedRecords() > settings.batchSize()
+          && now - batchStartedAt < REPEAT_NANOS
+          && !(last.failure() instanceof InterruptedException)) {
+        batchStartedAt = now;
+        continue;
+      }
       boolean mayContinue =
           to < all.size()
               && last.isClean()
@@ -70,6 +82,20 @@ record StageCaller(
       state = last.result().state();
       batchStartedAt = now;
       from = to;
+    }
+  }
+
+  private static void adjust(
+      BatchGrowth growth, Attempt last, long nanos, long maxOutputBytes, long now) {
+    if (!growth.isEnabled()) {
+      return;
+    }
+    if (last.failure() == null) {
+      double memoryShare =
+          (double) ProcessedBatch.outputBytesOf(last.result()) / Math.max(1, maxOutputBytes);
+      growth.succeeded(last.records(), nanos, memoryShare, now);
+    } else {
+      growth.failed(last.failedRecords(), now);
     }
   }
 
@@ -125,8 +151,10 @@ record StageCaller(
   private CallOutcome outcome(
       JoinedResult earlier, int earlierRecords, Attempt last, long lastNanos) {
     int records = earlierRecords + last.records();
-    if (last.isClean() && records / 2 >= settings.batchSize() && lastNanos < TURN_NANOS) {
-      var all = new CallOutcome.Part(records, earlier.add(last.result()).build());
+    long quickNanos = TURN_NANOS * Math.max(1, last.records() / settings.batchSize());
+    if (last.isClean() && records / 2 >= settings.batchSize() && lastNanos < quickNanos) {
+      var result = earlier == null ? last.result() : earlier.add(last.result()).build();
+      var all = new CallOutcome.Part(records, result);
       return new CallOutcome(List.of(all), null, 0, true, true, lastNanos);
     }
     var parts = new ArrayList<CallOutcome.Part>(2);

@@ -12,6 +12,8 @@ import java.time.Duration;
 /**
  * How the records of each partition are divided into calls.
  *
+ * @param targetBatchTime batches grow beyond their size until one takes this long; zero if they
+ *     must not grow
  * @param allowsPartialBatches whether a batch can start before it is full or its timeout is over
  * @param hasKeyLanes whether each key is a lane, and not the whole partition
  * @param isBlocking whether calls run on processing threads, because they may wait for something
@@ -23,6 +25,7 @@ public record PartitionSettings(
     String group,
     int batchSize,
     Duration batchTimeout,
+    Duration targetBatchTime,
     boolean allowsPartialBatches,
     boolean hasKeyLanes,
     boolean isBlocking,
@@ -43,11 +46,13 @@ public record PartitionSettings(
         !batch.timeout().isZero()
             && !batch.timeout().equals(BatchSettings.DEFAULT_LIMITS.timeout());
     boolean hasKeyLanes = stage.recordLimits().isParallel();
+    boolean mayGrow = batch.hasDefaultSize() && !hasKeyLanes;
     return new PartitionSettings(
         stage.group(),
         batch.size(),
         // Parallel records start one by one, so there is no batch to wait for.
         hasKeyLanes ? Duration.ZERO : batch.timeout(),
+        processor.targetBatchTime().filter(time -> mayGrow).orElse(Duration.ZERO),
         groupCommit.enabled() && !hasStageLimits && !hasOwnTimeout,
         hasKeyLanes,
         hasKeyLanes || !processor.isNonBlocking(),

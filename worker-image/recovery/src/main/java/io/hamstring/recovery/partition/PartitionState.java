@@ -24,6 +24,7 @@ public final class PartitionState {
   public final long epoch;
   public final Instant assignedAt;
   public final BatchBisection batchBisection;
+  public final BatchGrowth batchGrowth;
   public final CrashTracker crashTracker;
   public final FetchRetry fetchRetry = new FetchRetry();
   public final StateCheckpoint checkpoint;
@@ -68,6 +69,7 @@ public final class PartitionState {
     this.committedStageState = initialState;
     this.stageState = initialState;
     this.batchBisection = batchBisection;
+    this.batchGrowth = new BatchGrowth(settings);
     this.crashTracker = crashTracker;
     this.checkpoint = new StateCheckpoint(partition);
     this.lifecycle = new PartitionLifecycle(partition);

@@ -44,7 +44,11 @@ final class SimulatedInput {
   private int written;
 
   SimulatedInput(
-      SimulatedKafka kafka, Workload workload, int partitionCount, int offsets, Random random) {
+      SimulatedKafka kafka,
+      Workload workload,
+      int partitionCount,
+      StageSimulation.Traits traits,
+      Random random) {
     this.kafka = kafka;
     for (int number = 0; number < partitionCount; number++) {
       partitions.add(
@@ -52,7 +56,7 @@ final class SimulatedInput {
               new Partition(SimulatedKafka.TOPIC, number),
               workload,
               workload.processor(),
-              offsets,
+              traits,
               random));
     }
   }
@@ -61,11 +65,11 @@ final class SimulatedInput {
       Partition partition,
       Workload workload,
       StageProcessor<S> processor,
-      int offsets,
+      StageSimulation.Traits traits,
       Random random) {
     var entries = new ArrayList<Entry>();
     var state = processor.initialState();
-    for (int offset = 0; offset < offsets; offset++) {
+    for (int offset = 0; offset < traits.offsets(); offset++) {
       var value = workload.value(random, offset).getBytes(StandardCharsets.UTF_8);
       var record = random.nextInt(10) == 0 ? null : new SimulatedRecord(partition, offset, value);
       var result = record == null ? null : resultOf(processor, record, state);
@@ -75,7 +79,8 @@ final class SimulatedInput {
         entries.add(new Entry(record, Plant.REFUSED_BY_THE_STAGE, null));
       } else {
         var output = result.outputs().isEmpty() ? null : result.outputs().get(0).text();
-        var plant = output == null ? null : plantAt(partition.number(), offset);
+        boolean mayBeBad = output != null && offset % traits.rarity() == 0;
+        var plant = mayBeBad ? plantAt(partition.number(), offset / traits.rarity()) : null;
         entries.add(new Entry(record, plant, output));
         state = plant == null ? result.state() : state;
       }

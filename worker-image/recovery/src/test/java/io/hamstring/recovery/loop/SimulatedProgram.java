@@ -13,6 +13,7 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -81,6 +82,11 @@ final class SimulatedProgram<S> implements StageProcessor<S> {
   }
 
   @Override
+  public Optional<Duration> targetBatchTime() {
+    return Optional.of(Duration.ofMillis(50)).filter(time -> simulation.traits.growsBatches());
+  }
+
+  @Override
   public Result<S> process(Batch batch, S state) {
     throw new SimulationError("the worker calls processUntilStopped");
   }
@@ -98,6 +104,11 @@ final class SimulatedProgram<S> implements StageProcessor<S> {
       failure = callService(lane, batch.records().get(passed));
       passed += failure == null ? 1 : 0;
     }
+    simulation.paths.countIf(
+        batch.size() > simulation.traits.batchSize(),
+        failure == null
+            ? PathCounts.CorePath.GROWN_BATCH_SUCCEEDS
+            : PathCounts.CorePath.GROWN_BATCH_FAILS);
     if (failure != null && (!namesRecord || passed == 0)) {
       throw failure;
     }

@@ -27,6 +27,8 @@ import java.util.Map;
 /** Runs the workers of a stage on a simulated cluster with random failures. */
 final class SimulatedStage {
 
+  static final int BATCH_SIZE = 7;
+
   private static final int WORKERS = 3;
   private static final int MAX_NESTED_STEPS = 3;
 
@@ -60,7 +62,11 @@ final class SimulatedStage {
    *
    * @param startsAsStandby whether workers wait for a role, which then changes at random
    */
-  record Setup(MemoryBudget memoryBudget, RecordLimits recordLimits, boolean startsAsStandby) {}
+  record Setup(
+      MemoryBudget memoryBudget,
+      RecordLimits recordLimits,
+      boolean startsAsStandby,
+      int batchSize) {}
 
   /** What runs in the workers. */
   interface Programs {
@@ -144,7 +150,10 @@ final class SimulatedStage {
             Map.of()),
         LONG_TIMEOUTS,
         new BatchSettings(
-            new BatchLimits(7, Duration.ofMillis(50)), Map.of(), Map.of(), GroupCommit.DEFAULT),
+            new BatchLimits(setup.batchSize(), Duration.ofMillis(50)),
+            Map.of(),
+            Map.of(),
+            GroupCommit.DEFAULT),
         BatchLimits.NONE,
         Audit.OFF,
         null);

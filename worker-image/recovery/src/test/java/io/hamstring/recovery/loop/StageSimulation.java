@@ -5,6 +5,7 @@ import io.hamstring.contract.names.ChangelogTopics;
 import io.hamstring.contract.records.ReplayMetadata;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.contract.report.WorkerRole;
+import io.hamstring.contract.settings.BatchSettings;
 import io.hamstring.contract.settings.WorkerSettings.RecordLimits;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.MemoryBudget;
@@ -91,8 +92,23 @@ public final class StageSimulation implements SimulatedStage.Programs {
       return limits.isParallel();
     }
 
+    /** Like a sidecar, it processes whole batches on a thread, and lets them grow. */
+    boolean growsBatches() {
+      return hasBacklog && !isParallel() && !isNonBlocking && !processesSingleRecords;
+    }
+
+    /** Only the default size can grow. */
+    int batchSize() {
+      return growsBatches() ? BatchSettings.DEFAULT_LIMITS.size() : SimulatedStage.BATCH_SIZE;
+    }
+
+    /** Bad records and random failures are this many times rarer, so that batches can grow. */
+    int rarity() {
+      return growsBatches() ? 7 : 1;
+    }
+
     int offsets() {
-      return hasBacklog ? 400 : 130;
+      return growsBatches() ? 900 : hasBacklog ? 400 : 130;
     }
   }
 
@@ -105,15 +121,18 @@ public final class StageSimulation implements SimulatedStage.Programs {
             random.nextLong(), protocol, PARTITIONS, new SimulatedKafka.Faults(300, 30, 600, 100));
     kafka.create(
         ChangelogTopics.name("group", SimulatedKafka.TOPIC), PARTITIONS, Integer.MAX_VALUE);
-    kafka.maxFetchRecords(traits.hasBacklog() ? 100 : 20);
-    input = new SimulatedInput(kafka, workload, PARTITIONS, traits.offsets(), random);
+    kafka.maxFetchRecords(traits.growsBatches() ? 400 : traits.hasBacklog() ? 100 : 20);
+    input = new SimulatedInput(kafka, workload, PARTITIONS, traits, random);
     rules = new SimulationRules(this, workload);
     kafka.rejectOutputs(input::isTooLarge);
     kafka.checkOutputs(rules::checkCommitted);
     var memory = new MemoryBudget(traits.hasBacklog() ? 64 << 20 : 50_000);
     stage =
         new SimulatedStage(
-            kafka, new SimulatedStage.Setup(memory, traits.limits(), traits.hasStandbys()), this);
+            kafka,
+            new SimulatedStage.Setup(
+                memory, traits.limits(), traits.hasStandbys(), traits.batchSize()),
+            this);
   }
 
   /**
@@ -248,7 +267,9 @@ public final class StageSimulation implements SimulatedStage.Programs {
 
   /** Whether a call fails without a cause that lasts. */
   boolean failsOnce(InputRecord record) {
-    return hasFaults && kafka.random().nextInt(100) == 0 && failedOnce.add(record.id());
+    return hasFaults
+        && kafka.random().nextInt(100 * traits.rarity()) == 0
+        && failedOnce.add(record.id());
   }
 
   @Override

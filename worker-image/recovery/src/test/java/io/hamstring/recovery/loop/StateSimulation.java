@@ -44,7 +44,11 @@ public final class StateSimulation {
     var stage =
         new SimulatedStage(
             kafka,
-            new SimulatedStage.Setup(new MemoryBudget(256 << 20), RecordLimits.NONE, seed % 4 == 3),
+            new SimulatedStage.Setup(
+                new MemoryBudget(256 << 20),
+                RecordLimits.NONE,
+                seed % 4 == 3,
+                SimulatedStage.BATCH_SIZE),
             () -> processor);
     for (int step = 0; step < STEPS_WITH_FAULTS; step++) {
       for (int number = 0; number < input.size(); number++) {

@@ -12,7 +12,16 @@ public final class TestPartitions {
   public static AssignedPartitions create(int batchSize, boolean oldestFirst) {
     return new AssignedPartitions(
         new PartitionSettings(
-            "group", batchSize, Duration.ZERO, true, false, false, oldestFirst, false, 1),
+            "group",
+            batchSize,
+            Duration.ZERO,
+            Duration.ZERO,
+            true,
+            false,
+            false,
+            oldestFirst,
+            false,
+            1),
         () -> null,
         () -> new BatchBisection(3, batchSize),
         () -> new CrashTracker("pod_1", () -> "v1", 3));

@@ -26,6 +26,12 @@ public final class SidecarProcessor implements StageProcessor<Void> {
   /** After this many invalid responses, the records are considered the cause. */
   private static final int MAX_INVALID_RESPONSES = 3;
 
+  /** A request that takes this long hides the cost of its round trip. */
+  private static final Duration TARGET_BATCH_TIME = Duration.ofMillis(50);
+
+  /** A sidecar can become this many times slower before a grown request is too late. */
+  private static final int TIMEOUT_RESERVE = 100;
+
   private final Settings settings;
   private final String stage;
   private final List<String> topics;
@@ -132,6 +138,12 @@ public final class SidecarProcessor implements StageProcessor<Void> {
     }
     request.apply(AnswerParser.parse(client.process(body.finish()), settings.state()), result);
     return taken;
+  }
+
+  @Override
+  public Optional<Duration> targetBatchTime() {
+    var safe = settings.timeout().dividedBy(TIMEOUT_RESERVE);
+    return Optional.of(safe.compareTo(TARGET_BATCH_TIME) < 0 ? safe : TARGET_BATCH_TIME);
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.hamstring.stage.Result;
 import io.hamstring.stage.StateStore;
 import io.hamstring.stage.StatefulStageProcessor;
 import io.hamstring.worker.stage.sidecar.SidecarProcessor.BatchRejectedException;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -17,6 +18,11 @@ public record StatefulSidecarProcessor(SidecarProcessor sidecar) implements Stat
   public Result<Void> process(Batch batch, StateStore store)
       throws ProcessorUnavailableException, BatchRejectedException, InterruptedException {
     return sidecar.send(batch, store);
+  }
+
+  @Override
+  public Optional<Duration> targetBatchTime() {
+    return sidecar.targetBatchTime();
   }
 
   @Override

@@ -23,6 +23,7 @@ import io.hamstring.worker.stage.sidecar.TestSidecar.Response;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -330,6 +331,13 @@ class SidecarProcessorTest {
         .extracting(output -> text(output.value()))
         .containsExactly(
             text(Json.bytes(Json.document(value.getBytes(UTF_8)).orElseThrow())), "\"a\"");
+  }
+
+  @Test
+  void batchesGrowToAHundredthOfTheTimeoutAtMost() {
+    assertThat(sidecar.processor(Map.of()).targetBatchTime()).hasValue(Duration.ofMillis(50));
+    assertThat(sidecar.processor(Map.of("timeout", "1s")).targetBatchTime())
+        .hasValue(Duration.ofMillis(10));
   }
 
   @Test
