@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.hamstring.broker.ChildProcess;
 import io.hamstring.contract.StageType;
+import io.hamstring.contract.names.ChangelogSettings;
+import io.hamstring.contract.names.ChangelogTopics;
 import io.hamstring.contract.names.WorkerPodConstants;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
@@ -23,6 +25,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -65,15 +69,16 @@ class PythonLedgerTest {
     int port = freePort();
     var settings = settings(port);
     var group = settings.stage().group();
+    createChangelog(group);
     var reached = folder.resolve("reached");
     var python = python(port);
     try (var worker = TestWorkerProcess.of("w-0", folder, settings)) {
       pay(300);
       worker.start();
-      eventually().until(() -> committed(group) == written);
+      eventually(worker).until(() -> committed(group) == written);
       python.kill();
       pay(1_000);
-      eventually().until(() -> worker.httpStatus("/readyz") != 200);
+      eventually(worker).until(() -> worker.httpStatus("/readyz") != 200);
       worker.process().kill();
       worker.awaitExitValue();
 
@@ -81,7 +86,7 @@ class PythonLedgerTest {
       worker
           .withVariable(HangBeforeCommitMain.REACHED, reached.toString())
           .start(HangBeforeCommitMain.class);
-      eventually()
+      eventually(worker)
           .until(
               () -> {
                 pay(20);
@@ -92,19 +97,32 @@ class PythonLedgerTest {
       assertThat(committed(group)).isLessThan(written);
 
       worker.start();
-      eventually().until(() -> committed(group) == written);
-      eventually().untilAsserted(() -> assertThat(outputsByAccount()).isEqualTo(expected));
+      eventually(worker).until(() -> committed(group) == written);
+      eventually(worker).untilAsserted(() -> assertThat(outputsByAccount()).isEqualTo(expected));
       assertThat(kafka.values(deadLetters)).containsExactlyInAnyOrderElementsOf(invalid);
     } finally {
       python.kill();
     }
   }
 
+  /** In a pipeline, the operator does this. */
+  private void createChangelog(String group) throws Exception {
+    var changelog =
+        new NewTopic(ChangelogTopics.name(group, in), PARTITIONS, (short) 1)
+            .configs(ChangelogSettings.PREFERRED.values());
+    try (var admin = Admin.create(clientProperties())) {
+      admin.createTopics(List.of(changelog)).all().get();
+    }
+  }
+
+  private Map<String, Object> clientProperties() {
+    return Map.of("bootstrap.servers", kafka.broker().bootstrapServers());
+  }
+
   /** A quarter of the payments belongs to one account, and a few are invalid. */
   private void pay(int payments) {
-    var properties = Map.<String, Object>of("bootstrap.servers", kafka.broker().bootstrapServers());
     try (var producer =
-        new KafkaProducer<>(properties, new StringSerializer(), new StringSerializer())) {
+        new KafkaProducer<>(clientProperties(), new StringSerializer(), new StringSerializer())) {
       for (int i = 0; i < payments; i++) {
         var account = "account-" + (random.nextInt(4) == 0 ? 0 : random.nextInt(ACCOUNTS));
         long cents = random.nextInt(2_000) - 500;
@@ -171,8 +189,10 @@ class PythonLedgerTest {
     }
   }
 
-  private static ConditionFactory eventually() {
-    return await().atMost(Duration.ofSeconds(60));
+  private static ConditionFactory eventually(TestWorkerProcess worker) {
+    return await()
+        .atMost(Duration.ofSeconds(60))
+        .failFast(() -> assertThat(worker.process().isAlive()).as(worker::output).isTrue());
   }
 
   private static int freePort() throws IOException {
