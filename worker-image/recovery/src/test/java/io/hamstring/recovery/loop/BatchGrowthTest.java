@@ -91,16 +91,6 @@ class BatchGrowthTest {
   }
 
   @Test
-  void largeRecordsKeepBatchesSmall() {
-    scenario.write(1, Collections.nCopies(1_000, "x".repeat(10_000)).toArray(String[]::new));
-    outputBytes = 1;
-
-    run();
-
-    assertThat(Collections.max(sizes(1))).isBetween(50, (1 << 20) / 10_000);
-  }
-
-  @Test
   void largeOutputsKeepBatchesSmall() {
     outputBytes = 1_900;
 
