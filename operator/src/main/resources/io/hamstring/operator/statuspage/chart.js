@@ -2,7 +2,8 @@ import { h } from './dom.js';
 import { letter, takeoverMillis } from './history.js';
 import { clock, duration, number } from './text.js';
 
-const LEFT = 76;
+const LEFT = 96;
+const LABEL_LENGTH = 8;
 const TOP = 22;
 const LAG_HEIGHT = 56;
 const MIN_MILLIS = 60_000;
@@ -32,7 +33,7 @@ export function stageChart(stage, takeovers, history, now, width) {
     ]),
     lagArea(history.samples, x, begin),
     stage.partitions.map((partition, row) =>
-      partitionRow(partition, history, now, x, rowsTop + row * height, height, row)),
+      partitionRow(partition, history, now, x, rowsTop + row * height, height, row, rowLabel(partition, stage))),
     takeovers.filter((one) => one.at > begin).map((one) => takeoverMark(one, stage, x, rowsTop, height, bottom)));
 }
 
@@ -56,14 +57,24 @@ function lagArea(samples, x, begin) {
   ];
 }
 
-function partitionRow(partition, history, now, x, y, height, row) {
-  const periods = history.periods.get(`${partition.topic}-${partition.number}`) ?? [];
+/** With several input topics, the number alone does not tell which partition it is. */
+function rowLabel({ topic, number: partition }, { inputs }) {
+  if (inputs.length === 1) return partition;
+  const starts = inputs.map((input) => input.slice(0, LABEL_LENGTH - 1));
+  const short = new Set(starts).size === inputs.length ? `${topic.slice(0, LABEL_LENGTH - 1)}…` : `…${topic.slice(1 - LABEL_LENGTH)}`;
+  return `${topic.length > LABEL_LENGTH ? short : topic} ${partition}`;
+}
+
+function partitionRow(partition, history, now, x, y, height, row, label) {
+  const name = `${partition.topic}-${partition.number}`;
+  const periods = history.periods.get(name) ?? [];
+  const known = x(history.knownSince(name));
   const stalledSince = now - partition.stalledSince > STALL_MILLIS && partition.stalledSince;
   const bar = { y: y + 1, height: height - (height > 10 ? 4 : 1) };
   return [
     (height > 10 || row % 10 === 0)
-      && h('text', { class: 'label', x: LEFT - 10, y: y + Math.min(14, height + 4) }, partition.number),
-    h('rect', { class: 'row', x: LEFT, width: x(now) - LEFT, ...bar }),
+      && h('text', { class: 'label', x: LEFT - 10, y: y + Math.min(14, height + 4) }, label, h('title', null, name)),
+    h('rect', { class: 'row', x: known, width: x(now) - known, ...bar }),
     periods.map((period, index) => {
       const end = period.end ?? periods[index + 1]?.from ?? now;
       const [from, to] = [x(period.from), x(end)];

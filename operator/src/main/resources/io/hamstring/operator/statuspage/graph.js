@@ -26,7 +26,10 @@ function edge({ from, to, isDeadLetter }) {
   });
 }
 
-function topicNode({ topic, isNamed, isDeadLetter }, stages) {
+/** The operator's names for topics between stages differ only at their end. */
+const shortName = (topic) => topic.replace(/^.+-[a-z]+_to_[a-z]+-(?=.)/, '…');
+
+function topicNode({ topic, isDeadLetter }, stages) {
   const readers = stages.filter((stage) => stage.inputs.includes(topic));
   const isMissing = stages.some((stage) => stage.missingTopics.includes(topic));
   const lagOf = (stage) =>
@@ -35,7 +38,7 @@ function topicNode({ topic, isNamed, isDeadLetter }, stages) {
   const kind = isDeadLetter ? 'Dead-letter topic' : 'Topic';
   const label = `${kind} ${topic}${isMissing ? ' is missing' : waiting > 0 ? `, ${number(waiting)} records wait` : ''}`;
   return h('div', { class: `topic ${isMissing ? 'bad' : ''}`, title: label, role: 'img', 'aria-label': label },
-    h('span', { class: 'name' }, isNamed && topic.split(/(?<=[_.-])/).map((part) => [part, h('wbr')])),
+    h('span', { class: 'name' }, shortName(topic).split(/(?<=[_.-])/).map((part) => [part, h('wbr')])),
     h('i', null, isMissing ? '!' : '≡'),
     h('span', null, isMissing ? 'missing' : waiting > 0 ? number(waiting) : isDeadLetter && 'dead letters'));
 }

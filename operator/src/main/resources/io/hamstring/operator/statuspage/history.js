@@ -9,8 +9,10 @@ export class StageHistory {
   /** Letters and colours, in the order in which the page saw the workers. */
   pods = [];
   #partitions = [];
+  #firstSeen;
 
   add(stage, takeovers, now) {
+    this.#firstSeen ??= now;
     // While Kafka does not answer, the operator knows no partitions.
     if (stage.partitions.length) this.#partitions = stage.partitions;
     else stage.partitions = this.#partitions.map((partition) => ({ ...partition, lag: null }));
@@ -36,6 +38,11 @@ export class StageHistory {
   begin(now) {
     const periods = [...this.periods.values()].map((all) => all[0]?.from ?? now);
     return Math.min(now, ...this.samples.map((one) => one.at), ...periods);
+  }
+
+  /** Since when the page knows who read a partition. Only after that does a gap mean "nobody". */
+  knownSince(partition) {
+    return Math.min(this.#firstSeen, this.periods.get(partition)?.[0]?.from ?? Infinity);
   }
 
   indexOf(pod) {

@@ -113,8 +113,9 @@ function events(stage, takeovers, history) {
           ` took over its ${count} after ${duration(takeoverMillis(one))}.`]
         : `Nobody has taken over its ${count} yet.`];
     }),
-    ...stage.recoveries.map((one) => [one.at, workerLetter(one.pod, history),
-      ` recovered from “${words(one.cause)}” ` + (one.tookMillis == null ? 'and is not done yet.' : `in ${duration(one.tookMillis)}.`)]),
+    ...stage.recoveries.map((one) => [one.at, workerLetter(one.pod, history), one.tookMillis == null
+      ? ` began to recover from “${words(one.cause)}”.`
+      : ` recovered from “${words(one.cause)}” in ${duration(one.tookMillis)}.`]),
   ].sort((a, b) => b[0] - a[0]).slice(0, 8);
   return entries.length > 0 && h('ol', { class: 'events' },
     entries.map(([at, ...text]) => h('li', null, h('time', null, clock(at)), text)));
@@ -122,7 +123,7 @@ function events(stage, takeovers, history) {
 
 function partitionTable(stage, now) {
   return h('details', null,
-    h('summary', null, `All ${stage.partitions.length} partitions as a table`),
+    h('summary', null, stage.partitions.length === 1 ? 'The partition as a table' : `All ${stage.partitions.length} partitions as a table`),
     h('table', null,
       tableHead('Partition', 'Lag', 'Worker', 'No commit for', 'Waits for'),
       h('tbody', null, stage.partitions.map((one) => h('tr', { key: `${one.topic}-${one.number}` },

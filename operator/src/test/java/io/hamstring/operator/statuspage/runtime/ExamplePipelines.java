@@ -5,6 +5,7 @@ import io.hamstring.operator.statuspage.PipelineView.Health;
 import io.hamstring.operator.statuspage.PipelineView.MovedPartition;
 import io.hamstring.operator.statuspage.PipelineView.Partition;
 import io.hamstring.operator.statuspage.PipelineView.Problem;
+import io.hamstring.operator.statuspage.PipelineView.Recovery;
 import io.hamstring.operator.statuspage.PipelineView.Sample;
 import io.hamstring.operator.statuspage.PipelineView.Stage;
 import io.hamstring.operator.statuspage.PipelineView.Takeover;
@@ -121,14 +122,43 @@ final class ExamplePipelines implements StatusPageServer.Source {
         new PipelineView("security", name, Health.DEGRADED, 0L, 3, 3, problems, stages, List.of()));
   }
 
+  /** Two inputs and two branches, in an order that crosses their edges. A worker is recovering. */
+  void payments(String name) {
+    var toLedger = "pipeline-custom_to_custom-ledger";
+    var recovering = List.of(new Recovery("ledger", "MEMBERSHIP_LOST", now, null));
+    var stages =
+        List.of(
+            stage("ledger", List.of(toLedger), List.of("balances"), "ledger-dead", recovering),
+            stage("review", List.of("suspicious", "rules"), List.of("cases"), null, List.of()),
+            stage(
+                "check",
+                List.of("payments"),
+                List.of("suspicious", toLedger),
+                "invalid-payments",
+                List.of()),
+            stage("refund", List.of("refunds"), List.of(toLedger), "invalid-refunds", List.of()));
+    views.put(
+        new PipelineKey("security", name),
+        new PipelineView("security", name, Health.HEALTHY, 0L, 4, 4, List.of(), stages, List.of()));
+  }
+
   private Stage stage(String name, List<String> inputs, List<String> outputs) {
+    return stage(name, inputs, outputs, "orders-dead", List.of());
+  }
+
+  private Stage stage(
+      String name,
+      List<String> inputs,
+      List<String> outputs,
+      String deadLetterTopic,
+      List<Recovery> recoveries) {
     var partition = new Partition(inputs.get(0), 0, 90_112L, name, now, null, null);
     return new Stage(
         name,
         "custom",
         inputs,
         outputs,
-        "orders-dead",
+        deadLetterTopic,
         List.of(),
         1,
         1,
@@ -136,7 +166,7 @@ final class ExamplePipelines implements StatusPageServer.Source {
         history(0, 0),
         List.of(new Worker(name, WorkerState.ACTIVE, 0)),
         List.of(partition),
-        List.of());
+        recoveries);
   }
 
   private static String topic(int stage) {

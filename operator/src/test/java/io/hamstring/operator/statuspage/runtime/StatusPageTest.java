@@ -220,6 +220,31 @@ class StatusPageTest {
   }
 
   @Test
+  void branchesDoNotCrossAndEachTopicHasItsName() throws Exception {
+    pipelines.payments("payments");
+    open("security/payments/ledger", "began to recover from “Membership lost”.");
+    takeScreenshots("payments");
+
+    var names =
+        browser.evaluate(
+            "[...document.querySelectorAll('.topic .name')].map((one) => one.textContent).join()");
+    var crossings =
+        browser.evaluate(
+            """
+            {
+              const edges = [...document.querySelectorAll('.edge')].map((edge) =>
+                [0, edge.getTotalLength()].map((at) => edge.getPointAtLength(at)));
+              edges.flatMap(([start, end]) => edges.filter(([otherStart, otherEnd]) =>
+                Math.abs(start.x - otherStart.x) < 80 && start.y < otherStart.y && end.y > otherEnd.y)).length;
+            }
+            """);
+
+    assertThat(names.split(",")).hasSize(10).contains("…ledger", "suspicious", "payments");
+    assertThat(crossings).isEqualTo("0");
+    assertThat(browser.errors()).isEmpty();
+  }
+
+  @Test
   void keyboardIsEnough() throws Exception {
     pipelines.healthy("dns");
     open("", "1 pipeline, no problems");
