@@ -27,7 +27,7 @@ function edge({ from, to, isDeadLetter }) {
 }
 
 /** The operator's names for topics between stages differ only at their end. */
-const shortName = (topic) => topic.replace(/^.+-[a-z]+_to_[a-z]+-(?=.)/, '…');
+const shortName = (topic) => topic.replace(/^.+-[a-z_]+_to_[a-z_]+-(?=.)/, '');
 
 function topicNode({ topic, isDeadLetter }, stages) {
   const readers = stages.filter((stage) => stage.inputs.includes(topic));

@@ -239,7 +239,7 @@ class StatusPageTest {
             }
             """);
 
-    assertThat(names.split(",")).hasSize(10).contains("…ledger", "suspicious", "payments");
+    assertThat(names.split(",")).hasSize(10).contains("ledger", "suspicious", "payments");
     assertThat(crossings).isEqualTo("0");
     assertThat(browser.errors()).isEmpty();
   }
