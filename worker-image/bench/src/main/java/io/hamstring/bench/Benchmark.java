@@ -14,15 +14,11 @@ import io.hamstring.bench.workload.TransformCheck;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Function;
 
 /**
- * Runs one candidate after another on the same broker, in an order that is reversed after each
- * round.
+ * Measures the candidates of each workload on one broker.
  *
  * @param folder for files of the candidates
  * @param size of a record's value in bytes
@@ -52,13 +48,15 @@ record Benchmark(BenchBroker broker, Path folder, int size, PrintStream out) {
     try (var measurement =
         new ThroughputMeasurement(
             broker, folder, input, maxRate, schedule.warmUp(), schedule.window())) {
-      List<List<Throughput>> rounds =
-          rounds(
-              workload,
-              candidates,
-              schedule,
-              candidate -> measurement.measure(candidate, newCheck(workload, input)),
-              run -> format("%,12.0f records/s", run.recordsPerSecond()));
+      var rounds =
+          new RoundRunner<Throughput>(
+                  workload,
+                  out,
+                  Throughput::recordsPerSecond,
+                  run -> format("%,12.0f records/s", run.recordsPerSecond()))
+              .run(
+                  entries(candidates, one -> measurement.measure(one, newCheck(workload, input))),
+                  schedule);
       return new WorkloadResult(workload, input.valueSize(), rounds);
     }
   }
@@ -67,12 +65,12 @@ record Benchmark(BenchBroker broker, Path folder, int size, PrintStream out) {
     var measurement =
         new LatencyMeasurement(
             broker, folder, input(Workload.LATENCY), schedule.warmUp(), schedule.window());
-    return rounds(
-        Workload.LATENCY,
-        candidates,
-        schedule,
-        measurement::measure,
-        run -> format("%12.1f ms, %.0f transactions/s", run.p50(), run.transactionsPerSecond()));
+    return new RoundRunner<Latency>(
+            Workload.LATENCY,
+            out,
+            run -> 1 / run.p50(),
+            run -> format("%12.1f ms, %.0f transactions/s", run.p50(), run.transactionsPerSecond()))
+        .run(entries(candidates, measurement::measure), schedule);
   }
 
   private Input input(Workload workload) {
@@ -101,37 +99,11 @@ record Benchmark(BenchBroker broker, Path folder, int size, PrintStream out) {
     R measure(Candidate candidate) throws IOException;
   }
 
-  private <R> List<List<R>> rounds(
-      Workload workload,
-      List<Candidate> candidates,
-      Schedule schedule,
-      Measurement<R> measurement,
-      Function<R, String> summary)
-      throws IOException {
-    var order = new ArrayList<>(candidates);
-    var rounds = new ArrayList<List<R>>();
-    for (int round = -schedule.warmUpRounds(); round < schedule.rounds(); round++) {
-      var runs = new ArrayList<R>();
-      for (var candidate : order) {
-        R run;
-        try {
-          run = measurement.measure(candidate);
-        } catch (IllegalStateException failed) {
-          throw new IllegalStateException(
-              workload + ", " + candidate.name() + ": " + failed.getMessage(), failed.getCause());
-        }
-        runs.add(run);
-        var note = round < 0 ? " (warm-up)" : "";
-        out.println(
-            format("%-10s %-20s %s", workload, candidate.name(), summary.apply(run)) + note);
-      }
-      if (round >= 0) {
-        rounds.add(runs);
-      }
-      // Neighbours stay neighbours, and a drift of the machine favours neither of them.
-      Collections.reverse(order);
-    }
-    return rounds;
+  private static <R> List<RoundRunner.Entry<R>> entries(
+      List<Candidate> candidates, Measurement<R> measurement) {
+    return candidates.stream()
+        .map(one -> new RoundRunner.Entry<R>(one.name(), () -> measurement.measure(one)))
+        .toList();
   }
 
   private static String format(String format, Object... values) {

@@ -108,13 +108,13 @@ public final class BenchmarkMain implements Callable<Integer> {
   @Option(
       names = "--rounds",
       description =
-          "Number of measured rounds; half as many for latency and slow calls. An interval needs five.")
+          "Number of measured rounds; half as many for slow calls and the sidecar. An interval needs five.")
   private int rounds = 9;
 
   @Option(
       names = "--warm-up-rounds",
       showDefaultValue = Visibility.NEVER,
-      description = "Rounds that do not count. The default depends on the workload.")
+      description = "Rounds that do not count. By default, they end when no candidate gets faster.")
   private Integer warmUpRounds;
 
   @Option(
@@ -234,7 +234,7 @@ public final class BenchmarkMain implements Callable<Integer> {
       if (otherBuild != null && !candidates.isEmpty()) {
         Candidates.baseline(workload, otherBuild).ifPresent(other -> candidates.add(1, other));
       }
-      var schedule = schedule(workload, !results.isEmpty());
+      var schedule = schedule(workload);
       if (candidates.isEmpty()) {
         print("skip: %s has none of the chosen candidates", workload);
       } else if (workload == Workload.SIDECAR && !PythonSidecar.isPythonInstalled()) {
@@ -260,9 +260,9 @@ public final class BenchmarkMain implements Callable<Integer> {
     };
   }
 
-  private Schedule schedule(Workload workload, boolean isJvmWarm) {
+  private Schedule schedule(Workload workload) {
     var window = Duration.ofMillis((long) (seconds * 1_000));
-    var full = Schedule.of(workload, rounds, window, isJvmWarm);
+    var full = Schedule.of(workload, rounds, window);
     var schedule = smoke ? full.forSmokeRun(workload) : full;
     return warmUpRounds == null ? schedule : schedule.withWarmUpRounds(warmUpRounds);
   }

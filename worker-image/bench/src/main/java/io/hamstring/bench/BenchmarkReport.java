@@ -52,6 +52,14 @@ record BenchmarkReport(
     return values;
   }
 
+  /** For each ratio, whether its interval shows that the goal is met. */
+  @JsonProperty
+  Map<String, String> verdicts() {
+    var values = new LinkedHashMap<String, String>();
+    Ratio.of(workloads, latencyRuns()).forEach(ratio -> values.put(ratio.name(), ratio.verdict()));
+    return values;
+  }
+
   /** The rounds of the transform, where readers of released reports expect them. */
   @JsonProperty
   List<List<Throughput>> rounds() {

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -35,7 +36,8 @@ record Candidates(List<Candidate> standard, List<Candidate> optional) {
 
   static Candidates of(Workload workload, ClientSettings clients) {
     return switch (workload) {
-      case TRANSFORM, LARGE -> transforming(COMMIT_INTERVAL, clients);
+      case TRANSFORM -> transforming(COMMIT_INTERVAL, clients).withBareLoops();
+      case LARGE -> transforming(COMMIT_INTERVAL, clients);
       case LATENCY -> transforming(LOW_LATENCY_COMMIT_INTERVAL, clients);
       case STATEFUL -> counting(clients);
       case SLOW -> calling(SlowService.even(), clients);
@@ -68,13 +70,17 @@ record Candidates(List<Candidate> standard, List<Candidate> optional) {
     var standard = new ArrayList<>(List.of(LibraryCandidate.mapping(Work::transform)));
     standard.addAll(
         streams("", commitInterval, StreamsCandidate.mapping(Work::transform), clients));
-    return new Candidates(
-        standard,
-        List.of(
-            LibraryCandidate.nonBlocking(),
-            PlainLoop.serial50(clients),
-            PlainLoop.serial100(clients),
-            PlainLoop.atLeastOnce(clients)));
+    var optional = new ArrayList<>(List.of(LibraryCandidate.nonBlocking()));
+    threadCounts().forEach(threads -> optional.add(PlainLoop.serial100(threads, clients)));
+    optional.addAll(List.of(PlainLoop.serial50(clients), PlainLoop.atLeastOnce(clients)));
+    return new Candidates(standard, optional);
+  }
+
+  /** The same, but the loops that set the limit run by default. */
+  private Candidates withBareLoops() {
+    Predicate<Candidate> runs =
+        one -> standard.contains(one) || one.name().startsWith(PlainLoop.SERIAL_100);
+    return new Candidates(all().filter(runs).toList(), all().filter(runs.negate()).toList());
   }
 
   private static Candidates counting(ClientSettings clients) {
@@ -106,12 +112,15 @@ record Candidates(List<Candidate> standard, List<Candidate> optional) {
     return new ParallelConsumerCandidate(name, service::call, threads, COMMIT_INTERVAL, clients);
   }
 
-  /** Streams with one thread, with two, and with one for each core that can have a partition. */
+  /** One thread, two, and one for each core that can have a partition. */
+  private static IntStream threadCounts() {
+    int cores = Math.min(Runtime.getRuntime().availableProcessors(), Input.PARTITIONS);
+    return IntStream.of(1, 2, cores).distinct();
+  }
+
   private static List<Candidate> streams(
       String suffix, Duration commitInterval, Step step, ClientSettings clients) {
-    return IntStream.of(
-            1, 2, Math.min(Runtime.getRuntime().availableProcessors(), Input.PARTITIONS))
-        .distinct()
+    return threadCounts()
         .<Candidate>mapToObj(
             threads ->
                 new StreamsCandidate(

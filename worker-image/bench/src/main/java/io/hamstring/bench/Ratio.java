@@ -2,6 +2,7 @@ package io.hamstring.bench;
 
 import io.hamstring.bench.candidate.LibraryCandidate;
 import io.hamstring.bench.candidate.OtherBuild;
+import io.hamstring.bench.candidate.PlainLoop;
 import io.hamstring.bench.candidate.StreamsCandidate;
 import io.hamstring.bench.measure.Latency;
 import io.hamstring.bench.measure.Throughput;
@@ -12,7 +13,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /**
- * A figure of ours divided by that of the best Streams or of another build in the same round, or by
+ * A figure of ours divided by that of the best peer or of another build in the same round, or by
  * the limit of the called service.
  *
  * @param reference what it is divided by
@@ -93,23 +94,27 @@ record Ratio(String name, Estimate estimate, String reference, Goal goal) {
 
   private static Stream<Ratio> ofTransform(WorkloadResult result) {
     return switch (result.size()) {
-      case Benchmark.DEFAULT_SIZE -> toStreams("default/streams", result, 1.5);
+      case Benchmark.DEFAULT_SIZE ->
+          Stream.concat(
+              toStreams("default/streams", result, 1.5),
+              toBest(
+                  "default/limit", result, LibraryCandidate.DEFAULT, PlainLoop.SERIAL_100, 0.85));
       case Benchmark.LARGE_SIZE -> toStreams("large/streams", result, 1.1);
       default -> Stream.empty();
     };
   }
 
   private static Stream<Ratio> toStreams(String name, WorkloadResult result, double minimum) {
+    return toBest(name, result, LibraryCandidate.DEFAULT, StreamsCandidate.PREFIX, minimum);
+  }
+
+  /** Compares with the fastest of the candidates whose names begin with {@code peers}. */
+  private static Stream<Ratio> toBest(
+      String name, WorkloadResult result, String ours, String peers, double minimum) {
     var runs = result.statistics();
     ToDoubleFunction<Throughput> rate = Throughput::recordsPerSecond;
-    return runs.best(StreamsCandidate.PREFIX, rate).stream()
-        .map(
-            streams ->
-                new Ratio(
-                    name,
-                    runs.ratio(LibraryCandidate.DEFAULT, streams, rate),
-                    streams,
-                    Goal.atLeast(minimum)));
+    return runs.best(peers, rate).stream()
+        .map(best -> new Ratio(name, runs.ratio(ours, best, rate), best, Goal.atLeast(minimum)));
   }
 
   private static Stream<Ratio> toLimit(

@@ -125,6 +125,20 @@ class BenchmarkReportTest {
   }
 
   @Test
+  void theLimitIsTheFastestBareLoopWithTransactions() {
+    var result =
+        oneRound(
+            Workload.TRANSFORM,
+            run("default", 900),
+            run("serial100", 800),
+            run("serial100x2", 1_000),
+            run("atLeastOnce", 2_000));
+
+    assertThat(report(List.of(result), List.of()).ratios())
+        .containsOnly(entry("default/limit", 0.9));
+  }
+
+  @Test
   void largeRecordsHaveTheirOwnRatio() {
     var large = new WorkloadResult(Workload.TRANSFORM, 1024, transform.rounds());
 
@@ -142,6 +156,7 @@ class BenchmarkReportTest {
         .contains(
             "default/streams", "stateful/streams", "latency/streams", "slow/limit", "skewed/limit");
     assertThat(json.at("/ratios/default~1streams").doubleValue()).isEqualTo(2);
+    assertThat(json.at("/verdicts/default~1streams").textValue()).isEqualTo("undecided");
     assertThat(json.at("/workloads/1/workload").textValue()).isEqualTo("stateful");
     assertThat(json.at("/size").intValue()).isEqualTo(100);
     assertThat(json.at("/rounds/1/0/recordsPerSecond").doubleValue()).isEqualTo(500);

@@ -1,14 +1,15 @@
 package io.hamstring.bench.candidate;
 
+import io.hamstring.bench.workload.Input;
 import io.hamstring.bench.workload.Work;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -21,57 +22,67 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
  * The simplest consume-transform-produce loop: poll, send and commit on one thread, without
  * recovery.
  *
+ * @param threads each runs such a loop, with its own clients and its share of the partitions
  * @param transactional whether it commits transactions; otherwise a crash duplicates records
  * @param commitInterval time between commits; zero commits after each poll
  * @param consumerOverrides settings that differ from {@code clients}
  */
 public record PlainLoop(
     String name,
+    int threads,
     boolean transactional,
     Duration commitInterval,
     Map<String, String> consumerOverrides,
     ClientSettings clients)
     implements Candidate {
 
+  /** The names of the fastest transactional loops begin with it. */
   public static final String SERIAL_100 = "serial100";
 
   private static final Duration COMMIT_INTERVAL = Duration.ofMillis(100);
 
-  /** Commits a transaction every 100 ms. */
-  public static Candidate serial100(ClientSettings clients) {
-    return new PlainLoop(SERIAL_100, true, COMMIT_INTERVAL, Map.of(), clients);
+  /** Commits a transaction every 100 ms in each thread. */
+  public static Candidate serial100(int threads, ClientSettings clients) {
+    var name = threads == 1 ? SERIAL_100 : SERIAL_100 + "x" + threads;
+    return new PlainLoop(name, threads, true, COMMIT_INTERVAL, Map.of(), clients);
   }
 
   /** Commits a transaction after each poll of 50 records. */
   public static Candidate serial50(ClientSettings clients) {
     return new PlainLoop(
-        "serial50", true, Duration.ZERO, Map.of("max.poll.records", "50"), clients);
+        "serial50", 1, true, Duration.ZERO, Map.of("max.poll.records", "50"), clients);
   }
 
   /** Commits its offsets every 100 ms, without transactions. */
   public static Candidate atLeastOnce(ClientSettings clients) {
-    return new PlainLoop("atLeastOnce", false, COMMIT_INTERVAL, Map.of(), clients);
+    return new PlainLoop("atLeastOnce", 1, false, COMMIT_INTERVAL, Map.of(), clients);
   }
 
   @Override
   public RunningTask start(CopyTask task) {
     var stopped = new AtomicBoolean();
-    var loop = CompletableFuture.runAsync(() -> run(task, stopped));
+    var loops =
+        IntStream.range(0, threads)
+            .mapToObj(
+                thread ->
+                    CompletableFuture.runAsync(
+                        () -> run(task, thread, stopped), work -> new Thread(work, name).start()))
+            .toArray(CompletableFuture<?>[]::new);
     return () -> {
       stopped.set(true);
       try {
-        loop.orTimeout(1, TimeUnit.MINUTES).join();
+        CompletableFuture.allOf(loops).orTimeout(1, TimeUnit.MINUTES).join();
       } catch (CompletionException failed) {
         throw new IllegalStateException("it failed or does not stop", failed.getCause());
       }
     };
   }
 
-  private void run(CopyTask task, AtomicBoolean stopped) {
-    try (var consumer = consumer(task);
+  private void run(CopyTask task, int thread, AtomicBoolean stopped) {
+    try (var consumer = consumer(task, thread);
         var producer =
             new KafkaProducer<>(
-                clients.producerOf(task, transactional),
+                producerProperties(task, thread),
                 new ByteArraySerializer(),
                 new ByteArraySerializer())) {
       if (transactional) {
@@ -119,12 +130,22 @@ public record PlainLoop(
     }
   }
 
-  private KafkaConsumer<byte[], byte[]> consumer(CopyTask task) {
+  private Map<String, Object> producerProperties(CopyTask task, int thread) {
+    var properties = clients.producerOf(task, transactional);
+    properties.computeIfPresent("transactional.id", (setting, id) -> id + "-" + thread);
+    return properties;
+  }
+
+  private KafkaConsumer<byte[], byte[]> consumer(CopyTask task, int thread) {
     var properties = clients.consumerOf(task);
     properties.putAll(consumerOverrides);
     var consumer =
         new KafkaConsumer<>(properties, new ByteArrayDeserializer(), new ByteArrayDeserializer());
-    consumer.subscribe(List.of(task.inputTopic()));
+    consumer.assign(
+        IntStream.range(0, Input.PARTITIONS)
+            .filter(partition -> partition % threads == thread)
+            .mapToObj(partition -> new TopicPartition(task.inputTopic(), partition))
+            .toList());
     return consumer;
   }
 }

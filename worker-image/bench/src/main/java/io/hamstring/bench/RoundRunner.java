@@ -1,0 +1,67 @@
+package io.hamstring.bench;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+
+/**
+ * Runs one candidate after another, in an order that is reversed after each round.
+ *
+ * @param out receives the summary of each run
+ * @param speed higher is better
+ */
+record RoundRunner<R>(
+    Workload workload, PrintStream out, ToDoubleFunction<R> speed, Function<R, String> summary) {
+
+  /** One run of a candidate. */
+  interface Run<R> {
+    R measure() throws IOException;
+  }
+
+  record Entry<R>(String name, Run<R> run) {}
+
+  /** Returns the runs of each round after the warm-up. */
+  List<List<R>> run(List<Entry<R>> entries, Schedule schedule) throws IOException {
+    var order = new ArrayList<>(entries);
+    var warmUp = new WarmUp(schedule.warmUpRounds());
+    var rounds = new ArrayList<List<R>>();
+    while (rounds.size() < schedule.rounds()) {
+      var runs = round(order, warmUp.isOver() ? "" : " (warm-up)");
+      if (warmUp.isOver()) {
+        rounds.add(List.copyOf(runs.values()));
+      } else {
+        warmUp.roundEnded(
+            runs.entrySet().stream()
+                .collect(
+                    Collectors.toMap(
+                        Map.Entry::getKey, run -> speed.applyAsDouble(run.getValue()))));
+      }
+      // Neighbours stay neighbours, and a drift of the machine favours neither of them.
+      Collections.reverse(order);
+    }
+    return rounds;
+  }
+
+  private Map<String, R> round(List<Entry<R>> order, String note) throws IOException {
+    var runs = new LinkedHashMap<String, R>();
+    for (var entry : order) {
+      try {
+        runs.put(entry.name(), entry.run().measure());
+      } catch (IllegalStateException failed) {
+        throw new IllegalStateException(
+            workload + ", " + entry.name() + ": " + failed.getMessage(), failed.getCause());
+      }
+      var text = summary.apply(runs.get(entry.name()));
+      out.printf(Locale.ROOT, "%-10s %-20s %s%s%n", workload, entry.name(), text, note);
+    }
+    return runs;
+  }
+}
