@@ -56,7 +56,7 @@ public record EventRecorder(KubernetesClient client, Clock clock) {
         record(
             pipeline,
             condition.type + condition.status + condition.lastTransitionTime,
-            isBad(condition) ? "Warning" : "Normal",
+            isBad(condition) || isStalledBy(condition, fresh) ? "Warning" : "Normal",
             condition.reason,
             condition.type + " is " + condition.status + ": " + condition.message);
       }
@@ -73,6 +73,16 @@ public record EventRecorder(KubernetesClient client, Clock clock) {
     // Symptoms become unknown and known again whenever information is missing for a while.
     return !was.status.equals(is.status)
         && (SymptomType.ofId(is.type).isEmpty() || isBad(is) || isBad(was));
+  }
+
+  /** {@code Stalled} has no Events of its own; it repeats the reason of {@code Progressing}. */
+  private static boolean isStalledBy(PipelineCondition cause, HamstringPipelineStatus status) {
+    return status.conditions.stream()
+        .anyMatch(
+            one ->
+                one.type.equals("Stalled")
+                    && one.status.equals(ConditionStatus.TRUE.text())
+                    && one.reason.equals(cause.reason));
   }
 
   private static boolean isBad(PipelineCondition condition) {

@@ -106,6 +106,12 @@ class SafeRolloutTest {
       assertThat(api.full(name, "Progressing").message)
           .contains(stage + "-new fails: HTTP 500", "old workers continue", "undo or correct");
       assertThat(accepted()).isEqualTo(old);
+      eventually(
+          () ->
+              assertThat(api.events(name))
+                  .filteredOn(event -> event.getReason().equals("RolloutFailed"))
+                  .isNotEmpty()
+                  .allMatch(event -> event.getType().equals("Warning")));
 
       worker.setReport(onTrial(report.recordsIn(1).report(), true, List.of()));
 
