@@ -9,11 +9,13 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.hamstring.localrun.apiserver.LocalApiServer;
 import io.hamstring.operator.HamstringOperator;
 import io.hamstring.operator.OperatorSettings;
+import io.hamstring.operator.controller.HamstringPipelineReconciler;
 import io.hamstring.operator.desired.WorkerImage;
 import io.hamstring.operator.runtime.ErrorBoundary;
 import io.hamstring.operator.symptom.TimeScale;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
@@ -22,8 +24,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -66,22 +71,26 @@ class AlertCausesTest {
   private HamstringOperator operator;
   private PrometheusProcess prometheus;
 
-  /** Stands in for a bug: it throws while the operator works on a single pipeline. */
+  /** Stands in for a bug: it throws or hangs while the operator works on a single pipeline. */
   private static final class FaultyClock extends Clock {
 
     private volatile boolean isBroken;
+    private volatile CompletableFuture<Void> release = CompletableFuture.completedFuture(null);
 
     @Override
     public Instant instant() {
-      if (isBroken
-          && StackWalker.getInstance()
-              .walk(
-                  frames ->
-                      frames.anyMatch(
-                          frame -> frame.getClassName().equals(ErrorBoundary.class.getName())))) {
+      if (isBroken && isCalledBy(ErrorBoundary.class)) {
         throw new ArithmeticException("planted");
       }
+      if (!release.isDone() && isCalledBy(HamstringPipelineReconciler.class)) {
+        release.join();
+      }
       return Instant.now();
+    }
+
+    private static boolean isCalledBy(Class<?> type) {
+      return StackWalker.getInstance()
+          .walk(frames -> frames.anyMatch(frame -> frame.getClassName().equals(type.getName())));
     }
 
     @Override
@@ -100,7 +109,7 @@ class AlertCausesTest {
     MonitoringTest.assumeInstalled("prometheus");
     silentBroker = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     api = LocalApiServer.start();
-    api.createCrd(new ByteArrayInputStream(crdThatRejectsTheStatusOfGeneration2().getBytes(UTF_8)));
+    api.createCrd(new ByteArrayInputStream(outdatedCrd().getBytes(UTF_8)));
     client = api.client();
     operator =
         HamstringOperator.start(
@@ -111,7 +120,7 @@ class AlertCausesTest {
     var target =
         Map.of(
             "targets", List.of("127.0.0.1:" + operator.httpPort()),
-            "labels", Map.of("namespace", "ops"));
+            "labels", Map.of("namespace", "ops", "pod", "operator"));
     prometheus =
         PrometheusProcess.start(
             folder,
@@ -128,6 +137,7 @@ class AlertCausesTest {
   @AfterEach
   void stop() throws IOException {
     if (prometheus != null) {
+      clock.release.complete(null);
       prometheus.close();
       operator.close();
       client.close();
@@ -136,12 +146,13 @@ class AlertCausesTest {
     }
   }
 
-  private static String crdThatRejectsTheStatusOfGeneration2() throws IOException {
+  /** It lacks a field, and rejects the status of the second generation. */
+  private static String outdatedCrd() throws IOException {
     var crd =
         Chart.YAML.readTree(Path.of("../../crds/hamstringpipelines.hamstring.io-v1.yml").toFile());
-    var generation =
-        "/spec/versions/0/schema/openAPIV3Schema/properties/status/properties/observedGeneration";
-    ((ObjectNode) crd.at(generation)).put("maximum", 1);
+    var fields = crd.at("/spec/versions/0/schema/openAPIV3Schema/properties");
+    ((ObjectNode) fields.at("/status/properties/observedGeneration")).put("maximum", 1);
+    ((ObjectNode) fields.at("/spec/properties")).remove("suspend");
     return Chart.YAML.writeValueAsString(crd);
   }
 
@@ -151,12 +162,15 @@ class AlertCausesTest {
         .serverSideApply();
   }
 
-  /** Waits until the expression of an alert has results with exactly these values of a label. */
+  /**
+   * Waits until the expression of an alert has results with exactly these values of a label. Its
+   * windows of five minutes are shortened.
+   */
   private void awaitAlert(String alert, String label, String... values) {
     var expression =
         Chart.findOnly(chart, "PrometheusRule").findParents("alert").stream()
             .filter(rule -> rule.path("alert").asText().equals(alert))
-            .map(rule -> rule.path("expr").asText())
+            .map(rule -> rule.path("expr").asText().replace("[5m]", "[3s]"))
             .findFirst()
             .orElseThrow();
     await()
@@ -170,7 +184,7 @@ class AlertCausesTest {
   }
 
   @Test
-  void eachFailureRaisesItsAlert() {
+  void failuresOfPipelinesRaiseTheirAlerts() {
     var taken = "stalled-alerter";
     client.resource(FOREIGN_DEPLOYMENT.formatted(taken)).create();
     apply("stalled", 1, "");
@@ -178,6 +192,7 @@ class AlertCausesTest {
     apply("edited", 1, "");
     awaitAlert("HamstringSpecInvalid", "pipeline", "invalid");
     awaitAlert("HamstringStalled", "pipeline", "stalled");
+    awaitAlert("HamstringNotReady", "pipeline", "edited", "stalled");
     awaitAlert("HamstringStatusWritesFail", "pipeline");
     awaitAlert("HamstringOperatorReconcileFails", "exception");
 
@@ -189,5 +204,53 @@ class AlertCausesTest {
 
     clock.isBroken = true;
     awaitAlert("HamstringOperatorReconcileFails", "exception", "ArithmeticException");
+  }
+
+  @Test
+  void failuresOfTheOperatorRaiseTheirAlerts() {
+    awaitAlert("HamstringOperatorCrdOutdated", "pod", "");
+    awaitAlert("HamstringOperatorDown", "job");
+    awaitAlert("HamstringOperatorCannotWatch", "namespace");
+    awaitAlert("HamstringOperatorQueueStuck", "pod");
+    awaitAlert("HamstringOperatorMemory", "pod");
+
+    var ballast = fillHeap();
+    awaitAlert("HamstringOperatorMemory", "pod", "operator");
+    ballast.clear();
+
+    clock.release = new CompletableFuture<>();
+    IntStream.range(0, 12).forEach(number -> apply("queued" + number, 0, ""));
+    awaitAlert("HamstringOperatorQueueStuck", "pod", "operator");
+    clock.release.complete(null);
+    awaitAlert("HamstringOperatorQueueStuck", "pod");
+
+    api.close();
+    awaitAlert("HamstringOperatorCannotWatch", "namespace", "*");
+
+    operator.close();
+    awaitAlert("HamstringOperatorDown", "job", "hamstring-operator");
+  }
+
+  /** The operator runs in this JVM. */
+  private static List<byte[]> fillHeap() {
+    var old =
+        ManagementFactory.getMemoryPoolMXBeans().stream()
+            .filter(pool -> pool.getName().matches(".*(Old|Tenured).*"))
+            .findFirst()
+            .orElseThrow();
+    System.gc();
+    var ballast = new ArrayList<byte[]>();
+    long missing = (long) (0.94 * old.getUsage().getMax()) - old.getUsage().getUsed();
+    for (long added = 0; added < missing; added += 1 << 16) {
+      ballast.add(new byte[1 << 16]);
+    }
+    // One collection moves only as much as fits before the old generation grows.
+    await()
+        .until(
+            () -> {
+              System.gc();
+              return old.getUsage().getUsed() > 0.92 * old.getUsage().getMax();
+            });
+    return ballast;
   }
 }

@@ -64,6 +64,10 @@ class ChangeScenariosTest {
     pipeline.awaitCondition(
         "Stalled", "True", "RolloutFailed", "the setting stage.config.failing", "a wrong setting");
     eventually(() -> assertThat(pipeline.outputs()).isEqualTo(sent));
+    pipeline.edit("stage: {config: {failing: null, unready: 'a missing table'}}");
+    eventually(
+        () -> pipeline.awaitCondition("Stalled", "True", "RolloutFailed", "a missing table"));
+
     pipeline.edit("stage: {config: null}");
     eventually(() -> assertThat(pipeline.podNames()).isEqualTo(old));
     pipeline.delete();

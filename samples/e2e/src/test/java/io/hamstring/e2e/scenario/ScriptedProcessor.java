@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
  * Follows the instruction in each record: {@code poison} fails, {@code wait:<ms>} waits, and {@code
  * big:<bytes>} writes an output of that size. Other records are copied. With {@code stuck: true} in
  * the stage's config, no batch is ever completed. With {@code unavailable: <error>}, each batch is
- * postponed with this error, and with {@code failing: <error>} it fails. With {@code cured: true},
- * {@code poison} is copied.
+ * postponed with this error, and with {@code failing: <error>} it fails. With {@code unready:
+ * <error>}, the worker cannot join. With {@code cured: true}, {@code poison} is copied.
  */
 public final class ScriptedProcessor implements StageProcessor<Void> {
 
@@ -23,6 +23,13 @@ public final class ScriptedProcessor implements StageProcessor<Void> {
   @Override
   public void init(StageContext given) {
     context = given;
+  }
+
+  @Override
+  public void prepare() throws ProcessorUnavailableException {
+    if (context.config().get("unready") instanceof String error) {
+      throw new ProcessorUnavailableException(error, null);
+    }
   }
 
   @Override
