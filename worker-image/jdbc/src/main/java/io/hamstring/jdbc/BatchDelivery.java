@@ -114,14 +114,17 @@ final class BatchDelivery {
   }
 
   private void finish(List<? extends InputRecord> records, List<Rejection> rejections) {
-    for (var record : records) {
-      rejections.stream()
-          .filter(rejection -> rejection.contains(record.offset()))
-          .findFirst()
-          .ifPresentOrElse(
-              rejection -> result.reject(record, rejection.reason()),
-              () -> result.withoutOutput(record, RecordOutcome.DELIVERED, RULE));
-    }
+    records.forEach(record -> finish(record, rejections));
     finished += records.size();
+  }
+
+  private void finish(InputRecord record, List<Rejection> rejections) {
+    for (var rejection : rejections) {
+      if (rejection.contains(record.offset())) {
+        result.reject(record, rejection.reason());
+        return;
+      }
+    }
+    result.withoutOutput(record, RecordOutcome.DELIVERED, RULE);
   }
 }

@@ -41,10 +41,10 @@ enum Dialect {
 
     /** Unlike the lock of a row, an advisory lock shows who holds it, and only a sink takes it. */
     @Override
-    void claim(Connection connection, String partition) throws SQLException {
+    int claim(Connection connection, String partition, BoundStatement first) throws SQLException {
       long key = lockKey(partition);
       try {
-        lock(connection, key);
+        return lock(connection, key, first);
       } catch (SQLException failure) {
         if (!SqlFailures.isLockTimeout(failure)) {
           throw failure;
@@ -52,17 +52,21 @@ enum Dialect {
         LOG.warn("ending the database session of an earlier owner of {}", partition);
         connection.rollback();
         endHolder(connection, key);
-        lock(connection, key);
+        return lock(connection, key, first);
       }
     }
 
-    private void lock(Connection connection, long key) throws SQLException {
+    /** Both statements share one round trip. */
+    private int lock(Connection connection, long key, BoundStatement first) throws SQLException {
       try (var statement =
           connection.prepareStatement(
-              "SELECT " + LIMIT_LOCK_WAITS + ", pg_advisory_xact_lock(?)")) {
+              "SELECT " + LIMIT_LOCK_WAITS + ", pg_advisory_xact_lock(?); " + first.sql())) {
         statement.setString(1, LOCK_TIMEOUT.toMillis() + "ms");
         statement.setLong(2, key);
+        first.bind(statement, 3);
         statement.execute();
+        statement.getMoreResults();
+        return statement.getUpdateCount();
       }
     }
 
@@ -106,8 +110,11 @@ enum Dialect {
    * owner that is still in its transaction after {@link #LOCK_TIMEOUT}.
    *
    * @param partition names the group and the partition
+   * @return the number of rows that the transaction's first statement has changed
    */
-  void claim(Connection connection, String partition) throws SQLException {}
+  int claim(Connection connection, String partition, BoundStatement first) throws SQLException {
+    return first.run(connection);
+  }
 
   /**
    * Sets a parameter of a statement.

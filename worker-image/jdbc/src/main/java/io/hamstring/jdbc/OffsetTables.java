@@ -17,8 +17,9 @@ import java.util.stream.Collectors;
 final class OffsetTables {
 
   private static final String KEY = "group_id, topic_id, partition_number";
-  private static final String OF_PARTITION =
-      " WHERE group_id = ? AND topic_id = ? AND partition_number = ?";
+  private static final String IS_PARTITION =
+      "group_id = ? AND topic_id = ? AND partition_number = ?";
+  private static final String OF_PARTITION = " WHERE " + IS_PARTITION;
   private static final String KEY_COLUMNS =
       "group_id VARCHAR(255) NOT NULL, topic_id VARCHAR(64) NOT NULL,"
           + " partition_number INTEGER NOT NULL";
@@ -112,6 +113,24 @@ final class OffsetTables {
         row.lastRejection());
   }
 
+  /**
+   * Changes the row only if it stands at {@code from}, belongs to the same rewind, and has no
+   * rejections.
+   */
+  BoundStatement advance(InputPosition position, long from, StoredOffset to) {
+    return statement(
+        "UPDATE "
+            + offsets
+            + " SET next_offset = ?, leader_epoch = ?"
+            + " WHERE next_offset = ? AND rewind_number = ? AND last_rejection < 0 AND "
+            + IS_PARTITION,
+        position,
+        to.nextOffset(),
+        to.leaderEpoch(),
+        from,
+        to.rewindNumber());
+  }
+
   List<Rejection> rejections(Connection connection, InputPosition position) throws SQLException {
     var sql = "SELECT " + REJECTION_COLUMNS + " FROM " + rejections + OF_PARTITION;
     var found = new ArrayList<Rejection>();
@@ -142,8 +161,8 @@ final class OffsetTables {
         connection,
         "DELETE FROM "
             + rejections
-            + " WHERE (last_offset < ? OR last_offset >= ?)"
-            + " AND group_id = ? AND topic_id = ? AND partition_number = ?",
+            + " WHERE (last_offset < ? OR last_offset >= ?) AND "
+            + IS_PARTITION,
         position,
         position.committedOffset(),
         repeatedFrom);
@@ -167,23 +186,20 @@ final class OffsetTables {
   private static void execute(
       Connection connection, String sql, InputPosition position, Object... values)
       throws SQLException {
-    try (var statement = prepare(connection, sql, position, values)) {
-      statement.executeUpdate();
-    }
+    statement(sql, position, values).run(connection);
   }
 
   /** The partition's key follows the other parameters. */
+  private static BoundStatement statement(String sql, InputPosition position, Object... values) {
+    var all = new ArrayList<>(List.of(values));
+    all.addAll(List.of(position.group(), position.topicId(), position.partition().number()));
+    return new BoundStatement(sql, all);
+  }
+
   private static PreparedStatement prepare(
-      Connection connection, String sql, InputPosition position, Object... values)
-      throws SQLException {
-    var statement = connection.prepareStatement(sql);
-    int index = 1;
-    for (var value : values) {
-      statement.setObject(index++, value);
-    }
-    statement.setString(index++, position.group());
-    statement.setString(index++, position.topicId());
-    statement.setInt(index, position.partition().number());
-    return statement;
+      Connection connection, String sql, InputPosition position) throws SQLException {
+    var prepared = connection.prepareStatement(sql);
+    statement(sql, position).bind(prepared, 1);
+    return prepared;
   }
 }

@@ -86,10 +86,15 @@ final class PartitionWriter {
       Change change)
       throws Exception {
     var connection = transaction.connection();
-    var row = lockRow(transaction, position, records.get(0).offset());
+    long firstOffset = records.get(0).offset();
+    var expected = new StoredOffset(firstOffset, -1, position.rewind().number(), -1);
+    // Usually the row stands at the batch, and one statement checks, locks and advances it.
+    var attempt = tables.advance(position, firstOffset, expected.passing(last(records), -1));
+    boolean hasAdvanced = transaction.dialect().claim(connection, nameOf(position), attempt) == 1;
+    var row = hasAdvanced ? expected : lockRow(connection, position, firstOffset);
     int passed = (int) records.stream().takeWhile(row::hasPassed).count();
     var rejections = new ArrayList<Rejection>();
-    if (passed > 0 && row.lastRejection() >= records.get(0).offset()) {
+    if (passed > 0 && row.lastRejection() >= firstOffset) {
       rejections.addAll(tables.rejections(connection, position));
       rejections.removeIf(stored -> stored.firstOffset() > records.get(passed - 1).offset());
     }
@@ -101,17 +106,21 @@ final class PartitionWriter {
       }
       added.addAll(change.apply(fresh, transaction));
       long lastRejection = storeRejections(connection, position, row, fresh.get(0), added);
-      tables.update(connection, position, row.passing(last(fresh), lastRejection));
+      if (!hasAdvanced || lastRejection >= 0) {
+        tables.update(connection, position, row.passing(last(fresh), lastRejection));
+      }
       rejections.addAll(added);
     }
     return rejections;
   }
 
-  private StoredOffset lockRow(Transaction transaction, InputPosition position, long firstOffset)
+  /** Workers of different releases must get the same name. */
+  private static String nameOf(InputPosition position) {
+    return position.topicId() + "-" + position.partition().number() + " in " + position.group();
+  }
+
+  private StoredOffset lockRow(Connection connection, InputPosition position, long firstOffset)
       throws ProcessorUnavailableException, SQLException {
-    var connection = transaction.connection();
-    var name = position.topicId() + "-" + position.partition().number();
-    transaction.dialect().claim(connection, name + " in " + position.group());
     var row = tables.lock(connection, position);
     var gap = Gap.between(row, position, Math.min(firstOffset, deliveredOffset(position)));
     if (gap.isPresent()) {
