@@ -33,12 +33,10 @@ final class CommitSchedule {
 
   private static final Duration BACKLOG_LINGER = Duration.ofMillis(20);
 
-  /** Under steady input, a transaction takes records until this long after the previous one. */
-  private static final Duration TRANSACTION_PACE = Duration.ofMillis(11);
-
   private final GroupCommit groupCommit;
   private final AssignedPartitions partitions;
   private final PendingBatches pending;
+  private final TransactionPace pace = new TransactionPace();
 
   private long lastEndedAt;
   private long lastRecords;
@@ -52,13 +50,20 @@ final class CommitSchedule {
     this.pending = pending;
   }
 
-  /** Whether the few batches that wait have to wait for more. */
+  /** Whether the batches that wait have to wait for more. */
   boolean delaysBatches(long now) {
-    return groupCommit.enabled()
-        && isSmall(pending.records())
-        && !pending.isFull(groupCommit)
-        && now - nextSmallTransactionAt < 0
-        && allMayWait();
+    boolean isEarly =
+        isSmall(pending.records())
+            ? now - nextSmallTransactionAt < 0
+            : now - lastEndedAt < groupCommit.maxDelay().toNanos() && areAllDelivered();
+    return groupCommit.enabled() && isEarly && !pending.isFull(groupCommit) && allMayWait();
+  }
+
+  /** A stage that stores its own offsets has delivered its results, so nobody waits for Kafka. */
+  private boolean areAllDelivered() {
+    return partitions.settings.storesDeliveries()
+        && pending.records() > 0
+        && pending.waiting().stream().noneMatch(ProcessedBatch::hasPoisonRecord);
   }
 
   /** Whether positions that advanced without records get a transaction of their own. */
@@ -75,11 +80,12 @@ final class CommitSchedule {
       nextSmallTransactionAt = Math.min(now, Math.max(earliest, nextSmallTransactionAt)) + interval;
     }
     // Single records and a backlog are not paced.
-    long pace = Math.min(TRANSACTION_PACE.toNanos(), groupCommit.maxDelay().toNanos());
+    long wait = Math.min(pace.waitNanos(), groupCommit.maxDelay().toNanos());
     boolean isSteady =
         pending.records() > 0 && Math.max(pending.records(), lastRecords) >= SMALL_TRANSACTION;
-    if (isSteady && now - lastEndedAt < pace && pending.quickBytes() == 0 && allMayWait()) {
-      next.linger.pace(lastEndedAt + pace);
+    if (isSteady && now - lastEndedAt < wait && pending.quickBytes() == 0 && allMayWait()) {
+      next.linger.pace(lastEndedAt + wait);
+      pace.transactionWaitsUntil(lastEndedAt + wait);
     }
   }
 
@@ -113,6 +119,7 @@ final class CommitSchedule {
   }
 
   void transactionEnded(long records, long now) {
+    pace.transactionEnded(now);
     lastEndedAt = now;
     lastRecords = records;
   }

@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests when processed batches are committed. */
 class TransactionBuilderTest {
@@ -27,7 +29,7 @@ class TransactionBuilderTest {
   private static final Partition SECOND = new Partition("in", 1);
   private static final GroupMembership MEMBER = new GroupMembership("group", 1, "member", null);
 
-  private final AssignedPartitions assignedPartitions = TestPartitions.create(100, false);
+  private AssignedPartitions assignedPartitions = TestPartitions.create(100, false);
   private TransactionBuilder transactionBuilder = builder(GroupCommit.DEFAULT, true);
   private long nextOffset;
 
@@ -90,7 +92,44 @@ class TransactionBuilderTest {
     addProcessedBatch(FIRST, 1);
 
     assertThat(next(1_004).orElseThrow().linger.isPaced()).isTrue();
-    assertThat(transactionBuilder.lingerNanos(1_004_000_000)).isEqualTo(7_000_000);
+    assertThat(transactionBuilder.lingerNanos(1_004_000_000)).isEqualTo(8_000_000);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 2, 10", "5, 5, 7", "30, 30, 15", "2, 60, 10", "60, 2, 10", "500, 500, 100"})
+  void theWaitFollowsTheTimeOfTheLastCommits(long first, long second, long wait) {
+    assign(FIRST);
+    committed(FIRST, 20, 1_000);
+    long now = 1_000;
+    for (long commit : List.of(first, second)) {
+      addProcessedBatch(FIRST, 20);
+      assertThat(next(now)).isPresent();
+      now += Duration.ofNanos(transactionBuilder.lingerNanos(nanos(now))).toMillis() + commit;
+      transactionBuilder.transactionCommitted(nanos(now));
+    }
+
+    addProcessedBatch(FIRST, 20);
+
+    assertThat(next(now)).isPresent();
+    assertThat(transactionBuilder.lingerNanos(nanos(now))).isEqualTo(nanos(wait));
+  }
+
+  @Test
+  void deliveredRecordsWaitForTheLongestDelayButADeadLetterDoesNot() {
+    assignedPartitions = TestPartitions.storingDeliveries(100);
+    transactionBuilder = builder(GroupCommit.DEFAULT, true);
+    assign(FIRST);
+    committed(FIRST, 100, 1_000);
+
+    addProcessedBatch(FIRST, 100);
+    assertThat(next(1_099)).isEmpty();
+    assertThat(next(1_100)).isPresent();
+    transactionBuilder.transactionCommitted(nanos(1_100));
+
+    transactionBuilder.add(
+        assignedPartitions.find(FIRST).orElseThrow(),
+        new ProcessedBatch(cut(FIRST, 100), new Result.Builder().build(), List.of(), true));
+    assertThat(next(1_101)).isPresent();
   }
 
   @Test

@@ -10,6 +10,16 @@ public final class TestPartitions {
   private TestPartitions() {}
 
   public static AssignedPartitions create(int batchSize, boolean oldestFirst) {
+    return create(batchSize, oldestFirst, false);
+  }
+
+  /** The partitions of a stage that stores its own offsets. */
+  public static AssignedPartitions storingDeliveries(int batchSize) {
+    return create(batchSize, false, true);
+  }
+
+  private static AssignedPartitions create(
+      int batchSize, boolean oldestFirst, boolean storesDeliveries) {
     return new AssignedPartitions(
         new PartitionSettings(
             "group",
@@ -20,7 +30,7 @@ public final class TestPartitions {
             false,
             false,
             oldestFirst,
-            false,
+            storesDeliveries,
             1),
         () -> null,
         () -> new BatchBisection(3, batchSize),
