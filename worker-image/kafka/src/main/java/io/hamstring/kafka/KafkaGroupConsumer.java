@@ -39,7 +39,9 @@ final class KafkaGroupConsumer implements ConsumerClient {
 
   private static final Logger LOG = LoggerFactory.getLogger(KafkaGroupConsumer.class);
 
-  /** How many records per partition a new worker reads to warm up, in how many polls. */
+  /**
+   * How many records per partition a new worker reads to warm up, and in how many polls at most.
+   */
   private static final int WARM_UP_RECORDS = 100;
 
   private static final int WARM_UP_POLLS = 5;
@@ -146,8 +148,9 @@ final class KafkaGroupConsumer implements ConsumerClient {
           seek(partition, Position.at(start));
         });
     try {
-      for (int polls = 0; polls < WARM_UP_POLLS; polls++) {
-        poll(WARM_UP_POLL_TIMEOUT);
+      boolean awaitsRecords = ranges.values().stream().anyMatch(one -> one.start() < one.end());
+      for (int polls = 0; awaitsRecords && polls < WARM_UP_POLLS; polls++) {
+        awaitsRecords = poll(WARM_UP_POLL_TIMEOUT).records().isEmpty();
       }
     } finally {
       runKafka(KafkaOperation.READ_OFFSETS, consumer::unsubscribe);
