@@ -76,7 +76,9 @@ public final class RecordOutput {
       throw new IllegalStateException(
           "the stage has no output topic; set outputs.topics in the pipeline");
     }
-    topics.forEach(topic -> write(topic, key, value));
+    for (int i = 0; i < topics.size(); i++) {
+      write(topics.get(i), key, value);
+    }
     sent();
   }
 
