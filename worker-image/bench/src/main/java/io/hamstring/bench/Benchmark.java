@@ -1,6 +1,7 @@
 package io.hamstring.bench;
 
 import io.hamstring.bench.candidate.Candidate;
+import io.hamstring.bench.candidate.PythonSidecar;
 import io.hamstring.bench.measure.Latency;
 import io.hamstring.bench.measure.LatencyMeasurement;
 import io.hamstring.bench.measure.Throughput;
@@ -13,7 +14,9 @@ import io.hamstring.bench.workload.SlowService;
 import io.hamstring.bench.workload.TransformCheck;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
@@ -29,6 +32,9 @@ record Benchmark(BenchBroker broker, Path folder, int size, PrintStream out) {
   static final int DEFAULT_SIZE = 100;
   static final int LARGE_SIZE = 1024;
 
+  /** The sidecar's code alone, on records from memory. */
+  static final String SIDECAR_LIMIT = "python-alone";
+
   private static final int COUNTED_KEYS = 100_000;
   private static final int KEYS_OF_CALLS = 10_000;
 
@@ -36,7 +42,7 @@ record Benchmark(BenchBroker broker, Path folder, int size, PrintStream out) {
   private static final double MOST_BYTES_PER_SECOND = 500_000_000;
   private static final double MOST_RECORDS_PER_SECOND = 1_500_000;
   private static final double MOST_COUNTS_PER_SECOND = 800_000;
-  private static final double MOST_SIDECAR_RECORDS_PER_SECOND = 150_000;
+  private static final double MOST_SIDECAR_RECORDS_PER_SECOND = 200_000;
 
   /** A candidate with parallel calls also reads ahead. */
   private static final double MOST_CALLS_PER_SECOND = 1.5 * SlowService.even().limit();
@@ -48,17 +54,27 @@ record Benchmark(BenchBroker broker, Path folder, int size, PrintStream out) {
     try (var measurement =
         new ThroughputMeasurement(
             broker, folder, input, maxRate, schedule.warmUp(), schedule.window())) {
+      var entries =
+          new ArrayList<>(
+              entries(candidates, one -> measurement.measure(one, newCheck(workload, input))));
+      if (workload == Workload.SIDECAR) {
+        entries.add(new RoundRunner.Entry<>(SIDECAR_LIMIT, () -> sidecarLimit(input, schedule)));
+      }
       var rounds =
           new RoundRunner<Throughput>(
                   workload,
                   out,
                   Throughput::recordsPerSecond,
                   run -> format("%,12.0f records/s", run.recordsPerSecond()))
-              .run(
-                  entries(candidates, one -> measurement.measure(one, newCheck(workload, input))),
-                  schedule);
+              .run(entries, schedule);
       return new WorkloadResult(workload, input.valueSize(), rounds);
     }
+  }
+
+  private Throughput sidecarLimit(Input input, Schedule schedule) throws IOException {
+    var own = Files.createTempDirectory(folder, SIDECAR_LIMIT);
+    double rate = PythonSidecar.recordsPerSecondFromMemory(input, own, schedule.window());
+    return new Throughput(SIDECAR_LIMIT, rate, Double.NaN, Double.NaN, Double.NaN, Double.NaN);
   }
 
   List<List<Latency>> latency(List<Candidate> candidates, Schedule schedule) throws IOException {

@@ -114,7 +114,7 @@ public final class BenchmarkMain implements Callable<Integer> {
   @Option(
       names = "--warm-up-rounds",
       showDefaultValue = Visibility.NEVER,
-      description = "Rounds that do not count. By default, they end when no candidate gets faster.")
+      description = "Rounds that do not count. By default, they end when the figures are steady.")
   private Integer warmUpRounds;
 
   @Option(
@@ -234,7 +234,7 @@ public final class BenchmarkMain implements Callable<Integer> {
       if (otherBuild != null && !candidates.isEmpty()) {
         Candidates.baseline(workload, otherBuild).ifPresent(other -> candidates.add(1, other));
       }
-      var schedule = schedule(workload);
+      var schedule = schedule(workload, results.isEmpty());
       if (candidates.isEmpty()) {
         print("skip: %s has none of the chosen candidates", workload);
       } else if (workload == Workload.SIDECAR && !PythonSidecar.isPythonInstalled()) {
@@ -260,9 +260,9 @@ public final class BenchmarkMain implements Callable<Integer> {
     };
   }
 
-  private Schedule schedule(Workload workload) {
+  private Schedule schedule(Workload workload, boolean isFirst) {
     var window = Duration.ofMillis((long) (seconds * 1_000));
-    var full = Schedule.of(workload, rounds, window);
+    var full = Schedule.of(workload, rounds, window, isFirst);
     var schedule = smoke ? full.forSmokeRun(workload) : full;
     return warmUpRounds == null ? schedule : schedule.withWarmUpRounds(warmUpRounds);
   }

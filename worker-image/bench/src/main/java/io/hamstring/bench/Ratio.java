@@ -3,6 +3,7 @@ package io.hamstring.bench;
 import io.hamstring.bench.candidate.LibraryCandidate;
 import io.hamstring.bench.candidate.OtherBuild;
 import io.hamstring.bench.candidate.PlainLoop;
+import io.hamstring.bench.candidate.PythonSidecar;
 import io.hamstring.bench.candidate.StreamsCandidate;
 import io.hamstring.bench.measure.Latency;
 import io.hamstring.bench.measure.Throughput;
@@ -88,7 +89,9 @@ record Ratio(String name, Estimate estimate, String reference, Goal goal) {
       case STATEFUL -> toStreams("stateful/streams", result, 1.2);
       case SLOW -> toLimit("slow/limit", result, SlowService.even(), 0.85);
       case SKEWED -> toLimit("skewed/limit", result, SlowService.skewed(), 0.7);
-      case LATENCY, SIDECAR -> Stream.empty();
+      case SIDECAR ->
+          toBest("sidecar/limit", result, PythonSidecar.NAME, Benchmark.SIDECAR_LIMIT, 0.6);
+      case LATENCY -> Stream.empty();
     };
   }
 

@@ -2,6 +2,8 @@ package io.hamstring.bench;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -34,6 +36,8 @@ record RoundRunner<R>(
     var warmUp = new WarmUp(schedule.warmUpRounds());
     var rounds = new ArrayList<List<R>>();
     while (rounds.size() < schedule.rounds()) {
+      long startedAt = System.nanoTime();
+      long compiledBefore = compilingNanos();
       var runs = round(order, warmUp.isOver() ? "" : " (warm-up)");
       if (warmUp.isOver()) {
         rounds.add(List.copyOf(runs.values()));
@@ -42,12 +46,18 @@ record RoundRunner<R>(
             runs.entrySet().stream()
                 .collect(
                     Collectors.toMap(
-                        Map.Entry::getKey, run -> speed.applyAsDouble(run.getValue()))));
+                        Map.Entry::getKey, run -> speed.applyAsDouble(run.getValue()))),
+            (double) (compilingNanos() - compiledBefore) / (System.nanoTime() - startedAt));
       }
       // Neighbours stay neighbours, and a drift of the machine favours neither of them.
       Collections.reverse(order);
     }
     return rounds;
+  }
+
+  private static long compilingNanos() {
+    return Duration.ofMillis(ManagementFactory.getCompilationMXBean().getTotalCompilationTime())
+        .toNanos();
   }
 
   private Map<String, R> round(List<Entry<R>> order, String note) throws IOException {

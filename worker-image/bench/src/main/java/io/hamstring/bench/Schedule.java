@@ -15,17 +15,21 @@ record Schedule(WarmUp.Length warmUpRounds, int rounds, Duration warmUp, Duratio
   private static final Duration STEADY_STATE = Duration.ofSeconds(1);
 
   /** The worker of a sidecar is a new JVM in each run. */
-  private static final Duration NEW_JVM = Duration.ofSeconds(12);
+  private static final Duration NEW_JVM = Duration.ofSeconds(25);
 
-  private static final WarmUp.Length UNTIL_STEADY = new WarmUp.Length(2, 6);
+  private static final WarmUp.Length UNTIL_STEADY = new WarmUp.Length(2, 4);
+
+  /** The first workload also compiles the code that all of them share. */
+  private static final WarmUp.Length OF_FIRST_WORKLOAD = new WarmUp.Length(2, 8);
 
   /** Workloads that wait for a service vary less, so they have fewer rounds with longer windows. */
-  static Schedule of(Workload workload, int rounds, Duration window) {
+  static Schedule of(Workload workload, int rounds, Duration window, boolean isFirst) {
+    var steady = isFirst ? OF_FIRST_WORKLOAD : UNTIL_STEADY;
     int fewer = (rounds + 1) / 2;
     return switch (workload) {
-      case TRANSFORM, LARGE -> new Schedule(UNTIL_STEADY, rounds, FIRST_COMMITS, window);
-      case STATEFUL, LATENCY -> new Schedule(UNTIL_STEADY, rounds, STEADY_STATE, window);
-      case SLOW, SKEWED -> new Schedule(UNTIL_STEADY, fewer, STEADY_STATE, window.multipliedBy(2));
+      case TRANSFORM, LARGE -> new Schedule(steady, rounds, FIRST_COMMITS, window);
+      case STATEFUL, LATENCY -> new Schedule(steady, rounds, STEADY_STATE, window);
+      case SLOW, SKEWED -> new Schedule(steady, fewer, STEADY_STATE, window.multipliedBy(2));
       case SIDECAR ->
           new Schedule(WarmUp.Length.exactly(0), fewer, NEW_JVM, window.multipliedBy(2));
     };

@@ -3,16 +3,21 @@ package io.hamstring.bench;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Decides when the rounds of a workload begin to count: when no candidate still gets faster. */
+/**
+ * Decides when the rounds of a workload begin to count: when no candidate still gets faster, and
+ * the JVM has little left to compile.
+ */
 final class WarmUp {
 
   /** Smaller gains cannot be told from noise. */
   private static final double CLEAR_GAIN = 1.1;
 
+  private static final double MAX_COMPILING_SHARE = 0.1;
+
   private final Length limits;
   private final Map<String, Double> bestSpeeds = new HashMap<>();
   private int rounds;
-  private boolean hasImproved = true;
+  private boolean isSteady;
 
   /** The fewest and the most rounds. */
   record Length(int min, int max) {
@@ -27,16 +32,23 @@ final class WarmUp {
   }
 
   boolean isOver() {
-    return rounds >= limits.max() || rounds >= limits.min() && !hasImproved;
+    return rounds >= limits.max() || rounds >= limits.min() && isSteady;
   }
 
-  /** Takes the speed of each candidate in a round; higher is better. */
-  void roundEnded(Map<String, Double> speeds) {
+  /**
+   * Takes the result of a round.
+   *
+   * @param speeds of each candidate; higher is better
+   * @param compilingShare the part of the round in which the JVM has compiled code
+   */
+  void roundEnded(Map<String, Double> speeds, double compilingShare) {
     rounds++;
-    hasImproved =
-        speeds.entrySet().stream()
-            .anyMatch(
-                one -> one.getValue() > CLEAR_GAIN * bestSpeeds.getOrDefault(one.getKey(), 0.0));
+    isSteady =
+        compilingShare <= MAX_COMPILING_SHARE
+            && speeds.entrySet().stream()
+                .noneMatch(
+                    one ->
+                        one.getValue() > CLEAR_GAIN * bestSpeeds.getOrDefault(one.getKey(), 0.0));
     speeds.forEach((candidate, speed) -> bestSpeeds.merge(candidate, speed, Math::max));
   }
 }

@@ -139,6 +139,14 @@ class BenchmarkReportTest {
   }
 
   @Test
+  void aSidecarIsComparedWithItsCodeAlone() {
+    var result = oneRound(Workload.SIDECAR, run("python", 700), run("python-alone", 1_000));
+
+    assertThat(report(List.of(result), List.of()).ratios())
+        .containsOnly(entry("sidecar/limit", 0.7));
+  }
+
+  @Test
   void largeRecordsHaveTheirOwnRatio() {
     var large = new WorkloadResult(Workload.TRANSFORM, 1024, transform.rounds());
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -23,9 +24,22 @@ class WarmUpTest {
 
     int rounds = 0;
     for (; !warmUp.isOver(); rounds++) {
-      warmUp.roundEnded(Map.of("steady", 100.0, "other", next.next()));
+      warmUp.roundEnded(Map.of("steady", 100.0, "other", next.next()), 0);
     }
 
     assertThat(rounds).isEqualTo(expected);
+  }
+
+  @Test
+  void lastsWhileTheJvmCompiles() {
+    var warmUp = new WarmUp(new WarmUp.Length(1, 6));
+    var speeds = Map.of("steady", 100.0);
+
+    warmUp.roundEnded(speeds, 0.5);
+    warmUp.roundEnded(speeds, 0.2);
+    assertThat(warmUp.isOver()).isFalse();
+
+    warmUp.roundEnded(speeds, 0.05);
+    assertThat(warmUp.isOver()).isTrue();
   }
 }
