@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the Python example with state beside a real worker, and kills both. */
 @ExtendWith(SharedKafkaExtension.class)
-@Tag("slow")
+@Tag("nightly")
 class PythonLedgerTest {
 
   private static final Path SCRIPT = Path.of("../../samples/sidecar/ledger.py");
