@@ -83,6 +83,18 @@ enum Dialect {
       }
     }
 
+    /**
+     * If the writer has swallowed an error, a commit alone would roll back and report success. A
+     * query fails then, and it costs no round trip of its own.
+     */
+    @Override
+    void commit(Connection connection) throws SQLException {
+      try (var statement = connection.prepareStatement("SELECT 1; COMMIT")) {
+        statement.execute();
+      }
+      connection.commit();
+    }
+
     /** The server then reads the text as the type that the statement needs there. */
     @Override
     void bind(PreparedStatement statement, int index, Object value) throws SQLException {
@@ -114,6 +126,11 @@ enum Dialect {
    */
   int claim(Connection connection, String partition, BoundStatement first) throws SQLException {
     return first.run(connection);
+  }
+
+  /** Commits the transaction, or throws. */
+  void commit(Connection connection) throws SQLException {
+    connection.commit();
   }
 
   /**

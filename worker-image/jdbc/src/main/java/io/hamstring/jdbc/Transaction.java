@@ -43,8 +43,9 @@ final class Transaction {
       var settings = ConnectionSettings.of(connection);
       try {
         new ConnectionSettings(false, (int) timeout.toMillis()).applyTo(connection);
-        var result = work.run(new Transaction(connection, Dialect.of(connection)));
-        connection.commit();
+        var dialect = Dialect.of(connection);
+        var result = work.run(new Transaction(connection, dialect));
+        dialect.commit(connection);
         return result;
       } catch (SQLException failure) {
         if (SqlFailures.kindOf(failure) == DatabaseFailure.READ_ONLY) {

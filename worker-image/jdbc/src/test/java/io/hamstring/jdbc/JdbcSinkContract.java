@@ -147,7 +147,11 @@ abstract class JdbcSinkContract {
           return proxy(
               Connection.class,
               (proxy, method, arguments) -> {
-                if (!method.getName().equals("commit")) {
+                boolean commits =
+                    method.getName().equals("commit")
+                        || method.getName().equals("prepareStatement")
+                            && arguments[0].toString().endsWith("COMMIT");
+                if (!commits) {
                   return method.invoke(connection, arguments);
                 }
                 if (arrives) {
