@@ -139,7 +139,9 @@ class AlertCausesTest {
     if (prometheus != null) {
       clock.release.complete(null);
       prometheus.close();
-      operator.close();
+      if (operator != null) {
+        operator.close();
+      }
       client.close();
       api.close();
       silentBroker.close();
@@ -228,6 +230,7 @@ class AlertCausesTest {
     awaitAlert("HamstringOperatorCannotWatch", "namespace", "*");
 
     operator.close();
+    operator = null;
     awaitAlert("HamstringOperatorDown", "job", "hamstring-operator");
   }
 
