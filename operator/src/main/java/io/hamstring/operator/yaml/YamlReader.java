@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.composer.Composer;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
@@ -35,6 +36,9 @@ import org.yaml.snakeyaml.resolver.Resolver;
 public final class YamlReader {
 
   private static final ObjectMapper JSON = new ObjectMapper();
+
+  /** It searches the text, because a file with a syntax error has no documents. */
+  private static final Pattern SECRET = Pattern.compile("(?i)kind\\W{1,9}secret\\b");
 
   /** The program whose rules apply. */
   private enum Dialect {
@@ -90,7 +94,8 @@ public final class YamlReader {
     options.setMaxAliasesForCollections(Integer.MAX_VALUE);
     options.setCodePointLimit(Integer.MAX_VALUE);
     options.setNestingDepthLimit(YamlLimits.MAX_DEPTH);
-    var parser = new ParserImpl(new StreamReader(YamlText.read(file, content)), options);
+    var text = YamlText.read(file, content);
+    var parser = new ParserImpl(new StreamReader(text), options);
     var composer = new Composer(limits.limit(parser), new Resolver(), options);
     var documents = new ArrayList<YamlDocument>();
     try {
@@ -105,17 +110,29 @@ public final class YamlReader {
       throw new IOException(file + " is too large: " + e.getMessage(), e);
     } catch (MarkedYAMLException e) {
       throw new IOException(
-          "%s is not valid YAML: line %d: %s; check the indentation and quotes here:%n%s"
+          "%s is not valid YAML: line %d: %s"
               .formatted(
-                  file,
-                  e.getProblemMark().getLine() + 1,
-                  e.getProblem(),
-                  e.getProblemMark().get_snippet()),
+                  file, e.getProblemMark().getLine() + 1, explain(e, SECRET.matcher(text).find())),
           e);
     } catch (YAMLException e) {
       throw new IOException(file + " is not valid YAML: " + e.getMessage(), e);
     }
     return documents;
+  }
+
+  /** Messages end up in the logs of CI, so they quote nothing of a file with a Secret. */
+  private static String explain(MarkedYAMLException error, boolean hasSecret) {
+    var problem = String.valueOf(error.getProblem());
+    if (!hasSecret) {
+      return "%s; check the indentation and quotes here:%n%s"
+          .formatted(problem, error.getProblemMark().get_snippet());
+    }
+    // The parser takes such a value for an alias or a tag, and names it.
+    return problem.contains("alias") || problem.contains("tag")
+        ? "put a value that begins with * or ! in quotes"
+        : problem
+            + "; check the indentation and quotes near column "
+            + (error.getProblemMark().getColumn() + 1);
   }
 
   private List<Node> objects(Node root) {

@@ -42,6 +42,9 @@ class ConfigObjectTest {
           stringData: | data:       | :4: Secret 'login', data.password: is not Base64; write plain text below stringData
           stringData: | stringdata: | :4: Secret 'login', stringdata: is unknown
           hunter-2    | 1234        | :4: Secret 'login', stringData.password: must be a string
+          hunter-2    | hunter: 2: 3| is not valid YAML: line 4:
+          hunter-2    | *hunter-2   | line 4: put a value that begins with * or ! in quotes
+          hunter-2    | !hunter-2 a | line 4: put a value that begins with * or ! in quotes
           kind: Secret| kind: secret| :2: Secret 'login', kind: must be Secret
           {password:  | {pass:      | :12: spec.kafka.authentication.passwordSecret: refers to key 'password', which Secret 'login' does not have (it has: pass)
           """)
