@@ -1,13 +1,15 @@
 package io.hamstring.operator.spec;
 
 import io.hamstring.contract.settings.InvalidSettingsException;
+import io.hamstring.contract.settings.SidecarSettings;
 import io.hamstring.support.BuiltInStageProvider;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.ServiceLoader;
 
 /**
- * Checks the {@code config} of built-in stages with the code that reads it in the worker, so that
- * there is one list of settings.
+ * Checks the {@code config} of built-in stages and sidecars with the code that reads it in the
+ * worker, so that there is one list of settings.
  */
 final class BuiltInStageSettings {
 
@@ -31,9 +33,34 @@ final class BuiltInStageSettings {
                         .filter(problem -> problem.startsWith("config"))
                         .map(problem -> "stage " + stage.name() + ", " + problem))
             .toList();
+    var warnings = new ArrayList<>(resolution.warnings());
+    resolution.pipeline().stream()
+        .flatMap(pipeline -> pipeline.stages().stream())
+        .forEach(stage -> warnings.addAll(sidecarWarnings(stage)));
     return problems.isEmpty()
-        ? resolution
-        : SpecResolution.invalid(problems, resolution.warnings());
+        ? new SpecResolution(resolution.pipeline(), resolution.problems(), warnings)
+        : SpecResolution.invalid(problems, warnings);
+  }
+
+  /**
+   * These are only warnings, because such a pipeline can be running: with its previous workers, or
+   * with an image of another release.
+   */
+  private static List<String> sidecarWarnings(PipelineStage stage) {
+    var settings = stage.settings().stage();
+    try {
+      if (settings.className() == null && settings.config().containsKey(SidecarSettings.KEY)) {
+        SidecarSettings.of(settings.config());
+      }
+      return List.of();
+    } catch (InvalidSettingsException invalid) {
+      return invalid.problems().stream()
+          .map(
+              problem ->
+                  "stage %s, %s; a worker of this release does not start with it"
+                      .formatted(stage.name(), problem))
+          .toList();
+    }
   }
 
   /**
@@ -42,7 +69,7 @@ final class BuiltInStageSettings {
   private static boolean runsBuiltInCode(PipelineStage stage) {
     var settings = stage.settings().stage();
     return settings.className() == null
-        && !settings.config().containsKey("sidecar")
+        && !settings.config().containsKey(SidecarSettings.KEY)
         && stage.template().worker().getImage() == null;
   }
 

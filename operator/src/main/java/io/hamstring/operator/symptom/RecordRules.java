@@ -189,7 +189,9 @@ final class RecordRules {
     }
     var detail = String.valueOf(waiting.get(0).recovery().detail());
     var remedy = "repair what the message names, such as a service that is down or a full volume";
-    if (detail.contains("sidecar")) {
+    if (detail.contains("set config.sidecar.")) {
+      remedy = "then apply the pipeline again";
+    } else if (detail.contains("sidecar")) {
       remedy =
           "repair the sidecar; %s --all-containers shows its log"
               .formatted(evidence.stage().logsCommand(waiting.get(0).pod()));

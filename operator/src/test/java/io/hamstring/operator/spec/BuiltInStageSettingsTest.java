@@ -27,6 +27,32 @@ class BuiltInStageSettingsTest {
   }
 
   @Test
+  void aMistakeInTheSettingsOfASidecarIsAWarning() {
+    var stage =
+        "[{name: a, type: custom, inputs: {topics: [in]}, processor: {container: {image: a}}, config: %s}]";
+    var typo =
+        BuiltInStageSettings.check(
+            TestSpecs.with("/stages", stage.formatted("{sidecar: {stat: true}}")));
+    var misplaced =
+        BuiltInStageSettings.check(TestSpecs.with("/stages", stage.formatted("{state: true}")));
+    var good =
+        BuiltInStageSettings.check(
+            TestSpecs.with("/stages", stage.formatted("{sidecar: {state: true}}")));
+
+    assertThat(typo.pipeline()).isPresent();
+    assertThat(typo.warnings())
+        .singleElement()
+        .asString()
+        .startsWith("stage a, config.sidecar.stat: is unknown")
+        .contains("state");
+    assertThat(misplaced.warnings())
+        .singleElement()
+        .asString()
+        .startsWith("stage a, config.state: is unknown");
+    assertThat(good.warnings()).isEmpty();
+  }
+
+  @Test
   void modelFileIsLeftToTheWorker() {
     var model = "{model: {file: /models/missing.onnx, sha256: '" + "0".repeat(64) + "'}}";
 

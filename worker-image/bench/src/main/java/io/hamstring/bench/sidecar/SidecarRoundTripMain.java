@@ -6,7 +6,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.hamstring.bench.support.InputBatches;
 import io.hamstring.bench.support.LogLines;
-import io.hamstring.contract.settings.ConfigSection;
+import io.hamstring.contract.settings.SidecarSettings;
 import io.hamstring.stage.Batch;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.support.Json;
@@ -39,9 +39,7 @@ final class SidecarRoundTripMain {
     try {
       int port =
           arguments.length == 0 ? echo.getAddress().getPort() : Integer.parseInt(arguments[0]);
-      var settings =
-          SidecarProcessor.Settings.of(
-              ConfigSection.at("", Map.of("port", port), new ArrayList<>()));
+      var settings = SidecarSettings.of(Map.of(SidecarSettings.KEY, Map.of("port", port)));
       measure(new SidecarProcessor(settings, "x", List.of("out")));
     } finally {
       echo.stop(0);

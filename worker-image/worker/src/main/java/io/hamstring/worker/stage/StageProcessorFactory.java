@@ -1,8 +1,8 @@
 package io.hamstring.worker.stage;
 
 import io.hamstring.contract.StageType;
-import io.hamstring.contract.settings.ConfigSection;
 import io.hamstring.contract.settings.InvalidSettingsException;
+import io.hamstring.contract.settings.SidecarSettings;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.contract.settings.WorkerSettings.Stage;
 import io.hamstring.recovery.loop.ProcessingLoop;
@@ -20,13 +20,9 @@ import io.hamstring.worker.stage.sidecar.StatefulSidecarProcessor;
 import java.lang.reflect.InvocationTargetException;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.util.ArrayList;
 
 /** Creates the processor of a stage from the worker's settings. */
 public record StageProcessorFactory(ClassLoader classLoader, Clock clock, Path secretsFolder) {
-
-  /** The key in the stage's {@code config} for a processor in a sidecar container. */
-  private static final String SIDECAR = "sidecar";
 
   /**
    * Creates the stage's processor: a custom class, a sidecar, or the built-in processor of the
@@ -70,7 +66,7 @@ public record StageProcessorFactory(ClassLoader classLoader, Clock clock, Path s
   }
 
   private static boolean isBuiltIn(Stage stage) {
-    return stage.className() == null && !stage.config().containsKey(SIDECAR);
+    return stage.className() == null && !stage.config().containsKey(SidecarSettings.KEY);
   }
 
   private StageProcessor<?> customProcessor(WorkerSettings settings) {
@@ -135,13 +131,7 @@ public record StageProcessorFactory(ClassLoader classLoader, Clock clock, Path s
   }
 
   private static StageProcessor<?> sidecar(Stage stage) {
-    var problems = new ArrayList<String>();
-    var config = ConfigSection.at("config", stage.config(), problems);
-    var settings = SidecarProcessor.Settings.of(config.section(SIDECAR));
-    config.rejectUnknownKeys();
-    if (!problems.isEmpty()) {
-      throw new InvalidSettingsException(problems);
-    }
+    var settings = SidecarSettings.of(stage.config());
     var sidecar = new SidecarProcessor(settings, stage.name(), stage.outputTopics(reader -> true));
     return settings.state() ? initialized(new StatefulSidecarProcessor(sidecar), stage) : sidecar;
   }

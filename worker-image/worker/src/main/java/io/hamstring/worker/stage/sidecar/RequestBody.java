@@ -5,10 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.SerializableString;
 import com.fasterxml.jackson.core.io.SerializedString;
+import io.hamstring.contract.settings.SidecarSettings;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.Partition;
 import io.hamstring.support.Json;
-import io.hamstring.worker.stage.sidecar.SidecarProcessor.Settings;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -46,7 +46,7 @@ final class RequestBody {
     }
   }
 
-  private final Settings settings;
+  private final SidecarSettings settings;
   private final Buffer buffer = new Buffer();
   private final CharsetDecoder utf8 = UTF_8.newDecoder();
   private final JsonGenerator json;
@@ -55,7 +55,11 @@ final class RequestBody {
   private int length;
 
   RequestBody(
-      String id, String stage, Partition partition, List<String> outputTopics, Settings settings) {
+      String id,
+      String stage,
+      Partition partition,
+      List<String> outputTopics,
+      SidecarSettings settings) {
     this.settings = settings;
     try {
       json = Json.factory().createGenerator(buffer);
@@ -137,7 +141,7 @@ final class RequestBody {
 
   private void writeDocument(BytesField field, byte[] bytes) throws IOException {
     var text =
-        bytes == null || settings.values() == Settings.Values.BASE64
+        bytes == null || settings.values() == SidecarSettings.Values.BASE64
             ? Optional.<String>empty()
             : Json.documentText(bytes);
     if (text.isPresent()) {

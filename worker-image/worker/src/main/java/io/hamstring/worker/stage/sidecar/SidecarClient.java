@@ -2,6 +2,7 @@ package io.hamstring.worker.stage.sidecar;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.hamstring.contract.settings.SidecarSettings;
 import io.hamstring.stage.ProcessorUnavailableException;
 import io.hamstring.support.HttpClients;
 import io.hamstring.worker.stage.sidecar.SidecarProcessor.BatchRejectedException;
@@ -26,12 +27,12 @@ final class SidecarClient {
 
   private static final int EXCERPT = 300;
 
-  private final SidecarProcessor.Settings settings;
+  private final SidecarSettings settings;
   private final HttpClient http;
   private final URI process;
   private final URI ready;
 
-  SidecarClient(SidecarProcessor.Settings settings) {
+  SidecarClient(SidecarSettings settings) {
     this.settings = settings;
     var base = "http://127.0.0.1:" + settings.port();
     this.process = URI.create(base + "/process");

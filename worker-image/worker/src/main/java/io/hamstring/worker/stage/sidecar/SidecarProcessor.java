@@ -1,7 +1,6 @@
 package io.hamstring.worker.stage.sidecar;
 
-import io.hamstring.contract.names.WorkerPodConstants;
-import io.hamstring.contract.settings.ConfigSection;
+import io.hamstring.contract.settings.SidecarSettings;
 import io.hamstring.stage.Batch;
 import io.hamstring.stage.Destinations;
 import io.hamstring.stage.InputRecord;
@@ -32,7 +31,7 @@ public final class SidecarProcessor implements StageProcessor<Void> {
   /** A sidecar can become this many times slower before a grown request is too late. */
   private static final int TIMEOUT_RESERVE = 100;
 
-  private final Settings settings;
+  private final SidecarSettings settings;
   private final String stage;
   private final List<String> topics;
   private final Destinations destinations;
@@ -43,7 +42,7 @@ public final class SidecarProcessor implements StageProcessor<Void> {
   /**
    * @param stage the stage's name, which is part of each request
    */
-  public SidecarProcessor(Settings settings, String stage, List<String> topics) {
+  public SidecarProcessor(SidecarSettings settings, String stage, List<String> topics) {
     this.settings = settings;
     this.stage = stage;
     this.topics = topics;
@@ -171,40 +170,11 @@ public final class SidecarProcessor implements StageProcessor<Void> {
     BatchRejectedException(String message, Throwable cause) {
       super(message, cause);
     }
-  }
 
-  /**
-   * @param maxRequestBytes a batch that needs a larger request is split
-   * @param maxAnswerBytes a larger response is invalid
-   * @param state whether the worker stores a value for each key
-   */
-  public record Settings(
-      int port,
-      Duration timeout,
-      int maxRequestBytes,
-      int maxAnswerBytes,
-      Values values,
-      boolean state) {
-
-    /** How record values are written in a request. */
-    public enum Values {
-      /** As JSON if they are valid JSON, otherwise as base64. */
-      JSON,
-      BASE64
-    }
-
-    public static Settings of(ConfigSection config) {
-      var settings =
-          new Settings(
-              config.integer("port", WorkerPodConstants.SIDECAR_PORT, 1, 65_535),
-              config.duration(
-                  "timeout", Duration.ofSeconds(30), Duration.ofMillis(1), Duration.ofHours(1)),
-              config.bytes("maxRequestBytes", 8 << 20),
-              config.bytes("maxAnswerBytes", 16 << 20),
-              config.choice("values", Values.class, Values.JSON),
-              config.flag("state", false));
-      config.rejectUnknownKeys();
-      return settings;
+    /** This becomes the reason of a dead letter, where the name of a Java class would not help. */
+    @Override
+    public String toString() {
+      return getMessage();
     }
   }
 }

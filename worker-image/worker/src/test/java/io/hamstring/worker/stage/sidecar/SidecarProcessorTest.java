@@ -207,7 +207,8 @@ class SidecarProcessorTest {
 
     assertThatThrownBy(() -> process(ONE))
         .isInstanceOf(BatchRejectedException.class)
-        .hasMessage("the sidecar rejected the batch: " + status + ": no such field");
+        .hasMessage("the sidecar rejected the batch: " + status + ": no such field")
+        .hasToString("the sidecar rejected the batch: " + status + ": no such field");
   }
 
   @ParameterizedTest

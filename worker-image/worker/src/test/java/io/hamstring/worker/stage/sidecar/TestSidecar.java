@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.hamstring.contract.settings.ConfigSection;
+import io.hamstring.contract.settings.SidecarSettings;
 import io.hamstring.support.Json;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -69,12 +69,7 @@ final class TestSidecar implements AutoCloseable {
   SidecarProcessor processor(Map<String, Object> further, String... topics) {
     var config = new HashMap<String, Object>(further);
     config.put("port", port());
-    var problems = new ArrayList<String>();
-    var configSection = ConfigSection.at("config.sidecar", config, problems);
-    var settings = SidecarProcessor.Settings.of(configSection);
-    if (!problems.isEmpty()) {
-      throw new IllegalArgumentException(problems.toString());
-    }
+    var settings = SidecarSettings.of(Map.of(SidecarSettings.KEY, config));
     return new SidecarProcessor(settings, "x", List.of(topics));
   }
 
