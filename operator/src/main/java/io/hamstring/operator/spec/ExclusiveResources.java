@@ -16,6 +16,8 @@ import java.util.stream.Stream;
 public final class ExclusiveResources {
 
   private static final String AT = " at ";
+  private static final String GROUP = "consumer group ";
+  private static final String TOPIC = "topic ";
 
   private ExclusiveResources() {}
 
@@ -38,8 +40,8 @@ public final class ExclusiveResources {
   public static Set<String> inKafka(Pipeline pipeline, PipelineStage stage) {
     var read = pipeline.stages().stream().flatMap(one -> one.inputTopics().stream()).toList();
     return Stream.concat(
-            Stream.of("consumer group " + stage.group()),
-            stage.outputTopics().stream().filter(read::contains).map("topic "::concat))
+            Stream.of(GROUP + stage.group()),
+            stage.outputTopics().stream().filter(read::contains).map(TOPIC::concat))
         .collect(Collectors.toUnmodifiableSet());
   }
 
@@ -49,6 +51,23 @@ public final class ExclusiveResources {
         .filter(name -> name.contains(AT))
         .map(name -> name.substring(0, name.lastIndexOf(AT)))
         .collect(Collectors.toCollection(HashSet::new));
+  }
+
+  /** What a user must change if another pipeline has these names, as an instruction. */
+  public static String remedy(Collection<String> names) {
+    return names.stream()
+        .map(ExclusiveResources::remedyFor)
+        .distinct()
+        .collect(Collectors.joining("; also "));
+  }
+
+  private static String remedyFor(String name) {
+    if (name.startsWith(TOPIC)) {
+      return "set spec.kafka.topics.prefix, or rename the stage that reads the topic (or the topic, if the spec names it)";
+    }
+    return name.startsWith(GROUP)
+        ? "give the stage another group"
+        : "rename one of the pipelines, or the stage";
   }
 
   /**

@@ -223,8 +223,8 @@ public final class ConflictDetector {
                         + owned.getValue().nameFor(claimant.namespace()))
             .collect(Collectors.joining("; "))
         + (more > 0 ? "; and " + more + " more" : "")
-        + ", which had it first. This spec is not applied until one of the two is renamed,"
-        + " uses other consumer groups or topics, or is deleted";
+        + ", which had it first. This spec is not applied until you delete that pipeline, or "
+        + ExclusiveResources.remedy(owners.keySet());
   }
 
   private Names namesOf(HamstringPipeline resource) {

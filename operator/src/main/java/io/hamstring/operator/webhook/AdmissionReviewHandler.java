@@ -16,6 +16,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -137,16 +138,16 @@ public final class AdmissionReviewHandler {
     for (var other : others) {
       seen.add(nameOf(other));
       if (!nameOf(other).equals(nameOf(pipeline))) {
-        claimsOf(other).stream()
-            .filter(claims::contains)
-            .forEach(claim -> conflicts.add(claim + " is already used by another pipeline"));
+        claimsOf(other).stream().filter(claims::contains).forEach(conflicts::add);
       }
     }
     claimed.keySet().retainAll(seen);
     return conflicts.isEmpty()
         ? ""
-        : String.join("; ", conflicts)
-            + "; rename one of the pipelines, or use other consumer groups or topics";
+        : conflicts.stream()
+                .map(claim -> claim + " is already used by another pipeline; ")
+                .collect(Collectors.joining())
+            + ExclusiveResources.remedy(conflicts);
   }
 
   private SortedSet<String> claimsOf(HamstringPipeline other) {

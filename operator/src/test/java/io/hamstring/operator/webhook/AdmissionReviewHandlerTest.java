@@ -99,8 +99,8 @@ class AdmissionReviewHandlerTest {
 
     assertThat(response.get("allowed").asBoolean()).isFalse();
     assertThat(response.at("/status/message").asText())
-        .contains("topic ", " is already used by another pipeline", "rename one of the pipelines")
-        .doesNotContain("older");
+        .contains("topic ", " is already used by another pipeline", "set spec.kafka.topics.prefix")
+        .doesNotContain("older", "rename one of the pipelines");
     assertThat(
             create("newer", TestSpecs.GOOD.replace("kafka:9092", "elsewhere:9092")).get("allowed"))
         .isEqualTo(MAPPER.getNodeFactory().booleanNode(true));
