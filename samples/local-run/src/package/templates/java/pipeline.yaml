@@ -7,6 +7,9 @@ spec:
   kafka:
     # "hamstring run" starts a broker of its own. On a cluster, write the address of yours.
     bootstrapServers: kafka-bootstrap:9092
+    topics:
+      # Keeps the topics between your stages apart from those of other pipelines. Topics that you name stay as they are.
+      prefix: "@name@."
   stages:
     - name: totals
       type: custom

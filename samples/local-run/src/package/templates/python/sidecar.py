@@ -47,7 +47,10 @@ class Output:
             self.state_change["timeToLive"] = time_to_live
 
     def reject(self, reason: str) -> None:
-        """Sends the input record to the dead-letter topic, and discards its outputs and its state."""
+        """Sends the input record to the dead-letter topic, and discards its change of the state.
+
+        It also discards what was already sent for this record, whereas a stage in Java still writes that.
+        """
         self.rejection = reason
 
 
