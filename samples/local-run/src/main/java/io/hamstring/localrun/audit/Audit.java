@@ -268,7 +268,8 @@ public final class Audit {
         stage.addDeadLetter(
             header(record, DeadLetterHeaders.TOPIC),
             Integer.parseInt(header(record, DeadLetterHeaders.PARTITION)),
-            Long.parseLong(header(record, DeadLetterHeaders.OFFSET)));
+            Long.parseLong(header(record, DeadLetterHeaders.OFFSET)),
+            header(record, DeadLetterHeaders.PREFIX + "message"));
       }
     }
   }

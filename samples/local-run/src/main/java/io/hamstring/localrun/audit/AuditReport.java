@@ -69,6 +69,7 @@ public record AuditReport(
    * @param unknown sources that are not committed records of its inputs
    * @param untraced outputs without source ids
    * @param examples a few record ids for each kind of error
+   * @param deadLetters null if it wrote none
    */
   public record StageResult(
       String name,
@@ -83,12 +84,20 @@ public record AuditReport(
       long doubled,
       long unknown,
       long untraced,
-      List<String> examples) {
+      List<String> examples,
+      @JsonInclude(JsonInclude.Include.NON_NULL) DeadLetters deadLetters) {
 
     public boolean exactlyOnce() {
       return lost == 0 && doubled == 0 && unknown == 0 && untraced == 0;
     }
   }
+
+  /**
+   * The dead letters of one stage.
+   *
+   * @param reasons how many have each of the most frequent messages, the most frequent first
+   */
+  public record DeadLetters(String topic, Map<String, Long> reasons) {}
 
   /**
    * Precision and recall of the alerts, counted by client.
@@ -171,6 +180,10 @@ public record AuditReport(
     }
     for (var stage : stages) {
       reasons(lines, stage.name() + " rejected", stage.rejected());
+      if (stage.deadLetters() != null) {
+        var letters = stage.deadLetters();
+        reasons(lines, "  in topic " + letters.topic(), letters.reasons());
+      }
       reasons(lines, stage.name() + " dropped", stage.dropped());
       reasons(lines, stage.name() + " delivered", stage.delivered());
       faults(lines, stage);

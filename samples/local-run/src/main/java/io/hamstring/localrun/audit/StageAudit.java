@@ -1,10 +1,12 @@
 package io.hamstring.localrun.audit;
 
+import com.google.common.base.Ascii;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.records.AuditRecord;
 import io.hamstring.contract.records.AuditRecord.Outcome;
 import io.hamstring.contract.records.SourceRecordIds;
 import io.hamstring.contract.settings.WorkerSettings.Stage;
+import io.hamstring.localrun.audit.AuditReport.DeadLetters;
 import io.hamstring.localrun.audit.AuditReport.StageResult;
 import io.hamstring.localrun.watch.RunStart;
 import java.util.ArrayList;
@@ -13,6 +15,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -25,6 +28,11 @@ final class StageAudit {
 
   private static final int MAX_EXAMPLES = 5;
 
+  /** Messages can quote their records, so that each is different. */
+  private static final int MAX_COUNTED_MESSAGES = 10_000;
+
+  private static final int MAX_MESSAGE_LENGTH = 300;
+
   final Stage stage;
   final List<String> outputs;
   private final RunStart start;
@@ -32,6 +40,7 @@ final class StageAudit {
   private final Map<String, Long> rejected = new TreeMap<>();
   private final Map<String, Long> dropped = new TreeMap<>();
   private final Map<String, Long> delivered = new TreeMap<>();
+  private final Map<String, Long> deadLetterMessages = new TreeMap<>();
   private final List<String> examples = new ArrayList<>();
   private long out;
   private long lookBack;
@@ -95,7 +104,11 @@ final class StageAudit {
   }
 
   /** Adds a record of the stage's dead-letter topic. */
-  void addDeadLetter(String topic, int partition, long offset) {
+  void addDeadLetter(String topic, int partition, long offset, String message) {
+    var text = Ascii.truncate(Objects.requireNonNullElse(message, ""), MAX_MESSAGE_LENGTH, "…");
+    if (deadLetterMessages.size() < MAX_COUNTED_MESSAGES || deadLetterMessages.containsKey(text)) {
+      deadLetterMessages.merge(text, 1L, Long::sum);
+    }
     if (!partition(topic, partition).addDeadLetter(offset)) {
       doubled++;
       addExample("two dead letters: " + SourceRecordIds.recordId(topic, partition, offset));
@@ -138,7 +151,19 @@ final class StageAudit {
         doubled + sum(PartitionAudit::contradictions),
         sum(PartitionAudit::unknown),
         untraced,
-        notes);
+        notes,
+        deadLetters());
+  }
+
+  private DeadLetters deadLetters() {
+    var frequent = new LinkedHashMap<String, Long>();
+    deadLetterMessages.entrySet().stream()
+        .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+        .limit(MAX_EXAMPLES)
+        .forEach(message -> frequent.put(message.getKey(), message.getValue()));
+    return frequent.isEmpty()
+        ? null
+        : new DeadLetters(stage.onPoison().deadLetterTopic(), frequent);
   }
 
   private long sum(Function<PartitionAudit, BitSet> offsets) {

@@ -228,7 +228,8 @@ final class ContainerRuntime {
       throw new MissingConfigException(
           "its command needs the file "
               + path
-              + " of its image; put a copy beside the pipeline file");
+              + " of its image; put a copy beside the pipeline file, or correct the name. No file of that name is in or below "
+              + pod.settings.imageFiles());
     }
     return copy.orElse(path);
   }

@@ -105,7 +105,7 @@ public final class LocalRunMain implements Callable<Integer> {
     try {
       options.validate();
       var file = options.pipelineFile();
-      file.check();
+      file.check().forEach(out::println);
       return file;
     } catch (IOException | RunFailedException invalid) {
       folder.discard();

@@ -65,15 +65,14 @@ public record PipelineFile(Path path, YamlDocument document, List<ConfigObject> 
   /**
    * Checks the pipeline as the API server and the operator will.
    *
+   * @return the warnings
    * @throws IOException if it is invalid; the message has the line and the field of each problem
    */
-  void check() throws IOException {
+  List<String> check() throws IOException {
     // References are not checked here, because the run supplies some of the Secrets.
-    var problems =
-        new ArrayList<>(
-            new PipelineChecker(PipelinePolicy.NONE)
-                .check(path.toString(), document, List.of())
-                .problems());
+    var findings =
+        new PipelineChecker(PipelinePolicy.NONE).check(path.toString(), document, List.of());
+    var problems = new ArrayList<>(findings.problems());
     configObjects.forEach(object -> problems.addAll(object.problems(path.toString())));
     if (!problems.isEmpty()) {
       throw new IOException(
@@ -81,6 +80,7 @@ public record PipelineFile(Path path, YamlDocument document, List<ConfigObject> 
               .map("%n  %s"::formatted)
               .collect(Collectors.joining("", "the pipeline is not valid", "")));
     }
+    return findings.warnings();
   }
 
   /** The entries of the file's Secrets and ConfigMaps. Call {@link #check} first. */

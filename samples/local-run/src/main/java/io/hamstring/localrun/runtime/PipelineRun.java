@@ -9,6 +9,7 @@ import io.hamstring.localrun.audit.Audit;
 import io.hamstring.localrun.audit.AuditScope;
 import io.hamstring.localrun.userkafka.UserKafka;
 import io.hamstring.localrun.validation.ConfigEntries;
+import io.hamstring.localrun.view.LocalRemedies;
 import io.hamstring.localrun.view.ProgressDisplay;
 import io.hamstring.localrun.view.RunPage;
 import io.hamstring.localrun.view.Takeovers;
@@ -24,10 +25,12 @@ import io.hamstring.localrun.watch.PipelineSettings;
 import io.hamstring.localrun.watch.ProgressEstimate;
 import io.hamstring.localrun.watch.RunStart;
 import io.hamstring.localrun.watch.StateFiles;
+import io.hamstring.localrun.watch.WorkerWaits;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.function.Supplier;
@@ -50,13 +53,8 @@ final class PipelineRun implements AutoCloseable {
 
   private static final int POLLS_PER_PAGE = 5;
 
-  private static final String UNKNOWN_CLASS = "add the class to the worker's image";
-  private static final String COMPILE_CLASS = "compile it and name the folder with --classpath";
-  private static final String UNKNOWN_LIBRARY = "add the stage's libraries to the worker's image";
-  private static final String ADD_LIBRARY = "add the stage's libraries with --classpath 'DIR/*'";
-  private static final String CREATE_OBJECT = "create it or correct the name";
-  private static final String ADD_OBJECT = "add it to the pipeline's file, or correct the name";
-  private static final String OPERATOR_NOTICES = "; the operator notices the change";
+  /** A new pod can lack its ConfigMap for a moment. */
+  private static final int POLLS_UNTIL_START_FAILS = 5;
 
   // Longer than a dead worker's session and transaction timeouts together.
   private static final Duration STALL_TIMEOUT = Duration.ofMinutes(4);
@@ -70,6 +68,7 @@ final class PipelineRun implements AutoCloseable {
   private final ClickHouseServer sink;
   private final PipelineFile file;
   private final PipelineMonitor pipelineMonitor;
+  private final WorkerWaits workerWaits;
   private final BrokerMonitor brokerMonitor;
   private final WorkerKiller workerKiller;
   private final RunPage page = new RunPage();
@@ -98,6 +97,7 @@ final class PipelineRun implements AutoCloseable {
     this.file = file;
     var stages = file.stagesWithMonitoring();
     pipelineMonitor = new PipelineMonitor(cluster.client(), file.namespace(), file.name(), stages);
+    workerWaits = new WorkerWaits(cluster.client(), file.namespace());
     brokerMonitor = new BrokerMonitor(asOperator());
     workerKiller = new WorkerKiller(options.kills);
   }
@@ -129,8 +129,17 @@ final class PipelineRun implements AutoCloseable {
 
   /** Waits until all workers of all stages are ready, and returns their settings. */
   PipelineSettings awaitWorkers() throws RunFailedException, InterruptedException, IOException {
+    var pollsByProblem = new HashMap<String, Integer>();
     while (!pipelineMonitor.isReady()) {
       failIfBrokerEnded();
+      for (var problem : workerWaits.containers()) {
+        if (pollsByProblem.merge(problem, 1, Integer::sum) == POLLS_UNTIL_START_FAILS) {
+          if (options.once) {
+            throw new RunFailedException(problem);
+          }
+          progressDisplay.print(problem);
+        }
+      }
       failIf("SpecValid", "False");
       failIf("NotAuthorized", "True");
       failIf("Misconfigured", "True");
@@ -294,11 +303,12 @@ final class PipelineRun implements AutoCloseable {
     if (options.once && state == CompletionDetector.State.STALLED) {
       throw new RunFailedException(
           ExitStatus.TIMED_OUT,
-          "no progress for %d s: %s; pending kills: %s"
+          "no progress for %d s: %s; pending kills: %s%s"
               .formatted(
                   STALL_TIMEOUT.toSeconds(),
                   completionDetector.describeRemainingWork(),
-                  workerKiller.pending()));
+                  workerKiller.pending(),
+                  causes()));
     }
     // The user's Kafka may never be idle.
     return options.once
@@ -378,15 +388,7 @@ final class PipelineRun implements AutoCloseable {
   private void failIf(String type, String status) throws RunFailedException {
     var condition = pipelineMonitor.condition(type, status);
     if (options.once && condition.isPresent()) {
-      var message =
-          condition
-              .get()
-              .message
-              .replace(UNKNOWN_CLASS, COMPILE_CLASS)
-              .replace(UNKNOWN_LIBRARY, ADD_LIBRARY)
-              .replace(CREATE_OBJECT, ADD_OBJECT)
-              .replace(OPERATOR_NOTICES, "");
-      throw new RunFailedException(type + ": " + message);
+      throw new RunFailedException(type + ": " + LocalRemedies.in(condition.get().message));
     }
   }
 
@@ -394,9 +396,20 @@ final class PipelineRun implements AutoCloseable {
     if (options.once && cluster.age().compareTo(options.timeout) > 0) {
       throw new RunFailedException(
           ExitStatus.TIMED_OUT,
-          "the run is not complete after %d s: %s"
-              .formatted(options.timeout.toSeconds(), remaining.get()));
+          "the run is not complete after %d s: %s%s"
+              .formatted(options.timeout.toSeconds(), remaining.get(), causes()));
     }
+  }
+
+  /** What the operator and the workers report, each in a line of its own. */
+  private String causes() {
+    return Stream.of(
+            ProgressDisplay.problems(pipelineMonitor.conditions()),
+            workerWaits.containers(),
+            workerWaits.partitions())
+        .flatMap(List::stream)
+        .map("%n  %s"::formatted)
+        .collect(Collectors.joining());
   }
 
   private void countFailedPoll(KafkaException e) throws RunFailedException {

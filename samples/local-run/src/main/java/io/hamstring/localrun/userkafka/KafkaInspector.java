@@ -170,7 +170,7 @@ final class KafkaInspector implements AutoCloseable {
 
   private static String explain(Throwable failure, String what) {
     if (failure instanceof TimeoutException) {
-      return "does not answer a request for %s; check that it runs, that this machine can reach its"
+      return "does not answer a request for %s; check the address and port, that Kafka runs, that this machine can reach its"
               .formatted(what)
           + " advertised.listeners, and that spec.kafka.tls and spec.kafka.authentication fit this"
           + " port";

@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
 
 /**
  * Says which groups and topics of the user's Kafka a run would use, and why it must not start.
@@ -110,6 +111,7 @@ record KafkaUsage(
                 .formatted(stage.group(), stage.name()));
       } else if (!confirmedGroups.contains(stage.group())) {
         otherUse(stage).map(use -> refusal(stage, use)).ifPresent(refusals::add);
+        refusals.addAll(oldRecordsBetweenStages(stage));
       }
     }
     for (var topic : pipeline.topics()) {
@@ -124,12 +126,29 @@ record KafkaUsage(
     return refusals.stream().map(PrintableText::of).toList();
   }
 
+  /** The names of topics between stages do not contain that of their pipeline. */
+  private List<String> oldRecordsBetweenStages(PipelineStage stage) {
+    var known = group(stage).offsets().keySet().stream().map(TopicPartition::topic).toList();
+    return stage.inputTopics().stream()
+        .filter(topic -> contents.hasRecords(topic) && !known.contains(topic))
+        .filter(
+            topic -> pipeline.stages().stream().anyMatch(one -> one.outputTopics().contains(topic)))
+        .map(
+            topic ->
+                ("the topic %s between stages has records of an earlier run or another pipeline,"
+                        + " which stage %s would take for those of this run. Set"
+                        + " spec.kafka.topics.prefix (or rename the topic, if you have named it),"
+                        + " delete the topic, or confirm with --confirm-group %s")
+                    .formatted(topic, stage.name(), stage.group()))
+        .toList();
+  }
+
   private String refusal(PipelineStage stage, String use) {
     var consequence =
         group(stage).members().isEmpty()
             ? "Their owner would miss the records that this run processes."
             : "This run would take records from them. Members of a killed run leave within a minute.";
-    return "the group %s %s. %s Give the pipeline another name or stage %s another group, or confirm with --confirm-group %1$s"
+    return "the group %s %s. %s Give the pipeline another name and spec.kafka.topics.prefix, or stage %s another group, or confirm with --confirm-group %1$s"
         .formatted(stage.group(), use, consequence, stage.name());
   }
 

@@ -19,6 +19,7 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 
@@ -67,7 +68,8 @@ public final class PipelineChecker {
     if (problems.stream().allMatch(problem -> problem.startsWith("spec: Invalid value"))
         && document.content().path("spec").isObject()) {
       var resolution = resolve(document.content());
-      warnings = resolution.warnings();
+      warnings = new ArrayList<>(resolution.warnings());
+      warnings.addAll(stagesNamedAsTopics(document.content().at("/spec/stages")));
       if (!resolution.problems().isEmpty()) {
         problems = resolution.problems();
       } else if (problems.isEmpty()) {
@@ -83,6 +85,33 @@ public final class PipelineChecker {
     var resource = written.<ObjectNode>deepCopy().retain("metadata", "spec");
     resource.withObject("/metadata").retain("name", "namespace", "annotations");
     return policy.check(SpecResolver.resolve(JSON.convertValue(resource, HamstringPipeline.class)));
+  }
+
+  /** Finds the name of another stage among a stage's input topics, unless a stage writes it. */
+  private static List<String> stagesNamedAsTopics(JsonNode stages) {
+    var names = new HashSet<String>();
+    stages.forEach(stage -> names.add(stage.path("name").asText()));
+    for (var stage : stages) {
+      stage.at("/outputs/topics").forEach(topic -> names.remove(topic.asText()));
+      names.remove(stage.at("/onPoison/deadLetterTopic").asText());
+    }
+    // A stage that reads a topic of its own name shows that the topic is meant.
+    stages
+        .valueStream()
+        .filter(
+            stage -> stage.at("/inputs/topics").valueStream().anyMatch(stage.path("name")::equals))
+        .forEach(stage -> names.remove(stage.path("name").asText()));
+    var warnings = new ArrayList<String>();
+    for (int index = 0; index < stages.size(); index++) {
+      for (var topic : stages.path(index).at("/inputs/topics")) {
+        if (names.contains(topic.asText())) {
+          warnings.add(
+              "spec.stages[%d].inputs.topics: '%2$s' is the name of a stage, and no stage writes such a topic; to read that stage's output, write inputs.stages: [%2$s]"
+                  .formatted(index, topic.asText()));
+        }
+      }
+    }
+    return warnings;
   }
 
   /** Objects that are not in the file may exist in the cluster. */
@@ -108,8 +137,8 @@ public final class PipelineChecker {
         .filter(name -> !owners.get(name).equals(claimant))
         .map(
             name ->
-                "spec: %s is already used by the pipeline %s; rename one of them, or use other consumer groups or topics"
-                    .formatted(name, owners.get(name)))
+                "spec: %s is already used by the pipeline %s; %s"
+                    .formatted(name, owners.get(name), ExclusiveResources.remedy(List.of(name))))
         .toList();
   }
 

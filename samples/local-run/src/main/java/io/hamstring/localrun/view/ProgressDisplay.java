@@ -28,11 +28,7 @@ public final class ProgressDisplay {
    * @param time since the start of the run
    */
   public void show(Duration time, String figures, List<PipelineCondition> conditions) {
-    var problems =
-        conditions.stream()
-            .filter(ProgressDisplay::isProblem)
-            .map(c -> "%s=%s: %s".formatted(c.type, c.status, c.message))
-            .toList();
+    var problems = problems(conditions);
     boolean changed = !figures.equals(lastFigures) || !problems.equals(lastProblems);
     if (time.minus(lastTime).compareTo(changed ? INTERVAL : UNCHANGED_INTERVAL) < 0) {
       return;
@@ -60,6 +56,14 @@ public final class ProgressDisplay {
   public void print(String line) {
     out.println(line);
     out.flush();
+  }
+
+  /** A line for each condition that reports a problem. */
+  public static List<String> problems(List<PipelineCondition> conditions) {
+    return conditions.stream()
+        .filter(ProgressDisplay::isProblem)
+        .map(c -> "%s=%s: %s".formatted(c.type, c.status, LocalRemedies.in(c.message)))
+        .toList();
   }
 
   private static boolean isProblem(PipelineCondition condition) {

@@ -57,6 +57,7 @@ class AuditReportTest {
     assertThat(lines)
         .contains(
             "  filter rejected: 3 (ts: Timestamp)",
+            "    in topic dead: 3 (no destination reveiw)",
             "  filter lost: in-0-8",
             "detection: precision=0.500 recall=0.500",
             "  not found: 10.0.0.2 (pairs)",
@@ -107,7 +108,8 @@ class AuditReportTest {
             doubled,
             0,
             0,
-            List.of("lost: in-0-8"));
+            List.of("lost: in-0-8"),
+            new AuditReport.DeadLetters("dead", Map.of("no destination reveiw", 3L)));
     return new AuditReport(
         100,
         1.5,

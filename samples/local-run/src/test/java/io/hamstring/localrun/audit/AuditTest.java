@@ -282,6 +282,30 @@ class AuditTest {
             List.of("doubled: in-0-5000000001/0", "lost: in-0-5000000002"), StageResult::examples);
   }
 
+  @Test
+  void deadLettersAreCountedByTheirMessages() {
+    var messages = List.of("invalid", "no destination", "no destination");
+    for (int offset = 0; offset < messages.size(); offset++) {
+      var headers =
+          Map.of(
+              DeadLetterHeaders.STAGE,
+              "filter",
+              DeadLetterHeaders.TOPIC,
+              "in",
+              DeadLetterHeaders.PARTITION,
+              "0",
+              DeadLetterHeaders.OFFSET,
+              String.valueOf(offset),
+              DeadLetterHeaders.PREFIX + "message",
+              messages.get(offset));
+      audit.addDeadLetter(record("letters", 0, offset, headers));
+    }
+
+    assertThat(result().deadLetters().topic()).isEqualTo("letters");
+    assertThat(result().deadLetters().reasons())
+        .containsExactly(Map.entry("no destination", 2L), Map.entry("invalid", 1L));
+  }
+
   private void input(String topic, long... offsets) {
     for (long offset : offsets) {
       audit.addRecord(record(topic, 0, offset, Map.of()));

@@ -166,6 +166,16 @@ class PaymentsRunTest {
         .contains("'payment', but the pipeline's input topics are payments, refunds");
   }
 
+  @Test
+  void aStageAmongTheInputTopicsGetsAWarning() throws IOException {
+    var reader = "    - {name: alerter, type: alerter, inputs: {topics: [ledger]}}\n";
+
+    assertThat(PipelineFile.read(pipeline).check())
+        .noneMatch(text -> text.contains("inputs.stages"));
+    assertThat(PipelineFile.read(Files.writeString(pipeline, PIPELINE + reader)).check())
+        .anyMatch(text -> text.endsWith("write inputs.stages: [ledger]"));
+  }
+
   private void assertSucceeded(Result result, int records) throws IOException {
     assertThat(result.code()).as(result.text()).isZero();
     assertThat(result.text()).contains("\n" + records + " records in ");

@@ -72,12 +72,28 @@ class KafkaUsageTest {
     assertThat(usage(UNUSED).refusals()).singleElement().asString().contains("out does not exist");
   }
 
+  @Test
+  void aNewGroupMustNotReadOldRecordsBetweenStages() throws IOException {
+    spec +=
+        "  - {name: b, type: alerter, group: h, inputs: {topics: [out]}, outputs: {topics: [in]}}";
+    spec = spec.replace("outputs: {topics: [out]}", "outputs: {topics: [end]}");
+    var own = new Group(List.of(), Map.of(IN, 5L));
+    new OwnOffsets(folder, "cluster").remember("g", own.offsets());
+
+    assertThat(usage(UNUSED).refusals())
+        .singleElement()
+        .asString()
+        .contains("topic in between stages", "spec.kafka.topics.prefix", "--confirm-group g");
+    assertThat(usage(UNUSED, "g").refusals()).isEmpty();
+    assertThat(usage(own).refusals()).isEmpty();
+  }
+
   private KafkaUsage usage(Group group, String... confirmed) throws IOException {
     var resolution =
         SpecResolver.resolve(new YAMLMapper().readTree(spec), new PipelineIdentity("n", "p", ""));
     return new KafkaUsage(
         resolution.pipeline().orElseThrow(),
-        new KafkaContents(Map.of(IN, 2L), Map.of(IN, 9L), Map.of("g", group)),
+        new KafkaContents(Map.of(IN, 2L), Map.of(IN, 9L), Map.of("g", group, "h", UNUSED)),
         new OwnOffsets(folder, "cluster"),
         List.of("in"),
         List.of(confirmed));
