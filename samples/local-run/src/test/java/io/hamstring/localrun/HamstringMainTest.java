@@ -129,6 +129,19 @@ class HamstringMainTest {
   }
 
   @Test
+  void aPrefixSeparatesTheTopicsBetweenStages() {
+    var first =
+        PIPELINE.replace("      group: checkers\n", "")
+            + "    - {name: ledger, type: custom, inputs: {stages: [check]}, processor: {className: a.B}}\n";
+    var second = first.replace("name: orders", "name: other");
+    var prefixed = second.replace("kafka: {", "kafka: {topics: {prefix: other.}, ");
+
+    assertThat(hamstring(first + "---\n" + second, "validate", "-").out())
+        .contains("topic pipeline-custom_to_custom-ledger", "set spec.kafka.topics.prefix");
+    assertThat(hamstring(first + "---\n" + prefixed, "validate", "-").code()).isZero();
+  }
+
+  @Test
   void twoPipelinesMayNotShareAGroupButTwoVersionsOfOneMay() {
     var other = PIPELINE.replace("name: orders", "name: other");
 
