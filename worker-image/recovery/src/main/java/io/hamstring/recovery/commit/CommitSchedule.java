@@ -33,10 +33,12 @@ final class CommitSchedule {
 
   private static final Duration BACKLOG_LINGER = Duration.ofMillis(20);
 
+  /** Under steady input, a transaction takes records until this long after the previous one. */
+  private static final Duration TRANSACTION_PACE = Duration.ofMillis(11);
+
   private final GroupCommit groupCommit;
   private final AssignedPartitions partitions;
   private final PendingBatches pending;
-  private final TransactionPace pace = new TransactionPace();
 
   private long lastEndedAt;
   private long lastRecords;
@@ -80,12 +82,11 @@ final class CommitSchedule {
       nextSmallTransactionAt = Math.min(now, Math.max(earliest, nextSmallTransactionAt)) + interval;
     }
     // Single records and a backlog are not paced.
-    long wait = Math.min(pace.waitNanos(), groupCommit.maxDelay().toNanos());
+    long pace = Math.min(TRANSACTION_PACE.toNanos(), groupCommit.maxDelay().toNanos());
     boolean isSteady =
         pending.records() > 0 && Math.max(pending.records(), lastRecords) >= SMALL_TRANSACTION;
-    if (isSteady && now - lastEndedAt < wait && pending.quickBytes() == 0 && allMayWait()) {
-      next.linger.pace(lastEndedAt + wait);
-      pace.transactionWaitsUntil(lastEndedAt + wait);
+    if (isSteady && now - lastEndedAt < pace && pending.quickBytes() == 0 && allMayWait()) {
+      next.linger.pace(lastEndedAt + pace);
     }
   }
 
@@ -119,7 +120,6 @@ final class CommitSchedule {
   }
 
   void transactionEnded(long records, long now) {
-    pace.transactionEnded(now);
     lastEndedAt = now;
     lastRecords = records;
   }

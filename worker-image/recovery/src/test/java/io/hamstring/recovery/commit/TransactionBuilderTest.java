@@ -19,8 +19,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests when processed batches are committed. */
 class TransactionBuilderTest {
@@ -92,26 +90,7 @@ class TransactionBuilderTest {
     addProcessedBatch(FIRST, 1);
 
     assertThat(next(1_004).orElseThrow().linger.isPaced()).isTrue();
-    assertThat(transactionBuilder.lingerNanos(1_004_000_000)).isEqualTo(8_000_000);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"2, 2, 10", "5, 5, 7", "30, 30, 15", "2, 60, 10", "60, 2, 10", "500, 500, 100"})
-  void theWaitFollowsTheTimeOfTheLastCommits(long first, long second, long wait) {
-    assign(FIRST);
-    committed(FIRST, 20, 1_000);
-    long now = 1_000;
-    for (long commit : List.of(first, second)) {
-      addProcessedBatch(FIRST, 20);
-      assertThat(next(now)).isPresent();
-      now += Duration.ofNanos(transactionBuilder.lingerNanos(nanos(now))).toMillis() + commit;
-      transactionBuilder.transactionCommitted(nanos(now));
-    }
-
-    addProcessedBatch(FIRST, 20);
-
-    assertThat(next(now)).isPresent();
-    assertThat(transactionBuilder.lingerNanos(nanos(now))).isEqualTo(nanos(wait));
+    assertThat(transactionBuilder.lingerNanos(1_004_000_000)).isEqualTo(7_000_000);
   }
 
   @Test
