@@ -11,6 +11,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.security.auth.login.LoginException;
 import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.InvalidOffsetException;
 import org.apache.kafka.common.InvalidRecordException;
@@ -51,6 +52,9 @@ final class KafkaErrorClassifier {
   /** The client keeps only the message of a checksum error. */
   private static final Pattern WRONG_CHECKSUM =
       Pattern.compile("Record (?:batch )?for partition \\S+ at offset (\\d+) is invalid");
+
+  /** The message of a failed login contains the stack trace of its cause. */
+  private static final Pattern STACK_TRACE = Pattern.compile("\\R\\tat .*", Pattern.DOTALL);
 
   private KafkaErrorClassifier() {}
 
@@ -186,15 +190,27 @@ final class KafkaErrorClassifier {
   /** Describes the operation and its failure with the client's own messages. */
   static String detail(KafkaOperation operation, Throwable failure) {
     var text = new StringBuilder(operation.description);
+    if (isMissingAccessToken(failure)) {
+      text.append(": cannot get an access token");
+    }
     var lastMessage = "";
     for (var cause : causeChain(failure)) {
-      var message = String.valueOf(cause.getMessage());
+      var message = STACK_TRACE.matcher(String.valueOf(cause.getMessage())).replaceFirst("");
       if (!lastMessage.contains(message)) {
         text.append(": ").append(cause.getClass().getSimpleName()).append(": ").append(message);
         lastMessage = message;
       }
     }
     return text.toString();
+  }
+
+  /** Only the stack trace in its message says which kind of login has failed. */
+  private static boolean isMissingAccessToken(Throwable failure) {
+    return causeChain(failure).stream()
+        .anyMatch(
+            cause ->
+                cause instanceof LoginException
+                    && String.valueOf(cause.getMessage()).contains("JwtRetriever"));
   }
 
   /**

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
+import javax.security.auth.login.LoginException;
 import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -45,6 +46,21 @@ class KafkaErrorClassifierTest {
         .filteredOn(error -> error != Errors.NONE)
         .allMatch(
             error -> kind(KafkaOperation.ABORT, error.exception()) == FailureKind.PRODUCER_LOST);
+  }
+
+  @Test
+  void aFailedLoginIsDescribedWithoutItsStackTrace() {
+    var oauth =
+        new LoginException(
+            "Read timed out\n\tat org.apache.kafka.common.security.oauthbearer.DefaultJwtRetriever"
+                + ".retrieve(DefaultJwtRetriever.java:82)\n");
+    var other = new LoginException("no keytab\n\tat org.example.Login.login(Login.java:1)\n");
+
+    assertThat(KafkaErrorClassifier.detail(KafkaOperation.OPEN_PRODUCER, new KafkaException(oauth)))
+        .startsWith("opening the producer: cannot get an access token: ")
+        .endsWith("LoginException: Read timed out");
+    assertThat(KafkaErrorClassifier.detail(KafkaOperation.OPEN_PRODUCER, other))
+        .isEqualTo("opening the producer: LoginException: no keytab");
   }
 
   @Test

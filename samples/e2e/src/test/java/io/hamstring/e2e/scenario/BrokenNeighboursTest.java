@@ -229,7 +229,9 @@ class BrokenNeighboursTest {
         .pipeline("claimant")
         .awaitCondition("IdentityConflict", "True", "UsedByAnotherPipeline");
     pipelines.pipeline("huge").awaitCondition("Misconfigured", "True", "TopicRejected");
-    pipelines.pipeline("oauth").awaitCondition("KafkaUnreachable", "True", "WorkersDisconnected");
+    pipelines
+        .pipeline("oauth")
+        .awaitCondition("KafkaUnreachable", "True", "WorkersDisconnected", "access token");
     pipelines.pipeline("edited").awaitConditionFalse("KafkaUnreachable");
     Map.of("incomplete", "not readable", "garbled", "not readable", "oversized", "larger than")
         .forEach(
