@@ -149,6 +149,7 @@ class RecordSymptomsTest {
           """
           the sidecar on port 8090 returned status 500: boom    | repair the sidecar; kubectl logs -n dns w-0 --all-containers shows its log
           the webhook at example.org returned status 503        | repair the webhook
+          the stage has no state; set config.sidecar.state      | then apply the pipeline again
           alerts cannot be appended to their file: disk is full | repair what the message names
           """)
   void unavailableProcessorIsReportedWithItsErrorAndARemedy(String detail, String remedy) {
