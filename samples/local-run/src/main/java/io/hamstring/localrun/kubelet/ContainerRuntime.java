@@ -32,7 +32,7 @@ final class ContainerRuntime {
   /** A process that ran this long is restarted without a long delay. */
   private static final Duration STABLE_AFTER = Duration.ofMinutes(1);
 
-  /** An absolute path with a file extension. */
+  /** An absolute or relative path with a file extension. */
   private static final Pattern FILE = Pattern.compile("(/.+|[\\w./-]+)\\.\\w+");
 
   /** How far below the folder with the files of images to look. */
