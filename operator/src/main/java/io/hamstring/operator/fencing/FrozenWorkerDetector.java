@@ -32,18 +32,20 @@ public final class FrozenWorkerDetector {
     patience.forgetOldAbsences(snapshot.at());
     return snapshot.runningPods().stream()
         .filter(snapshot::wasPolled)
-        .filter(pod -> snapshot.reportOf(pod).map(Suspicion::reportsLostKafka).orElse(true))
+        .filter(pod -> snapshot.reportOf(pod).map(Suspicion::missesKafka).orElse(true))
         .sorted()
         .toList();
   }
 
   /** Begins to collect evidence; empty if that has begun already, or can lead to nothing. */
   public Optional<Suspicion> suspect(StageSnapshot snapshot, String pod) {
-    var others = witnesses(snapshot).stream().filter(other -> !other.equals(pod));
+    var hasLostKafka = missesKafka(snapshot, pod);
+    var others =
+        witnesses(snapshot).stream()
+            .filter(other -> !other.equals(pod) && !(hasLostKafka && missesKafka(snapshot, other)));
     if (suspicions.containsKey(pod) || others.findAny().isEmpty()) {
       return Optional.empty();
     }
-    var hasLostKafka = snapshot.reportOf(pod).filter(Suspicion::reportsLostKafka).isPresent();
     var suspicion =
         snapshot.workerMembers().stream()
             .filter(member -> member.pod().equals(pod))
@@ -52,6 +54,10 @@ public final class FrozenWorkerDetector {
             .map(restart -> new Suspicion(pod, restart, hasLostKafka));
     suspicion.ifPresent(begun -> suspicions.put(pod, begun));
     return suspicion;
+  }
+
+  private static boolean missesKafka(StageSnapshot snapshot, String pod) {
+    return snapshot.reportOf(pod).filter(Suspicion::missesKafka).isPresent();
   }
 
   /** The pods that have answered the last poll, reach Kafka and are not suspected. */

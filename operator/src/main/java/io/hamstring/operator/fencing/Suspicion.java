@@ -1,6 +1,7 @@
 package io.hamstring.operator.fencing;
 
 import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.operator.fencing.GroupProgress.Offsets;
 import io.hamstring.operator.telemetry.Partition;
@@ -50,13 +51,19 @@ public final class Suspicion {
     return cause == FailureKind.TRANSPORT_LOST || cause == FailureKind.COMMIT_IN_DOUBT;
   }
 
+  /** The same, or it has had no answer for a while, which a rebalance can also cause. */
+  static boolean missesKafka(WorkerReport report) {
+    return reportsLostKafka(report)
+        || report.diagnostics().problem(WorkerProblem.Kind.NO_BROKER_ANSWERS).isPresent();
+  }
+
   public String pod() {
     return pod;
   }
 
   /** Whether this answer of the suspected worker ends the suspicion. */
   public boolean isRefutedBy(WorkerReport own) {
-    return !hasLostKafka || !reportsLostKafka(own);
+    return !hasLostKafka || !missesKafka(own);
   }
 
   /** Whether this answer of another worker shows that only the suspected one has the problem. */

@@ -7,10 +7,13 @@ import static io.hamstring.operator.fencing.StageSnapshots.pod;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.report.Diagnostics;
+import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.operator.telemetry.StageObservations.Report;
 import io.hamstring.operator.telemetry.WorkerPod.ContainerPhase;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
@@ -276,14 +279,48 @@ class FrozenWorkerDetectorTest {
   }
 
   private static LongFunction<StageSnapshots> withoutKafkaBeside(Report other) {
-    var cutOff = report(0).recovering(FailureKind.TRANSPORT_LOST, 0).report();
-    return s ->
-        at(s).withoutReport(0).answers(0, cutOff).withoutReport(1).answers(1, other.report());
+    return reporting(report(0).recovering(FailureKind.TRANSPORT_LOST, 0), other);
   }
 
   @Test
   void workerThatIsCutOffOnlyFromKafkaGivesWay() {
     assertThat(watch(1, 30, withoutKafkaBeside(report(1)))).containsExactly("5 dns-0 LOST_KAFKA");
+  }
+
+  private static Report withoutAnswers(int number) {
+    var problem =
+        new WorkerProblem(WorkerProblem.Kind.NO_BROKER_ANSWERS, "no answer for 7 s", Instant.EPOCH);
+    return report(number).diagnostics(new Diagnostics(List.of(problem), List.of(), Duration.ZERO));
+  }
+
+  private static LongFunction<StageSnapshots> reporting(Report first, Report second) {
+    return s ->
+        at(s)
+            .withoutReport(0)
+            .answers(0, first.report())
+            .withoutReport(1)
+            .answers(1, second.report());
+  }
+
+  @Test
+  void workerGivesWayBeforeItsOwnCheckOfTheConnectionHasFailed() {
+    assertThat(watch(1, 30, reporting(withoutAnswers(0), report(1))))
+        .containsExactly("5 dns-0 LOST_KAFKA");
+  }
+
+  @Test
+  void workersThatAllWaitForAnswersCauseNoChecks() {
+    watch(1, 1, reporting(withoutAnswers(0), withoutAnswers(1)));
+
+    assertThat(suspicions).isEmpty();
+  }
+
+  @Test
+  void workerThatWaitsForARebalanceIsAWitnessAgainstTheFrozenOneThatBlocksIt() {
+    var waiting = withoutAnswers(1).report();
+
+    assertThat(watch(1, 30, s -> oneFrozen(s).withoutReport(1).answers(1, waiting)))
+        .containsExactly("5 dns-0 FROZEN");
   }
 
   @Test

@@ -30,6 +30,11 @@ public record WorkerProblem(Kind kind, String detail, Instant since) {
     /** Dead letters cannot be processed again; the detail lists them, separated by spaces. */
     DEAD_LETTERS_WITHOUT_BODY,
     /** The system in which the stage stores its offsets has lost records that were delivered. */
-    DELIVERIES_LOST
+    DELIVERIES_LOST,
+    /**
+     * The consumer has had no answer for several seconds. The worker cannot know whether it is cut
+     * off, the brokers are down, or it only waits for a rebalance.
+     */
+    NO_BROKER_ANSWERS
   }
 }

@@ -207,6 +207,7 @@ final class LoopParts {
                 Stream.of(
                         clients.writeProblems().stream(),
                         policy.problem().stream(),
+                        poller.problem().stream(),
                         deliveryCheck.problem().stream())
                     .flatMap(Function.identity())
                     .toList());

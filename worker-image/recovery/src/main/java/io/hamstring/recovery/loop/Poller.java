@@ -1,6 +1,7 @@
 package io.hamstring.recovery.loop;
 
 import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.recovery.client.ConsumerClient;
 import io.hamstring.recovery.client.KafkaCallException;
 import io.hamstring.recovery.client.PollResult;
@@ -11,6 +12,7 @@ import io.hamstring.recovery.context.RecoveryTracker;
 import io.hamstring.recovery.partition.AssignedPartitions;
 import io.hamstring.recovery.partition.StartOffsetResolver;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -29,6 +31,9 @@ final class Poller {
    * heartbeats with their retries.
    */
   private static final Duration MAX_SILENCE = Duration.ofSeconds(20);
+
+  /** After this time without a response, the report says so. It is longer than one heartbeat. */
+  private static final Duration REPORTED_SILENCE = Duration.ofSeconds(6);
 
   private final LoopContext context;
   private final RecoveryTracker recoveryTracker;
@@ -110,6 +115,20 @@ final class Poller {
     return context.nanos() - polledAt < BUSY_POLL.toNanos()
         && recoveryTracker.isStable()
         && hasEnoughRecords.getAsBoolean();
+  }
+
+  /** The operator compares this with other workers, long before the own check has a result. */
+  Optional<WorkerProblem> problem() {
+    return consumerHolder
+        .consumer()
+        .map(ConsumerClient::timeSinceLastResponse)
+        .filter(silence -> silence.compareTo(REPORTED_SILENCE) > 0)
+        .map(
+            silence ->
+                new WorkerProblem(
+                    WorkerProblem.Kind.NO_BROKER_ANSWERS,
+                    "no answer for " + silence.toSeconds() + " s",
+                    context.now().minus(silence)));
   }
 
   /**

@@ -3,6 +3,7 @@ package io.hamstring.recovery.loop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
 import io.hamstring.recovery.simulation.RebalanceProtocol;
 import java.time.Duration;
@@ -34,6 +35,26 @@ class OutagesTest {
     assertThat(recovering.cause()).isEqualTo(FailureKind.TRANSPORT_LOST);
     assertThat(live).isTrue();
     assertThat(scenario.outputs()).containsExactly("a", "b");
+  }
+
+  @Test
+  void anIdleWorkerReportsMissingAnswersLongBeforeItRecovers() {
+    var scenario = Scenario.of(CopyProcessor.everything(), "a");
+    var worker = scenario.start("pod");
+    scenario.runUntilNoLag();
+
+    worker.client.cutOff(true);
+    scenario.runFor(Duration.ofSeconds(5));
+    var early = worker.processingLoop.report();
+    scenario.runFor(Duration.ofSeconds(3));
+    var later = worker.processingLoop.report();
+    worker.client.cutOff(false);
+    scenario.runFor(Duration.ofSeconds(2));
+
+    assertThat(early.diagnostics().problems()).isEmpty();
+    assertThat(later.diagnostics().problem(WorkerProblem.Kind.NO_BROKER_ANSWERS)).isPresent();
+    assertThat(later.recovery()).isNull();
+    assertThat(worker.processingLoop.report().diagnostics().problems()).isEmpty();
   }
 
   @Test
