@@ -35,6 +35,14 @@ public final class ReportServer implements AutoCloseable {
             exchange.getResponseBody().write(body);
           }
         });
+    // Without this route, the server would close each idle connection, which no worker does.
+    server.createContext(
+        "/livez",
+        exchange -> {
+          try (exchange) {
+            exchange.sendResponseHeaders(200, -1);
+          }
+        });
     server.start();
   }
 
