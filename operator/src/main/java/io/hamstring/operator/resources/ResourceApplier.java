@@ -1,6 +1,5 @@
 package io.hamstring.operator.resources;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -224,8 +223,9 @@ public final class ResourceApplier {
     // The informers only see resources with the operator's label.
     var actual = seen.or(() -> Optional.ofNullable(client.resource(desired).get()));
     actual.ifPresent(live -> requireOwnership(live, desired));
-    var marked = withAppliedHash(desired);
-    var wanted = content(marked);
+    var hash = appliedHashFor(desired);
+    var wanted = content(desired);
+    wanted.withObject("/metadata/annotations").put(APPLIED_HASH, hash);
     var differences =
         actual
             .map(live -> DesiredStateMatcher.differences(content(live), wanted))
@@ -234,12 +234,13 @@ public final class ResourceApplier {
       return;
     }
     applyRun.requireOwner();
+    var marked = serialization.clone(desired);
+    marked.getMetadata().getAnnotations().put(APPLIED_HASH, hash);
     var written =
         client.resource(marked).fieldManager(FIELD_MANAGER).forceConflicts().serverSideApply();
     log(actual.isEmpty() ? "created" : "applied", marked);
     ownedResourceCache.recordWrite(kind, written, seen);
-    var wasApplied =
-        actual.filter(live -> appliedHashOf(live).equals(appliedHashOf(marked))).isPresent();
+    var wasApplied = actual.filter(live -> appliedHashOf(live).equals(hash)).isPresent();
     if (wasApplied) {
       // Somebody else has changed these fields. Those that still differ are set by a mutating
       // webhook.
@@ -278,19 +279,13 @@ public final class ResourceApplier {
   }
 
   /** A Deployment with a resource version has the replicas that others have set. */
-  private <R extends HasMetadata> R withAppliedHash(R desired) {
-    var own = serialization.clone(desired);
-    if (own instanceof Deployment deployment && own.getMetadata().getResourceVersion() != null) {
-      deployment.getMetadata().setResourceVersion(null);
-      deployment.getSpec().setReplicas(null);
+  private String appliedHashFor(HasMetadata desired) {
+    ObjectNode own = serialization.convertValue(desired, ObjectNode.class);
+    if (desired instanceof Deployment && desired.getMetadata().getResourceVersion() != null) {
+      own.withObject("/metadata").remove("resourceVersion");
+      own.withObject("/spec").remove("replicas");
     }
-    var marked = serialization.clone(desired);
-    marked.getMetadata().getAnnotations().put(APPLIED_HASH, hashOf(own));
-    return marked;
-  }
-
-  private String hashOf(Object content) {
-    return ContentHash.of(serialization.convertValue(content, JsonNode.class));
+    return ContentHash.of(own);
   }
 
   private static String appliedHashOf(HasMetadata object) {
