@@ -13,6 +13,7 @@ import io.hamstring.operator.resources.WorkerPodCache;
 import io.hamstring.operator.runtime.ErrorBoundary;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineStage;
+import io.hamstring.operator.stage.StagePhase;
 import io.hamstring.operator.stage.StagePlan;
 import io.hamstring.operator.status.PipelineState.ReconcileOutcome;
 import io.hamstring.operator.status.PipelineState.WrittenStatus;
@@ -94,7 +95,8 @@ public final class StateEvaluator {
     var names = workers.stream().map(StageWorkerStatus::stage).toList();
     return observe(
         outcome,
-        withPlans(running, workers, plans),
+        workers,
+        plans,
         running == null ? ScalingPlan.NONE : scalingPlan(before, resource, running, now),
         isFirstObservation
             ? PersistedState.conditionsIn(written.status(), names)
@@ -132,12 +134,7 @@ public final class StateEvaluator {
       plan = new ScalingPlan(scalingPlanner.nextDecisions(pipeline, plan, workers, now));
     }
     return observe(
-        before.outcome(),
-        withPlans(pipeline, workers, plans),
-        plan,
-        before.conditions(),
-        before.written(),
-        now);
+        before.outcome(), workers, plans, plan, before.conditions(), before.written(), now);
   }
 
   private List<StageWorkerStatus> workersOf(Pipeline pipeline) {
@@ -146,17 +143,20 @@ public final class StateEvaluator {
 
   private PipelineState observe(
       ReconcileOutcome outcome,
-      List<StageWorkerStatus> workers,
+      List<StageWorkerStatus> counted,
+      Map<String, StagePlan> plans,
       ScalingPlan scalingPlan,
       PipelineConditions before,
       WrittenStatus written,
       Instant now) {
     var pipeline = outcome.runningPipeline();
+    var workers = withPlans(pipeline, counted, plans);
+    var phases = plans.values().stream().map(StagePlan::phase).toList();
     var conditions =
         before.afterObservation(
             new PipelineObservation(
                 outcome.generation(),
-                activity(pipeline, workers),
+                activity(pipeline, workers, phases),
                 outcome.specResolution().problems(),
                 outcome.specResolution().warnings(),
                 outcome.applyProblems(now),
@@ -194,15 +194,19 @@ public final class StateEvaluator {
     };
   }
 
-  private static Activity activity(Pipeline pipeline, List<StageWorkerStatus> workers) {
-    if (pipeline != null && pipeline.suspend()) {
+  /** The Deployments and plans of a suspension are known a moment before its pipeline. */
+  static Activity activity(
+      Pipeline pipeline, List<StageWorkerStatus> workers, List<StagePhase> phases) {
+    if (pipeline == null) {
+      return Activity.ACTIVE;
+    }
+    var hasNoWorkers =
+        workers.stream()
+            .allMatch(stage -> stage.wanted() == 0 && stage.rollout() != Rollout.REPLAYING);
+    if (pipeline.suspend() || hasNoWorkers && phases.contains(StagePhase.SUSPENDED)) {
       return Activity.SUSPENDED;
     }
-    return pipeline != null
-            && workers.stream()
-                .allMatch(stage -> stage.wanted() == 0 && stage.rollout() != Rollout.REPLAYING)
-        ? Activity.SCALED_TO_ZERO
-        : Activity.ACTIVE;
+    return hasNoWorkers ? Activity.SCALED_TO_ZERO : Activity.ACTIVE;
   }
 
   private StageWorkerStatus draining(Pipeline pipeline, StageWorkerStatus workers) {

@@ -7,9 +7,15 @@ import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.api.v1alpha1.HamstringPipelineStatus;
 import io.hamstring.api.v1alpha1.PipelineCondition;
 import io.hamstring.api.v1alpha1.StageStatus;
+import io.hamstring.operator.condition.PipelineObservation.Activity;
 import io.hamstring.operator.condition.ReconcileBlocker;
+import io.hamstring.operator.condition.StageWorkerStatus;
+import io.hamstring.operator.condition.StageWorkerStatus.Rollout;
 import io.hamstring.operator.resources.ApplyResult;
 import io.hamstring.operator.spec.SpecResolution;
+import io.hamstring.operator.spec.SpecResolver;
+import io.hamstring.operator.spec.TestSpecs;
+import io.hamstring.operator.stage.StagePhase;
 import io.hamstring.operator.status.PipelineState.ReconcileOutcome;
 import io.hamstring.operator.status.PipelineState.WrittenStatus;
 import io.hamstring.operator.symptom.TelemetryConfig;
@@ -22,7 +28,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The operator started while the spec was invalid, so there is no stage to observe. */
+/** In most tests, the operator started with an invalid spec, so there is no stage to observe. */
 class StateEvaluatorTest {
 
   private static final Instant T0 = Instant.parse("2026-01-01T00:00:00Z");
@@ -126,6 +132,18 @@ class StateEvaluatorTest {
     resource.getMetadata().setUid("first");
     resolved(resource, 0);
     assertThat(telemetryStore.ownPodsOf(KEY.stage("detector"))).containsExactly("w-1");
+  }
+
+  @Test
+  void suspensionThatIsStillBeingAppliedIsNoScalingToZero() {
+    var earlier =
+        SpecResolver.resolve(TestSpecs.sample("minimal-pipeline")).pipeline().orElseThrow();
+    var stopped = List.of(new StageWorkerStatus("alerter", 0, 0, 0, Rollout.COMPLETE, T0, ""));
+
+    assertThat(StateEvaluator.activity(earlier, stopped, List.of(StagePhase.SUSPENDED)))
+        .isEqualTo(Activity.SUSPENDED);
+    assertThat(StateEvaluator.activity(earlier, stopped, List.of(StagePhase.RUNNING)))
+        .isEqualTo(Activity.SCALED_TO_ZERO);
   }
 
   @Test
