@@ -5,6 +5,8 @@ chart=helm/hamstring-operator
 version=$(sed -n 's/^appVersion: *//p' $chart/Chart.yaml | tr -d '"')
 patience=${PATIENCE:-1}
 java='/opt/java/bin/java, -XX:+UseSerialGC, -XX:TieredStopAtLevel=1, -XX:-UsePerfData, -cp, "/app/classpath/*:/app/libs/*"'
+broker_command="$java, -Xmx384m, -Dorg.slf4j.simpleLogger.defaultLogLevel=warn,
+  -Dlog4j2.loggerContextFactory=org.apache.logging.log4j.simple.SimpleLoggerContextFactory, io.hamstring.broker.BrokerMain"
 
 say() { printf '%4d s  %s\n' $SECONDS "$*"; }
 fail() { say "FAILED: $*" && exit 1; }
@@ -39,9 +41,7 @@ start_kafka() {
   volumes: [{name: config, configMap: {name: kafka}}, {name: tmp, emptyDir: {}}],
   containers: [{name: kafka, image: "hamstring-broker:$version", readinessProbe: {tcpSocket: {port: 9092}, periodSeconds: 2},
     resources: {requests: {cpu: 100m}}, volumeMounts: [{name: config, mountPath: /config}, {name: tmp, mountPath: /tmp}],
-    command: [$java, -Xmx384m, -Dorg.slf4j.simpleLogger.defaultLogLevel=warn,
-      -Dlog4j2.loggerContextFactory=org.apache.logging.log4j.simple.SimpleLoggerContextFactory,
-      io.hamstring.broker.BrokerMain, /config/server.properties]}]}}
+    command: [$broker_command, /config/server.properties]}]}}
 YAML
   kubectl create service clusterip kafka-bootstrap --tcp=9092,9095
   kubectl set selector service kafka-bootstrap app=kafka

@@ -103,6 +103,14 @@ public final class ChangesTestMain {
     }
   }
 
+  /** Keeps one core busy until this process is stopped. */
+  @Command
+  void spin() {
+    while (!Thread.interrupted()) {
+      Thread.onSpinWait();
+    }
+  }
+
   /** A sidecar that copies records, but rejects those whose value contains this pattern. */
   @Command
   void sidecar(@Parameters Pattern rejected) throws IOException, InterruptedException {

@@ -1,0 +1,30 @@
+# The pipeline of .ci/nodes-test. All timeouts and the fencing have their defaults.
+apiVersion: hamstring.io/v1alpha1
+kind: HamstringPipeline
+metadata: {name: payments}
+spec:
+  kafka:
+    bootstrapServers: BROKERS
+    topics: {partitions: 4, replicationFactor: 3}
+  # With the default window, this condition would be true during the whole run, and would pass as the report of every stall.
+  alerts: {membershipLoss: {window: 1m}}
+  template:
+    # The nodes share few cores.
+    resources: {requests: {cpu: 100m}}
+    volumes: [{name: stages, configMap: {name: stages}}]
+    volumeMounts: [{name: stages, mountPath: /opt/hamstring/jars}]
+  stages:
+    - name: check
+      type: custom
+      replicas: 2
+      parallelRecords: 16
+      processor: {className: io.hamstring.localrun.nodes.PaymentStages$Check}
+      inputs: {topics: [payments]}
+      onPoison: {deadLetterTopic: dead-letters}
+    - name: total
+      type: custom
+      replicas: 2
+      processor: {className: io.hamstring.localrun.nodes.PaymentStages$Total}
+      inputs: {stages: [check]}
+      outputs: {topics: [totals]}
+      onPoison: {deadLetterTopic: dead-letters}
