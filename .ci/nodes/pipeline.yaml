@@ -5,6 +5,7 @@ metadata: {name: payments}
 spec:
   kafka:
     bootstrapServers: BROKERS
+    groupProtocol: PROTOCOL
     topics: {partitions: 4, replicationFactor: 3}
   # With the default window, this condition would be true during the whole run, and would pass as the report of every stall.
   alerts: {membershipLoss: {window: 1m}}

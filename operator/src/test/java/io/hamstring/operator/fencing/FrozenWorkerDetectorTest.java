@@ -319,7 +319,7 @@ class FrozenWorkerDetectorTest {
   void workerThatWaitsForARebalanceIsAWitnessAgainstTheFrozenOneThatBlocksIt() {
     var waiting = withoutAnswers(1).report();
 
-    assertThat(watch(1, 30, s -> oneFrozen(s).withoutReport(1).answers(1, waiting)))
+    assertThat(watch(1, 30, s -> at(s).frozen(0, 1).withoutReport(1).answers(1, waiting)))
         .containsExactly("5 dns-0 FROZEN");
   }
 
