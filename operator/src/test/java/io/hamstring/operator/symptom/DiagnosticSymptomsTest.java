@@ -32,21 +32,31 @@ class DiagnosticSymptomsTest {
   }
 
   @ParameterizedTest
-  // These are reported with their rollout or replay.
+  // The first three are reported with their rollout or replay. The last one has its own test.
   @EnumSource(
       mode = EnumSource.Mode.EXCLUDE,
-      names = {"TRIAL_FAILED", "DEAD_LETTERS_REFUSED", "DEAD_LETTERS_WITHOUT_BODY"})
+      names = {
+        "TRIAL_FAILED",
+        "DEAD_LETTERS_REFUSED",
+        "DEAD_LETTERS_WITHOUT_BODY",
+        "NO_BROKER_ANSWERS"
+      })
   void problemOfWorkerIsReported(WorkerProblem.Kind kind) {
-    var report =
-        Report.of("w-0", 1)
-            .diagnostics(
-                new Diagnostics(
-                    List.of(new WorkerProblem(kind, DETAIL, T0)), List.of(), Duration.ZERO));
-
-    assertThat(alertsOf(ObservedStage.caughtUp(0, report)))
+    assertThat(alertsOf(withProblem(kind)))
         .singleElement()
         .asString()
         .contains("stage detector", "w-0", DETAIL);
+  }
+
+  @Test
+  void missingAnswersAloneRaiseNoAlertBecauseARebalanceCausesThemToo() {
+    assertThat(alertsOf(withProblem(WorkerProblem.Kind.NO_BROKER_ANSWERS))).isEmpty();
+  }
+
+  private static StageObservations withProblem(WorkerProblem.Kind kind) {
+    var problems = List.of(new WorkerProblem(kind, DETAIL, T0));
+    return ObservedStage.caughtUp(
+        0, Report.of("w-0", 1).diagnostics(new Diagnostics(problems, List.of(), Duration.ZERO)));
   }
 
   @ParameterizedTest
