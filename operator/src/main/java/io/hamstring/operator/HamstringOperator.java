@@ -140,15 +140,19 @@ public final class HamstringOperator implements AutoCloseable {
     return !settings.leaseHolder().isEmpty();
   }
 
+  private void onLeaseLost() {
+    if (!isStopping) {
+      exitWithoutLease();
+    }
+  }
+
   /**
    * Ends the JVM at once, because nothing else stops this operator's writes before the next leader
    * starts.
    */
-  private void onLeaseLost() {
-    if (!isStopping) {
-      LOG.error("lost the leader lease; the operator exits, so that only the new leader writes");
-      Runtime.getRuntime().halt(1);
-    }
+  static void exitWithoutLease() {
+    LOG.error("lost the leader lease; the operator exits, so that only the new leader writes");
+    Runtime.getRuntime().halt(1);
   }
 
   private void begin() {

@@ -38,6 +38,11 @@ public final class KubernetesClientFactory {
 
   /** Creates a client; the caller closes it. */
   public static KubernetesClient create(Config config) {
+    return create(config, new Interceptor() {});
+  }
+
+  /** The same, and {@code observer} sees each of its requests. */
+  static KubernetesClient create(Config config, Interceptor observer) {
     return new KubernetesClientBuilder()
         .withConfig(
             new ConfigBuilder(config)
@@ -49,7 +54,9 @@ public final class KubernetesClientFactory {
                 .withOnlyHttpWatches(true)
                 .build())
         .withHttpClientBuilderConsumer(
-            http -> http.addOrReplaceInterceptor("workarounds", new Workarounds()))
+            http ->
+                http.addOrReplaceInterceptor("workarounds", new Workarounds())
+                    .addOrReplaceInterceptor("observer", observer))
         .build();
   }
 

@@ -1,6 +1,7 @@
 package io.hamstring.operator;
 
 import io.fabric8.kubernetes.client.Config;
+import io.hamstring.operator.runtime.LeaseWatchdog;
 
 /** The main class: runs the operator, or a command if there are arguments. */
 public final class OperatorMain {
@@ -28,12 +29,14 @@ public final class OperatorMain {
       System.exit(64);
       return;
     }
-    var client = KubernetesClientFactory.create(Config.autoConfigure(null));
+    var watchdog = new LeaseWatchdog(HamstringOperator::exitWithoutLease);
+    var client = KubernetesClientFactory.create(Config.autoConfigure(null), watchdog);
     var operator = HamstringOperator.start(client, settings);
     Runtime.getRuntime()
         .addShutdownHook(
             new Thread(
                 () -> {
+                  watchdog.close();
                   operator.close();
                   client.close();
                 },

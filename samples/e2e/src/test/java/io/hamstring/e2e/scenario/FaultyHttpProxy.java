@@ -35,6 +35,8 @@ final class FaultyHttpProxy implements AutoCloseable {
             return thread;
           });
 
+  private volatile boolean isCutOff;
+
   FaultyHttpProxy(int server) {
     this.serverPort = server;
     try {
@@ -57,6 +59,11 @@ final class FaultyHttpProxy implements AutoCloseable {
   /** Keeps all existing connections open but drops their data; new ones work. */
   void dropData() {
     connections.forEach(connection -> connection.dropsData = true);
+  }
+
+  /** The same for new connections too, as if the network were cut. */
+  void dropDataOfAllConnections() {
+    isCutOff = true;
   }
 
   /** The first lines of all requests so far that are not reads. */
@@ -112,7 +119,7 @@ final class FaultyHttpProxy implements AutoCloseable {
           if (from == clientSocket) {
             recordWrite(buffer, read);
           }
-          if (!dropsData) {
+          if (!dropsData && !isCutOff) {
             to.getOutputStream().write(buffer, 0, read);
           }
         }

@@ -154,6 +154,19 @@ class IdleOperatorTest {
   }
 
   @Test
+  void leaderThatIsCutOffExitsWithoutWaitingForAnAnswer() throws Exception {
+    operator = OperatorProcess.start(kubeconfig(), "one", freePort(), LOG_FILE);
+    await().atMost(Duration.ofMinutes(4)).until(this::isPipelineReady);
+
+    proxy.dropDataOfAllConnections();
+
+    // The client repeats an unanswered request for about two minutes.
+    await().atMost(Duration.ofSeconds(45)).until(() -> !operator.isAlive());
+    assertThat(operator.exitValue()).isEqualTo(1);
+    assertThat(Files.readString(LOG_FILE)).contains("lost the leader lease");
+  }
+
+  @Test
   void staysReadyAndOnlyRenewsItsLease() throws Exception {
     var port = freePort();
     operator = OperatorProcess.start(kubeconfig(), "one", port, LOG_FILE);
