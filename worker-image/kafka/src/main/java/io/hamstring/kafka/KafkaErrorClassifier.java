@@ -53,6 +53,10 @@ final class KafkaErrorClassifier {
   private static final Pattern WRONG_CHECKSUM =
       Pattern.compile("Record (?:batch )?for partition \\S+ at offset (\\d+) is invalid");
 
+  /** A broker also refuses a repeated join, if the answer to the first one was lost. */
+  private static final Pattern OWN_INSTANCE_ID =
+      Pattern.compile("Static member (\\S+) with instance id .* is owned by \\1 member");
+
   /** The message of a failed login contains the stack trace of its cause. */
   private static final Pattern STACK_TRACE = Pattern.compile("\\R\\tat .*", Pattern.DOTALL);
 
@@ -237,11 +241,14 @@ final class KafkaErrorClassifier {
 
   /** Null if the exception says only that the operation failed. */
   private static FailureKind ownMeaning(Throwable failure) {
-    // Two failures of the client (4.4.0) can only be recognized by their message: unresolvable
-    // broker names, and a transaction timeout above the broker's limit.
+    // Three failures of the client (4.4.0) can only be recognized by their message: unresolvable
+    // broker names, a repeated join, and a transaction timeout above the broker's limit.
     var message = String.valueOf(failure.getMessage());
     if (failure instanceof ConfigException && message.startsWith("No resolvable bootstrap urls")) {
       return null;
+    }
+    if (OWN_INSTANCE_ID.matcher(message).lookingAt()) {
+      return FailureKind.MEMBERSHIP_LOST;
     }
     if (failure.getClass() == KafkaException.class
         && message.contains(Errors.INVALID_TRANSACTION_TIMEOUT.message())) {

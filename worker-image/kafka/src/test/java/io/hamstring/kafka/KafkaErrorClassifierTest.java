@@ -41,6 +41,18 @@ class KafkaErrorClassifierTest {
   }
 
   @Test
+  void anInstanceIdThatTheMemberOwnsItselfIsNoConflict() {
+    var text =
+        "Static member tDTJ with instance id hamstring_default_w_1 cannot join the group because"
+            + " the instance id is owned by %s member.";
+    var own = Errors.UNRELEASED_INSTANCE_ID.exception(text.formatted("tDTJ"));
+    var foreign = Errors.UNRELEASED_INSTANCE_ID.exception(text.formatted("tDTJ2"));
+
+    assertThat(kind(KafkaOperation.POLL, own)).isEqualTo(FailureKind.MEMBERSHIP_LOST);
+    assertThat(kind(KafkaOperation.POLL, foreign)).isEqualTo(FailureKind.INSTANCE_FENCED);
+  }
+
+  @Test
   void aFailedAbortAlwaysMeansThatTheProducerIsLost() {
     assertThat(Errors.values())
         .filteredOn(error -> error != Errors.NONE)
