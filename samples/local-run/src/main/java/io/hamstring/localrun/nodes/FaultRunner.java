@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** Runs a script for each fault when its time has come. Not thread-safe. */
 final class FaultRunner {
@@ -14,12 +15,14 @@ final class FaultRunner {
   private record Running(FaultSchedule.Entry entry, double since, Process process) {}
 
   private final Path script;
+  private final Consumer<Span> onEnded;
   private final List<FaultSchedule.Entry> waiting;
   private final Map<Fault.Target, Running> running = new LinkedHashMap<>();
   private final List<Span> ended = new ArrayList<>();
   private final List<String> problems = new ArrayList<>();
 
-  FaultRunner(Path script, List<FaultSchedule.Entry> schedule) {
+  FaultRunner(Path script, List<FaultSchedule.Entry> schedule, Consumer<Span> onEnded) {
+    this.onEnded = onEnded;
     this.script = script;
     this.waiting = new ArrayList<>(schedule);
   }
@@ -55,7 +58,7 @@ final class FaultRunner {
     var text = new String(output, StandardCharsets.UTF_8).strip();
     var span = new Span(fault.entry().fault().id(), fault.since(), now, text);
     ended.add(span);
-    System.out.println(Timeline.describe(span));
+    onEnded.accept(span);
     if (fault.process().exitValue() != 0) {
       problems.add("the script of the fault " + span.name() + " has failed: " + text);
     }

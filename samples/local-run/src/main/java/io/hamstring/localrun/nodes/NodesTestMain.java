@@ -44,7 +44,10 @@ public final class NodesTestMain implements Callable<Integer> {
       var run =
           new NodesRun(
               traffic,
-              new FaultRunner(script, FaultSchedule.draw(seed, minutes * 60)),
+              new FaultRunner(
+                  script,
+                  FaultSchedule.draw(seed, minutes * 60),
+                  fault -> System.out.println(Timeline.describe(fault))),
               () -> pipelines.getStore().list().get(0).getStatus().conditions,
               clock);
       var problems = run.run(minutes * 60);
