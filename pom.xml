@@ -32,8 +32,9 @@
     <module>worker-image/jdbc</module>
     <module>worker-image/worker</module>
     <module>worker-image/bench</module>
+    <module>operator/convert</module>
     <module>operator</module>
-    <module>samples/local-run</module>
+    <module>operator/cli</module>
     <module>samples/e2e</module>
   </modules>
 

@@ -33,6 +33,12 @@
       <artifactId>hamstring-stage-support</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- The operator's image also has the command convert. -->
+    <dependency>
+      <groupId>io.hamstring</groupId>
+      <artifactId>hamstring-convert</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <!-- The built-in stages check their own settings. The operator finds them by ServiceLoader. -->
     <dependency>
       <groupId>io.hamstring</groupId>

@@ -15,7 +15,7 @@ The test needs the permissions of a cluster administrator, 6 GiB of memory, and 
 creates two namespaces, and removes everything that it created, even if it fails or is interrupted.
 
   --registry REGISTRY    The registry with the images. Default: they are already on the nodes. For kind, load them with:
-                           kind load image-archive {operator,samples/local-run,worker-image/*}/target/*-image.tar
+                           kind load image-archive {operator,samples/e2e,worker-image/*}/target/*-image.tar
   --build                Builds the images and pushes them to REGISTRY first.
   --bootstrap HOST:PORT  Uses this Kafka (4.0 or newer, without encryption or passwords) instead of a broker in the cluster.
                          All pods must be able to reach HOST. At the end, the test deletes the topics that it used.

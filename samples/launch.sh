@@ -1,12 +1,12 @@
 # For run-local.sh and drill.sh: builds what is missing or older than its sources; launch MAIN [ARGUMENT]...
-# then runs a program of the module local-run.
+# then runs a program of the Maven module in the folder $module.
 
 samples=$(CDPATH= cd -- "$(dirname -- "$0")" && pwd -P)
 program=$(basename -- "$0")
 root=$(dirname -- "$samples")
-target=$samples/local-run/target
-stamp=$target/local-run.stamp
-run_path=$target/local-run-classpath.txt
+target=$root/$module/target
+stamp=$target/launch.stamp
+run_path=$target/${module##*/}-classpath.txt
 worker_path=$root/worker-image/worker/target/worker-classpath.txt
 
 fail() {
@@ -17,7 +17,7 @@ fail() {
 # Answers before anything is built. HelpTest checks that the files describe all options.
 for argument; do
   case $argument in
-    -h | --help) exec cat "$samples/local-run/help/$program.txt" ;;
+    -h | --help) exec cat "$root/$module/help/$program.txt" ;;
     -*) ;;
     *.yaml | *.yml) [ -r "$argument" ] || fail "$argument is not a readable file" ;;
   esac
@@ -26,17 +26,17 @@ done
 java=${JAVA_HOME:+$JAVA_HOME/bin/}java
 command -v "$java" >/dev/null 2>&1 || fail "no Java found; install JDK 17 or newer, or set JAVA_HOME"
 
-modules="crds operator samples/local-run worker-image/contract worker-image/stage-api worker-image/recovery worker-image/broker worker-image/kafka
+modules="$module crds operator operator/convert operator/cli worker-image/contract worker-image/stage-api worker-image/recovery worker-image/broker worker-image/kafka
   worker-image/stage-support worker-image/dns-traffic worker-image/dns-stages worker-image/clickhouse-sink worker-image/jdbc
   worker-image/worker"
 
 up_to_date() {
   [ -f "$stamp" ] && [ -f "$run_path" ] && [ -f "$worker_path" ] || return 1
   set -- "$root/pom.xml"
-  for module in $modules; do
-    [ -d "$root/$module/target/classes" ] || return 1
-    set -- "$@" "$root/$module/pom.xml"
-    [ ! -d "$root/$module/src/main" ] || set -- "$@" "$root/$module/src/main"
+  for needed in $modules; do
+    [ -d "$root/$needed/target/classes" ] || return 1
+    set -- "$@" "$root/$needed/pom.xml"
+    [ ! -d "$root/$needed/src/main" ] || set -- "$@" "$root/$needed/src/main"
   done
   [ -z "$(find "$@" -newer "$stamp" -print | head -n 1)" ]
 }
@@ -47,7 +47,7 @@ build() {
   echo "Building (the first time this fetches what is needed; it takes some minutes) …" >&2
   mkdir -p "$target"
   : >"$stamp.new"
-  (cd "$root" && ./mvnw -B -q -pl samples/local-run -am test-compile) </dev/null >&2 ||
+  (cd "$root" && ./mvnw -B -q -pl "$module" -am test-compile) </dev/null >&2 ||
     fail "the build failed; see above"
   mv "$stamp.new" "$stamp"
 }

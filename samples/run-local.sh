@@ -3,6 +3,7 @@
 # Builds what is missing or older than its sources first. All arguments go to the run; see --help.
 set -eu
 
+module=operator/cli
 . "$(dirname -- "$0")/launch.sh"
 
-launch io.hamstring.localrun.runtime.LocalRunMain "$@"
+launch io.hamstring.cli.runtime.LocalRunMain "$@"

@@ -50,7 +50,7 @@ YAML
 # program ARGUMENT...: the image and command of a container that runs a program of this test.
 program() {
   printf 'image: "hamstring-samples:%s", resources: {requests: {cpu: 50m}}, ' "$version"
-  printf 'command: [%s, -Xmx64m, io.hamstring.localrun.drill.ChangesTestMain' "$java"
+  printf 'command: [%s, -Xmx64m, io.hamstring.e2e.drill.ChangesTestMain' "$java"
   printf ", '%s'" "$@"
   printf ']'
 }

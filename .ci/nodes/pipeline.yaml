@@ -19,13 +19,13 @@ spec:
       type: custom
       replicas: 2
       parallelRecords: 16
-      processor: {className: io.hamstring.localrun.nodes.PaymentStages$Check}
+      processor: {className: io.hamstring.e2e.nodes.PaymentStages$Check}
       inputs: {topics: [payments]}
       onPoison: {deadLetterTopic: dead-letters}
     - name: total
       type: custom
       replicas: 2
-      processor: {className: io.hamstring.localrun.nodes.PaymentStages$Total}
+      processor: {className: io.hamstring.e2e.nodes.PaymentStages$Total}
       inputs: {stages: [check]}
       outputs: {topics: [totals]}
       onPoison: {deadLetterTopic: dead-letters}

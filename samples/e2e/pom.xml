@@ -11,12 +11,17 @@
   <artifactId>hamstring-e2e</artifactId>
   <name>Hamstring: end-to-end tests</name>
 
+  <properties>
+    <hamstring.image.name>hamstring-samples</hamstring.image.name>
+    <hamstring.image.main>io.hamstring.e2e.ClusterTestMain</hamstring.image.main>
+    <hamstring.image.archive>false</hamstring.image.archive>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.hamstring</groupId>
-      <artifactId>hamstring-local-run</artifactId>
+      <artifactId>hamstring-cli</artifactId>
       <version>${project.version}</version>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.hamstring</groupId>
@@ -63,6 +68,28 @@
     </dependency>
   </dependencies>
 
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>e2e-class-path</id>
+            <goals>
+              <goal>build-classpath</goal>
+            </goals>
+            <phase>process-classes</phase>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <outputFile>${project.build.directory}/e2e-classpath.txt</outputFile>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+
   <profiles>
     <profile>
       <id>image</id>
@@ -93,6 +120,15 @@
                 </configuration>
               </execution>
             </executions>
+          </plugin>
+          <!-- In this order: the image is made of what the others lay out. -->
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+          </plugin>
+          <plugin>
+            <groupId>com.google.cloud.tools</groupId>
+            <artifactId>jib-maven-plugin</artifactId>
           </plugin>
         </plugins>
       </build>

@@ -44,7 +44,7 @@
     <!-- Only the measurement of the start needs the API server, so the other programs do not load it. -->
     <dependency>
       <groupId>io.hamstring</groupId>
-      <artifactId>hamstring-local-run</artifactId>
+      <artifactId>hamstring-cli</artifactId>
       <version>${project.version}</version>
       <scope>provided</scope>
     </dependency>

@@ -1,6 +1,6 @@
 # Names that commit b779c243 added. Never remove one. If their code moves, change the pattern after "in".
 alerts: [HamstringRetentionRisk, HamstringStateDegraded, HamstringWritesDelayed]
-scripts: [samples/local-run/src/package/bin/hamstring]
+scripts: [operator/cli/src/package/bin/hamstring]
 definitions:
   condition types, reasons and phases:
     in: "operator/src/main/**.{java,xml}"

@@ -40,7 +40,7 @@ class ArchitectureTest {
           // The operator checks the settings of built-in stages through their providers.
           .allow("operator", "api", "contract", "support")
           .allow(
-              "localrun",
+              "cli",
               "api",
               "broker",
               "contract",
@@ -51,6 +51,7 @@ class ArchitectureTest {
               "support",
               "traffic",
               "worker")
+          .allow("e2e", "api", "broker", "cli", "contract", "dns", "operator", "stage", "traffic")
           .rule();
 
   /** Kafka's server classes are only available in the broker's process. */
@@ -78,6 +79,6 @@ class ArchitectureTest {
         .haveAtLeast(5, "io.hamstring.clickhouse..")
         .haveAtLeast(10, "io.hamstring.jdbc..")
         .haveAtLeast(10, "io.hamstring.operator..")
-        .haveAtLeast(30, "io.hamstring.localrun..");
+        .haveAtLeast(30, "io.hamstring.cli..");
   }
 }

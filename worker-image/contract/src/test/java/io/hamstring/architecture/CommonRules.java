@@ -35,11 +35,11 @@ public final class CommonRules {
           // Two pipelines that are reconciled at the same time must not both get a name.
           "io.hamstring.operator.validation.ConflictDetector",
           // A server needs its own threads.
-          "io.hamstring.localrun.apiserver.LocalApiServer",
+          "io.hamstring.cli.apiserver.LocalApiServer",
           // A kubelet watches each pod on its own threads.
-          "io.hamstring.localrun.kubelet.LocalKubelet",
+          "io.hamstring.cli.kubelet.LocalKubelet",
           // The output of several threads must not be mixed.
-          "io.hamstring.localrun.view.ProgressDisplay");
+          "io.hamstring.cli.view.ProgressDisplay");
 
   private static final DescribedPredicate<JavaClass> NOT_EXEMPT =
       describe(

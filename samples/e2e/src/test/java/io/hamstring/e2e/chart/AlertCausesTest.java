@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.hamstring.localrun.apiserver.LocalApiServer;
+import io.hamstring.cli.apiserver.LocalApiServer;
 import io.hamstring.operator.HamstringOperator;
 import io.hamstring.operator.OperatorSettings;
 import io.hamstring.operator.controller.HamstringPipelineReconciler;

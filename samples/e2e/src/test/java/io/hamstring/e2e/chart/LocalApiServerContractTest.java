@@ -1,7 +1,7 @@
 package io.hamstring.e2e.chart;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.hamstring.localrun.apiserver.LocalApiServer;
+import io.hamstring.cli.apiserver.LocalApiServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 

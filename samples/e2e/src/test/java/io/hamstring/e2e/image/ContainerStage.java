@@ -1,7 +1,7 @@
 package io.hamstring.e2e.image;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.hamstring.localrun.watch.CommittedReader;
+import io.hamstring.cli.watch.CommittedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.hamstring.e2e.image;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.hamstring.localrun.watch.CommittedReader;
+import io.hamstring.cli.watch.CommittedReader;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.RecordOutput;
 import io.hamstring.stage.RecordProcessor;

@@ -3,7 +3,7 @@ package io.hamstring.e2e.scale;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import io.hamstring.localrun.apiserver.LocalApiServer;
+import io.hamstring.cli.apiserver.LocalApiServer;
 import java.time.Duration;
 
 /**

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.hamstring.localrun.runtime.LocalRunMain;
+import io.hamstring.cli.runtime.LocalRunMain;
 import io.hamstring.operator.convert.HamstringConfigConverter;
 import io.hamstring.operator.yaml.YamlReader;
 import java.io.ByteArrayInputStream;

@@ -10,7 +10,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
-import io.hamstring.localrun.apiserver.LocalApiServer;
+import io.hamstring.cli.apiserver.LocalApiServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

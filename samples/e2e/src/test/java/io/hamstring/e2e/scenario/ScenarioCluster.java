@@ -1,8 +1,8 @@
 package io.hamstring.e2e.scenario;
 
 import io.hamstring.broker.BrokerSecurity;
-import io.hamstring.localrun.kubelet.KubeletSettings;
-import io.hamstring.localrun.runtime.LocalCluster;
+import io.hamstring.cli.kubelet.KubeletSettings;
+import io.hamstring.cli.runtime.LocalCluster;
 import io.hamstring.operator.symptom.TimeScale;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -13,7 +13,7 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.api.v1alpha1.PipelineCondition;
-import io.hamstring.localrun.runtime.LocalCluster;
+import io.hamstring.cli.runtime.LocalCluster;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.hamstring.bench.startup;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.broker.BrokerOptions;
 import io.hamstring.broker.BrokerProcess;
-import io.hamstring.localrun.apiserver.LocalApiServer;
+import io.hamstring.cli.apiserver.LocalApiServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

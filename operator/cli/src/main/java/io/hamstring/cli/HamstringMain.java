@@ -1,0 +1,130 @@
+package io.hamstring.cli;
+
+import io.hamstring.cli.project.NewCommand;
+import io.hamstring.cli.runtime.Installation;
+import io.hamstring.cli.runtime.LocalRunMain;
+import io.hamstring.cli.status.StatusCommand;
+import io.hamstring.cli.validation.ValidateCommand;
+import io.hamstring.operator.ConvertConfigCommand;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.IVersionProvider;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The program behind {@code bin/hamstring} of the package. */
+@Command(
+    name = "hamstring",
+    mixinStandardHelpOptions = true,
+    versionProvider = HamstringMain.Version.class,
+    description = "Creates, runs and checks Hamstring pipelines, and shows their status.",
+    footer = "Each command has --help.")
+public final class HamstringMain implements Callable<Integer> {
+
+  private final InputStream in;
+  private final PrintStream out;
+  private final PrintStream err;
+
+  private HamstringMain(InputStream in, PrintStream out, PrintStream err) {
+    this.in = in;
+    this.out = out;
+    this.err = err;
+  }
+
+  public static void main(String[] arguments) {
+    System.exit(commandLine(System.in, System.out, System.err).execute(arguments));
+  }
+
+  static CommandLine commandLine(InputStream in, PrintStream out, PrintStream err) {
+    var commands =
+        new CommandLine(new HamstringMain(in, out, err))
+            .addSubcommand(new NewCommand(Installation::current, out))
+            .addSubcommand("run", runCommand(out))
+            .addSubcommand(new ValidateCommand(in, out))
+            .addSubcommand(new StatusCommand(out));
+    return LocalRunMain.withShortErrors(commands)
+        .setExpandAtFiles(false)
+        .setOut(new PrintWriter(out, true))
+        .setErr(new PrintWriter(err, true));
+  }
+
+  /** The command of {@code run-local.sh}, with the help that this script prints. */
+  private static CommandLine runCommand(PrintStream out) {
+    var run = LocalRunMain.commandLine(out).setCommandName("run");
+    run.getCommandSpec()
+        .addOption(OptionSpec.builder("-h", "--help").usageHelp(true).build())
+        .usageMessage()
+        .header("Runs a pipeline with a real Kafka broker, the operator and workers.")
+        .sectionKeys(List.of(UsageMessageSpec.SECTION_KEY_DESCRIPTION));
+    run.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_DESCRIPTION, help -> runHelp());
+    return run;
+  }
+
+  private static String runHelp() {
+    try {
+      return Files.readString(Installation.current().runHelp())
+          .replace("run-local.sh", "hamstring run");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Without a command, shows which ones there are. */
+  @Override
+  public Integer call() {
+    commandLine(in, out, err).usage(err);
+    return ExitCode.USAGE;
+  }
+
+  @Command(
+      header = "Converts a configuration of HAMSTRING into a pipeline.",
+      description = "Prints the pipeline, and to the standard error what you have to decide.")
+  int convert(
+      @Parameters(paramLabel = "FILE", description = "config.yaml; - is the standard input.")
+          String file,
+      @Parameters(
+              paramLabel = "NAME",
+              arity = "0..1",
+              defaultValue = "hamstring",
+              description = "The pipeline's name. Default: hamstring.")
+          String name,
+      @Parameters(
+              paramLabel = "NAMESPACE",
+              arity = "0..1",
+              defaultValue = "default",
+              description = "The pipeline's namespace. Default: default.")
+          String namespace,
+      @Option(names = "--verbose", description = "Also lists the settings without a counterpart.")
+          boolean verbose,
+      @Option(
+              names = {"-h", "--help"},
+              usageHelp = true,
+              description = "Shows this help.")
+          boolean help) {
+    var arguments = new ArrayList<>(List.of("convert", file, name, namespace));
+    if (verbose) {
+      arguments.add("--verbose");
+    }
+    return ConvertConfigCommand.run(arguments.toArray(String[]::new), in, out, err);
+  }
+
+  /** The answer to {@code --version}. */
+  static final class Version implements IVersionProvider {
+    @Override
+    public String[] getVersion() throws IOException {
+      return new String[] {"hamstring " + Installation.version()};
+    }
+  }
+}

@@ -1,0 +1,114 @@
+package io.hamstring.cli.apiserver;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.hamstring.cli.apiserver.ApiException.FieldError;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/**
+ * Checks a custom resource as {@code kubectl apply} would, but without a server, and adds remedies.
+ */
+public final class ResourceValidator {
+
+  private static final Set<String> ROOT_FIELDS =
+      Set.of("apiVersion", "kind", "metadata", "spec", "status");
+
+  private final String apiVersion;
+  private final JsonNode schema;
+
+  /** Reads the schema from a CRD in YAML. */
+  public ResourceValidator(InputStream crd) throws IOException {
+    var spec = new YAMLMapper().readTree(crd).path("spec");
+    apiVersion = spec.path("group").asText() + "/" + spec.at("/versions/0/name").asText();
+    schema = spec.at("/versions/0/schema/openAPIV3Schema");
+  }
+
+  /** All problems, each as {@code field: explanation}. */
+  public List<String> problems(ObjectNode resource) {
+    var problems = new ArrayList<String>();
+    if (!apiVersion.equals(resource.path("apiVersion").asText())) {
+      problems.add("apiVersion: must be " + apiVersion);
+    }
+    Json.names(resource).stream()
+        .filter(name -> !ROOT_FIELDS.contains(name))
+        .forEach(name -> problems.add(name + ": is unknown; remove it, or indent it below spec"));
+    problems.addAll(MetadataRules.problems(resource.path("metadata")));
+    if (!resource.has("spec")) {
+      problems.add("spec: is missing; add it");
+      return problems;
+    }
+    var checked = new CustomSchema("spec", schemaOf("spec"), resource.path("spec").deepCopy());
+    checked
+        .unknown()
+        .forEach(field -> problems.add(field + ": is unknown; " + alternatives(field)));
+    checked.errors().forEach(error -> problems.add(error.field() + ": " + explain(error)));
+    return problems;
+  }
+
+  /** The problems of the metadata of any kind of object, each as {@code field: explanation}. */
+  public static List<String> metadataProblems(JsonNode metadata) {
+    return MetadataRules.problems(metadata);
+  }
+
+  private String alternatives(String field) {
+    int dot = field.lastIndexOf('.');
+    var given = field.substring(dot + 1).toLowerCase(Locale.ROOT);
+    var known = Json.names(schemaOf(field.substring(0, dot)).path("properties"));
+    var similar =
+        known.stream().filter(name -> isSimilar(name.toLowerCase(Locale.ROOT), given)).toList();
+    if (similar.size() == 1) {
+      return "did you mean " + similar.get(0) + "?";
+    }
+    return known.isEmpty() ? "remove it" : "the fields here are " + String.join(", ", known);
+  }
+
+  private static boolean isSimilar(String one, String other) {
+    return one.startsWith(other) || other.startsWith(one);
+  }
+
+  private String explain(FieldError error) {
+    var field = schemaOf(error.field());
+    var values = field.path("enum").valueStream().map(JsonNode::asText).toList();
+    var message = error.message();
+    if (message.startsWith("Required")) {
+      return "is missing; "
+          + (values.isEmpty() ? "add it" : "set it to one of " + String.join(", ", values));
+    }
+    boolean needsText = message.endsWith("must be of type string");
+    if (needsText && isDuration(field)) {
+      return "must be a duration with a unit, such as 50ms or 30s";
+    }
+    if (needsText) {
+      return message + "; write one value in quotes";
+    }
+    return message.endsWith("must be of type array")
+        ? message + "; write a list, such as [a, b]"
+        : message;
+  }
+
+  private static boolean isDuration(JsonNode field) {
+    return field.path("x-kubernetes-validations").findValuesAsText("rule").stream()
+        .anyMatch(rule -> rule.contains("duration(self)"));
+  }
+
+  private JsonNode schemaOf(String path) {
+    var found = schema;
+    for (var step : path.split("[.\\[]")) {
+      if (step.endsWith("]")) {
+        found = found.path("items");
+      } else {
+        found =
+            found.has("properties")
+                ? found.path("properties").path(step)
+                : found.path("additionalProperties");
+      }
+    }
+    return found;
+  }
+}

@@ -1,0 +1,283 @@
+package io.hamstring.cli.kubelet;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerState;
+import io.fabric8.kubernetes.api.model.ContainerStateBuilder;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
+import io.hamstring.broker.ChildProcess;
+import io.hamstring.cli.kubelet.PodEnvironment.MissingConfigException;
+import io.hamstring.contract.names.WorkerPodConstants;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/**
+ * Runs one container: its process and its probes. Used only on the kubelet's thread, except {@link
+ * #process} and {@link #log}.
+ */
+final class ContainerRuntime {
+
+  private static final Duration CONFIG_RETRY = Duration.ofSeconds(1);
+  private static final int SIGNAL_BASE = 128;
+
+  /** A process that ran this long is restarted without a long delay. */
+  private static final Duration STABLE_AFTER = Duration.ofMinutes(1);
+
+  /** An absolute or relative path with a file extension. */
+  private static final Pattern FILE = Pattern.compile("(/.+|[\\w./-]+)\\.\\w+");
+
+  /** How far below the folder with the files of images to look. */
+  private static final int MAX_DEPTH = 3;
+
+  private final Container container;
+  private final PodRuntime pod;
+  private ContainerState state = waiting("ContainerCreating", null);
+  private ContainerState lastState = new ContainerState();
+  private volatile ChildProcess process;
+  private volatile int starts;
+
+  /** How often the process has ended, since it last ran for longer than a moment. */
+  private int failures;
+
+  private ContainerProbes probes;
+  private Instant startAt = Instant.EPOCH;
+
+  /** When the process ended, until the kubelet notices it; null for others. */
+  private Instant endedAt;
+
+  /** When to kill a process that has received SIGTERM; null for others. */
+  private Instant killAt;
+
+  private boolean isStopping;
+
+  ContainerRuntime(Container container, PodRuntime pod) {
+    this.container = container;
+    this.pod = pod;
+  }
+
+  String name() {
+    return container.getName();
+  }
+
+  /** Returns the process if it is alive. Safe for use by any thread. */
+  Optional<ChildProcess> process() {
+    return Optional.ofNullable(process).filter(ChildProcess::isAlive);
+  }
+
+  /** The log of the current or the previous process. Safe for use by any thread. */
+  Path log(boolean previous) {
+    return pod.folder.log(name(), restarts() - (previous ? 1 : 0));
+  }
+
+  private int restarts() {
+    return Math.max(0, starts - 1);
+  }
+
+  /** Whether the container was stopped and its process has ended. */
+  boolean hasEnded() {
+    return isStopping && process == null;
+  }
+
+  /** Starts, kills and probes the process as necessary. */
+  void update(Instant now) {
+    if (process != null && !process.isAlive()) {
+      endedAt = endedAt == null ? now : endedAt;
+      if (!now.isBefore(endedAt.plus(pod.settings.exitDelay()))) {
+        onExit(now);
+      }
+    }
+    if (process == null && !isStopping && !now.isBefore(startAt)) {
+      start(now);
+    }
+    if (killAt != null && !now.isBefore(killAt)) {
+      process.kill();
+    } else if (process != null && killAt == null) {
+      probes.update(now);
+      if (probes.requireRestart() && pod.settings.restarts()) {
+        terminate(now, pod.gracePeriod());
+      }
+    }
+  }
+
+  /**
+   * Stops the container without a restart. Its process is killed after {@code grace}. Another call
+   * can only shorten this time.
+   */
+  void stop(Instant now, Duration grace) {
+    if (process != null) {
+      terminate(now, grace);
+    } else if (!isStopping && lastState.getTerminated() != null) {
+      state = lastState;
+      lastState = new ContainerState();
+    }
+    isStopping = true;
+  }
+
+  private void terminate(Instant now, Duration grace) {
+    if (killAt == null) {
+      process.terminate();
+    }
+    if (killAt == null || now.plus(grace).isBefore(killAt)) {
+      killAt = now.plus(grace);
+    }
+  }
+
+  private void onExit(Instant now) {
+    int exitCode = process.exitValue().orElseThrow();
+    var message = pod.folder.terminationMessage(container, exitCode, log(false));
+    var terminated =
+        new ContainerStateBuilder()
+            .withNewTerminated()
+            .withExitCode(exitCode)
+            .withSignal(exitCode > SIGNAL_BASE ? exitCode - SIGNAL_BASE : null)
+            .withReason(exitCode == 0 ? "Completed" : "Error")
+            .withMessage(message.isEmpty() ? null : message)
+            .withStartedAt(state.getRunning().getStartedAt())
+            .withFinishedAt(PodRuntime.timestamp(now))
+            .endTerminated()
+            .build();
+    var started = Instant.parse(state.getRunning().getStartedAt());
+    failures = endedAt.isBefore(started.plus(STABLE_AFTER)) ? failures + 1 : 1;
+    lastState = isStopping ? new ContainerState() : terminated;
+    state = isStopping ? terminated : waiting("CrashLoopBackOff", null);
+    startAt = endedAt.plus(pod.settings.restartDelay(failures));
+    process = null;
+    probes = null;
+    killAt = null;
+    endedAt = null;
+  }
+
+  private void start(Instant now) {
+    try {
+      pod.folder.prepare(container, pod.environment);
+      var variables = pod.environment.of(container);
+      var builder =
+          new ProcessBuilder(command(variables))
+              .directory(pod.folder.workingFolder(container).toFile())
+              .redirectErrorStream(true)
+              .redirectOutput(pod.folder.log(name(), starts).toFile());
+      builder.environment().clear();
+      builder.environment().putAll(environment(variables));
+      process = ChildProcess.start(builder);
+      process.ended().thenRun(pod.wake);
+      starts++;
+      probes = new ContainerProbes(container, pod.podIp, pod.http);
+      state =
+          new ContainerStateBuilder()
+              .withNewRunning()
+              .withStartedAt(PodRuntime.timestamp(now))
+              .endRunning()
+              .build();
+    } catch (MissingConfigException missing) {
+      postpone("CreateContainerConfigError", missing.getMessage(), now);
+    } catch (IOException failed) {
+      postpone("RunContainerError", failed.getMessage(), now);
+    }
+  }
+
+  private void postpone(String reason, String message, Instant now) {
+    state = waiting(reason, message);
+    startAt = now.plus(CONFIG_RETRY);
+  }
+
+  private static ContainerState waiting(String reason, String message) {
+    return new ContainerStateBuilder()
+        .withNewWaiting()
+        .withReason(reason)
+        .withMessage(message)
+        .endWaiting()
+        .build();
+  }
+
+  List<String> command(Map<String, String> variables) throws IOException {
+    var command = new ArrayList<String>();
+    if (container.getCommand().isEmpty()) {
+      if (!name().equals(WorkerPodConstants.CONTAINER)) {
+        throw new MissingConfigException(
+            "the image "
+                + container.getImage()
+                + " is not pulled here; set the container's command");
+      }
+      command.addAll(pod.settings.worker());
+    }
+    for (var part : container.getCommand()) {
+      command.add(localFile(toLocalPaths(part, variables)));
+    }
+    for (var part : container.getArgs()) {
+      var argument = toLocalPaths(part, variables);
+      // After an interpreter alone, the first argument is its script.
+      boolean isScript = command.size() == 1 && !container.getCommand().isEmpty();
+      command.add(isScript ? copyOf(argument).orElse(argument) : argument);
+    }
+    return command;
+  }
+
+  /** Replaces a file of the image, such as a script, by its copy with the same name. */
+  private String localFile(String path) throws IOException {
+    var copy = copyOf(path);
+    if (copy.isEmpty() && path.startsWith("/") && isOnlyInImage(path)) {
+      throw new MissingConfigException(
+          "its command needs the file "
+              + path
+              + " of its image; put a copy beside the pipeline file, or correct the name. No file of that name is in or below "
+              + pod.settings.imageFiles());
+    }
+    return copy.orElse(path);
+  }
+
+  private Optional<String> copyOf(String path) throws IOException {
+    var copies = pod.settings.imageFiles();
+    if (copies == null || !isOnlyInImage(path)) {
+      return Optional.empty();
+    }
+    try (var files = Files.walk(copies, MAX_DEPTH)) {
+      return files
+          .filter(file -> file.endsWith(Path.of(path).getFileName()))
+          .sorted()
+          .findFirst()
+          .map(Path::toString);
+    }
+  }
+
+  /** A relative path begins in the image's working directory. */
+  private static boolean isOnlyInImage(String path) {
+    return FILE.matcher(path).matches() && !(path.startsWith("/") && Files.exists(Path.of(path)));
+  }
+
+  private String toLocalPaths(String text, Map<String, String> variables) {
+    return pod.folder.toLocalPaths(PodEnvironment.expandReferences(text, variables), container);
+  }
+
+  private Map<String, String> environment(Map<String, String> variables) {
+    var environment = new TreeMap<>(System.getenv());
+    environment
+        .keySet()
+        .retainAll(List.of("PATH", "HOME", "LANG", "LC_ALL", "LC_CTYPE", "JAVA_HOME"));
+    environment.put("HOSTNAME", pod.pod.getMetadata().getName());
+    variables.forEach(
+        (name, value) -> environment.put(name, pod.folder.toLocalPaths(value, container)));
+    return environment;
+  }
+
+  ContainerStatus status() {
+    return new ContainerStatusBuilder()
+        .withName(name())
+        .withImage(container.getImage())
+        .withImageID("local")
+        .withReady(probes != null && probes.isReady())
+        .withStarted(probes != null && probes.isStarted())
+        .withRestartCount(restarts())
+        .withState(state)
+        .withLastState(lastState)
+        .build();
+  }
+}

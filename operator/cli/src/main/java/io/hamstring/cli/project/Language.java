@@ -1,0 +1,15 @@
+package io.hamstring.cli.project;
+
+import java.util.Locale;
+
+/** The languages for which the package has a template. */
+enum Language {
+  JAVA,
+  PYTHON;
+
+  /** The name on the command line, and of the template's folder. */
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+}

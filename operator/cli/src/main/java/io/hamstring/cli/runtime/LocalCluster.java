@@ -1,0 +1,274 @@
+package io.hamstring.cli.runtime;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.base.Utf8;
+import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.hamstring.broker.BrokerOptions;
+import io.hamstring.broker.BrokerProcess;
+import io.hamstring.broker.BrokerSecurity;
+import io.hamstring.broker.ClickHouseServer;
+import io.hamstring.cli.apiserver.LocalApiServer;
+import io.hamstring.cli.kubelet.KubeletSettings;
+import io.hamstring.cli.kubelet.LocalKubelet;
+import io.hamstring.cli.validation.PipelineChecker;
+import io.hamstring.operator.HamstringOperator;
+import io.hamstring.operator.KubernetesClientFactory;
+import io.hamstring.operator.OperatorSettings;
+import io.hamstring.operator.desired.WorkerImage;
+import io.hamstring.operator.spec.SecretKeyReference.Kind;
+import io.hamstring.operator.spec.SecretKeyReference.Source;
+import io.hamstring.operator.symptom.TimeScale;
+import java.io.File;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Base64;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/**
+ * A broker, a Kubernetes API server, the operator and a kubelet on this machine. They stop on
+ * {@link #close}, or when this JVM ends.
+ */
+public final class LocalCluster implements AutoCloseable {
+
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+
+  // The name does not matter: the kubelet runs the worker's command for any image.
+  private static final WorkerImage IMAGE = WorkerImage.of("hamstring-worker:local");
+
+  private final Path folder;
+  private final long startedAt = System.nanoTime();
+  private final Deque<AutoCloseable> closeables = new ArrayDeque<>();
+  private final Thread shutdownHook = new Thread(this::closeOnShutdown, "local-cluster-shutdown");
+  private volatile boolean shuttingDown;
+  private BrokerProcess broker;
+  private LocalDatabase database;
+  private LocalApiServer api;
+  private KubernetesClient client;
+  private LocalKubelet kubelet;
+  private OperatorSettings operatorSettings;
+  private HamstringOperator operator;
+
+  private LocalCluster(Path folder) {
+    this.folder = folder;
+  }
+
+  /**
+   * Starts a cluster with logs and data in {@code folder}, and changed operator settings.
+   *
+   * @param security that of the broker; null for a cluster without a broker
+   */
+  public static LocalCluster start(
+      Path folder,
+      KubeletSettings pods,
+      BrokerSecurity security,
+      UnaryOperator<OperatorSettings> operator)
+      throws IOException {
+    var cluster = new LocalCluster(folder);
+    Runtime.getRuntime().addShutdownHook(cluster.shutdownHook);
+    try {
+      cluster.startAll(pods, security, operator);
+      return cluster;
+    } catch (IOException | RuntimeException e) {
+      cluster.close();
+      throw e;
+    }
+  }
+
+  /** Returns the command that runs a worker here, with {@code more} entries of the class path. */
+  public static List<String> workerCommand(List<Path> more) throws IOException {
+    var classPath = new StringJoiner(File.pathSeparator);
+    Installation.current().workerClassPath().forEach(path -> classPath.add(path.toString()));
+    more.forEach(path -> classPath.add(path.toString()));
+    return List.of(
+        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        "-Xms32m",
+        "-Xmx256m",
+        "-XX:+UseSerialGC",
+        "-XX:TieredStopAtLevel=1",
+        "-XX:-UsePerfData",
+        "-Xshare:auto",
+        "-cp",
+        classPath.toString(),
+        "io.hamstring.worker.WorkerMain");
+  }
+
+  /** Starts a ClickHouse server that stops with the cluster. */
+  ClickHouseServer startClickHouse(String password) {
+    var server = closeLater(new ClickHouseServer(folder.resolve("clickhouse"), password));
+    server.start();
+    return server;
+  }
+
+  /** Starts a PostgreSQL server for the stages of type sql. It stops with the cluster. */
+  void startDatabase(Path schema) throws IOException {
+    database = closeLater(new LocalDatabase());
+    database.start(schema);
+  }
+
+  Optional<LocalDatabase> database() {
+    return Optional.ofNullable(database);
+  }
+
+  /** The broker's address for clients without authentication. */
+  public String bootstrapServers() {
+    return broker.internalServers();
+  }
+
+  /** Time since the cluster began to start. */
+  Duration age() {
+    return Duration.ofNanos(System.nanoTime() - startedAt);
+  }
+
+  /**
+   * Changes each HamstringPipeline that anybody writes so that it runs here, as a mutating webhook
+   * does.
+   *
+   * @param toKafka changes its settings for Kafka
+   */
+  void adaptPipelines(Consumer<ObjectNode> toKafka) {
+    api.setMutation(
+        (kind, object) -> {
+          if (kind.equals(PipelineFile.KIND)) {
+            toKafka.accept(object);
+            database().ifPresent(local -> local.adapt(object));
+          }
+        });
+  }
+
+  public KubernetesClient client() {
+    return client;
+  }
+
+  public Path kubeconfig() {
+    return folder.resolve("kubeconfig");
+  }
+
+  public Path folder() {
+    return folder;
+  }
+
+  /** Whether this JVM is shutting down, for example after Ctrl-C. */
+  public boolean isShuttingDown() {
+    return shuttingDown;
+  }
+
+  /** Creates an object from YAML or JSON, and its namespace if that is missing. */
+  public void create(String namespace, String object) {
+    client
+        .resource(
+            new NamespaceBuilder().withNewMetadata().withName(namespace).endMetadata().build())
+        .serverSideApply();
+    client.resource(object).inNamespace(namespace).serverSideApply();
+  }
+
+  /** Creates a Secret or ConfigMap. */
+  void create(String namespace, Source source, Map<String, byte[]> entries) {
+    var object = JsonNodeFactory.instance.objectNode().put("apiVersion", "v1");
+    boolean isSecret = source.kind() == Kind.SECRET;
+    object.put("kind", isSecret ? "Secret" : "ConfigMap");
+    object.putObject("metadata").put("name", source.name());
+    entries.forEach(
+        (key, bytes) -> {
+          var base64 = Base64.getEncoder().encodeToString(bytes);
+          if (isSecret) {
+            object.withObject("/data").put(key, base64);
+          } else if (Utf8.isWellFormed(bytes)) {
+            object.withObject("/data").put(key, new String(bytes, StandardCharsets.UTF_8));
+          } else {
+            object.withObject("/binaryData").put(key, base64);
+          }
+        });
+    create(namespace, object.toString());
+  }
+
+  /** Null if the cluster has no broker. */
+  public BrokerProcess broker() {
+    return broker;
+  }
+
+  /** Stops the operator; the workers keep running. */
+  public synchronized void stopOperator() {
+    if (operator != null) {
+      operator.close();
+      operator = null;
+    }
+  }
+
+  /** Starts the operator. Also starts a new one after {@link #stopOperator()}. */
+  public synchronized void startOperator() {
+    operator = HamstringOperator.start(client, operatorSettings);
+  }
+
+  public synchronized URI statusPage() {
+    return operator.statusPage().orElseThrow();
+  }
+
+  public LocalKubelet kubelet() {
+    return kubelet;
+  }
+
+  @Override
+  public void close() {
+    closeAll();
+    try {
+      Runtime.getRuntime().removeShutdownHook(shutdownHook);
+    } catch (IllegalStateException shuttingDownAlready) {
+      // The shutdown hook is running already.
+    }
+  }
+
+  private void startAll(
+      KubeletSettings pods, BrokerSecurity security, UnaryOperator<OperatorSettings> settings)
+      throws IOException {
+    if (security != null) {
+      var options = BrokerOptions.withDefaults(folder.resolve("broker")).with(security);
+      broker = closeLater(BrokerProcess.start(options));
+    }
+    api = closeLater(LocalApiServer.start());
+    try (var crd = PipelineChecker.openCrd()) {
+      api.createCrd(crd);
+    }
+    api.writeKubeconfig(kubeconfig());
+    client = closeLater(KubernetesClientFactory.create(api.config()));
+    kubelet = closeLater(LocalKubelet.start(closeLater(api.client()), pods));
+    api.setLogSource(kubelet);
+    operatorSettings =
+        settings.apply(OperatorSettings.embedded(IMAGE).with(POLL_INTERVAL, TimeScale.REAL_TIME));
+    startOperator();
+    closeLater(this::stopOperator);
+  }
+
+  private void closeOnShutdown() {
+    shuttingDown = true;
+    closeAll();
+  }
+
+  // Closes in reverse order, so that the broker stops after its clients.
+  private synchronized void closeAll() {
+    while (!closeables.isEmpty()) {
+      try {
+        closeables.pop().close();
+      } catch (Exception e) {
+        // The other parts must be closed too.
+      }
+    }
+  }
+
+  /** Closes {@code part} with the cluster, before the parts that exist already. */
+  synchronized <T extends AutoCloseable> T closeLater(T part) {
+    closeables.push(part);
+    return part;
+  }
+}

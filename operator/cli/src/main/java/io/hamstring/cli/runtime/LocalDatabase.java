@@ -1,0 +1,110 @@
+package io.hamstring.cli.runtime;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hamstring.broker.PostgresServer;
+import io.hamstring.cli.validation.ConfigEntries;
+import io.hamstring.contract.PrintableText;
+import io.hamstring.contract.StageType;
+import io.hamstring.operator.spec.SecretKeyReference.Source;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/**
+ * The PostgreSQL server of a run. It replaces the database of each stage of type {@code sql}, so a
+ * run never writes to a real one.
+ */
+final class LocalDatabase implements AutoCloseable {
+
+  static final String SECRET = "local-postgres";
+
+  private static final String DATABASE = "postgres";
+  private static final String PASSWORD_KEY = "password";
+  private static final int SHOWN_ROWS = 10;
+
+  private final String password = UUID.randomUUID().toString();
+  private final PostgresServer server;
+
+  LocalDatabase() throws IOException {
+    server = new PostgresServer(password);
+  }
+
+  static boolean isNeededBy(ObjectNode pipeline) {
+    return sqlStages(pipeline).findAny().isPresent();
+  }
+
+  private static Stream<JsonNode> sqlStages(ObjectNode pipeline) {
+    return pipeline
+        .at("/spec/stages")
+        .valueStream()
+        .filter(stage -> stage.path("type").asText().equals(StageType.SQL.id()));
+  }
+
+  /** Starts the server, and runs the statements of a file. */
+  void start(Path schema) throws IOException {
+    server.start();
+    try {
+      server.query(DATABASE, Files.readString(schema));
+    } catch (IllegalStateException refused) {
+      throw new IOException("--postgres: " + schema + ": " + refused.getMessage().strip(), refused);
+    }
+  }
+
+  /** Adds {@link #SECRET}. */
+  void addSecret(ConfigEntries entries) {
+    entries.put(Source.secret(SECRET), PASSWORD_KEY, password);
+  }
+
+  String address() {
+    return "%s, user %s, password in the Secret %s"
+        .formatted(server.url(DATABASE), PostgresServer.USER, SECRET);
+  }
+
+  void adapt(ObjectNode pipeline) {
+    sqlStages(pipeline)
+        .filter(stage -> stage.path("config").isObject())
+        .map(stage -> stage.withObject("/config"))
+        .forEach(
+            config -> {
+              config.put("url", server.url(DATABASE)).put("username", PostgresServer.USER);
+              config.putObject("password").put("name", SECRET).put("key", PASSWORD_KEY);
+              config.remove("trustedCertificates");
+            });
+  }
+
+  /** The size and the first rows of each table, except those of the stages' offsets. */
+  List<String> tables() {
+    var names =
+        server.query(
+            DATABASE,
+            """
+            SELECT oid::regclass FROM pg_class
+            WHERE relkind IN ('r', 'p') AND NOT relispartition
+              AND relnamespace::regnamespace::text NOT IN ('pg_catalog', 'information_schema')
+              AND oid NOT IN (SELECT attrelid FROM pg_attribute WHERE attname = 'partition_number')
+            ORDER BY relname""");
+    var lines = new ArrayList<String>();
+    for (var table : names.lines().toList()) {
+      var count = server.query(DATABASE, "SELECT count(*) FROM " + table);
+      lines.add("table %s, rows: %s".formatted(table, count));
+      server
+          .query(
+              DATABASE,
+              "SELECT to_json(t.*)::text FROM %s t ORDER BY 1 LIMIT %s"
+                  .formatted(table, SHOWN_ROWS))
+          .lines()
+          .forEach(row -> lines.add("  " + row));
+    }
+    return lines.stream().map(PrintableText::of).toList();
+  }
+
+  @Override
+  public void close() {
+    server.close();
+  }
+}

@@ -1,0 +1,295 @@
+package io.hamstring.cli.runtime;
+
+import io.hamstring.broker.ClickHouseServer;
+import io.hamstring.cli.audit.Audit;
+import io.hamstring.cli.audit.AuditReport;
+import io.hamstring.cli.kubelet.KubeletSettings;
+import io.hamstring.cli.traffic.DnsTraffic;
+import io.hamstring.cli.userkafka.UserKafka;
+import io.hamstring.cli.view.ProgressDisplay;
+import io.hamstring.cli.watch.PipelineSettings;
+import io.hamstring.contract.StageType;
+import io.hamstring.operator.spec.SecretKeyReference.Source;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/**
+ * The program behind {@code run-local.sh} and {@code hamstring run}: starts a cluster on this
+ * machine, runs a pipeline, feeds records and audits the result.
+ */
+@Command(name = "run-local.sh")
+public final class LocalRunMain implements Callable<Integer> {
+
+  private final PrintStream out;
+  private final ProgressDisplay progressDisplay;
+  @Mixin private RunOptions options;
+
+  private LocalRunMain(PrintStream out) {
+    this.out = out;
+    progressDisplay = new ProgressDisplay(out);
+  }
+
+  public static void main(String[] arguments) {
+    System.exit(commandLine(System.out).execute(arguments));
+  }
+
+  public static CommandLine commandLine(PrintStream out) {
+    return commandLine(new LocalRunMain(out));
+  }
+
+  /** Returns a command line that reports each failure in one line. */
+  public static CommandLine commandLine(Callable<Integer> program) {
+    return withShortErrors(new CommandLine(program));
+  }
+
+  /** Lets a command and its subcommands report each failure in one line. */
+  public static CommandLine withShortErrors(CommandLine commands) {
+    return commands
+        .setCaseInsensitiveEnumValuesAllowed(true)
+        .setParameterExceptionHandler(
+            (fault, arguments) ->
+                print(
+                    fault.getCommandLine(),
+                    new RunFailedException(ExitStatus.USAGE, fault.getMessage())))
+        .setExecutionExceptionHandler(
+            (failure, command, parsed) -> {
+              if (failure instanceof RunFailedException failed) {
+                return print(command, failed);
+              }
+              throw failure;
+            });
+  }
+
+  private static int print(CommandLine command, RunFailedException failed) {
+    var err = command.getErr();
+    var name = command.getCommandSpec().qualifiedName();
+    err.println(name + ": " + failed.getMessage());
+    if (failed.status() == ExitStatus.USAGE) {
+      err.println("See " + name + " --help.");
+    }
+    return failed.status().code();
+  }
+
+  @Override
+  public Integer call() throws RunFailedException, InterruptedException {
+    // The folder comes first, because checking the files already opens the log.
+    try (var folder = RunFolder.create("runs")) {
+      var file = checkedPipeline(folder);
+      var input = checkedInput(folder, file);
+      input.notes().forEach(note -> out.println("input       " + note));
+      folder.requireSpace();
+      try (var userKafka = options.kafka == null ? null : userKafka(folder, file)) {
+        if (userKafka != null) {
+          inspect(userKafka, input);
+        }
+        return run(folder.path(), file, input, userKafka).code();
+      }
+    } catch (IOException e) {
+      throw new RunFailedException(e.getMessage());
+    }
+  }
+
+  private PipelineFile checkedPipeline(RunFolder folder) throws RunFailedException, IOException {
+    try {
+      options.validate();
+      var file = options.pipelineFile();
+      file.check().forEach(out::println);
+      return file;
+    } catch (IOException | RunFailedException invalid) {
+      folder.discard();
+      throw new RunFailedException(ExitStatus.USAGE, invalid.getMessage());
+    }
+  }
+
+  private RunInput checkedInput(RunFolder folder, PipelineFile file)
+      throws RunFailedException, IOException {
+    try {
+      return options.input(PipelineSettings.of(file.resolve()));
+    } catch (IOException invalid) {
+      folder.discard();
+      throw new RunFailedException(ExitStatus.USAGE, invalid.getMessage());
+    }
+  }
+
+  private UserKafka userKafka(RunFolder folder, PipelineFile file)
+      throws RunFailedException, IOException {
+    try {
+      var adapted = file.object().deepCopy();
+      file.adaptToUserKafka(adapted, options.kafka, options.once);
+      return new UserKafka(file.resolve(adapted), file.configEntries());
+    } catch (IOException invalid) {
+      folder.discard();
+      throw new RunFailedException(ExitStatus.USAGE, invalid.getMessage());
+    }
+  }
+
+  private void inspect(UserKafka kafka, RunInput input)
+      throws RunFailedException, IOException, InterruptedException {
+    progressDisplay.print(
+        "kafka       " + options.kafka + "; topics and offsets stay after the run");
+    var refusals =
+        kafka.inspect(
+            Installation.current().writableFolder("offsets"),
+            input.topics(),
+            options.confirmedGroups,
+            progressDisplay::print);
+    if (!refusals.isEmpty()) {
+      throw new RunFailedException(
+          ExitStatus.USAGE,
+          "the run has not started, and has changed nothing in Kafka\n  "
+              + String.join("\n  ", refusals));
+    }
+  }
+
+  /** Starts a broker if {@code userKafka} is null. */
+  private ExitStatus run(Path folder, PipelineFile file, RunInput input, UserKafka userKafka)
+      throws RunFailedException, InterruptedException, IOException {
+    progressDisplay.print(
+        "starting    %sa Kubernetes API server and the operator …"
+            .formatted(userKafka == null ? "a Kafka broker, " : ""));
+    var entries = file.configEntries();
+    var security =
+        userKafka == null
+            ? LocalKafkaSecurity.prepare(
+                file.resolve().access(), folder.resolve("certificates"), entries)
+            : null;
+    // The volumes of pods contain the user's Secrets.
+    Files.createDirectories(
+        folder.resolve("pods"),
+        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    var pods =
+        KubeletSettings.of(folder.resolve("pods"), LocalCluster.workerCommand(options.classPath))
+            .withImageFiles(options.pipeline.toAbsolutePath().getParent());
+    try (var cluster = LocalCluster.start(folder, pods, security, UnaryOperator.identity())) {
+      ClickHouseServer sink = null;
+      if (options.needsClickHouse(file)) {
+        var password = UUID.randomUUID().toString();
+        sink = cluster.startClickHouse(password);
+        entries.put(Source.secret(PipelineFile.CLICKHOUSE_SECRET), "password", password);
+      }
+      if (options.postgres != null) {
+        cluster.startDatabase(options.postgres);
+      }
+      cluster.database().ifPresent(local -> local.addSecret(entries));
+      try (var run = new PipelineRun(options, cluster, file, progressDisplay, sink, userKafka)) {
+        printAddresses(cluster, file, run);
+        if (sink != null) {
+          out.println("clickhouse  " + sink.url() + ", database " + PipelineFile.DATABASE);
+        }
+        cluster.database().ifPresent(local -> out.println("postgres    " + local.address()));
+        run.create(entries);
+        return feedAndAudit(cluster, run, input, sink);
+      } catch (RuntimeException e) {
+        if (cluster.isShuttingDown()) {
+          return ExitStatus.INTERRUPTED;
+        }
+        throw e;
+      }
+    } catch (IOException | IllegalStateException e) {
+      throw new RunFailedException(RunFolder.explain(String.valueOf(e.getMessage()), folder));
+    }
+  }
+
+  private ExitStatus feedAndAudit(
+      LocalCluster cluster, PipelineRun run, RunInput input, ClickHouseServer sink)
+      throws RunFailedException, InterruptedException, IOException {
+    var settings = run.awaitWorkers();
+    long total = options.recordsToFeed(input.count());
+    progressDisplay.print(describeFeed(settings, input, total));
+    var records = options.generatesTraffic() ? generated(settings) : input.records();
+    try (var feed =
+        new RecordFeed(
+            run.asWorker(),
+            records.limit(total),
+            options.feedRate(run.workerKiller(), total),
+            options.kafka == null ? "zstd" : "none")) {
+      var scope = run.awaitCompletion(feed, total);
+      progressDisplay.print("all input is processed; reading every topic for the audit …");
+      var report =
+          Audit.report(
+              run.asOperator(),
+              settings,
+              scope,
+              new Audit.Run(
+                  feed.acknowledged(),
+                  run.duration(),
+                  options.generatesTraffic() ? options.seed : null,
+                  run.workerKiller().completed()),
+              sink);
+      cluster.database().ifPresent(local -> local.tables().forEach(out::println));
+      return write(report, cluster.folder(), run);
+    }
+  }
+
+  private String describeFeed(PipelineSettings settings, RunInput input, long total) {
+    if (total == 0) {
+      return "reading "
+          + String.join(", ", settings.inputTopics())
+          + (options.once ? "" : "; Ctrl-C ends the run");
+    }
+    return "feeding %s into %s%s"
+        .formatted(
+            total == Long.MAX_VALUE ? "records" : total + " records",
+            options.generatesTraffic() ? settings.inputTopic() : String.join(", ", input.topics()),
+            options.once ? "" : " at a low rate; Ctrl-C ends the run");
+  }
+
+  private Stream<ProducerRecord<byte[], byte[]>> generated(PipelineSettings settings) {
+    var topic = settings.inputTopic();
+    return new DnsTraffic(options.seed)
+        .lines(!settings.has(StageType.LOGSERVER))
+        .map(line -> new ProducerRecord<>(topic, line));
+  }
+
+  private ExitStatus write(AuditReport report, Path folder, PipelineRun run) throws IOException {
+    var lines = report.lines();
+    lines.forEach(out::println);
+    for (var file : Arrays.asList(folder.resolve("report.json"), options.report)) {
+      if (file != null) {
+        report.writeTo(file);
+        out.println("report: " + file);
+      }
+    }
+    if (options.output != null) {
+      out.println("output: " + options.output);
+    }
+    out.println("page:   " + run.writePage(lines));
+    return report.exactlyOnce() ? ExitStatus.OK : ExitStatus.FAILED;
+  }
+
+  private void printAddresses(LocalCluster cluster, PipelineFile file, PipelineRun run) {
+    progressDisplay.print(
+        """
+        live        %s#/%s/%s
+        broker      %s
+        logs        %s
+        page        %s
+        status      KUBECONFIG=%7$s hamstring status -n %2$s %3$s
+        kubectl     KUBECONFIG=%7$s kubectl -n %2$s get hpl %3$s -o yaml\
+        """
+            .formatted(
+                cluster.statusPage(),
+                file.namespace(),
+                file.name(),
+                run.asOperator(),
+                cluster.folder(),
+                cluster.folder().resolve(PipelineRun.PAGE),
+                forShell(cluster.kubeconfig().toString())));
+  }
+
+  private static String forShell(String word) {
+    return word.matches("[\\w./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+  }
+}

@@ -1,0 +1,429 @@
+package io.hamstring.cli.runtime;
+
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.hamstring.broker.ChildProcess;
+import io.hamstring.broker.ClickHouseServer;
+import io.hamstring.cli.audit.Audit;
+import io.hamstring.cli.audit.AuditScope;
+import io.hamstring.cli.userkafka.UserKafka;
+import io.hamstring.cli.validation.ConfigEntries;
+import io.hamstring.cli.view.LocalRemedies;
+import io.hamstring.cli.view.ProgressDisplay;
+import io.hamstring.cli.view.RunPage;
+import io.hamstring.cli.view.Takeovers;
+import io.hamstring.cli.watch.BrokerMonitor;
+import io.hamstring.cli.watch.CatchUpDetector;
+import io.hamstring.cli.watch.CompletionDetector;
+import io.hamstring.cli.watch.KafkaConnection;
+import io.hamstring.cli.watch.OutputFiles;
+import io.hamstring.cli.watch.OutputPrinter;
+import io.hamstring.cli.watch.PipelineMonitor;
+import io.hamstring.cli.watch.PipelineProgressSnapshot;
+import io.hamstring.cli.watch.PipelineSettings;
+import io.hamstring.cli.watch.ProgressEstimate;
+import io.hamstring.cli.watch.RunStart;
+import io.hamstring.cli.watch.StateFiles;
+import io.hamstring.cli.watch.WorkerWaits;
+import io.hamstring.contract.StageType;
+import io.hamstring.contract.settings.WorkerSettings.Stage;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.KafkaException;
+
+/**
+ * Creates a pipeline in a local cluster and watches it until all input is processed. Not
+ * thread-safe.
+ */
+final class PipelineRun implements AutoCloseable {
+
+  static final String PAGE = "report.html";
+
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+  /** Longer than a short outage of a service and the next attempt at a blocked record. */
+  private static final Duration BLOCKED_TIMEOUT = Duration.ofSeconds(75);
+
+  private static final int POLLS_PER_PAGE = 5;
+
+  /** A new pod can lack its ConfigMap for a moment. */
+  private static final int POLLS_UNTIL_START_FAILS = 5;
+
+  // Longer than a dead worker's session and transaction timeouts together.
+  private static final Duration STALL_TIMEOUT = Duration.ofMinutes(4);
+
+  // A failed poll takes up to 10 s, so a broker may be unavailable for two minutes.
+  private static final int MAX_FAILED_POLLS = 12;
+
+  private final RunOptions options;
+  private final LocalCluster cluster;
+  private final ProgressDisplay progressDisplay;
+  private final ClickHouseServer sink;
+  private final PipelineFile file;
+  private final PipelineMonitor pipelineMonitor;
+  private final WorkerWaits workerWaits;
+  private final BrokerMonitor brokerMonitor;
+  private final WorkerKiller workerKiller;
+  private final RunPage page = new RunPage();
+  private final Takeovers takeovers = new Takeovers(page);
+  private final UserKafka userKafka;
+  private final WorkerShutdown workerShutdown;
+  private PipelineSettings settings;
+  private RunStart start = RunStart.EMPTY;
+  private Duration duration;
+  private int failedPolls;
+
+  /** Uses the ClickHouse server {@code sink} and {@code userKafka} if they are not null. */
+  PipelineRun(
+      RunOptions options,
+      LocalCluster cluster,
+      PipelineFile file,
+      ProgressDisplay progressDisplay,
+      ClickHouseServer sink,
+      UserKafka userKafka) {
+    this.userKafka = userKafka;
+    workerShutdown = new WorkerShutdown(cluster, file, userKafka);
+    this.options = options;
+    this.cluster = cluster;
+    this.progressDisplay = progressDisplay;
+    this.sink = sink;
+    this.file = file;
+    var stages = file.stagesWithMonitoring();
+    pipelineMonitor = new PipelineMonitor(cluster.client(), file.namespace(), file.name(), stages);
+    workerWaits = new WorkerWaits(cluster.client(), file.namespace());
+    brokerMonitor = new BrokerMonitor(asOperator());
+    workerKiller = new WorkerKiller(options.kills);
+  }
+
+  /**
+   * Creates the HamstringPipeline. Whoever applies the file again gets the same changes as this
+   * run.
+   *
+   * @param entries of the Secrets and ConfigMaps to create before it
+   */
+  void create(ConfigEntries entries) throws RunFailedException {
+    if (userKafka == null) {
+      var servers = cluster.broker().bootstrapServers();
+      cluster.adaptPipelines(pipeline -> PipelineFile.adapt(pipeline, servers, sink));
+    } else {
+      cluster.adaptPipelines(
+          pipeline -> file.adaptToUserKafka(pipeline, options.kafka, options.once));
+      cluster.closeLater(this::stopWorkers);
+    }
+    entries
+        .bySource()
+        .forEach((source, values) -> cluster.create(file.namespace(), source, values));
+    try {
+      cluster.create(file.namespace(), file.object().toString());
+    } catch (KubernetesClientException e) {
+      throw new RunFailedException("the API server rejected the pipeline: " + e.getMessage());
+    }
+  }
+
+  /** Waits until all workers of all stages are ready, and returns their settings. */
+  PipelineSettings awaitWorkers() throws RunFailedException, InterruptedException, IOException {
+    var pollsByProblem = new HashMap<String, Integer>();
+    while (!pipelineMonitor.isReady()) {
+      failIfBrokerEnded();
+      for (var problem : workerWaits.containers()) {
+        if (pollsByProblem.merge(problem, 1, Integer::sum) == POLLS_UNTIL_START_FAILS) {
+          if (options.once) {
+            throw new RunFailedException(problem);
+          }
+          progressDisplay.print(problem);
+        }
+      }
+      failIf("SpecValid", "False");
+      failIf("NotAuthorized", "True");
+      failIf("Misconfigured", "True");
+      failIf("WorkersNotReady", "True");
+      failIfTimedOut(() -> "the workers are not ready");
+      progressDisplay.showStart(
+          cluster.age(), "workers " + pipelineMonitor.workers(), pipelineMonitor.conditions());
+      Thread.sleep(POLL_INTERVAL.toMillis());
+    }
+    // A suspended pipeline is ready too, but must get no input.
+    endIfInterrupted();
+    settings = pipelineMonitor.settings();
+    if (userKafka != null) {
+      start = userKafka.start();
+    }
+    return settings;
+  }
+
+  /**
+   * Waits until all input is processed. Without {@code once}, it never returns.
+   *
+   * @return the records that the audit must cover
+   */
+  AuditScope awaitCompletion(RecordFeed feed, long total)
+      throws RunFailedException, InterruptedException, IOException {
+    try (var outputs = new OutputPrinter(asOperator(), settings, start, options.alerts);
+        var files =
+            options.output == null
+                ? null
+                : new OutputFiles(asOperator(), settings.writtenTopics(), start, options.output);
+        var state =
+            options.output == null
+                ? null
+                : new StateFiles(asWorker(), settings.stages(), options.output)) {
+      watch(feed, total, outputs, files, state);
+      duration = feed.elapsed();
+      var scope = AuditScope.EVERYTHING;
+      if (userKafka != null) {
+        progressDisplay.print("stopping the workers …");
+        workerShutdown.run();
+        var end = brokerMonitor.awaitOpenTransactions(settings, STALL_TIMEOUT);
+        scope = new AuditScope(start, end.committed());
+        outputs.poll().forEach(progressDisplay::print);
+      }
+      if (options.output != null) {
+        files.update();
+        state.update();
+      }
+      return scope;
+    }
+  }
+
+  /** The time from the start of the feed until all input was processed. */
+  Duration duration() {
+    return duration;
+  }
+
+  /** The connection with which the run reads offsets and results. */
+  KafkaConnection asOperator() {
+    return userKafka == null
+        ? KafkaConnection.plaintext(cluster.bootstrapServers())
+        : userKafka.asOperator();
+  }
+
+  /** The connection with which the run writes input and reads state. */
+  KafkaConnection asWorker() {
+    return userKafka == null ? asOperator() : userKafka.asWorker();
+  }
+
+  /** For a run that has failed or is interrupted. */
+  private void stopWorkers() throws InterruptedException {
+    if (cluster.isShuttingDown()) {
+      progressDisplay.print("stopping the workers …");
+    }
+    try {
+      workerShutdown.run();
+    } catch (IOException e) {
+      progressDisplay.print(e.getMessage());
+    }
+  }
+
+  /**
+   * Shows the progress until all input is processed. {@code files} and {@code state} may be null.
+   */
+  private void watch(
+      RecordFeed feed, long total, OutputPrinter outputs, OutputFiles files, StateFiles state)
+      throws RunFailedException, InterruptedException, IOException {
+    var stages = settings.stages();
+    var completionDetector = new CompletionDetector(stages, STALL_TIMEOUT);
+    var catchUpDetector = new CatchUpDetector(stages, settings.inputTopics());
+    var auditTopics = Stream.ofNullable(settings.auditTopic()).collect(Collectors.toSet());
+    for (int polls = 0; ; polls++) {
+      endIfInterrupted();
+      failIfBrokerEnded();
+      if (feed.failure().isPresent()) {
+        throw new RunFailedException("the feed failed: " + feed.failure().get());
+      }
+      try {
+        var polled = brokerMonitor.poll(stages, auditTopics);
+        var snapshot = start.completed(polled);
+        brokerMonitor.addAssignments(stages, page, seconds(feed));
+        failedPolls = 0;
+        takeovers.poll().forEach(progressDisplay::print);
+        killDueWorker(feed, polled);
+        boolean complete = isComplete(completionDetector, catchUpDetector, snapshot, feed);
+        if (files != null) {
+          files.update();
+        }
+        if (state != null && !options.once && polls % POLLS_PER_PAGE == 0) {
+          state.update();
+        }
+        outputs.poll().forEach(progressDisplay::print);
+        progressDisplay.show(
+            cluster.age(),
+            figures(feed, outputs, snapshot, stages) + timeLeft(feed, snapshot, total),
+            pipelineMonitor.conditions());
+        if (complete) {
+          return;
+        }
+      } catch (KafkaException e) {
+        countFailedPoll(e);
+      }
+      if (polls % POLLS_PER_PAGE == 0) {
+        writePage(List.of());
+      }
+      failIfTimedOut(completionDetector::describeRemainingWork);
+      var idle = completionDetector.idle(Instant.now());
+      for (var condition : pipelineMonitor.conditions()) {
+        if (staysBlocked(condition.type, condition.reason, idle)) {
+          failIf(condition.type, "True");
+        }
+      }
+      Thread.sleep(POLL_INTERVAL.toMillis());
+    }
+  }
+
+  /** Writes a page that shows which worker read which partition, and returns its path. */
+  Path writePage(List<String> result) throws IOException {
+    var path = cluster.folder().resolve(PAGE);
+    page.write(path, "Pipeline " + file.name(), pipelineMonitor.stages(), result);
+    return path;
+  }
+
+  WorkerKiller workerKiller() {
+    return workerKiller;
+  }
+
+  @Override
+  public void close() {
+    brokerMonitor.close();
+  }
+
+  private boolean isComplete(
+      CompletionDetector completionDetector,
+      CatchUpDetector catchUpDetector,
+      PipelineProgressSnapshot snapshot,
+      RecordFeed feed)
+      throws RunFailedException {
+    boolean inputComplete = feed.isDone() && workerKiller.pending().isEmpty();
+    var state = completionDetector.update(snapshot, inputComplete, Instant.now());
+    if (options.once && state == CompletionDetector.State.STALLED) {
+      throw new RunFailedException(
+          ExitStatus.TIMED_OUT,
+          "no progress for %d s: %s; pending kills: %s%s"
+              .formatted(
+                  STALL_TIMEOUT.toSeconds(),
+                  completionDetector.describeRemainingWork(),
+                  workerKiller.pending(),
+                  causes()));
+    }
+    // The user's Kafka may never be idle.
+    return options.once
+        && (userKafka == null
+            ? state == CompletionDetector.State.COMPLETED
+            : inputComplete && catchUpDetector.update(snapshot));
+  }
+
+  private void killDueWorker(RecordFeed feed, PipelineProgressSnapshot snapshot) {
+    workerKiller
+        .nextVictim(feed.elapsed(), cluster.kubelet().pods(), snapshot::hasCommitted)
+        .ifPresent(
+            pod -> {
+              try {
+                cluster.kubelet().signal(pod.namespace(), pod.name(), ChildProcess::kill);
+                page.addEvent(pod.stage(), seconds(feed), "SIGKILL");
+                takeovers.killed(pod.stage(), pod.name());
+                progressDisplay.print("killed " + pod.name());
+              } catch (IllegalArgumentException gone) {
+                progressDisplay.print(pod.name() + " ended before it was killed");
+              }
+            });
+  }
+
+  private String figures(
+      RecordFeed feed,
+      OutputPrinter outputs,
+      PipelineProgressSnapshot snapshot,
+      List<Stage> stages) {
+    var lags =
+        stages.stream()
+            .filter(stage -> snapshot.lag(stage) > 0)
+            .map(stage -> stage.name() + " " + snapshot.lag(stage))
+            .collect(Collectors.joining(", "));
+    return "workers "
+        + pipelineMonitor.workers()
+        + (userKafka != null && options.inputs.isEmpty() ? "" : ", fed " + feed.acknowledged())
+        + (settings.has(StageType.DETECTOR) ? ", alerts " + outputs.alerts() : "")
+        + (sink == null ? "" : ", monitoring rows " + Audit.countRows(sink))
+        + (lags.isEmpty() ? ", no lag" : ", lag: " + lags);
+  }
+
+  private String timeLeft(RecordFeed feed, PipelineProgressSnapshot snapshot, long total) {
+    return ProgressEstimate.of(snapshot, settings.stages(), (double) feed.acknowledged() / total)
+        .describe(feed.elapsed())
+        .filter(text -> options.once && userKafka == null)
+        .map(text -> "; " + text)
+        .orElse("");
+  }
+
+  /** Whether waiting is useless while a condition with this type and reason is true. */
+  static boolean staysBlocked(String type, String reason, Duration idle) {
+    return switch (type) {
+      case "ProcessorUnavailable" -> "StageCannotRun".equals(reason);
+      case "PoisonRecords", "NotAuthorized" -> idle.compareTo(BLOCKED_TIMEOUT) > 0;
+      default -> false;
+    };
+  }
+
+  /** On the user's Kafka, this process outlives a signal until the workers have stopped. */
+  private void endIfInterrupted() {
+    if (cluster.isShuttingDown()) {
+      throw new CancellationException("a signal has ended the run");
+    }
+  }
+
+  private void failIfBrokerEnded() throws RunFailedException {
+    if (userKafka == null && !cluster.broker().isRunning() && !cluster.isShuttingDown()) {
+      throw new RunFailedException(
+          RunFolder.explain(
+              "the broker process has ended unexpectedly; see " + cluster.broker().log(),
+              cluster.folder()));
+    }
+  }
+
+  /** A run that should end cannot succeed when a condition has this status. */
+  private void failIf(String type, String status) throws RunFailedException {
+    var condition = pipelineMonitor.condition(type, status);
+    if (options.once && condition.isPresent()) {
+      throw new RunFailedException(type + ": " + LocalRemedies.in(condition.get().message));
+    }
+  }
+
+  private void failIfTimedOut(Supplier<String> remaining) throws RunFailedException {
+    if (options.once && cluster.age().compareTo(options.timeout) > 0) {
+      throw new RunFailedException(
+          ExitStatus.TIMED_OUT,
+          "the run is not complete after %d s: %s%s"
+              .formatted(options.timeout.toSeconds(), remaining.get(), causes()));
+    }
+  }
+
+  /** What the operator and the workers report, each in a line of its own. */
+  private String causes() {
+    return Stream.of(
+            ProgressDisplay.problems(pipelineMonitor.conditions()),
+            workerWaits.containers(),
+            workerWaits.partitions())
+        .flatMap(List::stream)
+        .map("%n  %s"::formatted)
+        .collect(Collectors.joining());
+  }
+
+  private void countFailedPoll(KafkaException e) throws RunFailedException {
+    progressDisplay.print(e.getMessage() + ": " + e.getCause());
+    failedPolls++;
+    if (options.once && failedPolls > MAX_FAILED_POLLS) {
+      throw new RunFailedException(
+          userKafka == null
+              ? "the broker does not answer; see " + cluster.broker().log()
+              : "Kafka at " + options.kafka + " does not answer");
+    }
+  }
+
+  private static double seconds(RecordFeed feed) {
+    return feed.elapsed().toMillis() / 1_000.0;
+  }
+}

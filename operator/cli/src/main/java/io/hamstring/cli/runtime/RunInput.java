@@ -1,0 +1,153 @@
+package io.hamstring.cli.runtime;
+
+import com.google.common.collect.Iterators;
+import io.hamstring.cli.runtime.RunOptions.InputFormat;
+import io.hamstring.cli.traffic.CheckedLog;
+import io.hamstring.cli.traffic.LogFile;
+import io.hamstring.support.Json;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.producer.ProducerRecord;
+
+/** The checked input files of a run, each with the topic that gets its records. */
+final class RunInput {
+
+  private final InputFormat format;
+  private final Map<String, List<CheckedFile>> filesByTopic = new LinkedHashMap<>();
+  private final List<String> notes = new ArrayList<>();
+
+  /** A file that was read once without an error. */
+  record CheckedFile(InputFile file, CheckedLog content) {}
+
+  /**
+   * Assigns the files to topics.
+   *
+   * @param topics the topics that the pipeline reads and does not write
+   * @throws IOException if the topic of a file is unknown or ambiguous
+   */
+  RunInput(List<CheckedFile> files, InputFormat format, List<String> topics) throws IOException {
+    this.format = format;
+    for (var checked : files) {
+      var topic = topicOf(checked.file(), topics, files.size());
+      filesByTopic.computeIfAbsent(topic, first -> new ArrayList<>()).add(checked);
+      var prefix = files.size() == 1 ? "" : checked.file().path() + ": ";
+      checked.content().notes().forEach(note -> notes.add(prefix + note));
+      if (format == InputFormat.LINES && beginsWithRecord(checked.file())) {
+        notes.add(
+            checked.file().path()
+                + " has the fields key and value, but each whole line becomes a value without a"
+                + " key; add --input-format records");
+      }
+    }
+    topics.stream()
+        .filter(topic -> !files.isEmpty() && !filesByTopic.containsKey(topic))
+        .forEach(
+            topic -> notes.add("no file for %1$s; --input %1$s=FILE adds one".formatted(topic)));
+  }
+
+  private static String topicOf(InputFile file, List<String> topics, int files) throws IOException {
+    if (topics.isEmpty()) {
+      throw new IOException("--input: each input of the pipeline is written by one of its stages");
+    }
+    var choice = "the pipeline's input topics are " + String.join(", ", topics);
+    if (file.topic() == null && files > 1 && topics.size() > 1) {
+      throw new IOException(
+          "--input %1$s needs a topic, as in --input TOPIC=%1$s; %2$s"
+              .formatted(file.path(), choice));
+    }
+    if (file.topic() != null && !topics.contains(file.topic())) {
+      throw new IOException("--input names the topic '%s', but %s".formatted(file.topic(), choice));
+    }
+    return file.topic() == null ? topics.get(0) : file.topic();
+  }
+
+  private static boolean beginsWithRecord(InputFile file) throws IOException {
+    try (var lines = LogFile.lines(file.path())) {
+      return lines
+          .findFirst()
+          .flatMap(Json::line)
+          .filter(json -> json.has("key") && json.has("value"))
+          .isPresent();
+    }
+  }
+
+  /** What the user should know about the files. */
+  List<String> notes() {
+    return notes;
+  }
+
+  /** The topics that get records from a file. */
+  List<String> topics() {
+    return List.copyOf(filesByTopic.keySet());
+  }
+
+  /** The number of records in all files; empty without files. */
+  Optional<Long> count() {
+    return filesByTopic.values().stream().map(RunInput::count).reduce(Long::sum);
+  }
+
+  private static long count(List<CheckedFile> files) {
+    return files.stream().mapToLong(file -> file.content().lines()).sum();
+  }
+
+  /**
+   * The records of all files. Those of one topic keep their order. The topics take turns in
+   * proportion to their sizes, so that each gets records before and after a kill.
+   */
+  Stream<ProducerRecord<byte[], byte[]>> records() throws IOException {
+    var opened = new ArrayList<Stream<ProducerRecord<byte[], byte[]>>>();
+    var sources = new ArrayList<TopicRecords>();
+    for (var topic : filesByTopic.entrySet()) {
+      var ofTopic = new ArrayList<Iterator<ProducerRecord<byte[], byte[]>>>();
+      for (var checked : topic.getValue()) {
+        var records = open(checked.file(), topic.getKey());
+        opened.add(records);
+        ofTopic.add(records.iterator());
+      }
+      sources.add(new TopicRecords(Iterators.concat(ofTopic.iterator()), count(topic.getValue())));
+    }
+    return Stream.generate(
+            () ->
+                sources.stream()
+                    .filter(source -> source.records.hasNext())
+                    .min(Comparator.comparingDouble(TopicRecords::shareTaken))
+                    .map(TopicRecords::take))
+        .takeWhile(Optional::isPresent)
+        .map(Optional::orElseThrow)
+        .onClose(() -> opened.forEach(Stream::close));
+  }
+
+  private Stream<ProducerRecord<byte[], byte[]>> open(InputFile file, String topic)
+      throws IOException {
+    return format == InputFormat.RECORDS
+        ? LogFile.records(file.path(), topic)
+        : LogFile.lines(file.path()).map(line -> new ProducerRecord<>(topic, line));
+  }
+
+  private static final class TopicRecords {
+    private final Iterator<ProducerRecord<byte[], byte[]>> records;
+    private final long count;
+    private long taken;
+
+    TopicRecords(Iterator<ProducerRecord<byte[], byte[]>> records, long count) {
+      this.records = records;
+      this.count = count;
+    }
+
+    double shareTaken() {
+      return (double) taken / count;
+    }
+
+    ProducerRecord<byte[], byte[]> take() {
+      taken++;
+      return records.next();
+    }
+  }
+}

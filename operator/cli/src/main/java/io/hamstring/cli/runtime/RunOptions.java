@@ -1,0 +1,275 @@
+package io.hamstring.cli.runtime;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.hamstring.broker.ClickHouseServer;
+import io.hamstring.broker.PostgresServer;
+import io.hamstring.cli.runtime.RecordFeed.FeedRate;
+import io.hamstring.cli.runtime.RunInput.CheckedFile;
+import io.hamstring.cli.runtime.WorkerKiller.KillRequest;
+import io.hamstring.cli.traffic.CheckedLog;
+import io.hamstring.cli.traffic.LogFile;
+import io.hamstring.cli.watch.PipelineSettings;
+import io.hamstring.cli.watch.StateFiles;
+import io.hamstring.contract.DurationFormat;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.TypeConversionException;
+
+/** The options of a local run. {@code help/run-local.sh.txt} describes them. */
+public final class RunOptions {
+
+  private static final long DEFAULT_GENERATED_RECORDS = 20_000;
+  private static final double CONTINUOUS_RATE = 200;
+  private static final String ADDRESS = "([\\w.-]+|\\[[0-9a-fA-F:.]+]):\\d{1,5}";
+
+  @Parameters(arity = "0..1")
+  Path pipeline = Installation.current().samples().resolve("dns-pipeline.yaml");
+
+  @Option(names = "--kafka")
+  String kafka;
+
+  @Option(names = "--confirm-group")
+  List<String> confirmedGroups = List.of();
+
+  @Option(names = "--input", converter = InputFile.Converter.class)
+  List<InputFile> inputs = List.of();
+
+  @Option(names = "--input-format")
+  InputFormat inputFormat = InputFormat.LINES;
+
+  @Option(names = "--output")
+  Path output;
+
+  @Option(names = "--records")
+  Long records;
+
+  @Option(names = "--seed")
+  long seed = 1;
+
+  @Option(names = "--once")
+  boolean once;
+
+  @Option(names = "--kill", converter = KillRequest.Converter.class)
+  List<KillRequest> kills = List.of();
+
+  @Option(names = "--clickhouse")
+  boolean clickHouse;
+
+  @Option(names = "--postgres")
+  Path postgres;
+
+  @Option(names = "--classpath", split = ":")
+  List<Path> classPath = List.of();
+
+  @Option(names = "--report")
+  Path report;
+
+  @Option(names = "--alerts")
+  Path alerts;
+
+  @Option(names = "--timeout", converter = DurationConverter.class)
+  Duration timeout = Duration.ofMinutes(30);
+
+  private final List<CheckedFile> checkedInputs = new ArrayList<>();
+
+  /** What a line of the input file is. */
+  enum InputFormat {
+    /** The value of a record. */
+    LINES,
+    /** A record in JSON, with key, value and headers. */
+    RECORDS
+  }
+
+  /** Parses a duration such as {@code 90s}. */
+  public static final class DurationConverter implements ITypeConverter<Duration> {
+    @Override
+    public Duration convert(String text) {
+      try {
+        return DurationFormat.parse(text);
+      } catch (IllegalArgumentException e) {
+        throw new TypeConversionException(e.getMessage());
+      }
+    }
+  }
+
+  /** Checks the options before anything is started. */
+  void validate() throws RunFailedException {
+    // Workers have another working directory.
+    classPath = classPath.stream().map(Path::toAbsolutePath).toList();
+    var file = pipelineFile();
+    validateKafka(file);
+    if (needsClickHouse(file) && ClickHouseServer.program().isEmpty()) {
+      throw usage(
+          "the run needs clickhouse-server; on Debian, install the package clickhouse-server");
+    }
+    var stages = needsClickHouse(file) ? file.stagesWithMonitoring() : file.stages();
+    for (var killRequest : kills) {
+      if (!stages.contains(killRequest.stage())) {
+        throw usage(
+            "--kill names the stage '%s', but %s has the stages %s"
+                .formatted(killRequest.stage(), pipeline, String.join(", ", stages)));
+      }
+    }
+    if (records != null && records < 1) {
+      throw usage("--records must be at least 1, was " + records);
+    }
+    if (report != null && Files.isDirectory(report)) {
+      throw usage("--report must be a file, but is a folder: " + report);
+    }
+    for (var path : classPath) {
+      // Java replaces the name * by all jars of the folder.
+      if (!Files.exists(path.endsWith("*") ? path.getParent() : path)) {
+        throw usage("--classpath: " + path + " does not exist; compile your stage first");
+      }
+    }
+    if (alerts != null && !Files.isWritable(existing(alerts))) {
+      throw usage("--alerts: this user cannot write " + alerts);
+    }
+    if (inputs.isEmpty() && inputFormat != InputFormat.LINES) {
+      throw usage("--input-format needs --input");
+    }
+    validateDatabase(file);
+    checkInputs(file);
+    try {
+      validateOutputs();
+    } catch (IOException e) {
+      throw usage("cannot write " + e.getMessage());
+    }
+  }
+
+  private void validateKafka(PipelineFile file) throws RunFailedException {
+    if (kafka == null) {
+      if (!confirmedGroups.isEmpty()) {
+        throw usage("--confirm-group needs --kafka");
+      }
+    } else if (!kafka.matches(ADDRESS + "(," + ADDRESS + ")*")) {
+      throw usage("--kafka must be HOST:PORT, such as localhost:9092, but is '" + kafka + "'");
+    } else if (needsClickHouse(file)) {
+      throw usage(
+          "--kafka does not work with --clickhouse or spec.monitoring.clickhouse, because other"
+              + " pipelines may use the same monitoring topics; remove it for this run");
+    } else if (records != null && inputs.isEmpty()) {
+      throw usage("--records needs --input here: with --kafka, the run generates no traffic");
+    }
+  }
+
+  private void validateDatabase(PipelineFile file) throws RunFailedException {
+    if (postgres == null) {
+      if (LocalDatabase.isNeededBy(file.object())) {
+        throw usage("a stage of type sql needs --postgres with a file that creates its tables");
+      }
+    } else if (!Files.isRegularFile(postgres)) {
+      throw usage("--postgres must be a file with SQL statements: " + postgres);
+    } else if (PostgresServer.programs().isEmpty()) {
+      throw usage("--postgres needs PostgreSQL; on Debian, install the package postgresql");
+    }
+  }
+
+  /** A result must never replace a file that the run reads. */
+  private void validateOutputs() throws IOException, RunFailedException {
+    var read = new ArrayList<>(Arrays.asList(pipeline, postgres));
+    inputs.forEach(input -> read.add(input.path()));
+    for (var result : Arrays.asList(alerts, report)) {
+      for (var file : read) {
+        if (isSame(result, file)) {
+          throw usage("the run reads " + result + "; name another file for --alerts and --report");
+        }
+      }
+    }
+    if (output == null) {
+      return;
+    }
+    if (Files.isRegularFile(output) || !Files.isWritable(Files.createDirectories(output))) {
+      throw usage("--output must be a folder that this user can write: " + output);
+    }
+    for (var input : inputs) {
+      var folder = input.path().toRealPath().getParent();
+      if (isSame(output, folder) || isSame(output.resolve(StateFiles.FOLDER), folder)) {
+        throw usage("--output could replace the input file; name another folder than " + output);
+      }
+    }
+    if (Files.isRegularFile(output.resolve(StateFiles.FOLDER))) {
+      throw usage(
+          "--output needs a folder 'state', but %s has a file of that name".formatted(output));
+    }
+  }
+
+  private static boolean isSame(Path result, Path read) throws IOException {
+    return result != null && read != null && Files.exists(result) && Files.isSameFile(result, read);
+  }
+
+  /** Whether the run starts a ClickHouse server: on request, or because the pipeline uses one. */
+  boolean needsClickHouse(PipelineFile file) {
+    return clickHouse || file.writesMonitoringRows();
+  }
+
+  /** The file, or the folder in which it will be created. */
+  private static Path existing(Path file) {
+    return Files.exists(file) ? file : file.toAbsolutePath().getParent();
+  }
+
+  PipelineFile pipelineFile() throws RunFailedException {
+    try {
+      return PipelineFile.read(pipeline);
+    } catch (IOException e) {
+      throw usage(e.getMessage());
+    }
+  }
+
+  /** The files that {@link #validate} has checked, for a pipeline that is valid. */
+  RunInput input(PipelineSettings settings) throws IOException {
+    return new RunInput(checkedInputs, inputFormat, settings.inputTopics());
+  }
+
+  private void checkInputs(PipelineFile file) throws RunFailedException {
+    try {
+      for (var input : inputs) {
+        var collectors =
+            file.isReadByOwnStage(input.topic()) ? List.<JsonNode>of() : file.collectorConfigs();
+        checkedInputs.add(
+            new CheckedFile(
+                input,
+                inputFormat == InputFormat.RECORDS
+                    ? new CheckedLog(LogFile.countRecords(input.path()), List.of())
+                    : CheckedLog.of(input.path(), collectors)));
+      }
+    } catch (IOException e) {
+      throw usage("--input: " + e.getMessage());
+    }
+  }
+
+  /** Whether the run feeds generated DNS traffic. */
+  boolean generatesTraffic() {
+    return inputs.isEmpty() && kafka == null;
+  }
+
+  private static RunFailedException usage(String message) {
+    return new RunFailedException(ExitStatus.USAGE, message);
+  }
+
+  /** Returns how many records to feed, given the lines of the input file if there is one. */
+  long recordsToFeed(Optional<Long> inFile) {
+    if (kafka != null && inFile.isEmpty()) {
+      return 0;
+    }
+    long otherwise = inFile.orElse(once ? DEFAULT_GENERATED_RECORDS : Long.MAX_VALUE);
+    long wanted = records == null ? otherwise : records;
+    return inFile.map(lines -> Math.min(lines, wanted)).orElse(wanted);
+  }
+
+  FeedRate feedRate(WorkerKiller workerKiller, long total) {
+    if (!once) {
+      return FeedRate.steady(CONTINUOUS_RATE);
+    }
+    return kills.isEmpty() ? FeedRate.UNBOUNDED : workerKiller.feedRate(total);
+  }
+}

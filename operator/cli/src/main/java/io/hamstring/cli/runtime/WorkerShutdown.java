@@ -1,0 +1,55 @@
+package io.hamstring.cli.runtime;
+
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.cli.userkafka.UserKafka;
+import java.io.IOException;
+import java.time.Duration;
+
+/**
+ * Ends a run on the user's Kafka in order. Killed workers would leave members in the groups, and
+ * open transactions that block the user's consumers. Any thread may call it.
+ */
+final class WorkerShutdown {
+
+  /** Longer than the grace period of a worker's pod. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(75);
+
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
+  private final LocalCluster cluster;
+  private final PipelineFile file;
+  private final UserKafka kafka;
+  private boolean hasRun;
+
+  WorkerShutdown(LocalCluster cluster, PipelineFile file, UserKafka kafka) {
+    this.cluster = cluster;
+    this.file = file;
+    this.kafka = kafka;
+  }
+
+  /** Suspends the pipeline and waits for the end of its pods. A second call does nothing. */
+  synchronized void run() throws IOException, InterruptedException {
+    if (hasRun) {
+      return;
+    }
+    hasRun = true;
+    cluster
+        .client()
+        .resources(HamstringPipeline.class)
+        .inNamespace(file.namespace())
+        .withName(file.name())
+        .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"suspend\": true}}");
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
+    while (!cluster.kubelet().pods().isEmpty()) {
+      if (System.nanoTime() - deadline > 0) {
+        throw new IOException(
+            "the workers have not stopped after %d s, and are killed"
+                .formatted(TIMEOUT.toSeconds()));
+      }
+      Thread.sleep(POLL_INTERVAL.toMillis());
+    }
+    kafka.rememberOffsets();
+  }
+}

@@ -1,0 +1,86 @@
+package io.hamstring.cli.status;
+
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.internal.KubeConfigUtils;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** Finds the cluster as kubectl does, but never falls back to a default address. */
+final class Kubeconfig {
+
+  private static final String NO_SERVER = "http://none.invalid/";
+
+  private static final String LOCAL_RUN =
+      "For a local run, copy the line 'status' that 'hamstring run' prints";
+
+  private Kubeconfig() {}
+
+  /**
+   * Reads the settings of a client.
+   *
+   * @param file the file that the user has named, or null
+   * @param context the context that the user has named, or null
+   * @throws IOException if they name no server; the message has the remedy
+   */
+  static Config read(Path file, String context, Map<String, String> variables) throws IOException {
+    var candidates = file == null ? defaultFiles(variables) : List.of(file);
+    var names = String.join(", ", candidates.stream().map(Path::toString).toList());
+    var files = new ArrayList<io.fabric8.kubernetes.api.model.Config>();
+    for (var candidate : candidates) {
+      if (Files.isRegularFile(candidate)) {
+        files.add(parse(candidate));
+      }
+    }
+    if (files.isEmpty()) {
+      throw new IOException(
+          "there is no kubeconfig at %s; set KUBECONFIG or --kubeconfig. %s"
+              .formatted(names, LOCAL_RUN));
+    }
+    // The client would use the current context instead of an unknown one.
+    if (context != null
+        && files.stream()
+            .flatMap(one -> one.getContexts().stream())
+            .noneMatch(named -> context.equals(named.getName()))) {
+      throw new IOException(
+          "%s has no context '%s'; 'kubectl config get-contexts' lists them"
+              .formatted(names, context));
+    }
+    var config = Config.empty();
+    config.setMasterUrl(NO_SERVER);
+    KubeConfigUtils.merge(
+        config, context, files.toArray(io.fabric8.kubernetes.api.model.Config[]::new));
+    if (config.getMasterUrl() == null || config.getMasterUrl().equals(NO_SERVER)) {
+      throw new IOException(
+          "%s has no current context with a server; choose one with --context. %s"
+              .formatted(names, LOCAL_RUN));
+    }
+    return config;
+  }
+
+  private static List<Path> defaultFiles(Map<String, String> variables) {
+    var named =
+        Stream.of(variables.getOrDefault("KUBECONFIG", "").split(File.pathSeparator))
+            .filter(name -> !name.isEmpty())
+            .map(Path::of)
+            .toList();
+    var home = variables.getOrDefault("HOME", System.getProperty("user.home"));
+    return named.isEmpty() ? List.of(Path.of(home, ".kube", "config")) : named;
+  }
+
+  private static io.fabric8.kubernetes.api.model.Config parse(Path file) throws IOException {
+    try {
+      return Objects.requireNonNull(KubeConfigUtils.parseConfig(file.toFile()));
+    } catch (RuntimeException invalid) {
+      // The parser's message can quote a token.
+      throw new IOException(
+          file + " is not a readable kubeconfig; 'kubectl config view' names the mistake", invalid);
+    }
+  }
+}

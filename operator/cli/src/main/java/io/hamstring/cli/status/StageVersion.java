@@ -1,0 +1,54 @@
+package io.hamstring.cli.status;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.hamstring.contract.names.KubernetesNames;
+import io.hamstring.contract.report.RolloutState;
+import io.hamstring.operator.spec.PipelineStage;
+import io.hamstring.operator.spec.ReservedPodNames;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The version in the Deployment of a stage, and what the operator knows about it.
+ *
+ * @param version the hash of the pod template
+ */
+record StageVersion(String version, RolloutState rollout) {
+
+  /** Empty if the stage has no version, or the user may not read its objects. */
+  static Optional<StageVersion> read(
+      KubernetesClient client, String namespace, String pipeline, String stage) {
+    var name = KubernetesNames.of(pipeline, stage);
+    try {
+      var deployment = client.apps().deployments().inNamespace(namespace).withName(name).get();
+      if (deployment == null) {
+        return Optional.empty();
+      }
+      var version = ReservedPodNames.templateOf(deployment.getSpec().getTemplate().getMetadata());
+      var rollout =
+          client
+              .configMaps()
+              .inNamespace(namespace)
+              .withName(PipelineStage.rolloutStateName(name))
+              .get();
+      var entries = rollout == null ? Map.<String, String>of() : rollout.getData();
+      return Optional.of(
+              new StageVersion(version, RolloutState.read(key -> entries.getOrDefault(key, ""))))
+          .filter(found -> !found.version().isEmpty());
+    } catch (KubernetesClientException unreadable) {
+      return Optional.empty();
+    }
+  }
+
+  String describe() {
+    if (rollout.accepts(version)) {
+      return rollout.failed().isEmpty()
+          ? version
+          : "%s (%s has failed)".formatted(version, rollout.failed());
+    }
+    return "%s (%s; proven: %s)"
+        .formatted(
+            version, version.equals(rollout.failed()) ? "failed" : "on trial", rollout.accepted());
+  }
+}

@@ -1,0 +1,277 @@
+package io.hamstring.cli.status;
+
+import static java.util.Objects.requireNonNullElse;
+
+import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.api.v1alpha1.HamstringPipelineStatus;
+import io.hamstring.api.v1alpha1.PipelineCondition;
+import io.hamstring.api.v1alpha1.ReplayStatus;
+import io.hamstring.api.v1alpha1.StageStatus;
+import io.hamstring.contract.PrintableText;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Describes the status of a pipeline for people. Any release may have written that status. */
+record StatusScreen(HamstringPipeline pipeline, Instant now) {
+
+  private static final String UNKNOWN = "?";
+  private static final int SHOWN_COMPLETED_REPLAYS = 3;
+
+  /** The conditions that summarize the others. Any other one is a problem while it is true. */
+  private static final Set<String> SUMMARIES =
+      Set.of("Ready", "Healthy", "Progressing", "Stalled", "SpecValid");
+
+  /** A row for each pipeline. */
+  static List<String> overview(List<HamstringPipeline> pipelines, Instant now) {
+    var rows = new ArrayList<>(List.of(List.of("PIPELINE", "STATE", "PROBLEMS")));
+    for (var pipeline : pipelines) {
+      var screen = new StatusScreen(pipeline, now);
+      var problems = screen.problems().stream().map(StatusScreen::title).toList();
+      rows.add(
+          List.of(pipeline.getMetadata().getName(), screen.state(), String.join(", ", problems)));
+    }
+    return table(rows);
+  }
+
+  /**
+   * The whole screen.
+   *
+   * @param versions finds the version of a stage by its name
+   */
+  List<String> lines(Function<String, Optional<StageVersion>> versions) {
+    var metadata = pipeline.getMetadata();
+    var lines = new ArrayList<String>();
+    lines.add(
+        "Pipeline %s in namespace %s: %s"
+            .formatted(metadata.getName(), metadata.getNamespace(), state()));
+    if (listOf(status().conditions).isEmpty()) {
+      lines.add("No operator has reported on it. Check that one runs and watches this namespace.");
+    } else if (requireNonNullElse(status().observedGeneration, 0L)
+        < requireNonNullElse(metadata.getGeneration(), 0L)) {
+      lines.add("The operator has not applied the latest edit, so this describes an earlier spec.");
+    }
+    addSection(lines, null, stages(versions));
+    addSection(lines, "Problems", problems().stream().flatMap(this::describe).toList());
+    addSection(lines, "Replays", replays());
+    addSection(lines, "Notes", notes());
+    return lines.stream().map(PrintableText::of).toList();
+  }
+
+  private static void addSection(List<String> lines, String heading, List<String> content) {
+    if (!content.isEmpty()) {
+      lines.add("");
+      Optional.ofNullable(heading).ifPresent(lines::add);
+      content.forEach(line -> lines.add(heading == null ? line : "  " + line));
+    }
+  }
+
+  private String state() {
+    var ready = condition("Ready");
+    if (ready.isEmpty() || is("Ready", "Unknown")) {
+      return "unknown";
+    }
+    if (is("Ready", "False")) {
+      return "not ready";
+    }
+    var state =
+        switch (requireNonNullElse(ready.get().reason, "")) {
+          case "Suspended" -> "suspended";
+          case "ScaledToZero" -> "scaled to zero";
+          default -> "ready";
+        };
+    if (is("Healthy", "Unknown")) {
+      return state + ", but its health is unknown";
+    }
+    if (!problems().isEmpty()) {
+      return state + ", but not healthy";
+    }
+    return state.equals("ready") ? "ready and healthy" : state;
+  }
+
+  private List<String> stages(Function<String, Optional<StageVersion>> versions) {
+    var rows =
+        new ArrayList<>(
+            List.of(List.of("STAGE", "WORKERS", "LAG", "OLDEST", "LAST RECOVERY", "VERSION")));
+    for (var stage : listOf(status().stages)) {
+      rows.add(
+          List.of(
+              stage.name,
+              workers(stage),
+              stage.lag == null ? UNKNOWN : stage.lag.toString(),
+              requireNonNullElse(stage.lagAge, "-"),
+              stage.lastRecovery == null ? "-" : age(stage.lastRecovery.at) + " ago",
+              versions.apply(stage.name).map(StageVersion::describe).orElse(UNKNOWN)));
+    }
+    return rows.size() == 1 ? List.of() : table(rows);
+  }
+
+  /** The first release wrote the numbers only as texts. */
+  @SuppressWarnings("deprecation")
+  private static String workers(StageStatus stage) {
+    var active = ratio(stage.readyReplicas, stage.replicas, stage.workers);
+    var standby = ratio(stage.readyStandbyReplicas, stage.standbyReplicas, stage.standby);
+    return requireNonNullElse(active, UNKNOWN)
+        + (standby == null ? "" : " + " + standby + " standby");
+  }
+
+  private static String ratio(Integer ready, Integer wanted, String otherwise) {
+    return wanted == null ? otherwise : requireNonNullElse(ready, 0) + "/" + wanted;
+  }
+
+  /** The active problems, the worst first, and the summaries that say anything else. */
+  private List<PipelineCondition> problems() {
+    var candidates = new ArrayList<PipelineCondition>();
+    condition("SpecValid").filter(valid -> is("SpecValid", "False")).ifPresent(candidates::add);
+    listOf(status().conditions).stream()
+        .filter(condition -> !SUMMARIES.contains(condition.type) && "True".equals(condition.status))
+        .forEach(candidates::add);
+    condition("Stalled").filter(stalled -> is("Stalled", "True")).ifPresent(candidates::add);
+    for (var type : List.of("Ready", "Healthy")) {
+      condition(type).filter(summary -> !is(type, "True")).ifPresent(candidates::add);
+    }
+    var said = new HashSet<String>();
+    var problems = new ArrayList<PipelineCondition>();
+    for (var condition : candidates) {
+      if (!SUMMARIES.contains(condition.type) || !said.contains(condition.reason)) {
+        problems.add(condition);
+        said.add(condition.type);
+        said.add(condition.reason);
+      }
+    }
+    return problems;
+  }
+
+  private Stream<String> describe(PipelineCondition problem) {
+    var message = requireNonNullElse(problem.message, "");
+    var heading = "%s, for %s".formatted(title(problem), age(problem.lastTransitionTime));
+    int end = endOfCause(message);
+    return end < 0
+        ? Stream.of(heading, "  " + message)
+        : Stream.of(
+            heading, "  " + message.substring(0, end), "  -> " + message.substring(end + 2));
+  }
+
+  /** A message says what is wrong, and after a semicolon outside of parentheses what to do. */
+  private static int endOfCause(String message) {
+    int depth = 0;
+    for (int i = 0; i < message.length(); i++) {
+      if (message.charAt(i) == '(') {
+        depth++;
+      } else if (message.charAt(i) == ')') {
+        depth--;
+      } else if (depth <= 0 && message.startsWith("; ", i)) {
+        return i;
+      }
+    }
+    return -1;
+  }
+
+  /** The words under which the runbook explains a problem. */
+  private static String title(PipelineCondition problem) {
+    var reason = requireNonNullElse(problem.reason, problem.type);
+    return SUMMARIES.contains(problem.type) || reason.equals(problem.type)
+        ? reason
+        : problem.type + " (" + reason + ")";
+  }
+
+  private List<String> replays() {
+    var all = listOf(status().replays);
+    var completed = all.stream().filter(replay -> "Completed".equals(replay.phase)).toList();
+    var hidden = completed.subList(0, Math.max(0, completed.size() - SHOWN_COMPLETED_REPLAYS));
+    return all.stream()
+        .filter(replay -> hidden.stream().noneMatch(old -> old == replay))
+        .map(this::describe)
+        .toList();
+  }
+
+  private String describe(ReplayStatus replay) {
+    return "%s of stage %s: %s for %s%s"
+        .formatted(
+            replay.id,
+            replay.stage,
+            replay.phase,
+            age(replay.since),
+            replay.message == null ? "" : "; " + replay.message);
+  }
+
+  /** What users should know, although it is no problem. */
+  private List<String> notes() {
+    var notes = new ArrayList<String>();
+    for (var condition : listOf(status().conditions)) {
+      var message = requireNonNullElse(condition.message, "");
+      boolean isNotable =
+          switch (condition.type) {
+            case "Progressing" ->
+                is("Progressing", "True") && is("Ready", "True")
+                    || "Paused".equals(condition.reason);
+            case "SpecValid" -> "SpecValidWithWarnings".equals(condition.reason);
+            case "Healthy" -> "NoSymptoms".equals(condition.reason) && message.contains("; ");
+            default -> false;
+          };
+      if (isNotable) {
+        notes.add(message);
+      }
+    }
+    for (var stage : listOf(status().stages)) {
+      listOf(stage.warnings).forEach(text -> notes.add("stage " + stage.name + ": " + text));
+      if (stage.scaling != null && stage.scaling.message != null) {
+        notes.add("autoscaler of stage " + stage.name + ": " + stage.scaling.message);
+      }
+    }
+    return notes;
+  }
+
+  private String age(String time) {
+    try {
+      var age = Duration.between(Instant.parse(requireNonNullElse(time, "")), now);
+      if (age.toMinutes() < 2) {
+        return Math.max(0, age.toSeconds()) + "s";
+      }
+      if (age.toHours() < 2) {
+        return age.toMinutes() + "m";
+      }
+      return age.toDays() < 2 ? age.toHours() + "h" : age.toDays() + "d";
+    } catch (DateTimeParseException missing) {
+      return UNKNOWN;
+    }
+  }
+
+  private boolean is(String type, String status) {
+    return condition(type).filter(condition -> status.equals(condition.status)).isPresent();
+  }
+
+  private Optional<PipelineCondition> condition(String type) {
+    return listOf(status().conditions).stream().filter(one -> type.equals(one.type)).findFirst();
+  }
+
+  private HamstringPipelineStatus status() {
+    return requireNonNullElse(pipeline.getStatus(), new HamstringPipelineStatus());
+  }
+
+  private static <T> List<T> listOf(List<T> optional) {
+    return requireNonNullElse(optional, List.of());
+  }
+
+  private static List<String> table(List<List<String>> rows) {
+    var cells = rows.stream().map(row -> row.stream().map(PrintableText::of).toList()).toList();
+    var format = new StringBuilder();
+    for (int column = 0; column < cells.get(0).size(); column++) {
+      int width = 0;
+      for (var row : cells) {
+        width = Math.max(width, row.get(column).length());
+      }
+      format.append("%-").append(width + 3).append('s');
+    }
+    return cells.stream()
+        .map(row -> format.toString().formatted(row.toArray()).stripTrailing())
+        .toList();
+  }
+}

@@ -1,0 +1,55 @@
+package io.hamstring.cli.traffic;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A log file that was read once, so that errors are found before anything is fed.
+ *
+ * @param lines the number of lines that become records
+ * @param notes what the user should know about the file
+ */
+public record CheckedLog(long lines, List<String> notes) {
+
+  /**
+   * @param collectors the {@code config} of each collector; one of them must accept a line
+   * @throws IOException if the file is invalid; the message contains its path and the remedy
+   */
+  public static CheckedLog of(Path path, List<JsonNode> collectors) throws IOException {
+    var file = new LogFile(path);
+    var diagnosis = new DnsLogDiagnosis(collectors);
+    long count = 0;
+    try (var lines = file.stream()) {
+      for (var line : (Iterable<byte[]>) lines::iterator) {
+        count++;
+        diagnosis.add(file.lineNumber(), line);
+        if (diagnosis.isHopeless()) {
+          break;
+        }
+      }
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+    var oversized = file.oversizedLines();
+    if (count == 0) {
+      throw new IOException(
+          path
+              + oversized
+                  .map(text -> ": " + text + "; write one record per line")
+                  .or(() -> file.unreadEnd().map(text -> ": " + text))
+                  .orElse(
+                      file.isCut() ? " is cut before its first line; copy it again" : " is empty"));
+    }
+    var problem = diagnosis.problem();
+    if (problem.isPresent()) {
+      throw new IOException(path + " " + problem.get());
+    }
+    var notes = new ArrayList<>(file.notes());
+    notes.addAll(diagnosis.notes());
+    return new CheckedLog(count, notes);
+  }
+}

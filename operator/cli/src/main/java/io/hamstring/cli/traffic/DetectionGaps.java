@@ -1,0 +1,103 @@
+package io.hamstring.cli.traffic;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.hamstring.dns.format.DnsFields;
+import io.hamstring.dns.format.UnknownValue;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Counts the accepted lines of a log that the detectors cannot judge in full. Not thread-safe. */
+final class DetectionGaps {
+
+  private static final int NOTICEABLE_PERCENT = 1;
+
+  /** Fewer lines may lack a response by chance. */
+  private static final int MIN_LINES = 10;
+
+  private final Map<String, Unknown> unknownByField = new TreeMap<>();
+  private final Map<LogSource, Set<Outcome>> outcomesBySource = new EnumMap<>(LogSource.class);
+  private long lines;
+  private long withoutCode;
+  private long withoutType;
+
+  private record Unknown(long count, long firstLine, UnknownValue first) {}
+
+  private enum Outcome {
+    NOT_LOGGED,
+    SUCCESS,
+    OTHER;
+
+    static Outcome of(String code) {
+      if (DnsFields.NOT_LOGGED.equals(code)) {
+        return NOT_LOGGED;
+      }
+      return "NOERROR".equals(code) ? SUCCESS : OTHER;
+    }
+  }
+
+  /** Whether a part of the lines is worth a note. */
+  static boolean isNoticeable(long part, long lines) {
+    return part > 0 && 100 * part >= NOTICEABLE_PERCENT * lines;
+  }
+
+  void add(long number, LogSource source, JsonNode line) {
+    lines++;
+    var code = DnsFields.responseCode(line);
+    outcomesBySource
+        .computeIfAbsent(source, first -> EnumSet.noneOf(Outcome.class))
+        .add(Outcome.of(code));
+    withoutCode += code.isEmpty() && !line.hasNonNull(DnsFields.RESPONSE_CODE) ? 1 : 0;
+    withoutType += line.hasNonNull(DnsFields.RECORD_TYPE) ? 0 : 1;
+    UnknownValue.in(line)
+        .ifPresent(
+            value ->
+                unknownByField.merge(
+                    value.field(),
+                    new Unknown(1, number, value),
+                    (known, next) -> new Unknown(known.count + 1, known.firstLine, known.first)));
+  }
+
+  /** What cannot be found, and what to do. */
+  List<String> notes() {
+    var notes = new ArrayList<String>();
+    for (var unknown : unknownByField.values()) {
+      if (isNoticeable(unknown.count, lines)) {
+        notes.add(
+            "%d of %d checked lines cannot be judged, such as line %d with the %s \"%s\"; convert such values to a usual spelling"
+                .formatted(
+                    unknown.count,
+                    lines,
+                    unknown.firstLine,
+                    unknown.first.field(),
+                    unknown.first.value()));
+      }
+    }
+    outcomesBySource.forEach(
+        (source, outcomes) -> {
+          if (outcomes.equals(Set.of(Outcome.NOT_LOGGED))) {
+            notes.add(source.noteOnMissingResponses());
+          } else if (source == LogSource.WINDOWS
+              && lines >= MIN_LINES
+              && !outcomes.contains(Outcome.OTHER)) {
+            notes.add(
+                "the log of Windows has no failed query, so generated domain names cannot be found in it, only tunnels; send the event 258 too");
+          }
+        });
+    if (lines >= MIN_LINES && withoutCode == lines) {
+      notes.add(
+          "no line has a response code, so each query counts as unanswered, which can cause false"
+              + " alerts; add status_code, or check config.fields.responseCode");
+    }
+    if (lines >= MIN_LINES && withoutType == lines) {
+      notes.add(
+          "no line has a record type, so tunnels with short names cannot be found; add record_type,"
+              + " or check config.fields.recordType");
+    }
+    return notes;
+  }
+}

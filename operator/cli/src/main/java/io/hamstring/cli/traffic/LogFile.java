@@ -1,0 +1,288 @@
+package io.hamstring.cli.traffic;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.hamstring.dns.format.DnsmasqReplies;
+import io.hamstring.dns.format.ZeekColumns;
+import io.hamstring.support.Json;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import java.util.zip.ZipException;
+import org.apache.kafka.clients.producer.ProducerRecord;
+
+/**
+ * Reads the lines of a plain or gzipped log file as bytes. Skips empty and oversized lines. Lines
+ * of a Zeek log with a header are converted to JSON, because a Kafka record does not contain the
+ * header. Replies in a log of dnsmasq are completed.
+ */
+public final class LogFile {
+
+  /** The longest line that fits into a Kafka record by the broker's defaults, in bytes. */
+  static final int MAX_LINE_BYTES = 900_000;
+
+  /** A small gzip file can hold gigabytes of empty or oversized lines. */
+  private static final int MAX_SKIPPED_BYTES = 64 << 20;
+
+  private final Path path;
+  private final TextFileInput input;
+  private final DnsmasqReplies replies = new DnsmasqReplies();
+  private final byte[] buffer = new byte[1 << 16];
+  private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+  private int position;
+  private int limit;
+  private long number;
+  private long bytesSinceRecord;
+  private long oversized;
+  private long firstOversized;
+  private long firstOfOtherFile;
+
+  /** Null until a header of Zeek was read. */
+  private ZeekColumns columns;
+
+  LogFile(Path path) throws IOException {
+    this.path = path;
+    this.input = TextFileInput.open(path);
+  }
+
+  /**
+   * Returns the lines of a file, without line breaks. If the rest cannot be read, the stream throws
+   * an {@link UncheckedIOException}.
+   *
+   * @throws IOException if the file cannot be read; the message contains its path and the reason
+   */
+  public static Stream<byte[]> lines(Path path) throws IOException {
+    return new LogFile(path).stream();
+  }
+
+  /**
+   * Returns the records of a file whose lines are {@link RecordJson}. It fails as {@link #lines}
+   * does, and also after an oversized line.
+   */
+  public static Stream<ProducerRecord<byte[], byte[]>> records(Path path, String topic)
+      throws IOException {
+    var file = new LogFile(path);
+    return Stream.generate(file::nextWithoutSkipping)
+        .takeWhile(line -> line.length > 0)
+        .onClose(file::close)
+        .filter(line -> !new String(line, UTF_8).isBlank())
+        .map(line -> file.record(topic, line));
+  }
+
+  private byte[] nextWithoutSkipping() {
+    var next = nextLine();
+    if (oversized > 0) {
+      throw failure(": " + oversizedLines().orElseThrow());
+    }
+    if (next.length == 0 && input.isCut()) {
+      throw damaged();
+    }
+    if (next.length == 0 && input.trailingBytes() > 0) {
+      throw failure(": " + unreadEnd().orElseThrow());
+    }
+    bytesSinceRecord = 0;
+    return next;
+  }
+
+  private ProducerRecord<byte[], byte[]> record(String topic, byte[] json) {
+    try {
+      return RecordJson.parse(topic, json);
+    } catch (IllegalArgumentException e) {
+      throw failure(": line " + number + ": " + e.getMessage());
+    }
+  }
+
+  /** Reads a whole file of records, so that errors are found before anything is fed. */
+  public static long countRecords(Path path) throws IOException {
+    try (var records = records(path, "unused")) {
+      long count = records.count();
+      if (count == 0) {
+        throw new IOException(path + " is empty");
+      }
+      return count;
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+  }
+
+  /**
+   * Checks a file as {@link CheckedLog} does, and returns the number of its lines.
+   *
+   * @param dns whether a collector with default settings must accept at least one line
+   */
+  public static long count(Path path, boolean dns) throws IOException {
+    return CheckedLog.of(path, dns ? List.of(Json.object()) : List.of()).lines();
+  }
+
+  Stream<byte[]> stream() {
+    return Stream.generate(this::next).takeWhile(next -> next.length > 0).onClose(this::close);
+  }
+
+  /** The number of the latest line in the file, from 1. */
+  long lineNumber() {
+    return number;
+  }
+
+  /**
+   * Whether the file has ended in the middle of its gzip data. Its last part of a line is skipped.
+   */
+  boolean isCut() {
+    return input.isCut();
+  }
+
+  /** Describes what follows the gzip data, once its end is reached. */
+  Optional<String> unreadEnd() {
+    return Optional.of(input.trailingBytes())
+        .filter(count -> count > 0)
+        .map(
+            count ->
+                "the %d bytes after the gzip data are not read; save them with 'tail -c %1$d %s > rest.log', and use that file"
+                    .formatted(count, path));
+  }
+
+  /** What the user should know about the lines that were read. */
+  List<String> notes() {
+    var notes = new ArrayList<String>();
+    oversizedLines().ifPresent(text -> notes.add("skipped: " + text));
+    if (isCut()) {
+      notes.add(
+          "the gzip data is cut after line %d; the whole lines are used, and later ones are missing"
+              .formatted(number));
+    }
+    unreadEnd().ifPresent(notes::add);
+    if (firstOfOtherFile > 0) {
+      notes.add(
+          "gzip data or UTF-16 begins in line %d, so queries can be missing from there on; unpack files and convert them to UTF-8 before you join them"
+              .formatted(firstOfOtherFile));
+    }
+    if (replies.hasGuessed()) {
+      notes.add(
+          "the replies of dnsmasq name no client, so the run guesses: a reply goes to the client that asked for the name last, and others that asked can be missed; set log-queries=extra");
+    }
+    return notes;
+  }
+
+  /** Describes the lines that were skipped so far because of their size. */
+  Optional<String> oversizedLines() {
+    return oversized == 0
+        ? Optional.empty()
+        : Optional.of(
+            "%s longer than %d bytes, the limit for a Kafka record"
+                .formatted(
+                    oversized == 1
+                        ? "line " + firstOversized + " is"
+                        : oversized + " lines, from line " + firstOversized + " on, are",
+                    MAX_LINE_BYTES));
+  }
+
+  /** Returns the next line, or an empty array at the end of the file. */
+  private byte[] next() {
+    var next = nextLine();
+    while (next.length > 0 && readsAsHeader(next)) {
+      next = nextLine();
+    }
+    bytesSinceRecord = 0;
+    if (next.length == 0) {
+      return next;
+    }
+    if (firstOfOtherFile == 0 && TextFileInput.beginsOtherFile(next)) {
+      firstOfOtherFile = number;
+    }
+    return columns == null
+        ? replies.completed(next)
+        : columns.parse(next).map(Json::bytes).orElse(next);
+  }
+
+  /** A header can follow a title, or another log in the same file. */
+  private boolean readsAsHeader(byte[] next) {
+    if (next[0] == '{' || Character.isDigit(next[0])) {
+      return false;
+    }
+    var text = new String(next, UTF_8);
+    if (text.startsWith("#separator ")) {
+      columns = ZeekColumns.DNS;
+    }
+    var named = ZeekColumns.ofHeader(next);
+    columns = named.orElse(columns);
+    return named.isPresent() || (columns != null && ZeekColumns.isHeader(text));
+  }
+
+  private byte[] nextLine() {
+    while (position < limit || fill()) {
+      number++;
+      var text = readLine();
+      if (limit == 0 && input.isCut()) {
+        number--;
+        break;
+      }
+      int length = text.length;
+      while (length > 0 && text[length - 1] == '\r') {
+        length--;
+      }
+      if (text.length > MAX_LINE_BYTES) {
+        firstOversized = oversized++ == 0 ? number : firstOversized;
+      } else if (length > 0) {
+        return length == text.length ? text : Arrays.copyOf(text, length);
+      }
+    }
+    return new byte[0];
+  }
+
+  /** Reads up to the next line feed. Of an oversized line, it keeps only enough to tell. */
+  private byte[] readLine() {
+    line.reset();
+    do {
+      int end = position;
+      while (end < limit && buffer[end] != '\n') {
+        end++;
+      }
+      if (line.size() <= MAX_LINE_BYTES) {
+        line.write(buffer, position, end - position);
+      }
+      position = end + 1;
+    } while (position > limit && fill());
+    return line.toByteArray();
+  }
+
+  private boolean fill() {
+    try {
+      if (bytesSinceRecord > MAX_SKIPPED_BYTES) {
+        throw failure(
+            " has an unknown format: up to line %d, 64 MiB have only empty or oversized lines; write one record per line"
+                .formatted(number));
+      }
+      position = 0;
+      limit = Math.max(0, input.bytes().read(buffer));
+      bytesSinceRecord += limit;
+      return limit > 0;
+    } catch (ZipException e) {
+      throw damaged();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private UncheckedIOException damaged() {
+    return failure(
+        " is damaged after line %d; copy it again, or save what is left with 'gzip -dc %s > plain.log'"
+            .formatted(number, path));
+  }
+
+  private UncheckedIOException failure(String reason) {
+    return new UncheckedIOException(new IOException(path + reason));
+  }
+
+  private void close() {
+    try {
+      input.bytes().close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,44 @@
+package io.hamstring.cli.traffic;
+
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The program that wrote an accepted line, as far as the advice on missing responses differs. */
+enum LogSource {
+  DNSMASQ(
+      "query\\[[\\w=-]+] |(?:reply|cached|cached-stale) \\S+ is ",
+      "the log of dnsmasq",
+      "set log-queries=extra"),
+  BIND(
+      ": (?:query|response): \\S+ \\w+ ",
+      "the log of BIND",
+      "set 'responselog yes;', and log the category responses"),
+  WINDOWS(
+      "(?i)microsoft[-_](?:windows-)?dnsserver",
+      "the log of Windows",
+      "send the events 257 and 258"),
+  OTHER("", "the log", "log the responses too");
+
+  private final Pattern mark;
+  private final String log;
+  private final String remedy;
+
+  LogSource(String mark, String log, String remedy) {
+    this.mark = Pattern.compile(mark);
+    this.log = log;
+    this.remedy = remedy;
+  }
+
+  static LogSource of(String line) {
+    return Stream.of(values())
+        .filter(source -> source.mark.matcher(line).find())
+        .findFirst()
+        .orElseThrow();
+  }
+
+  String noteOnMissingResponses() {
+    return log
+        + " has no response codes, so generated domain names cannot be found in it, only tunnels; "
+        + remedy;
+  }
+}

@@ -1,0 +1,155 @@
+package io.hamstring.cli.traffic;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.hamstring.support.Json;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.ProducerRecord;
+
+/**
+ * A Kafka record as one line of JSON, with the fields key, value, headers and timestamp. The same
+ * form serves input and output. Bytes that are not UTF-8 are in keyBase64, valueBase64 and
+ * headersBase64.
+ */
+public final class RecordJson {
+
+  private static final String BASE64 = "Base64";
+
+  /** Partition and offset are only written. */
+  private static final Set<String> FIELDS =
+      Set.of(
+          "key",
+          "keyBase64",
+          "value",
+          "valueBase64",
+          "headers",
+          "headersBase64",
+          "timestamp",
+          "partition",
+          "offset");
+
+  private static final String EXAMPLE =
+      "; write one record per line, such as {\"key\": \"a\", \"value\": {\"id\": 1}, \"headers\": {\"source\": \"shop\"}}";
+
+  private RecordJson() {}
+
+  /**
+   * Reads a record. A text becomes its UTF-8 bytes, and any other value its JSON text.
+   *
+   * @throws IllegalArgumentException if the line is no record; the message has the remedy
+   */
+  public static ProducerRecord<byte[], byte[]> parse(String topic, byte[] line) {
+    var json = Json.line(line).orElseThrow(() -> invalid("it is not a JSON object in UTF-8"));
+    for (var field : json.properties()) {
+      if (!FIELDS.contains(field.getKey())) {
+        throw invalid("the field " + TextNode.valueOf(field.getKey()) + " is unknown");
+      }
+    }
+    if (!json.has("value") && !json.has("valueBase64")) {
+      throw invalid("it has no value, which is null for a tombstone");
+    }
+    var record =
+        new ProducerRecord<>(
+            topic,
+            null,
+            timestamp(json.get("timestamp")),
+            bytes(json, "key"),
+            bytes(json, "value"));
+    addHeaders(json.path("headers"), RecordJson::plain, record);
+    addHeaders(json.path("headersBase64"), RecordJson::decoded, record);
+    return record;
+  }
+
+  private static Long timestamp(JsonNode millis) {
+    if (millis == null || millis.isNull()) {
+      return null;
+    }
+    if (!millis.isIntegralNumber() || !millis.canConvertToLong() || millis.asLong() < 0) {
+      throw new IllegalArgumentException("timestamp must be a number of milliseconds since 1970");
+    }
+    return millis.asLong();
+  }
+
+  /** A list holds the values of a repeated header. */
+  private static void addHeaders(
+      JsonNode headers, Function<JsonNode, byte[]> toBytes, ProducerRecord<byte[], byte[]> record) {
+    if (!headers.isObject() && !headers.isMissingNode() && !headers.isNull()) {
+      throw invalid("headers must be an object");
+    }
+    headers.forEachEntry(
+        (name, values) ->
+            (values.isArray() ? values.valueStream() : Stream.of(values))
+                .forEach(value -> record.headers().add(name, toBytes.apply(value))));
+  }
+
+  private static byte[] bytes(JsonNode json, String field) {
+    if (json.has(field) && json.has(field + BASE64)) {
+      throw invalid("it has both " + field + " and " + field + BASE64);
+    }
+    return json.has(field + BASE64) ? decoded(json.get(field + BASE64)) : plain(json.path(field));
+  }
+
+  private static byte[] plain(JsonNode value) {
+    if (value.isNull() || value.isMissingNode()) {
+      return null;
+    }
+    return (value.isTextual() ? value.textValue() : value.toString()).getBytes(UTF_8);
+  }
+
+  private static byte[] decoded(JsonNode value) {
+    return value.isNull() ? null : Base64.getDecoder().decode(plain(value));
+  }
+
+  private static IllegalArgumentException invalid(String reason) {
+    return new IllegalArgumentException(reason + EXAMPLE);
+  }
+
+  /** Writes a record so that {@link #parse} gives the same bytes. */
+  public static String format(ConsumerRecord<byte[], byte[]> record) {
+    var json = keyAndValue(record.key(), record.value());
+    for (var header : record.headers()) {
+      var headers = json.withObjectProperty(field("headers", header.value()));
+      var earlier = headers.get(header.key());
+      if (earlier == null) {
+        headers.put(header.key(), text(header.value()));
+      } else {
+        var values =
+            earlier instanceof ArrayNode list ? list : headers.putArray(header.key()).add(earlier);
+        values.add(text(header.value()));
+      }
+    }
+    if (record.timestamp() >= 0) {
+      json.put("timestamp", record.timestamp());
+    }
+    return json.put("partition", record.partition()).put("offset", record.offset()).toString();
+  }
+
+  /** An object with only the key and the value of a record; each may be null. */
+  public static ObjectNode keyAndValue(byte[] key, byte[] value) {
+    return Json.object().put(field("key", key), text(key)).put(field("value", value), text(value));
+  }
+
+  private static String field(String name, byte[] bytes) {
+    return bytes == null || isText(bytes) ? name : name + BASE64;
+  }
+
+  private static String text(byte[] bytes) {
+    if (bytes == null) {
+      return null;
+    }
+    return isText(bytes) ? new String(bytes, UTF_8) : Base64.getEncoder().encodeToString(bytes);
+  }
+
+  private static boolean isText(byte[] bytes) {
+    return Arrays.equals(bytes, new String(bytes, UTF_8).getBytes(UTF_8));
+  }
+}

@@ -1,0 +1,177 @@
+package io.hamstring.cli.userkafka;
+
+import io.hamstring.cli.userkafka.KafkaContents.Group;
+import io.hamstring.contract.PrintableText;
+import io.hamstring.contract.StageType;
+import io.hamstring.contract.names.ChangelogTopics;
+import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
+import io.hamstring.operator.spec.Pipeline;
+import io.hamstring.operator.spec.PipelineStage;
+import io.hamstring.operator.spec.RequiredTopic;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * Says which groups and topics of the user's Kafka a run would use, and why it must not start.
+ *
+ * @param fedTopics the topics to which the run adds the records of files
+ * @param confirmedGroups the groups that the run may use although others do
+ */
+record KafkaUsage(
+    Pipeline pipeline,
+    KafkaContents contents,
+    OwnOffsets ownOffsets,
+    Collection<String> fedTopics,
+    Collection<String> confirmedGroups) {
+
+  /** A line for each group and topic. */
+  List<String> lines() {
+    var lines = new ArrayList<String>();
+    for (var stage : pipeline.stages()) {
+      lines.add("group       %s: %s".formatted(stage.group(), describe(stage)));
+    }
+    for (var topic : pipeline.topics()) {
+      lines.add("topic       %s: %s; %s".formatted(topic.name(), roles(topic), describe(topic)));
+    }
+    for (var stage : pipeline.stages()) {
+      for (var input : stage.inputTopics()) {
+        var changelog = ChangelogTopics.name(stage.group(), input);
+        lines.add(
+            "topic       %s: %s"
+                .formatted(
+                    changelog,
+                    contents.hasRecords(changelog)
+                        ? "has state of stage " + stage.name()
+                        : "only if stage " + stage.name() + " keeps state"));
+      }
+    }
+    return lines.stream().map(PrintableText::of).toList();
+  }
+
+  private String describe(PipelineStage stage) {
+    var otherUse = otherUse(stage);
+    if (otherUse.isPresent()) {
+      return otherUse.get() + (confirmedGroups.contains(stage.group()) ? "; confirmed" : "");
+    }
+    if (!group(stage).offsets().isEmpty()) {
+      return "continues where the last run ended";
+    }
+    return pipeline.kafka().offsetReset() == OffsetReset.LATEST
+        ? "new; skips the records that are already there"
+        : "new; begins with the oldest records";
+  }
+
+  private String roles(RequiredTopic topic) {
+    var roles = new ArrayList<String>();
+    var name = topic.name();
+    if (pipeline.stages().stream().anyMatch(stage -> stage.inputTopics().contains(name))) {
+      roles.add("read");
+    }
+    if (isAudit(topic)) {
+      roles.add("written for the audit");
+    } else if (roles.isEmpty()
+        || pipeline.stages().stream().anyMatch(stage -> stage.outputTopics().contains(name))) {
+      roles.add("written");
+    }
+    if (fedTopics.contains(name)) {
+      roles.add("written by --input");
+    }
+    return String.join(" and ", roles);
+  }
+
+  private String describe(RequiredTopic topic) {
+    long partitions = contents.partitions(topic.name());
+    if (partitions == 0) {
+      return pipeline.createTopics() ? "will be created" : "does not exist";
+    }
+    var growth =
+        pipeline.createTopics() && topic.mayGrow() && partitions < topic.partitions()
+            ? "; may grow from %d to %d partitions".formatted(partitions, topic.partitions())
+            : "";
+    if (!contents.hasRecords(topic.name())) {
+      return "is empty" + growth;
+    }
+    return (fedTopics.contains(topic.name())
+            ? "already has records, and gets those of the file in addition"
+            : "has records")
+        + growth;
+  }
+
+  /** Each reason for which the run must not start, with its remedy. */
+  List<String> refusals() {
+    var refusals = new ArrayList<String>();
+    for (var stage : pipeline.stages()) {
+      if (stage.type() == StageType.SQL && !group(stage).offsets().isEmpty()) {
+        refusals.add(
+            "the group %s has offsets, but the database of --postgres starts empty; give stage %s another group"
+                .formatted(stage.group(), stage.name()));
+      } else if (!confirmedGroups.contains(stage.group())) {
+        otherUse(stage).map(use -> refusal(stage, use)).ifPresent(refusals::add);
+        refusals.addAll(oldRecordsBetweenStages(stage));
+      }
+    }
+    for (var topic : pipeline.topics()) {
+      if (!pipeline.createTopics() && contents.partitions(topic.name()) == 0) {
+        refusals.add(
+            "the topic %s does not exist; create it, or set spec.kafka.topics.create to true%s"
+                .formatted(
+                    topic.name(),
+                    isAudit(topic) ? ", or name another topic in spec.audit.topic" : ""));
+      }
+    }
+    return refusals.stream().map(PrintableText::of).toList();
+  }
+
+  /** The names of topics between stages do not contain that of their pipeline. */
+  private List<String> oldRecordsBetweenStages(PipelineStage stage) {
+    var known = group(stage).offsets().keySet().stream().map(TopicPartition::topic).toList();
+    return stage.inputTopics().stream()
+        .filter(topic -> contents.hasRecords(topic) && !known.contains(topic))
+        .filter(
+            topic -> pipeline.stages().stream().anyMatch(one -> one.outputTopics().contains(topic)))
+        .map(
+            topic ->
+                ("the topic %s between stages has records of an earlier run or another pipeline,"
+                        + " which stage %s would take for those of this run. Set"
+                        + " spec.kafka.topics.prefix (or rename the topic, if you have named it),"
+                        + " delete the topic, or confirm with --confirm-group %s")
+                    .formatted(topic, stage.name(), stage.group()))
+        .toList();
+  }
+
+  private String refusal(PipelineStage stage, String use) {
+    var consequence =
+        group(stage).members().isEmpty()
+            ? "Their owner would miss the records that this run processes."
+            : "This run would take records from them. Members of a killed run leave within a minute.";
+    return "the group %s %s. %s Give the pipeline another name and spec.kafka.topics.prefix, or stage %s another group, or confirm with --confirm-group %1$s"
+        .formatted(stage.group(), use, consequence, stage.name());
+  }
+
+  private Optional<String> otherUse(PipelineStage stage) {
+    var group = group(stage);
+    if (!group.members().isEmpty()) {
+      return Optional.of(
+          group.members().stream()
+              .limit(3)
+              .collect(
+                  Collectors.joining(
+                      ", ", "has members (", group.members().size() > 3 ? ", …)" : ")")));
+    }
+    return group.offsets().isEmpty() || ownOffsets.contains(stage.group(), group.offsets())
+        ? Optional.empty()
+        : Optional.of("has offsets that are not those of the last run on this machine");
+  }
+
+  private Group group(PipelineStage stage) {
+    return contents.groups().get(stage.group());
+  }
+
+  private boolean isAudit(RequiredTopic topic) {
+    return topic.name().equals(pipeline.stages().get(0).settings().audit().topic());
+  }
+}

@@ -1,0 +1,44 @@
+package io.hamstring.cli.userkafka;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * Remembers on this machine where a run has left each group. Kafka cannot tell: the same pipeline
+ * on a Kubernetes cluster commits the same kind of offsets to the same groups.
+ */
+record OwnOffsets(Path folder, String clusterId) {
+
+  void remember(String group, Map<TopicPartition, Long> offsets) throws IOException {
+    Files.writeString(file(group), text(group, offsets));
+  }
+
+  /** Whether an earlier run has left the group at exactly these offsets. */
+  boolean contains(String group, Map<TopicPartition, Long> offsets) {
+    try {
+      return Files.readString(file(group)).equals(text(group, offsets));
+    } catch (IOException unknown) {
+      return false;
+    }
+  }
+
+  /** The name of a group can contain any character. */
+  private Path file(String group) {
+    return folder.resolve(
+        UUID.nameUUIDFromBytes((clusterId + " " + group).getBytes(UTF_8)) + ".txt");
+  }
+
+  private String text(String group, Map<TopicPartition, Long> offsets) {
+    return offsets.entrySet().stream()
+        .map(offset -> offset.getKey() + " " + offset.getValue())
+        .sorted()
+        .collect(Collectors.joining("\n", clusterId + " " + group + "\n", "\n"));
+  }
+}

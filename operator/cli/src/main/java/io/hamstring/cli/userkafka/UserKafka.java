@@ -1,0 +1,138 @@
+package io.hamstring.cli.userkafka;
+
+import io.hamstring.cli.validation.ConfigEntries;
+import io.hamstring.cli.watch.KafkaConnection;
+import io.hamstring.cli.watch.PipelineSettings;
+import io.hamstring.cli.watch.RunStart;
+import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
+import io.hamstring.operator.spec.KafkaAccess.Credentials;
+import io.hamstring.operator.spec.Pipeline;
+import io.hamstring.operator.spec.PipelineStage;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.apache.kafka.common.TopicPartition;
+
+/** The user's Kafka cluster, and what it had of the pipeline's topics and groups before the run. */
+public final class UserKafka implements AutoCloseable {
+
+  /** The operator needs a moment to remove a worker that was killed shortly before the end. */
+  private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(10);
+
+  private static final Duration LEAVE_INTERVAL = Duration.ofMillis(200);
+
+  private final Pipeline pipeline;
+  private final KafkaConnection asOperator;
+  private final KafkaConnection asWorker;
+  private final KafkaInspector inspector;
+  private OwnOffsets ownOffsets;
+  private KafkaContents before;
+
+  /**
+   * Prepares clients with the credentials of a pipeline.
+   *
+   * @throws IOException if {@code entries} lacks a credential, or one is unusable
+   */
+  public UserKafka(Pipeline pipeline, ConfigEntries entries) throws IOException {
+    this.pipeline = pipeline;
+    asOperator = connection(pipeline.access().operator(), entries);
+    asWorker = connection(pipeline.access().workers(), entries);
+    inspector = new KafkaInspector(asOperator);
+  }
+
+  private KafkaConnection connection(Credentials credentials, ConfigEntries entries)
+      throws IOException {
+    var contents = new HashMap<String, String>();
+    for (var file : credentials.files().entrySet()) {
+      var key = file.getValue();
+      var missing =
+          "%s refers to key '%s' of %s, which the pipeline's file does not have in namespace '%s'; add it there, after a line '---'"
+              .formatted(key.field(), key.key(), key.source(), pipeline.namespace());
+      contents.put(
+          file.getKey(),
+          entries.text(key.source(), key.key()).orElseThrow(() -> new IOException(missing)));
+    }
+    var security = new HashMap<>(pipeline.access().operatorClient());
+    security.putAll(credentials.security().clientSettings(contents::get));
+    return new KafkaConnection(pipeline.kafka().bootstrapServers(), security);
+  }
+
+  /** The connection for offsets and results, which the operator's user may read. */
+  public KafkaConnection asOperator() {
+    return asOperator;
+  }
+
+  /** The connection for input and state. */
+  public KafkaConnection asWorker() {
+    return asWorker;
+  }
+
+  /**
+   * Looks at the groups and topics, before anything is changed. Call it once, before the methods
+   * below.
+   *
+   * @param memory the folder in which runs remember their offsets
+   * @param out gets a line for each group and topic that the run will use
+   * @return why the run must not start; empty if it may
+   */
+  public List<String> inspect(
+      Path memory,
+      Collection<String> fedTopics,
+      Collection<String> confirmedGroups,
+      Consumer<String> out)
+      throws IOException, InterruptedException {
+    ownOffsets = new OwnOffsets(memory, inspector.clusterId());
+    inspector.requireEnoughBrokers();
+    before = inspector.contents(PipelineSettings.of(pipeline).allTopics(), groups());
+    var usage = new KafkaUsage(pipeline, before, ownOffsets, fedTopics, confirmedGroups);
+    usage.lines().forEach(out);
+    return usage.refusals();
+  }
+
+  /** Where the run begins. Call it when the workers are ready, and before records are fed. */
+  public RunStart start() throws IOException, InterruptedException {
+    var positions = new HashMap<String, Map<TopicPartition, Long>>();
+    for (var stage : pipeline.stages()) {
+      var offsets =
+          new HashMap<>(
+              pipeline.kafka().offsetReset() == OffsetReset.LATEST
+                  ? inspector.contents(stage.inputTopics(), List.of()).ends()
+                  : before.firstOffsets());
+      offsets.putAll(before.groups().get(stage.group()).offsets());
+      offsets.keySet().removeIf(partition -> !stage.inputTopics().contains(partition.topic()));
+      positions.put(stage.name(), offsets);
+    }
+    return new RunStart(before.ends(), positions);
+  }
+
+  /** Lets the next run continue without a confirmation. Call it when all workers have stopped. */
+  public void rememberOffsets() throws IOException, InterruptedException {
+    long deadline = System.nanoTime() + LEAVE_TIMEOUT.toNanos();
+    for (var name : groups()) {
+      var others = before.groups().get(name).members();
+      var group = inspector.group(name);
+      while (!others.containsAll(group.members()) && System.nanoTime() - deadline < 0) {
+        Thread.sleep(LEAVE_INTERVAL.toMillis());
+        group = inspector.group(name);
+      }
+      // With other members, the offsets are theirs too.
+      if (group.members().isEmpty()) {
+        ownOffsets.remember(name, group.offsets());
+      }
+    }
+  }
+
+  private List<String> groups() {
+    return pipeline.stages().stream().map(PipelineStage::group).toList();
+  }
+
+  @Override
+  public void close() {
+    inspector.close();
+  }
+}

@@ -1,0 +1,168 @@
+package io.hamstring.cli.validation;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.cli.apiserver.ResourceValidator;
+import io.hamstring.operator.spec.ExclusiveResources;
+import io.hamstring.operator.spec.Pipeline;
+import io.hamstring.operator.spec.PipelinePolicy;
+import io.hamstring.operator.spec.SecretContent;
+import io.hamstring.operator.spec.SecretKeyReference.Source;
+import io.hamstring.operator.spec.SecretResolver;
+import io.hamstring.operator.spec.SpecResolution;
+import io.hamstring.operator.spec.SpecResolver;
+import io.hamstring.operator.yaml.YamlDocument;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Checks pipelines as the API server and the operator will, except for what only a cluster knows,
+ * such as which Secrets exist. It compares each pipeline with those that it checked before.
+ */
+public final class PipelineChecker {
+
+  public static final String KIND = "HamstringPipeline";
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final ResourceValidator crd;
+  private final PipelinePolicy policy;
+
+  /** Which pipeline uses a consumer group, topic or Deployment that only one may use. */
+  private final Map<String, String> owners = new HashMap<>();
+
+  /** What is wrong with a pipeline. Each text begins with the file and the line. */
+  public record Findings(List<String> problems, List<String> warnings) {}
+
+  public PipelineChecker(PipelinePolicy policy) throws IOException {
+    try (var definition = openCrd()) {
+      crd = new ResourceValidator(definition);
+    }
+    this.policy = policy;
+  }
+
+  /** The CRD of this release, in YAML. */
+  public static InputStream openCrd() {
+    return HamstringPipeline.class.getResourceAsStream(
+        "/io/hamstring/api/hamstringpipelines.hamstring.io-v1.yml");
+  }
+
+  /**
+   * Checks a document of the kind HamstringPipeline.
+   *
+   * @param objects valid Secrets and ConfigMaps; if the pipeline refers to one of them, that must
+   *     have the key
+   */
+  public Findings check(String file, YamlDocument document, List<ConfigObject> objects) {
+    var problems = crd.problems((ObjectNode) document.content());
+    var warnings = List.<String>of();
+    // The CRD's rules for the whole spec name no field, but the operator's checks do.
+    if (problems.stream().allMatch(problem -> problem.startsWith("spec: Invalid value"))
+        && document.content().path("spec").isObject()) {
+      var resolution = resolve(document.content());
+      warnings = new ArrayList<>(resolution.warnings());
+      warnings.addAll(stagesNamedAsTopics(document.content().at("/spec/stages")));
+      if (!resolution.problems().isEmpty()) {
+        problems = resolution.problems();
+      } else if (problems.isEmpty()) {
+        problems = new ArrayList<>(claimNames(resolution.pipeline().orElseThrow()));
+        problems.addAll(referenceProblems(resolution, objects));
+      }
+    }
+    return new Findings(
+        locate(problems, file, document, ""), locate(warnings, file, document, "warning: "));
+  }
+
+  private SpecResolution resolve(JsonNode written) {
+    var resource = written.<ObjectNode>deepCopy().retain("metadata", "spec");
+    resource.withObject("/metadata").retain("name", "namespace", "annotations");
+    return policy.check(SpecResolver.resolve(JSON.convertValue(resource, HamstringPipeline.class)));
+  }
+
+  /** Finds the name of another stage among a stage's input topics, unless a stage writes it. */
+  private static List<String> stagesNamedAsTopics(JsonNode stages) {
+    var names = new HashSet<String>();
+    stages.forEach(stage -> names.add(stage.path("name").asText()));
+    for (var stage : stages) {
+      stage.at("/outputs/topics").forEach(topic -> names.remove(topic.asText()));
+      names.remove(stage.at("/onPoison/deadLetterTopic").asText());
+    }
+    // A stage that reads a topic of its own name shows that the topic is meant.
+    stages
+        .valueStream()
+        .filter(
+            stage -> stage.at("/inputs/topics").valueStream().anyMatch(stage.path("name")::equals))
+        .forEach(stage -> names.remove(stage.path("name").asText()));
+    var warnings = new ArrayList<String>();
+    for (int index = 0; index < stages.size(); index++) {
+      for (var topic : stages.path(index).at("/inputs/topics")) {
+        if (names.contains(topic.asText())) {
+          warnings.add(
+              "spec.stages[%d].inputs.topics: '%2$s' is the name of a stage, and no stage writes such a topic; to read that stage's output, write inputs.stages: [%2$s]"
+                  .formatted(index, topic.asText()));
+        }
+      }
+    }
+    return warnings;
+  }
+
+  /** Objects that are not in the file may exist in the cluster. */
+  private static List<String> referenceProblems(
+      SpecResolution resolution, List<ConfigObject> objects) {
+    var contents = new HashMap<Source, SecretContent>();
+    ConfigEntries.of(objects, resolution.pipeline().orElseThrow().namespace())
+        .bySource()
+        .forEach((source, entries) -> contents.put(source, SecretContent.of(entries)));
+    return SecretResolver.resolve(resolution, contents).problems().stream()
+        .filter(
+            problem ->
+                contents.keySet().stream().anyMatch(source -> problem.contains(source.toString())))
+        .map(problem -> problem.replace("; the operator notices the change", ""))
+        .toList();
+  }
+
+  private List<String> claimNames(Pipeline pipeline) {
+    var claimant = pipeline.namespace() + "/" + pipeline.name();
+    var names = ExclusiveResources.of(pipeline);
+    names.forEach(name -> owners.putIfAbsent(name, claimant));
+    return names.stream()
+        .filter(name -> !owners.get(name).equals(claimant))
+        .map(
+            name ->
+                "spec: %s is already used by the pipeline %s; %s"
+                    .formatted(name, owners.get(name), ExclusiveResources.remedy(List.of(name))))
+        .toList();
+  }
+
+  private static List<String> locate(
+      List<String> messages, String file, YamlDocument document, String severity) {
+    return messages.stream()
+        .sorted(Comparator.comparingInt(message -> lineOf(message, document)))
+        .map(message -> file + ":" + lineOf(message, document) + ": " + severity + message)
+        .toList();
+  }
+
+  private static int lineOf(String message, YamlDocument document) {
+    return document.lineOf(withStagePath(message, document).split("[: ]", 2)[0]);
+  }
+
+  /** Built-in stages name their settings as in {@code stage alerter, config.format}. */
+  private static String withStagePath(String message, YamlDocument document) {
+    var stages = document.content().at("/spec/stages");
+    for (int index = 0; stages.isArray() && index < stages.size(); index++) {
+      var prefix = "stage " + stages.get(index).path("name").asText() + ", ";
+      if (message.startsWith(prefix)) {
+        return "spec.stages[" + index + "]." + message.substring(prefix.length());
+      }
+    }
+    return message;
+  }
+}

@@ -1,0 +1,177 @@
+package io.hamstring.cli.validation;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.hamstring.operator.spec.PipelinePolicy;
+import io.hamstring.operator.yaml.YamlDocument;
+import io.hamstring.operator.yaml.YamlReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** The command {@code hamstring validate}. */
+@Command(
+    name = "validate",
+    header = "Checks pipelines as the API server and the operator will, without a cluster.",
+    description = {
+      "Prints each problem with its file, line, field and remedy. Two pipelines must not use the"
+          + " same consumer group or inner topic. Secrets and ConfigMaps are checked if they are in"
+          + " the pipeline's file. Images and the classes of your own stages are not checked."
+    },
+    exitCodeListHeading = "%nExit codes:%n",
+    exitCodeList = {
+      "0:all pipelines are valid",
+      "1:a pipeline is invalid, a file is unreadable, or no file has a pipeline",
+      "2:the command line is invalid"
+    })
+public final class ValidateCommand implements Callable<Integer> {
+
+  private static final int INVALID = 1;
+
+  private final InputStream in;
+  private final PrintStream out;
+
+  @Spec private CommandSpec command;
+
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "FILE",
+      description = "YAML or JSON; - is the standard input. Objects of other kinds are ignored.")
+  private List<String> files;
+
+  @Option(names = "--strict", description = "Also fails if there is a warning.")
+  private boolean strict;
+
+  @Option(
+      names = "--values",
+      paramLabel = "FILE",
+      description =
+          "The values of the operator's chart. Their worker.restrictions and kafka.tokenFiles are"
+              + " checked too.")
+  private String values;
+
+  @Option(
+      names = {"-h", "--help"},
+      usageHelp = true,
+      description = "Shows this help.")
+  private boolean help;
+
+  private int pipelines;
+  private boolean failed;
+
+  public ValidateCommand(InputStream in, PrintStream out) {
+    this.in = in;
+    this.out = out;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    var checker = new PipelineChecker(policy());
+    for (var file : files) {
+      try {
+        var documents = read(file);
+        var objects = validConfigObjects(nameOf(file), documents);
+        documents.forEach(document -> check(checker, nameOf(file), document, objects));
+      } catch (IOException unreadable) {
+        fail(unreadable.getMessage());
+      }
+    }
+    if (pipelines == 0 && !failed) {
+      fail("no object has the kind " + PipelineChecker.KIND + " in " + String.join(", ", files));
+    }
+    return failed ? INVALID : ExitCode.OK;
+  }
+
+  /** Reports the others. Those of a file without a pipeline have nothing to do with us. */
+  private List<ConfigObject> validConfigObjects(String file, List<YamlDocument> documents) {
+    var valid = new ArrayList<ConfigObject>();
+    if (documents.stream().anyMatch(document -> isMeantAsPipeline(document.content()))) {
+      for (var object : ConfigObject.in(documents)) {
+        var problems = object.problems(file);
+        problems.forEach(this::fail);
+        if (problems.isEmpty()) {
+          valid.add(object);
+        }
+      }
+    }
+    return valid;
+  }
+
+  private void check(
+      PipelineChecker checker, String file, YamlDocument document, List<ConfigObject> objects) {
+    var object = document.content();
+    if (!PipelineChecker.KIND.equals(object.path("kind").asText())) {
+      if (isMeantAsPipeline(object)) {
+        fail(file + ":" + document.lineOf("kind") + ": kind: must be " + PipelineChecker.KIND);
+      } else if (object.at("/pipeline/log_collection").isObject()) {
+        out.println(
+            file + " is a configuration of HAMSTRING; 'hamstring convert' makes a pipeline of it");
+      }
+      return;
+    }
+    pipelines++;
+    var findings = checker.check(file, document, objects);
+    findings.problems().forEach(this::fail);
+    findings.warnings().forEach(strict ? this::fail : out::println);
+    if (findings.problems().isEmpty() && (!strict || findings.warnings().isEmpty())) {
+      out.println(file + ": the pipeline " + object.at("/metadata/name").asText() + " is valid");
+    }
+  }
+
+  /** A mistake in the kind must not hide a pipeline among valid ones. */
+  private static boolean isMeantAsPipeline(JsonNode object) {
+    return object.path("apiVersion").asText().startsWith("hamstring.io/")
+        || PipelineChecker.KIND.equalsIgnoreCase(object.path("kind").asText());
+  }
+
+  private void fail(String message) {
+    failed = true;
+    out.println(message);
+  }
+
+  private List<YamlDocument> read(String file) throws IOException {
+    if ("-".equals(file)) {
+      return YamlReader.read(nameOf(file), in);
+    }
+    var path = Path.of(file);
+    if (Files.isDirectory(path)) {
+      throw new IOException(
+          file + " is a folder; name its files, such as " + path.resolve("*.yaml"));
+    }
+    if (!Files.isReadable(path)) {
+      throw new IOException(file + " is not a readable file");
+    }
+    return YamlReader.read(path);
+  }
+
+  private static String nameOf(String file) {
+    return "-".equals(file) ? "standard input" : file;
+  }
+
+  /** Passes the values to the policy as the chart does. */
+  private PipelinePolicy policy() {
+    var variables = new HashMap<String, String>();
+    try {
+      for (var document : values == null ? List.<YamlDocument>of() : read(values)) {
+        var chart = document.content();
+        variables.put("HAMSTRING_TOKEN_FILES", chart.at("/kafka/tokenFiles").toString());
+        variables.put("HAMSTRING_WORKER_RESTRICTIONS", chart.at("/worker/restrictions").toString());
+      }
+      return PipelinePolicy.of(variables);
+    } catch (IOException | IllegalArgumentException invalid) {
+      throw new ParameterException(command.commandLine(), "--values: " + invalid.getMessage());
+    }
+  }
+}

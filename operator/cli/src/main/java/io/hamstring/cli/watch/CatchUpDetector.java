@@ -1,0 +1,59 @@
+package io.hamstring.cli.watch;
+
+import io.hamstring.contract.settings.WorkerSettings.Stage;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * Detects when the records that were in the input at the first snapshot have passed all stages,
+ * also while other producers write more. It works in rounds: each waits until the stages have
+ * reached the ends that their inputs had when the round began. Not thread-safe.
+ */
+public final class CatchUpDetector {
+
+  private final List<Stage> stages;
+  private final Collection<String> inputTopics;
+  private Map<TopicPartition, Long> firstInputEnds;
+  private Map<TopicPartition, Long> target;
+  private int rounds;
+
+  /** Watches these stages, which get their records from {@code inputTopics}. */
+  public CatchUpDetector(List<Stage> stages, Collection<String> inputTopics) {
+    this.stages = stages;
+    this.inputTopics = inputTopics;
+  }
+
+  /** Evaluates another snapshot, whose ends were read after its committed offsets. */
+  public boolean update(PipelineProgressSnapshot snapshot) {
+    var ends = ends(snapshot, stages.stream().flatMap(stage -> stage.inputs().stream()).toList());
+    if (target == null) {
+      firstInputEnds = ends(snapshot, inputTopics);
+      target = ends;
+    }
+    if (!stages.stream().allMatch(stage -> hasReachedTarget(stage, snapshot))) {
+      return false;
+    }
+    rounds++;
+    boolean isIdle = ends.equals(target);
+    target = ends;
+    // Each round takes a record at least one stage further.
+    return isIdle || rounds >= stages.size() && !ends(snapshot, inputTopics).equals(firstInputEnds);
+  }
+
+  private boolean hasReachedTarget(Stage stage, PipelineProgressSnapshot snapshot) {
+    var committed = snapshot.committed().getOrDefault(stage.name(), Map.of());
+    return target.entrySet().stream()
+        .filter(end -> stage.inputs().contains(end.getKey().topic()))
+        .allMatch(end -> committed.getOrDefault(end.getKey(), 0L) >= end.getValue());
+  }
+
+  private static Map<TopicPartition, Long> ends(
+      PipelineProgressSnapshot snapshot, Collection<String> topics) {
+    var ends = new HashMap<>(snapshot.logEnds());
+    ends.keySet().removeIf(partition -> !topics.contains(partition.topic()));
+    return ends;
+  }
+}

@@ -1,0 +1,30 @@
+package io.hamstring.cli.watch;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * The address of a Kafka cluster, and what a client needs to connect to it.
+ *
+ * @param security client settings for TLS and authentication; they can contain secrets
+ */
+public record KafkaConnection(String bootstrapServers, Map<String, String> security) {
+
+  /** A connection without encryption and authentication. */
+  public static KafkaConnection plaintext(String bootstrapServers) {
+    return new KafkaConnection(bootstrapServers, Map.of());
+  }
+
+  /** All settings of a client that has these settings of its own. */
+  public Map<String, Object> clientSettings(Map<String, String> own) {
+    var settings = new HashMap<String, Object>(security);
+    settings.putAll(own);
+    settings.put("bootstrap.servers", bootstrapServers);
+    return settings;
+  }
+
+  @Override
+  public String toString() {
+    return bootstrapServers;
+  }
+}

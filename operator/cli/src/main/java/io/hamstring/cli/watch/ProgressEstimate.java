@@ -1,0 +1,59 @@
+package io.hamstring.cli.watch;
+
+import io.hamstring.contract.settings.WorkerSettings.Stage;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * How much of the input has passed the slowest stage.
+ *
+ * @param share from 0 to 1
+ */
+public record ProgressEstimate(double share) {
+
+  /** Before this time, the rate is mostly that of starting workers. */
+  private static final Duration MIN_ELAPSED = Duration.ofSeconds(15);
+
+  /** Estimates the progress when the share {@code fed} of the input is in Kafka. */
+  public static ProgressEstimate of(
+      PipelineProgressSnapshot snapshot, List<Stage> stages, double fed) {
+    var shareOfTopic = new HashMap<String, Double>();
+    double least = fed;
+    // The stages may be listed in any order, so each round carries the shares one stage further.
+    for (int round = 0; round < stages.size(); round++) {
+      for (var stage : stages) {
+        double arrived =
+            stage.inputs().stream()
+                .mapToDouble(topic -> shareOfTopic.getOrDefault(topic, fed))
+                .min()
+                .orElse(fed);
+        double done = arrived * committedShare(snapshot, stage);
+        stage.outputs().forEach(output -> shareOfTopic.merge(output.topic(), done, Math::min));
+        least = Math.min(least, done);
+      }
+    }
+    return new ProgressEstimate(least);
+  }
+
+  private static double committedShare(PipelineProgressSnapshot snapshot, Stage stage) {
+    long lag = snapshot.lag(stage);
+    double committed =
+        snapshot.committed().getOrDefault(stage.name(), Map.of()).values().stream()
+            .mapToLong(Long::longValue)
+            .sum();
+    return lag == 0 ? 1 : committed / (committed + lag);
+  }
+
+  /** The share and the time left; empty while there is no basis for it, and at the end. */
+  public Optional<String> describe(Duration elapsed) {
+    if (elapsed.compareTo(MIN_ELAPSED) < 0 || share <= 0 || share >= 1) {
+      return Optional.empty();
+    }
+    long left = (long) Math.ceil(elapsed.toSeconds() * (1 - share) / share);
+    return Optional.of(
+        "%d %% done, about %d:%02d left".formatted((int) (100 * share), left / 60, left % 60));
+  }
+}

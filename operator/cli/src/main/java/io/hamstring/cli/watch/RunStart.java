@@ -1,0 +1,48 @@
+package io.hamstring.cli.watch;
+
+import java.util.HashMap;
+import java.util.Map;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * Where a run begins in topics that already have records. It begins at 0 in all other partitions.
+ *
+ * @param ends the end of each partition before the run wrote anything
+ * @param positions the first offset that each stage reads, by stage and partition
+ */
+public record RunStart(
+    Map<TopicPartition, Long> ends, Map<String, Map<TopicPartition, Long>> positions) {
+
+  /** The start on a broker without records. */
+  public static final RunStart EMPTY = new RunStart(Map.of(), Map.of());
+
+  public long end(TopicPartition partition) {
+    return ends.getOrDefault(partition, 0L);
+  }
+
+  public long position(String stage, TopicPartition partition) {
+    return positions.getOrDefault(stage, Map.of()).getOrDefault(partition, 0L);
+  }
+
+  /** The first offset of each partition that the run reads or writes. */
+  public Map<TopicPartition, Long> firstOffsets() {
+    var first = new HashMap<>(ends);
+    for (var ofStage : positions.values()) {
+      ofStage.forEach(
+          (partition, offset) -> first.computeIfPresent(partition, (p, o) -> Math.min(o, offset)));
+    }
+    return first;
+  }
+
+  /** The snapshot in which a stage without a committed offset is at its first one. */
+  public PipelineProgressSnapshot completed(PipelineProgressSnapshot snapshot) {
+    var committed = new HashMap<>(snapshot.committed());
+    positions.forEach(
+        (stage, first) -> {
+          var offsets = new HashMap<>(first);
+          offsets.putAll(committed.getOrDefault(stage, Map.of()));
+          committed.put(stage, offsets);
+        });
+    return new PipelineProgressSnapshot(snapshot.ends(), committed);
+  }
+}

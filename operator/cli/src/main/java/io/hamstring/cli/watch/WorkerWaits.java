@@ -1,0 +1,109 @@
+package io.hamstring.cli.watch;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.hamstring.contract.PrintableText;
+import io.hamstring.contract.names.WorkerPodConstants;
+import io.hamstring.operator.spec.ReservedPodNames;
+import java.io.IOException;
+import java.net.Proxy;
+import java.net.URI;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Says what the workers of a local run wait for, earlier than the operator's conditions do. */
+public record WorkerWaits(KubernetesClient client, String namespace) {
+
+  private static final Set<String> CANNOT_START =
+      Set.of("CreateContainerConfigError", "RunContainerError");
+  private static final int TIMEOUT_MILLIS = 2_000;
+  private static final int MAX_LINES_PER_POD = 2;
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  /** A line for each container that the kubelet cannot start. */
+  public List<String> containers() {
+    return pods()
+        .flatMap(
+            pod ->
+                Stream.concat(
+                        pod.getStatus().getInitContainerStatuses().stream(),
+                        pod.getStatus().getContainerStatuses().stream())
+                    .filter(one -> one.getState() != null && one.getState().getWaiting() != null)
+                    .filter(one -> CANNOT_START.contains(one.getState().getWaiting().getReason()))
+                    .map(
+                        one ->
+                            "stage %s: container %s cannot start: %s"
+                                .formatted(
+                                    stageOf(pod),
+                                    one.getName(),
+                                    one.getState().getWaiting().getMessage())))
+        .map(PrintableText::of)
+        .distinct()
+        .toList();
+  }
+
+  /** Lines for the first partitions of each worker that cannot continue. */
+  public List<String> partitions() {
+    return pods()
+        .flatMap(
+            pod ->
+                reportOf(pod)
+                    .path("partitions")
+                    .valueStream()
+                    .filter(partition -> partition.hasNonNull("waiting"))
+                    .limit(MAX_LINES_PER_POD)
+                    .map(partition -> describe(pod, partition)))
+        .map(PrintableText::of)
+        .toList();
+  }
+
+  private static String describe(Pod pod, JsonNode partition) {
+    var detail = partition.at("/waiting/detail").asText("");
+    return "stage %s waits in %s-%s (%s)%s"
+        .formatted(
+            stageOf(pod),
+            partition.path("topic").asText(),
+            partition.path("partition").asText(),
+            partition.at("/waiting").hasNonNull("cause")
+                ? partition.at("/waiting/cause").asText()
+                : partition.at("/waiting/reason").asText(),
+            detail.isEmpty() ? "" : ": " + detail);
+  }
+
+  /** A missing node if the worker does not answer. */
+  private static JsonNode reportOf(Pod pod) {
+    var address = pod.getStatus().getPodIP();
+    var port =
+        pod.getSpec().getContainers().stream()
+            .flatMap(container -> container.getPorts().stream())
+            .filter(named -> WorkerPodConstants.PORT_NAME.equals(named.getName()))
+            .findFirst();
+    if (address == null || port.isEmpty()) {
+      return MissingNode.getInstance();
+    }
+    try {
+      var url = URI.create("http://%s:%s/report".formatted(address, port.get().getContainerPort()));
+      var connection = url.toURL().openConnection(Proxy.NO_PROXY);
+      connection.setConnectTimeout(TIMEOUT_MILLIS);
+      connection.setReadTimeout(TIMEOUT_MILLIS);
+      try (var body = connection.getInputStream()) {
+        return JSON.readTree(body);
+      }
+    } catch (IOException unanswered) {
+      return MissingNode.getInstance();
+    }
+  }
+
+  private Stream<Pod> pods() {
+    return client.pods().inNamespace(namespace).list().getItems().stream()
+        .filter(pod -> pod.getStatus() != null);
+  }
+
+  private static String stageOf(Pod pod) {
+    return pod.getMetadata().getLabels().get(ReservedPodNames.COMPONENT);
+  }
+}

@@ -1,0 +1,129 @@
+package io.hamstring.cli.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class PipelineMistakesTest {
+
+  private static final String PIPELINE =
+      """
+      apiVersion: hamstring.io/v1alpha1
+      kind: HamstringPipeline
+      metadata: {name: orders}
+      spec:
+        kafka: {bootstrapServers: "kafka:9092"}
+        stages:
+          - &first
+            name: first
+            type: custom
+            inputs: {topics: [&topic orders]}
+            outputs: {topics: [checked]}
+            batch: {timeout: 50ms}
+            processor: {className: org.example.Check}
+          - <<: *first
+            name: second
+            config: {value: *topic}
+      """;
+
+  @TempDir private Path folder;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          outputs:       | output:           | :11: spec.stages[0].output: is unknown; did you mean outputs?
+          type: custom   | ''                | :7: spec.stages[0].type: is missing; set it to one of
+          50ms           | 50                | :12: spec.stages[0].batch.timeout: must be a duration with a unit
+          50ms           | 5 seconds         | :12: spec.stages[0].batch.timeout: Invalid value: use a number and a unit
+          [checked]      | checked           | must be of type array; write a list
+          name: second   | name: no          | :15: spec.stages[1].name: Invalid value: false: must be of type string; write
+          ' batch:'      | batch:            | line 12:
+          type: custom   | name: again       | line 9: spec.stages[0].name is also set in line 8
+          *topic         | *other            | line 16: found undefined alias other
+          *topic         | &self [*self]     | does an alias contain itself?
+          v1alpha1       | v1                | :1: apiVersion: must be hamstring.io/v1alpha1
+          '  stages:'    | stages:           | :6: stages: is unknown
+          topics: [&     | stages: [&        | :10: spec.stages[0].inputs.stages
+          """)
+  void aMistakeIsReportedWithItsLineBeforeAnythingStarts(String right, String wrong, String message)
+      throws IOException {
+    var out = new ByteArrayOutputStream();
+    var errors = new StringWriter();
+
+    int code =
+        LocalRunMain.commandLine(new PrintStream(out))
+            .setErr(new PrintWriter(errors))
+            .execute("--once", "--timeout=1s", write(PIPELINE.replace(right, wrong)).toString());
+
+    assertThat(errors.toString()).contains(message);
+    assertThat(code).isEqualTo(ExitStatus.USAGE.code());
+    assertThat(out.size()).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "*topic, \"orders\"",
+    "yes, true",
+    "n, false",
+    "\"on\", \"on\"",
+    "010, 8",
+    "2.0, 2",
+    "0.5, 0.5",
+    "12:30, \"12:30\"",
+    "2026-01-01, \"2026-01-01\""
+  })
+  void valuesAndMergesAreReadAsByKubectl(String yaml, String json) throws IOException {
+    var file = PipelineFile.read(write(PIPELINE.replace("*topic", yaml)));
+
+    file.check();
+
+    assertThat(file.stages()).containsExactly("first", "second");
+    assertThat(file.object().at("/spec/stages/1/type").asText()).isEqualTo("custom");
+    assertThat(file.object().at("/spec/stages/1/config/value")).hasToString(json);
+  }
+
+  @Test
+  void windowsFilesJsonAndListsGiveTheSamePipeline() throws IOException {
+    var expected = PipelineFile.read(write(PIPELINE)).object();
+    var windows =
+        Files.writeString(
+            folder.resolve("windows.yaml"),
+            PIPELINE.replace("\n", "\r\n"),
+            StandardCharsets.UTF_16);
+
+    assertThat(PipelineFile.read(windows).object()).isEqualTo(expected);
+    assertThat(PipelineFile.read(write(expected.toPrettyString().replace("  ", "\t"))).object())
+        .isEqualTo(expected);
+    assertThat(PipelineFile.read(write("kind: List\nitems:\n-\n" + PIPELINE.indent(2))).object())
+        .isEqualTo(expected);
+  }
+
+  @Test
+  void theSamplesHaveNoMistakes() throws IOException {
+    try (var files = Files.list(Path.of("../../samples"))) {
+      // The sample for a shared Kafka uses OAuth, which the local run refuses.
+      assertThat(
+              files.filter(
+                  file -> file.getFileName().toString().matches("(?!shared).*-pipeline.yaml")))
+          .isNotEmpty()
+          .allSatisfy(file -> PipelineFile.read(file).check());
+    }
+  }
+
+  private Path write(String content) throws IOException {
+    return Files.writeString(folder.resolve("pipeline.yaml"), content);
+  }
+}

@@ -1,0 +1,23 @@
+package io.hamstring.cli.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class PipelineRunTest {
+
+  @ParameterizedTest
+  @CsvSource({
+    "ProcessorUnavailable, StageCannotRun, 0, true",
+    "ProcessorUnavailable, NoRecordSucceeds, 130, false",
+    "PoisonRecords, any, 60, false",
+    "PoisonRecords, any, 90, true"
+  })
+  void aRunOutlastsAnOutageButEndsOnAMissingClass(
+      String type, String reason, int idleSeconds, boolean ends) {
+    assertThat(PipelineRun.staysBlocked(type, reason, Duration.ofSeconds(idleSeconds)))
+        .isEqualTo(ends);
+  }
+}

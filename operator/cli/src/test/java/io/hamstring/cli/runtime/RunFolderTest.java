@@ -1,0 +1,24 @@
+package io.hamstring.cli.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RunFolderTest {
+
+  @TempDir private Path folder;
+
+  @Test
+  void aFullDiskInTheBrokersLogIsExplained() throws Exception {
+    var log = Files.createDirectories(folder.resolve("broker")).resolve("broker.log");
+    Files.writeString(log, "ERROR java.io.IOException: No space left on device\nINFO stopping\n");
+
+    assertThat(RunFolder.explain("the broker process has ended", folder))
+        .isEqualTo("the disk with " + folder + " is full; delete files and start again");
+    assertThat(RunFolder.explain("something else", folder.resolve("other")))
+        .isEqualTo("something else");
+  }
+}

@@ -1,0 +1,133 @@
+package io.hamstring.cli.status;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.hamstring.cli.apiserver.LocalApiServer;
+import io.hamstring.cli.validation.PipelineChecker;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+class StatusCommandTest {
+
+  private final LocalApiServer api = LocalApiServer.start();
+  private final KubernetesClient client = api.client();
+  private final Map<String, String> variables = new HashMap<>();
+
+  @TempDir private Path home;
+
+  @BeforeEach
+  void writeKubeconfig() {
+    variables.put("HOME", home.toString());
+    variables.put("KUBECONFIG", "absent:" + api.writeKubeconfig(home.resolve("kubeconfig")));
+    api.createNamespace("shop");
+  }
+
+  @AfterEach
+  void stop() {
+    client.close();
+    api.close();
+  }
+
+  @Test
+  void showsTheOnlyPipelineOfANamespaceWithItsVersions() throws IOException {
+    createPipelines("pay");
+    create(
+        """
+        {apiVersion: apps/v1, kind: Deployment, metadata: {name: pay-a},
+         spec: {template: {metadata: {labels: {hamstring.io/template: new}, annotations: {hamstring.io/template: new}}}}}
+        """);
+    create(
+        "{apiVersion: v1, kind: ConfigMap, metadata: {name: pay-a.rollout}, data: {accepted: old}}");
+
+    assertThat(status(0, "-n", "shop"))
+        .startsWith("Pipeline pay in namespace shop: ready and healthy")
+        .containsPattern("a +1/2 +7 +- +- +new \\(on trial; proven: old\\)");
+  }
+
+  @Test
+  void listsSeveralPipelines() throws IOException {
+    createPipelines("pay", "ship");
+
+    assertThat(status(0, "-n", "shop")).containsPattern("pay +ready and healthy\nship +ready");
+    assertThat(status(0, "-n", "shop", "ship")).startsWith("Pipeline ship");
+  }
+
+  @Test
+  void anotherNamespaceOrNameGetsASuggestion() throws IOException {
+    createPipelines("pay");
+
+    assertThat(status(1)).contains("namespace default has no pipeline; try '-n shop pay'");
+    assertThat(status(1, "-n", "shop", "py")).contains("no pipeline 'py'; try '-n shop pay'");
+  }
+
+  @Test
+  void aClusterWithoutTheOperatorIsExplained() {
+    assertThat(status(1, "pay")).contains("install the operator");
+  }
+
+  @Test
+  void withoutAServerInAKubeconfigNothingIsAsked() throws IOException {
+    assertThat(status(1, "--context", "prod")).contains("has no context 'prod'");
+    variables.remove("KUBECONFIG");
+    assertThat(status(1)).contains("there is no kubeconfig at " + home.resolve(".kube/config"));
+    var file = Files.writeString(home.resolve("other"), "apiVersion: v1\nkind: Config\n");
+    assertThat(status(1, "--kubeconfig", file.toString())).contains("has no current context");
+    Files.writeString(file, "token: [secret");
+    assertThat(status(1, "--kubeconfig", file.toString()))
+        .contains("is not a readable kubeconfig")
+        .doesNotContain("secret");
+  }
+
+  private void createPipelines(String... names) throws IOException {
+    try (var crd = PipelineChecker.openCrd()) {
+      api.createCrd(crd);
+    }
+    for (var name : names) {
+      var pipeline =
+          """
+          apiVersion: hamstring.io/v1alpha1
+          kind: HamstringPipeline
+          metadata: {name: %s}
+          spec:
+            kafka: {bootstrapServers: "kafka:9092"}
+            stages: [{name: a, type: alerter, inputs: {topics: [in]}}]
+          status:
+            observedGeneration: 1
+            stages: [{name: a, replicas: 2, readyReplicas: 1, lag: 7}]
+            conditions:
+              - {type: Ready, status: "True", reason: R, message: m, lastTransitionTime: "2026-01-01T00:00:00Z"}
+          """
+              .formatted(name);
+      create(pipeline);
+      client.resource(pipeline).inNamespace("shop").updateStatus();
+    }
+  }
+
+  private void create(String object) {
+    client.resource("---\n" + object).inNamespace("shop").create();
+  }
+
+  private String status(int expectedCode, String... arguments) {
+    var printed = new ByteArrayOutputStream();
+    var out = new PrintStream(printed, true, UTF_8);
+    int code =
+        new CommandLine(new StatusCommand(out, variables))
+            .setErr(new PrintWriter(out, true, UTF_8))
+            .execute(arguments);
+    assertThat(code).as(printed.toString(UTF_8)).isEqualTo(expectedCode);
+    return printed.toString(UTF_8);
+  }
+}

@@ -1,0 +1,93 @@
+package io.hamstring.cli.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.hamstring.api.v1alpha1.HamstringPipeline;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class StatusScreenTest {
+
+  private static final Instant NOW = Instant.parse("2026-12-25T12:00:00Z");
+  private static final String HEAD = "metadata: {name: p, namespace: shop, generation: 2}\n";
+
+  @Test
+  void eachProblemOfAStoredStatusAppearsOnceWithItsRemedy() throws IOException {
+    var stored =
+        Path.of("../../operator/src/test/resources/io/hamstring/operator/status")
+            .resolve("pipeline-cd58f0ac.json");
+
+    assertThat(screen(Files.readString(stored)))
+        .startsWith(
+            """
+            Pipeline p in namespace security: not ready
+
+            STAGE   WORKERS   LAG   OLDEST   LAST RECOVERY   VERSION
+            a       2/2       7     -        2m ago          ?
+
+            Problems
+              InputWithoutOutput (NothingCommitted), for 2m
+                stage a has committed nothing for 10s while 7 records wait, 7 of them in in-0
+                -> the workers report no error; kubectl logs -n security p-a-0 shows what they do
+              RepeatedMembershipLoss (MembershipsLost), for 2m
+            """)
+        .containsOnlyOnce("has committed nothing")
+        .contains("the additional workers are idle");
+  }
+
+  @Test
+  void theFirstReleaseHasOtherFieldsAndOptionalMessages() {
+    var screen =
+        screen(
+            HEAD
+                + """
+                status:
+                  observedGeneration: 2
+                  memory: {stages: {}}
+                  stages: [{name: a, workers: 1/2, standby: 1/1}]
+                  conditions: [{type: Ready, status: "True"}, {type: GhostMember, status: "True"}]
+                """);
+
+    assertThat(screen)
+        .contains("ready, but not healthy", "1/2 + 1/1 standby   ?", "GhostMember, for ?");
+  }
+
+  @Test
+  void aPipelineWithoutAnOperatorIsNotCalledHealthy() {
+    assertThat(screen(HEAD)).contains(": unknown", "No operator has reported on it");
+  }
+
+  @Test
+  void anInvalidEditIsOneProblemAndItsTextStaysText() {
+    var screen =
+        screen(
+            HEAD
+                + """
+                status:
+                  observedGeneration: 1
+                  stages: [{name: "a\\e[2J%s"}]
+                  replays: [{id: r1, stage: a, phase: Failed, message: "line\\nbreak"}]
+                  conditions:
+                    - {type: Ready, status: "False", reason: SpecInvalid, message: x}
+                    - {type: Healthy, status: "False", reason: SpecInvalid, message: x}
+                    - {type: Stalled, status: "True", reason: SpecInvalid, message: x}
+                    - {type: SpecValid, status: "False", reason: SpecInvalid, message: "\\e]0;x (a; b); fix it"}
+                """);
+
+    assertThat(screen)
+        .contains("has not applied the latest edit", "a\\x1b[2J%s", "line\\nbreak")
+        .contains("\\x1b]0;x (a; b)\n    -> fix it")
+        .containsOnlyOnce("SpecInvalid")
+        .doesNotContain("\u001b");
+  }
+
+  private static String screen(String resource) {
+    var pipeline = new KubernetesSerialization().unmarshal(resource, HamstringPipeline.class);
+    return String.join("\n", new StatusScreen(pipeline, NOW).lines(stage -> Optional.empty()));
+  }
+}

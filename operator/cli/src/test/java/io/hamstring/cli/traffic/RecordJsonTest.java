@@ -1,0 +1,88 @@
+package io.hamstring.cli.traffic;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Random;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RecordJsonTest {
+
+  @TempDir private Path folder;
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+  void aFileFromWindowsHasKeysValuesAndHeaders(String encoding) throws IOException {
+    var key = "kä" + "x😀".repeat(5_000);
+    var text =
+        "\uFEFF{\"key\":\""
+            + key
+            + "\",\"value\":{\"sum\": 1.50},\"headers\":{\"a\":\"b\"},\"timestamp\":7}\r\n \r\n{\"value\":null}";
+
+    try (var stream =
+        LogFile.records(Files.write(folder.resolve("in"), text.getBytes(encoding)), "t")) {
+      var records = stream.toList();
+
+      assertThat(records).hasSize(2);
+      assertThat(records.get(0).key()).asString(UTF_8).isEqualTo(key);
+      assertThat(records.get(0).value()).asString(UTF_8).isEqualTo("{\"sum\":1.50}");
+      assertThat(records.get(0).headers().lastHeader("a").value()).containsExactly('b');
+      assertThat(records.get(0).timestamp()).isEqualTo(7);
+      assertThat(records.get(1)).isEqualTo(new ProducerRecord<>("t", null));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          plain text                         | it is not a JSON object
+          {"id": 1}                          | the field "id" is unknown
+          {"key": "a"}                       | it has no value
+          {"value": 1, "headers": ["a"]}     | headers must be an object
+          {"value": 1, "timestamp": "today"} | timestamp must be a number
+          {"valueBase64": "??"}              | Illegal base64
+          """)
+  void anInvalidRecordIsReportedWithItsLine(String line, String reason) throws IOException {
+    var file = Files.writeString(folder.resolve("in"), "{\"value\": 1}\n\n" + line);
+
+    assertThatThrownBy(() -> LogFile.countRecords(file))
+        .hasMessageStartingWith(file + ": line 3: " + reason);
+  }
+
+  @Test
+  void anyOutputCanBeFedAgain() {
+    var random = new Random(1);
+    for (int i = 0; i < 500; i++) {
+      var written = new ConsumerRecord<>("t", 0, i, bytes(random), bytes(random));
+      random
+          .ints(random.nextInt(6), 0, 2)
+          .forEach(name -> written.headers().add("h/" + name, bytes(random)));
+
+      var line = RecordJson.format(written);
+      var read = RecordJson.parse("t", line.getBytes(UTF_8));
+
+      assertThat(line).hasLineCount(1);
+      assertThat(read.key()).isEqualTo(written.key());
+      assertThat(read.value()).isEqualTo(written.value());
+      assertThat(read.headers()).containsExactlyInAnyOrderElementsOf(written.headers());
+    }
+  }
+
+  private static byte[] bytes(Random random) {
+    var bytes = new byte[random.nextInt(4)];
+    random.nextBytes(bytes);
+    return random.nextInt(5) == 0 ? null : bytes;
+  }
+}

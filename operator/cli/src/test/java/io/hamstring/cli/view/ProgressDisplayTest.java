@@ -1,0 +1,85 @@
+package io.hamstring.cli.view;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hamstring.api.v1alpha1.PipelineCondition;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ProgressDisplayTest {
+
+  private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+  private final ProgressDisplay progressDisplay =
+      new ProgressDisplay(new PrintStream(bytes, true, StandardCharsets.UTF_8));
+
+  @Test
+  void printsALineEveryFiveSecondsAndProblemsOnce() {
+    for (int second = 70; second <= 80; second++) {
+      show(second, "fed " + second);
+    }
+
+    assertThat(bytes.toString(StandardCharsets.UTF_8).lines())
+        .containsExactly(
+            "1:10 fed 70",
+            "Ready=False: 1 of 3 workers is not ready",
+            "InputWithoutOutput=True: the stage is silent",
+            "1:15 fed 75",
+            "1:20 fed 80");
+  }
+
+  @Test
+  void printsALineEvery30SecondsWithoutAChange() {
+    for (int second = 0; second <= 60; second++) {
+      show(second, "fed 1");
+    }
+
+    assertThat(bytes.toString(StandardCharsets.UTF_8).lines())
+        .filteredOn(line -> line.endsWith("fed 1"))
+        .containsExactly("0:00 fed 1", "0:30 fed 1", "1:00 fed 1");
+  }
+
+  @Test
+  void workersThatAreNotReadyAreAProblemOnlyAfterALongStart() {
+    var conditions = List.of(condition("Ready", "False", "starting"));
+
+    progressDisplay.showStart(Duration.ofSeconds(10), "workers 0/1", conditions);
+    progressDisplay.showStart(Duration.ofMinutes(4), "workers 0/1", conditions);
+
+    assertThat(bytes.toString(StandardCharsets.UTF_8).lines())
+        .containsExactly("0:10 workers 0/1", "4:00 workers 0/1", "Ready=False: starting");
+  }
+
+  @Test
+  void aWorkerThatFailsDuringTheStartIsShownAtOnce() {
+    progressDisplay.showStart(
+        Duration.ZERO,
+        "workers 0/1",
+        List.of(condition("Ready", "False", "ended with exit code 78")));
+
+    assertThat(bytes.toString(StandardCharsets.UTF_8)).contains("exit code 78");
+  }
+
+  private void show(int second, String figures) {
+    progressDisplay.show(
+        Duration.ofSeconds(second),
+        figures,
+        List.of(
+            condition("Ready", "False", "1 of 3 workers is not ready"),
+            condition("Progressing", "True", "a rollout"),
+            condition("SpecValid", "True", ""),
+            condition("InputWithoutOutput", "True", "the stage is silent"),
+            condition("GhostMember", "Unknown", "")));
+  }
+
+  private static PipelineCondition condition(String type, String status, String message) {
+    var condition = new PipelineCondition();
+    condition.type = type;
+    condition.status = status;
+    condition.message = message;
+    return condition;
+  }
+}

@@ -1,0 +1,57 @@
+package io.hamstring.cli.view;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hamstring.cli.view.RunPage.Period;
+import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import javax.xml.parsers.DocumentBuilderFactory;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.xml.sax.InputSource;
+
+class RunPageTest {
+
+  private static final TopicPartition PARTITION = new TopicPartition("in", 3);
+
+  @TempDir private Path folder;
+
+  @Test
+  void pageIsSelfContainedAndItsChartsAreWellFormed() throws Exception {
+    var page = new RunPage();
+    for (int second = 0; second < 70; second++) {
+      page.add("detector", PARTITION, second < 30 ? "a<1>" : "b", second);
+    }
+    page.addEvent("detector", 29.5, "SIGKILL");
+    var file = folder.resolve("page.html");
+
+    page.write(file, "Pipeline dns", List.of("detector", "other"), List.of("1 < 2"));
+
+    var html = Files.readString(file);
+    assertThat(html)
+        .contains("<h1>Pipeline dns</h1>", "a&lt;1&gt;", "partition 3", "SIGKILL", "1 &lt; 2")
+        .contains("prefers-color-scheme: dark", "@media print")
+        .doesNotContain("http://", "https://", "src=", "<script", "other");
+    var end = html.indexOf("</figure>") + "</figure>".length();
+    var chart = html.substring(html.indexOf("<figure>"), end);
+    DocumentBuilderFactory.newInstance()
+        .newDocumentBuilder()
+        .parse(new InputSource(new StringReader(chart)));
+  }
+
+  @Test
+  void aPeriodEndsWithAnotherWorkerOrASilence() {
+    var page = new RunPage();
+
+    page.add("detector", PARTITION, "a", 1);
+    page.add("detector", PARTITION, "a", 2);
+    page.add("detector", PARTITION, "b", 3);
+    page.add("detector", PARTITION, "b", 9);
+
+    assertThat(page.periods("detector", PARTITION))
+        .containsExactly(new Period("a", 1, 2), new Period("b", 3, 3), new Period("b", 9, 9));
+  }
+}

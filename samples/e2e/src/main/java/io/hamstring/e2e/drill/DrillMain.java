@@ -1,0 +1,116 @@
+package io.hamstring.e2e.drill;
+
+import io.hamstring.broker.BrokerSecurity;
+import io.hamstring.cli.kubelet.KubeletSettings;
+import io.hamstring.cli.runtime.ExitStatus;
+import io.hamstring.cli.runtime.LocalCluster;
+import io.hamstring.cli.runtime.LocalRunMain;
+import io.hamstring.cli.runtime.RunFailedException;
+import io.hamstring.cli.runtime.RunFolder;
+import io.hamstring.cli.view.RunPage;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/**
+ * The program behind {@code drill.sh}: makes the runs of a drill one after another in a local
+ * cluster, and writes the report.
+ */
+@Command(name = "drill.sh")
+public final class DrillMain implements Callable<Integer> {
+
+  private final long startNanos = System.nanoTime();
+  @Mixin private DrillOptions options;
+
+  private DrillMain() {}
+
+  public static void main(String[] arguments) {
+    System.exit(commandLine().execute(arguments));
+  }
+
+  public static CommandLine commandLine() {
+    return LocalRunMain.commandLine(new DrillMain());
+  }
+
+  @Override
+  public Integer call() throws RunFailedException, InterruptedException {
+    var reports = options.deprecated.expand(options).stream().map(DrillReport::new).toList();
+    for (var report : reports) {
+      report.options().validate();
+      if (options.deprecated.resumes()) {
+        report.resume();
+      }
+    }
+    for (var report : reports) {
+      System.out.println("report: " + report.pageFile());
+      var missing =
+          IntStream.rangeClosed(1, options.runs)
+              .filter(number -> !report.contains(name(number)))
+              .boxed()
+              .toList();
+      if (!missing.isEmpty() && hasTimeLeft()) {
+        runInNewCluster(report, missing);
+      }
+      report.summary().forEach(System.out::println);
+    }
+    return (reports.stream().allMatch(DrillReport::isPassed) ? ExitStatus.OK : ExitStatus.FAILED)
+        .code();
+  }
+
+  private void runInNewCluster(DrillReport report, List<Integer> numbers)
+      throws RunFailedException, InterruptedException {
+    try (var folder = RunFolder.create("drill-runs")) {
+      System.out.println("logs: " + folder.path());
+      var worker =
+          LocalCluster.workerCommand(
+              List.of(RunFolder.moduleOf(DrillMain.class).resolve("target/classes")));
+      // A worker that returns at once would hide how the others take over its partitions.
+      var pods =
+          KubeletSettings.of(folder.path().resolve("pods"), worker)
+              .withRestartsAfter(options.returnAfter)
+              .withExitDelay(options.kubeletDelay);
+      try (var cluster =
+          LocalCluster.start(folder.path(), pods, BrokerSecurity.NONE, UnaryOperator.identity())) {
+        if (options.deprecated.warmsUp()) {
+          var warmUp =
+              new DrillRun(cluster, report.options(), "warm-up", options.seed, new RunPage());
+          System.out.println("warm-up: " + warmUp.run());
+        }
+        for (int number : numbers) {
+          var name = name(number);
+          var result =
+              new DrillRun(
+                      cluster, report.options(), name, options.seed + number - 1, report.page())
+                  .run();
+          System.out.println(name + ": " + result);
+          result.fenced().forEach(event -> System.out.println("  fenced: " + event));
+          report.add(name, result);
+          if (!hasTimeLeft()) {
+            break;
+          }
+        }
+      }
+    } catch (IOException e) {
+      throw new RunFailedException(e.getMessage());
+    }
+  }
+
+  private boolean hasTimeLeft() {
+    boolean isOver =
+        options.deprecated.isTimeOver(Duration.ofNanos(System.nanoTime() - startNanos));
+    if (isOver) {
+      System.out.println("the time of --within is over; --resume makes any missing runs");
+    }
+    return !isOver;
+  }
+
+  private static String name(int number) {
+    return "run-" + number;
+  }
+}

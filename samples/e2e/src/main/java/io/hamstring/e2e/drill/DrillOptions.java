@@ -1,0 +1,107 @@
+package io.hamstring.e2e.drill;
+
+import io.hamstring.cli.runtime.ExitStatus;
+import io.hamstring.cli.runtime.RunFailedException;
+import io.hamstring.cli.runtime.RunFolder;
+import io.hamstring.cli.runtime.RunOptions.DurationConverter;
+import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
+import java.nio.file.Path;
+import java.time.Duration;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options of a drill. {@code help/drill.sh.txt} describes them. */
+final class DrillOptions {
+
+  @Option(names = "--protocol", preprocessor = DeprecatedDrillOptions.EveryValue.class)
+  GroupProtocol protocol = GroupProtocol.CONSUMER;
+
+  @Option(names = "--mode", preprocessor = DeprecatedDrillOptions.EveryValue.class)
+  Fault fault = Fault.SIGKILL;
+
+  @Option(names = "--fencing", preprocessor = DeprecatedDrillOptions.EveryValue.class)
+  Fencing fencing = Fencing.ON;
+
+  @Option(names = "--standby")
+  int standby;
+
+  /** Records per second in total. */
+  @Option(names = "--rate")
+  int rate = 300;
+
+  @Option(names = "--runs")
+  int runs = 1;
+
+  @Option(names = "--seed")
+  long seed = 1;
+
+  /** Time until the kubelet notices that a worker has ended. */
+  @Option(names = "--kubelet-delay", converter = DurationConverter.class)
+  Duration kubeletDelay = Duration.ZERO;
+
+  /** Longest permitted takeover with fencing, or null. */
+  @Option(names = "--takeover-bound", converter = DurationConverter.class)
+  Duration maxTakeover;
+
+  /** How long after its death the worker's container starts again, or null. */
+  @Option(names = "--return-after", converter = DurationConverter.class)
+  Duration returnAfter;
+
+  @Option(names = "--report")
+  Path report = RunFolder.moduleOf(DrillOptions.class).resolve("target/drill");
+
+  @Mixin DeprecatedDrillOptions deprecated = new DeprecatedDrillOptions();
+
+  enum Fencing {
+    ON,
+    OFF
+  }
+
+  /** How the drill disturbs the workers. */
+  enum Fault {
+    /** Stops one worker with SIGTERM. */
+    SIGTERM,
+    /** Kills one worker with SIGKILL. */
+    SIGKILL,
+    /** Freezes one worker with SIGSTOP for a minute, then resumes it with SIGCONT. */
+    SIGSTOP,
+    /** Replaces all workers in a rolling update. */
+    RESTART,
+    /** Replaces the only worker of a stage in a rolling update. */
+    ROLLOUT
+  }
+
+  /** The same options for another kind of run. */
+  DrillOptions with(GroupProtocol otherProtocol, Fault otherFault, Fencing otherFencing) {
+    var copy = new DrillOptions();
+    copy.protocol = otherProtocol;
+    copy.fault = otherFault;
+    copy.fencing = otherFencing;
+    copy.standby = standby;
+    copy.rate = rate;
+    copy.runs = runs;
+    copy.seed = seed;
+    copy.kubeletDelay = kubeletDelay;
+    copy.maxTakeover = maxTakeover;
+    copy.returnAfter = returnAfter;
+    copy.report = report;
+    return copy;
+  }
+
+  void validate() throws RunFailedException {
+    check(runs >= 1, "--runs must be at least 1, was " + runs);
+    check(rate >= 100 && rate <= 500, "--rate must be from 100 to 500, was " + rate);
+    check(standby >= 0 && standby <= 3, "--standby must be from 0 to 3, was " + standby);
+    check(
+        standby == 0 || protocol == GroupProtocol.CONSUMER, "--standby needs --protocol consumer");
+    check(
+        returnAfter == null || fault == Fault.SIGKILL || fault == Fault.SIGTERM,
+        "--return-after needs --mode sigkill or sigterm");
+  }
+
+  private static void check(boolean isValid, String message) throws RunFailedException {
+    if (!isValid) {
+      throw new RunFailedException(ExitStatus.USAGE, message);
+    }
+  }
+}

@@ -1,0 +1,52 @@
+package io.hamstring.e2e.nodes;
+
+import java.util.Locale;
+
+/** The faults of the schedule. Each is a function in {@code .ci/nodes/fault}. */
+enum Fault {
+  KILL_WORKER(Target.WORKERS, 1, 1),
+  FREEZE_WORKER(Target.WORKERS, 5, 40),
+  KILL_OPERATOR(Target.OPERATOR, 1, 1),
+  CUT_NODE(Target.NODES, 15, 90),
+  CUT_OPERATOR_NODE(Target.NODES, 15, 90),
+  LOSE_NODE(Target.NODES, 30, 90),
+  DRAIN_NODE(Target.NODES, 10, 30),
+  RESTART_BROKER(Target.BROKERS, 1, 1),
+  KILL_BROKER(Target.BROKERS, 1, 1),
+  SCALE(Target.REPLICAS, 30, 90),
+  GOOD_CHANGE(Target.VERSION, 1, 1),
+  BAD_CHANGE(Target.VERSION, 30, 90),
+  SUSPEND(Target.SUSPENSION, 10, 80);
+
+  /** What a fault disturbs. Faults overlap only if their targets differ. */
+  enum Target {
+    WORKERS(5),
+    OPERATOR(90),
+    NODES(60),
+    BROKERS(90),
+    REPLICAS(60),
+    VERSION(60),
+    SUSPENSION(300);
+
+    /** The pause after a fault. It keeps the starts of JVMs rare enough for two cores. */
+    final int restSeconds;
+
+    Target(int restSeconds) {
+      this.restSeconds = restSeconds;
+    }
+  }
+
+  final Target target;
+  final int minSeconds;
+  final int maxSeconds;
+
+  Fault(Target target, int minSeconds, int maxSeconds) {
+    this.target = target;
+    this.minSeconds = minSeconds;
+    this.maxSeconds = maxSeconds;
+  }
+
+  String id() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,60 @@
+package io.hamstring.e2e.nodes;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Random;
+
+/** Draws the faults of a run from a seed. */
+final class FaultSchedule {
+
+  private static final int MIN_GAP_SECONDS = 10;
+  private static final int MAX_GAP_SECONDS = 45;
+  private static final int CHOICES = 1000;
+
+  /**
+   * One fault of the schedule.
+   *
+   * @param at seconds since the start
+   * @param seconds how long it lasts
+   * @param choice a random number that selects the worker, node, broker or stage
+   */
+  record Entry(int at, Fault fault, int seconds, int choice) {}
+
+  private FaultSchedule() {}
+
+  /** Draws from a shuffled stack, so that a run has every kind of fault. */
+  static List<Entry> draw(long seed, int totalSeconds) {
+    var random = new Random(seed);
+    var entries = new ArrayList<Entry>();
+    var freeAt = new EnumMap<Fault.Target, Integer>(Fault.Target.class);
+    var stack = new ArrayList<Fault>();
+    for (int at = MIN_GAP_SECONDS;
+        at < totalSeconds;
+        at += random.nextInt(MIN_GAP_SECONDS, MAX_GAP_SECONDS + 1)) {
+      if (stack.size() < Fault.values().length) {
+        stack.addAll(shuffled(random));
+      }
+      int now = at;
+      var next =
+          stack.stream().filter(one -> freeAt.getOrDefault(one.target, 0) <= now).findFirst();
+      if (next.isPresent()) {
+        var fault = next.get();
+        stack.remove(fault);
+        int seconds = random.nextInt(fault.minSeconds, fault.maxSeconds + 1);
+        entries.add(new Entry(at, fault, seconds, random.nextInt(CHOICES)));
+        freeAt.put(fault.target, at + seconds + fault.target.restSeconds);
+      }
+    }
+    return entries;
+  }
+
+  /** All faults, and those of workers twice. */
+  private static List<Fault> shuffled(Random random) {
+    var faults = new ArrayList<>(List.of(Fault.values()));
+    faults.addAll(List.of(Fault.KILL_WORKER, Fault.FREEZE_WORKER));
+    Collections.shuffle(faults, random);
+    return faults;
+  }
+}

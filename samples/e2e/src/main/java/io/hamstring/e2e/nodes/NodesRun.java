@@ -1,0 +1,113 @@
+package io.hamstring.e2e.nodes;
+
+import io.hamstring.api.v1alpha1.PipelineCondition;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.DoubleSupplier;
+import java.util.function.Supplier;
+
+/** Sends records while the faults happen, and then waits until the pipeline has recovered. */
+final class NodesRun {
+
+  private static final double RECORDS_PER_SECOND = 5;
+  private static final Duration STEP = Duration.ofMillis(100);
+
+  /** Some conditions last for several minutes after their cause. */
+  private static final double MAX_RECOVERY_SECONDS = 600;
+
+  /** How long the pipeline must stay healthy, and without a further output. */
+  private static final double CALM_SECONDS = 10;
+
+  private static final double MIN_STALL_SECONDS = 3;
+
+  private final PaymentTraffic traffic;
+  private final FaultRunner faults;
+  private final Supplier<List<PipelineCondition>> status;
+  private final DoubleSupplier clock;
+  private final SpanRecorder waits = new SpanRecorder();
+  private final SpanRecorder conditions = new SpanRecorder();
+
+  NodesRun(
+      PaymentTraffic traffic,
+      FaultRunner faults,
+      Supplier<List<PipelineCondition>> status,
+      DoubleSupplier clock) {
+    this.traffic = traffic;
+    this.faults = faults;
+    this.status = status;
+    this.clock = clock;
+  }
+
+  /** Ends at the first wrong output. Returns all that is wrong. */
+  List<String> run(double seconds) throws IOException {
+    while ((now() < seconds || !faults.isDone()) && !hasFailed()) {
+      sendDueRecords();
+      step();
+    }
+    double deadline = now() + MAX_RECOVERY_SECONDS;
+    // A new version needs records for its trial.
+    while (!conditions.open().isEmpty() && now() < deadline && !hasFailed()) {
+      sendDueRecords();
+      step();
+    }
+    double calmSince = now();
+    while (now() - calmSince < CALM_SECONDS && now() < deadline && !hasFailed()) {
+      step();
+      if (!traffic.isComplete() || !conditions.open().isEmpty()) {
+        calmSince = now();
+      }
+    }
+    return problems();
+  }
+
+  private void sendDueRecords() {
+    while (traffic.sent() < now() * RECORDS_PER_SECOND) {
+      traffic.send();
+    }
+  }
+
+  private void step() throws IOException {
+    traffic.read(STEP);
+    faults.advanceTo(now());
+    var since = traffic.waitingSince();
+    waits.sample(now(), since.isEmpty() ? Map.of() : Map.of(since.toString(), ""));
+    conditions.sample(now(), Timeline.unusual(status.get()));
+  }
+
+  private boolean hasFailed() {
+    return !traffic.problems().isEmpty() || !faults.problems().isEmpty();
+  }
+
+  private List<String> problems() {
+    var problems = new ArrayList<>(traffic.problems());
+    problems.addAll(faults.problems());
+    if (!hasFailed()) {
+      if (!traffic.isComplete()) {
+        problems.add("some outputs are missing");
+      }
+      conditions.open().forEach(span -> problems.add("not cleared: " + Timeline.describe(span)));
+    }
+    timeline()
+        .unreportedStalls()
+        .forEach(stall -> problems.add("without a condition: " + Timeline.describe(stall)));
+    return problems;
+  }
+
+  Timeline timeline() {
+    var stalls =
+        waits.all().stream()
+            .filter(wait -> wait.seconds() >= MIN_STALL_SECONDS)
+            .map(
+                wait ->
+                    new Span("stall", wait.from(), wait.to(), Math.round(wait.seconds()) + " s"))
+            .toList();
+    return new Timeline(faults.spans(now()), stalls, conditions.all());
+  }
+
+  private double now() {
+    return clock.getAsDouble();
+  }
+}

@@ -1,0 +1,70 @@
+package io.hamstring.e2e.nodes;
+
+import io.hamstring.api.v1alpha1.PipelineCondition;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * What has happened in a run.
+ *
+ * @param stalls the times in which the oldest record without an output stayed the same
+ * @param conditions the times in which a condition was not as in a healthy pipeline
+ */
+record Timeline(List<Span> faults, List<Span> stalls, List<Span> conditions) {
+
+  private static final String HEALTHY = "Healthy";
+  private static final Set<String> NORMALLY_TRUE = Set.of("Ready", HEALTHY, "SpecValid");
+  private static final String SUSPENDED = "Suspended";
+  private static final double MAX_UNREPORTED_SECONDS = 60;
+
+  /** The names of the conditions that are not as in a healthy pipeline, with their messages. */
+  static Map<String, String> unusual(List<PipelineCondition> conditions) {
+    var messages = new HashMap<String, String>();
+    for (var condition : conditions) {
+      var usual = NORMALLY_TRUE.contains(condition.type) ? "True" : "False";
+      // Healthy also stands for the many conditions that are unknown together.
+      var isShown = NORMALLY_TRUE.contains(condition.type) || !"Unknown".equals(condition.status);
+      if (isShown && (!usual.equals(condition.status) || SUSPENDED.equals(condition.reason))) {
+        messages.put(
+            "%s=%s (%s)".formatted(condition.type, condition.status, condition.reason),
+            condition.message);
+      }
+    }
+    return messages;
+  }
+
+  /**
+   * The stalls of over a minute during which {@code Healthy} never said that something is wrong.
+   */
+  List<Span> unreportedStalls() {
+    var reports =
+        conditions.stream().filter(span -> span.name().startsWith(HEALTHY + "=")).toList();
+    return stalls.stream()
+        .filter(stall -> stall.seconds() > MAX_UNREPORTED_SECONDS)
+        .filter(stall -> reports.stream().noneMatch(stall::overlaps))
+        .toList();
+  }
+
+  /** All spans in the order of their beginnings. */
+  List<Span> all() {
+    return Stream.of(faults, stalls, conditions)
+        .flatMap(List::stream)
+        .sorted(Comparator.comparingDouble(Span::from))
+        .toList();
+  }
+
+  static String describe(Span span) {
+    return String.format(
+        Locale.ROOT,
+        "%4.0f to %4.0f s  %s: %s",
+        span.from(),
+        span.to(),
+        span.name(),
+        span.detail());
+  }
+}

@@ -1,0 +1,237 @@
+package io.hamstring.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.hamstring.cli.runtime.LocalRunMain;
+import io.hamstring.e2e.drill.DrillMain;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+
+/** The links, diagrams and commands of all pages work. Each test reports all problems at once. */
+class DocumentationTest {
+
+  private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
+  private static final Path MANUAL = ROOT.resolve("operator/docs");
+  private static final Pattern PICTURE = Pattern.compile(" src(?:set)?=\"([^\"]+)\"");
+  private static final Pattern SET_OPTION = Pattern.compile("--set(?:-string)? (\\S+)");
+  private static final Pattern ASSIGNED_KEY = Pattern.compile("([\\w.-]+)=");
+  private static final Pattern TYPE_NAME = Pattern.compile("\\b[A-Z][a-z]\\w+");
+  private static final Pattern BLOCK = Pattern.compile("(?ms)^( *)```(\\w*)\\R(.*?)^\\1```$");
+  private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)");
+  private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
+  private static final Pattern PROJECT_FILE =
+      Pattern.compile("(?<![\\w./-])(?:samples|helm|operator|worker-image|crds)/[\\w./-]+");
+  private static final Pattern CLUSTER_COMMAND =
+      Pattern.compile("\\b(kubectl|helm)(?: (?:-n|--namespace) \\S+)* ([a-z]+)");
+  private static final Map<String, CommandLine> PROGRAMS =
+      Map.of(
+          "run-local.sh", LocalRunMain.commandLine(System.out),
+          "drill.sh", DrillMain.commandLine());
+
+  private final List<String> problems = new ArrayList<>();
+
+  @Test
+  void linksLeadToExistingPagesAndSections() throws IOException {
+    for (var page : pages()) {
+      for (var link : findAll(LINK, withoutBlocks(page))) {
+        var parts = link.group(1).split("#", 2);
+        var target = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]).normalize();
+        if (!parts[0].matches("[a-z]+:.*")
+            && (!Files.exists(target)
+                || parts.length == 2 && !anchors(target).contains(parts[1]))) {
+          problems.add(ROOT.relativize(page) + " links to " + link.group(1));
+        }
+      }
+    }
+    assertThat(problems).isEmpty();
+  }
+
+  @Test
+  void diagramsAreWellFormed() throws IOException {
+    for (var page : pages()) {
+      for (var block : blocks(page, "mermaid")) {
+        var code = block.replaceAll("\"[^\"\\n]*\"", "");
+        var opened = findAll(Pattern.compile("(?m)^ *(subgraph|(loop|alt|opt|par) [^-]*$)"), code);
+        if (!code.matches("(?s)(flowchart (LR|TD|TB)|sequenceDiagram|stateDiagram-v2)\\n.*")
+            || code.contains("\"")
+            || !List.of("[]", "()", "{}").stream()
+                .allMatch(pair -> count(code, pair.charAt(0)) == count(code, pair.charAt(1)))
+            || opened.size() != findAll(Pattern.compile("(?m)^ *end$"), code).size()) {
+          problems.add(ROOT.relativize(page) + " has an invalid diagram:\n" + block);
+        }
+      }
+    }
+    assertThat(problems).isEmpty();
+  }
+
+  @Test
+  void commandsUseExistingFilesAndOptions() throws IOException {
+    for (var page : pages()) {
+      for (var command : commands(page)) {
+        findAll(PROJECT_FILE, command).stream()
+            .map(MatchResult::group)
+            .filter(file -> !file.contains("/target/") && !Files.exists(ROOT.resolve(file)))
+            .forEach(file -> problems.add(ROOT.relativize(page) + " uses " + file));
+        var words = command.split("\\s+");
+        var program = PROGRAMS.get(words[0].replaceAll(".*/", ""));
+        if (program != null) {
+          var arguments = List.of(words).subList(1, words.length).toArray(String[]::new);
+          program.parseArgs(arguments);
+        }
+      }
+    }
+    assertThat(problems).isEmpty();
+  }
+
+  /** {@code cluster-test.sh} runs the commands of two pages. The other pages use the same ones. */
+  @Test
+  void clusterCommandsAreTestedInACluster() throws IOException {
+    var tested =
+        new TreeSet<>(clusterCommands(Files.readString(ROOT.resolve("samples/cluster-test.sh"))));
+    for (var page : List.of("README.md", "operator/docs/operations.md")) {
+      commands(ROOT.resolve(page)).forEach(command -> tested.addAll(clusterCommands(command)));
+    }
+    for (var page : pages()) {
+      for (var command : commands(page)) {
+        if (!tested.containsAll(clusterCommands(command))) {
+          problems.add(ROOT.relativize(page) + " uses an untested command: " + command);
+        }
+      }
+    }
+    assertThat(problems).isEmpty();
+  }
+
+  @Test
+  void readmeLinksToEveryPageOfTheManual() throws IOException {
+    var links =
+        pages().stream()
+            .filter(page -> page.startsWith(MANUAL))
+            .map(page -> "](" + ROOT.relativize(page) + ")")
+            .toList();
+
+    assertThat(Files.readString(ROOT.resolve("README.md"))).contains(links);
+  }
+
+  @Test
+  void picturesExist() throws IOException {
+    for (var page : pages()) {
+      findAll(PICTURE, withoutBlocks(page)).stream()
+          .map(picture -> picture.group(1))
+          .filter(picture -> !Files.exists(page.resolveSibling(picture)))
+          .forEach(picture -> problems.add(ROOT.relativize(page) + " shows " + picture));
+    }
+    assertThat(problems).isEmpty();
+  }
+
+  @Test
+  void helmCommandsSetValuesOfTheChart() throws IOException {
+    var values =
+        new YAMLMapper().readTree(ROOT.resolve("helm/hamstring-operator/values.yaml").toFile());
+    for (var page : pages()) {
+      findAll(SET_OPTION, Files.readString(page)).stream()
+          .flatMap(option -> findAll(ASSIGNED_KEY, option.group(1)).stream())
+          .map(key -> key.group(1))
+          .filter(key -> !hasValue(values, key))
+          .forEach(key -> problems.add(ROOT.relativize(page) + " sets " + key));
+    }
+    assertThat(problems).isEmpty();
+  }
+
+  @Test
+  void pagesAboutTheCodeUseItsNames() throws IOException {
+    var names = new TreeSet<String>();
+    for (var source : files(".java")) {
+      findAll(TYPE_NAME, Files.readString(source)).forEach(name -> names.add(name.group()));
+    }
+    for (var page : List.of(MANUAL.resolve("architecture.md"), ROOT.resolve("CONTRIBUTING.md"))) {
+      findAll(Pattern.compile("`(" + TYPE_NAME + ")"), withoutBlocks(page)).stream()
+          .map(name -> name.group(1))
+          .filter(name -> !names.contains(name))
+          .forEach(name -> problems.add(ROOT.relativize(page) + " names " + name));
+    }
+    assertThat(problems).isEmpty();
+  }
+
+  /** An empty map, such as {@code rbac.secrets}, takes any key. */
+  private static boolean hasValue(JsonNode values, String key) {
+    var node = values;
+    for (var part : key.split("\\.")) {
+      if (node.isObject() && node.isEmpty()) {
+        return true;
+      }
+      node = node.path(part);
+    }
+    return !node.isMissingNode();
+  }
+
+  private static List<Path> pages() throws IOException {
+    return files(".md");
+  }
+
+  private static List<Path> files(String suffix) throws IOException {
+    try (var files = Files.walk(ROOT)) {
+      return files
+          .filter(file -> file.toString().endsWith(suffix))
+          .filter(file -> !ROOT.relativize(file).toString().matches("(.*/)?(target|\\..*)/.*"))
+          .toList();
+    }
+  }
+
+  private static List<String> clusterCommands(String text) {
+    return findAll(CLUSTER_COMMAND, text).stream()
+        .map(command -> command.group(1) + " " + command.group(2))
+        .toList();
+  }
+
+  /** The commands in the shell blocks of a page, each in one line and without comments. */
+  private static List<String> commands(Path page) throws IOException {
+    return blocks(page, "sh").stream()
+        .flatMap(block -> block.replaceAll("\\\\\\R *", "").lines())
+        .map(line -> line.replaceAll("(^| )#.*", "").strip())
+        .filter(line -> !line.isEmpty())
+        .toList();
+  }
+
+  private static List<String> blocks(Path page, String language) throws IOException {
+    return findAll(BLOCK, Files.readString(page)).stream()
+        .filter(block -> language.equals(block.group(2)))
+        .map(block -> block.group(3).stripIndent())
+        .toList();
+  }
+
+  private static String withoutBlocks(Path page) throws IOException {
+    return BLOCK.matcher(Files.readString(page)).replaceAll("");
+  }
+
+  /** The anchors that GitHub creates for the headings of a page. */
+  private static List<String> anchors(Path page) throws IOException {
+    var anchors = new ArrayList<String>();
+    for (var heading : findAll(HEADING, withoutBlocks(page))) {
+      var text = heading.group(1).toLowerCase(Locale.ROOT);
+      var anchor = text.replaceAll("[^\\p{L}\\p{N} _-]", "").replace(' ', '-');
+      var repeated = anchors.stream().filter(anchor::equals).count();
+      anchors.add(repeated == 0 ? anchor : anchor + "-" + repeated);
+    }
+    return anchors;
+  }
+
+  private static long count(String text, char sign) {
+    return text.chars().filter(next -> next == sign).count();
+  }
+
+  private static List<MatchResult> findAll(Pattern pattern, String text) {
+    return pattern.matcher(text).results().toList();
+  }
+}

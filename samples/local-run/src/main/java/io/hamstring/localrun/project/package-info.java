@@ -1,2 +1,0 @@
-/** The command {@code hamstring new}, which writes a project from the package's templates. */
-package io.hamstring.localrun.project;

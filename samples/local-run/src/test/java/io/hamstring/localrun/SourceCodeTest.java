@@ -1,6 +1,0 @@
-package io.hamstring.localrun;
-
-import io.hamstring.architecture.SourceCodeRules;
-
-/** This module's source text keeps the rules of the house. */
-class SourceCodeTest implements SourceCodeRules {}
