@@ -19,7 +19,8 @@ import java.util.List;
 public enum Release {
   FIRST("46792ab"),
   SECOND("cd58f0ac"),
-  THIRD("b779c243");
+  THIRD("b779c243"),
+  FOURTH("755dffd0");
 
   private final Path folder;
 

@@ -27,7 +27,9 @@ class ReleasedNamesTest {
 
   private static final Path ROOT = Path.of("../..");
   private static final List<JsonNode> NAMES =
-      Stream.of(Release.SECOND, Release.THIRD).map(release -> release.tree("names.yaml")).toList();
+      Stream.of(Release.SECOND, Release.THIRD, Release.FOURTH)
+          .map(release -> release.tree("names.yaml"))
+          .toList();
   private static final List<Path> FILES = filesBelow(ROOT.toFile()).toList();
 
   /** A whole string literal, a property of logback, or a shell script's test for an option. */
