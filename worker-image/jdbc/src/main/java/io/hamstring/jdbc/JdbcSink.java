@@ -64,7 +64,7 @@ public final class JdbcSink implements OffsetStoringProcessor {
    * @param dataSource a pool with a connection for each thread and one more; it stays open
    */
   public static JdbcSink ofRecords(DataSource dataSource, JdbcRecordWriter writer) {
-    return ofBatches(dataSource, writer);
+    return ofBatches(dataSource, new ObservedWriter(writer));
   }
 
   /**

@@ -19,15 +19,18 @@ final class Transaction {
 
   private static final String INVALID_TRANSACTION_TERMINATION = "2D000";
 
+  private final DataSource dataSource;
   private final Connection connection;
   private final Dialect dialect;
+  private TransactionBinder.Binding binding = TransactionBinder.Binding.NONE;
 
   /** What runs in a transaction. */
   interface Work<T, E extends Exception> {
     T run(Transaction transaction) throws SQLException, E;
   }
 
-  private Transaction(Connection connection, Dialect dialect) {
+  private Transaction(DataSource dataSource, Connection connection, Dialect dialect) {
+    this.dataSource = dataSource;
     this.connection = connection;
     this.dialect = dialect;
   }
@@ -39,13 +42,18 @@ final class Transaction {
    */
   static <T, E extends Exception> T run(DataSource dataSource, Duration timeout, Work<T, E> work)
       throws SQLException, E {
+    Transaction transaction = null;
+    boolean isCommitted = false;
     try (var connection = dataSource.getConnection()) {
       var settings = ConnectionSettings.of(connection);
       try {
         new ConnectionSettings(false, (int) timeout.toMillis()).applyTo(connection);
         var dialect = Dialect.of(connection);
-        var result = work.run(new Transaction(connection, dialect));
+        transaction = new Transaction(dataSource, connection, dialect);
+        var result = work.run(transaction);
+        transaction.binding.beforeCommit();
         dialect.commit(connection);
+        isCommitted = true;
         return result;
       } catch (SQLException failure) {
         if (SqlFailures.kindOf(failure) == DatabaseFailure.READ_ONLY) {
@@ -55,6 +63,10 @@ final class Transaction {
         throw failure;
       } finally {
         release(connection, settings);
+      }
+    } finally {
+      if (transaction != null) {
+        transaction.binding.unbind(isCommitted);
       }
     }
   }
@@ -77,13 +89,16 @@ final class Transaction {
     return dialect;
   }
 
-  /** The connection for the user's code, which cannot end the transaction. */
+  /** The connection for the user's code, which cannot end the transaction. Ask for it once. */
   Connection guardedConnection() {
-    return (Connection)
-        Proxy.newProxyInstance(
-            Transaction.class.getClassLoader(),
-            new Class<?>[] {Connection.class},
-            (proxy, method, arguments) -> callGuarded(method, arguments));
+    var guarded =
+        (Connection)
+            Proxy.newProxyInstance(
+                Transaction.class.getClassLoader(),
+                new Class<?>[] {Connection.class},
+                (proxy, method, arguments) -> callGuarded(method, arguments));
+    binding = TransactionBinders.INSTALLED.bind(dataSource, guarded);
+    return guarded;
   }
 
   private Object callGuarded(Method method, Object[] arguments) throws Throwable {

@@ -21,6 +21,7 @@ public final class RecordOutput {
   private boolean used;
   private boolean rejected;
   private List<RecordHeader> headers = List.of();
+  private List<RecordHeader> traceHeaders = List.of();
   private Instant timestamp;
   private int partition = OutputRecord.ANY_PARTITION;
 
@@ -100,7 +101,8 @@ public final class RecordOutput {
   }
 
   private void write(String topic, byte[] key, byte[] value) {
-    result.outputWithoutCopy(topic, key, value, TraceHeaders.passOn(source, headers), source);
+    var traced = TraceHeaders.addMissing(traceHeaders, headers);
+    result.outputWithoutCopy(topic, key, value, TraceHeaders.passOn(source, traced), source);
     if (timestamp != null) {
       result.timestamp(timestamp.toEpochMilli());
     }
@@ -129,6 +131,20 @@ public final class RecordOutput {
 
   boolean isRejected() {
     return rejected;
+  }
+
+  /** Processes the input record under the observer, whose trace headers the outputs then get. */
+  void process(RecordObserver observer, RecordProcessor processor) throws Exception {
+    if (observer == RecordObserver.NONE) {
+      processor.process(source, this);
+      return;
+    }
+    observer.observe(
+        source,
+        observed -> {
+          traceHeaders = observed;
+          processor.process(source, this);
+        });
   }
 
   static PartialResult<Void> processEach(
@@ -167,6 +183,7 @@ public final class RecordOutput {
 
     private final RecordProcessor processor;
     private List<String> outputTopics = List.of();
+    private RecordObserver observer = RecordObserver.NONE;
 
     BatchProcessor(RecordProcessor processor) {
       this.processor = processor;
@@ -175,6 +192,7 @@ public final class RecordOutput {
     @Override
     public void init(StageContext context) {
       outputTopics = context.outputTopics();
+      observer = context.observer();
       processor.init(context);
     }
 
@@ -185,13 +203,17 @@ public final class RecordOutput {
 
     @Override
     public PartialResult<Void> processUntilFailure(Batch batch, Void state) {
-      return processEach(batch, outputTopics, processor);
+      return processEach(batch, outputTopics, this::processRecord);
     }
 
     @Override
     public PartialResult<Void> processUntilStopped(
         Batch batch, Void state, BooleanSupplier shouldStop) {
-      return processEach(batch, outputTopics, shouldStop, processor);
+      return processEach(batch, outputTopics, shouldStop, this::processRecord);
+    }
+
+    private void processRecord(InputRecord record, RecordOutput output) throws Exception {
+      output.process(observer, processor);
     }
 
     @Override

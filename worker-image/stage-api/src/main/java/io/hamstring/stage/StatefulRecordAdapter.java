@@ -8,6 +8,7 @@ final class StatefulRecordAdapter implements StatefulStageProcessor {
 
   private final StatefulRecordProcessor processor;
   private List<String> outputTopics = List.of();
+  private RecordObserver observer = RecordObserver.NONE;
 
   StatefulRecordAdapter(StatefulRecordProcessor processor) {
     this.processor = processor;
@@ -16,6 +17,7 @@ final class StatefulRecordAdapter implements StatefulStageProcessor {
   @Override
   public void init(StageContext context) {
     outputTopics = context.outputTopics();
+    observer = context.observer();
     processor.init(context);
   }
 
@@ -52,7 +54,7 @@ final class StatefulRecordAdapter implements StatefulStageProcessor {
           var before = store.snapshot();
           store.advanceTo(record);
           try {
-            processor.process(record, store, output);
+            output.process(observer, (input, outputs) -> processor.process(input, store, outputs));
           } catch (Exception failure) {
             // The stage may have wrapped the store's exception.
             store.requireRoom();

@@ -15,7 +15,10 @@ public final class TraceHeaders {
 
   /** Returns the headers of an output, with those trace headers of its source that it lacks. */
   public static List<RecordHeader> passOn(InputRecord source, List<RecordHeader> headers) {
-    var inherited = source.headers();
+    return addMissing(source.headers(), headers);
+  }
+
+  static List<RecordHeader> addMissing(List<RecordHeader> inherited, List<RecordHeader> headers) {
     if (inherited.isEmpty()) {
       return headers;
     }

@@ -1,0 +1,44 @@
+package io.hamstring.jdbc;
+
+import io.hamstring.stage.InputRecord;
+import io.hamstring.stage.RecordObserver;
+import io.hamstring.stage.StageContext;
+import java.sql.Connection;
+import java.util.List;
+
+/** Passes each record of a {@link JdbcRecordWriter} through the stage's {@link RecordObserver}. */
+final class ObservedWriter implements JdbcRecordWriter {
+
+  private final JdbcRecordWriter writer;
+  private RecordObserver observer = RecordObserver.NONE;
+
+  ObservedWriter(JdbcRecordWriter writer) {
+    this.writer = writer;
+  }
+
+  @Override
+  public void init(StageContext context) {
+    observer = context.observer();
+    writer.init(context);
+  }
+
+  @Override
+  public void writeBatch(List<? extends InputRecord> records, Connection connection)
+      throws Exception {
+    if (observer == RecordObserver.NONE) {
+      writer.writeBatch(records, connection);
+    } else {
+      JdbcRecordWriter.super.writeBatch(records, connection);
+    }
+  }
+
+  @Override
+  public void write(InputRecord record, Connection connection) throws Exception {
+    observer.observe(record, traceHeaders -> writer.write(record, connection));
+  }
+
+  @Override
+  public void close() {
+    writer.close();
+  }
+}
