@@ -18,14 +18,21 @@ public final class RecordOutput {
   private final List<String> topics;
   private final InputRecord source;
   private final Result.Builder result;
+  private final KeptOutputsWarning keptOutputs;
   private boolean used;
+  private boolean hasSent;
   private boolean rejected;
   private List<RecordHeader> headers = List.of();
   private List<RecordHeader> traceHeaders = List.of();
   private Instant timestamp;
   private int partition = OutputRecord.ANY_PARTITION;
 
-  private RecordOutput(List<String> topics, InputRecord source, Result.Builder result) {
+  private RecordOutput(
+      List<String> topics,
+      InputRecord source,
+      Result.Builder result,
+      KeptOutputsWarning keptOutputs) {
+    this.keptOutputs = keptOutputs;
     this.topics = topics;
     this.source = source;
     this.result = result;
@@ -112,6 +119,7 @@ public final class RecordOutput {
   }
 
   private void sent() {
+    hasSent = true;
     used = true;
     headers = List.of();
     timestamp = null;
@@ -122,8 +130,15 @@ public final class RecordOutput {
     return text == null ? null : text.getBytes(StandardCharsets.UTF_8);
   }
 
-  /** Sends the input record to the dead-letter topic, because it can never be processed. */
+  /**
+   * Sends the input record to the dead-letter topic, because it can never be processed. Its changes
+   * of the state are undone, but its outputs are written. Throw a {@link RecordRejectedException}
+   * to discard them too.
+   */
   public void reject(String reason) {
+    if (hasSent) {
+      keptOutputs.warnOnce(source);
+    }
     used = true;
     rejected = true;
     result.reject(source, reason);
@@ -148,21 +163,21 @@ public final class RecordOutput {
   }
 
   static PartialResult<Void> processEach(
-      Batch batch, List<String> outputTopics, RecordProcessor processor) {
-    return processEach(batch, outputTopics, () -> false, processor);
-  }
-
-  static PartialResult<Void> processEach(
       Batch batch,
       List<String> outputTopics,
+      KeptOutputsWarning keptOutputs,
       BooleanSupplier shouldStop,
       RecordProcessor processor) {
     var result = new Result.Builder();
     int processed = 0;
     for (var record : batch.records()) {
-      var output = new RecordOutput(outputTopics, record, result);
+      var output = new RecordOutput(outputTopics, record, result, keptOutputs);
       try {
         processor.process(record, output);
+      } catch (RecordRejectedException rejection) {
+        result.discard(record);
+        result.reject(record, rejection.getMessage());
+        output.used = true;
       } catch (Exception failure) {
         result.discard(record);
         return new PartialResult<>(result.build(), processed, failure);
@@ -182,6 +197,7 @@ public final class RecordOutput {
   static final class BatchProcessor implements StageProcessor<Void> {
 
     private final RecordProcessor processor;
+    private final KeptOutputsWarning keptOutputs = new KeptOutputsWarning();
     private List<String> outputTopics = List.of();
     private RecordObserver observer = RecordObserver.NONE;
 
@@ -203,22 +219,17 @@ public final class RecordOutput {
 
     @Override
     public PartialResult<Void> processUntilFailure(Batch batch, Void state) {
-      return processEach(batch, outputTopics, this::processRecord);
+      return processUntilStopped(batch, state, () -> false);
     }
 
     @Override
     public PartialResult<Void> processUntilStopped(
         Batch batch, Void state, BooleanSupplier shouldStop) {
-      return processEach(batch, outputTopics, shouldStop, this::processRecord);
+      return processEach(batch, outputTopics, keptOutputs, shouldStop, this::processRecord);
     }
 
     private void processRecord(InputRecord record, RecordOutput output) throws Exception {
       output.process(observer, processor);
-    }
-
-    @Override
-    public boolean processesSingleRecords() {
-      return true;
     }
 
     @Override

@@ -17,6 +17,7 @@ public interface RecordProcessor extends AutoCloseable {
    * @param output takes the output records
    * @throws ProcessorUnavailableException if something that the stage depends on is unavailable;
    *     the record is processed again later
+   * @throws RecordRejectedException if the record can never be processed; its outputs are discarded
    * @throws Exception any other failure: after some attempts, the record goes to the dead-letter
    *     topic
    */

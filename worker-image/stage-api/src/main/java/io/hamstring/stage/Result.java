@@ -146,9 +146,11 @@ public record Result<S>(
       return this;
     }
 
-    /** Removes what was added for the latest input record. Nothing may be added afterwards. */
+    /** Removes what was added for the latest input record. */
     void discard(InputRecord record) {
-      outputs.removeIf(output -> output.source() == record);
+      while (!outputs.isEmpty() && outputs.get(latest()).source() == record) {
+        outputs.remove(latest());
+      }
       rejectedRecords.removeIf(rejected -> rejected.record() == record);
     }
 

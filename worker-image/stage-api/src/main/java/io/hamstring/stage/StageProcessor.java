@@ -34,6 +34,9 @@ public interface StageProcessor<S> extends AutoCloseable {
    *
    * @param state state after the previous batch, or {@link #initialState()}
    * @throws ProcessorUnavailableException if something that the stage depends on is unavailable
+   * @throws RecordRejectedException if one of the records can never be processed
+   * @throws RecordConflictException if one of the records conflicts with data that may still change
+   * @throws UndecidedFailureException if the stage cannot tell whether a record is at fault
    * @throws InterruptedException if the batch took too long and was cancelled
    * @throws Exception any other failure: the batch is processed again in smaller parts until the
    *     failing record is found
@@ -49,9 +52,10 @@ public interface StageProcessor<S> extends AutoCloseable {
   }
 
   /**
-   * Like {@link #processUntilFailure}, but the stage may also end after any record once {@code
-   * shouldStop} is true. The worker asks for that when it needs the thread, gives up the partition
-   * or stops. It keeps the result of the finished records, and passes the others again.
+   * Like {@link #processUntilFailure}, but the stage may take only the first records, at least one.
+   * The worker keeps their result, and passes the others again. A stage that sends requests takes
+   * what fits into one. A stage that works record by record ends once {@code shouldStop} is true:
+   * the worker then needs the thread, gives up the partition or stops.
    */
   default PartialResult<S> processUntilStopped(Batch batch, S state, BooleanSupplier shouldStop)
       throws Exception {
@@ -90,9 +94,11 @@ public interface StageProcessor<S> extends AutoCloseable {
   }
 
   /**
-   * Whether a batch is no faster than its single records. While they are slow, the worker then asks
-   * {@link #processUntilStopped} to end early, so that other partitions get the thread sooner.
+   * Has no effect.
+   *
+   * @deprecated The worker asks each slow call to end early, see {@link #processUntilStopped}.
    */
+  @Deprecated
   default boolean processesSingleRecords() {
     return false;
   }
@@ -132,7 +138,8 @@ public interface StageProcessor<S> extends AutoCloseable {
    * Checks that the stage can process records. The worker calls it before it joins its consumer
    * group, and after a {@link ProcessorUnavailableException}. While this fails, the worker stays
    * out of the group, so that other workers process its partitions, and tries again after
-   * increasing delays. It must return within 20 seconds.
+   * increasing delays. If it succeeds, only the failing partition waits. It must return within 20
+   * seconds.
    *
    * @throws ProcessorUnavailableException if the stage cannot process records
    */

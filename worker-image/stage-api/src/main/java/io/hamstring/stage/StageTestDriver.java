@@ -204,6 +204,7 @@ public final class StageTestDriver<S> {
    *
    * @throws ProcessorUnavailableException if the stage throws it; a worker would wait and process
    *     the same records again
+   * @throws UndecidedFailureException if the stage throws it; a worker would wait at the record
    * @throws AssertionError if a replay gives another result, a record disappears, or a worker would
    *     refuse an output
    */
@@ -255,7 +256,9 @@ public final class StageTestDriver<S> {
     PartialResult<S> partial;
     try {
       partial = processor.processUntilFailure(batch, before);
-    } catch (ProcessorUnavailableException | InterruptedException unavailable) {
+    } catch (ProcessorUnavailableException
+        | UndecidedFailureException
+        | InterruptedException unavailable) {
       throw unavailable;
     } catch (Exception failure) {
       return withoutFailingRecord(records, before, failure);
@@ -270,12 +273,14 @@ public final class StageTestDriver<S> {
       return result;
     }
     if (failure instanceof ProcessorUnavailableException
+        || failure instanceof UndecidedFailureException
         || failure instanceof InterruptedException) {
       throw failure;
     }
+    int end = done + partial.failedRecords();
     result =
-        joined(result, withoutFailingRecord(List.of(records.get(done)), result.state(), failure));
-    var rest = records.subList(done + 1, records.size());
+        joined(result, withoutFailingRecord(records.subList(done, end), result.state(), failure));
+    var rest = records.subList(end, records.size());
     return rest.isEmpty() ? result : joined(result, inHalves(rest, result.state()));
   }
 
@@ -296,7 +301,10 @@ public final class StageTestDriver<S> {
   private Result<S> withoutFailingRecord(List<InputRecord> records, S before, Exception failure)
       throws Exception {
     if (records.size() == 1) {
-      return new Result.Builder().reject(records.get(0), failure.toString()).build(before);
+      boolean hasReason =
+          failure instanceof RecordRejectedException || failure instanceof RecordConflictException;
+      var reason = hasReason ? failure.getMessage() : failure.toString();
+      return new Result.Builder().reject(records.get(0), reason).build(before);
     }
     return inHalves(records, before);
   }

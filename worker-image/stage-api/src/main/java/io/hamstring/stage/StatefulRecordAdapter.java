@@ -7,6 +7,7 @@ import java.util.function.BooleanSupplier;
 final class StatefulRecordAdapter implements StatefulStageProcessor {
 
   private final StatefulRecordProcessor processor;
+  private final KeptOutputsWarning keptOutputs = new KeptOutputsWarning();
   private List<String> outputTopics = List.of();
   private RecordObserver observer = RecordObserver.NONE;
 
@@ -49,6 +50,7 @@ final class StatefulRecordAdapter implements StatefulStageProcessor {
     return RecordOutput.processEach(
         batch,
         outputTopics,
+        keptOutputs,
         shouldStop,
         (record, output) -> {
           var before = store.snapshot();
@@ -65,11 +67,6 @@ final class StatefulRecordAdapter implements StatefulStageProcessor {
             store.rollBackTo(before);
           }
         });
-  }
-
-  @Override
-  public boolean processesSingleRecords() {
-    return true;
   }
 
   @Override

@@ -119,10 +119,7 @@ record StageCaller(
       }
       var partial = processor.processUntilStopped(batch, state, shouldStop);
       boolean hasStopped =
-          partial.failure() == null
-              && partial.records() > 0
-              && partial.records() < batch.size()
-              && shouldStop.getAsBoolean();
+          partial.failure() == null && partial.records() > 0 && partial.records() < batch.size();
       var result =
           Objects.requireNonNull(
               (hasStopped ? partial : partial.checkedFor(batch)).result(), "result");
@@ -130,7 +127,7 @@ record StageCaller(
           partial.records(),
           settings.hasKeyLanes() ? forKeyLanes(result) : result,
           partial.failure(),
-          partial.failure() == null ? 0 : 1);
+          partial.failure() == null ? 0 : partial.failedRecords());
     } catch (Exception | LinkageError | StackOverflowError | AssertionError failure) {
       return new Attempt(0, null, failure, batch.size());
     }

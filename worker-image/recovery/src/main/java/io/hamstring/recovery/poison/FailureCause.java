@@ -1,6 +1,7 @@
 package io.hamstring.recovery.poison;
 
 import io.hamstring.stage.ProcessorUnavailableException;
+import io.hamstring.stage.RecordRejectedException;
 import io.hamstring.stage.StateValueTooLargeException;
 import java.sql.SQLException;
 import java.util.Objects;
@@ -103,7 +104,9 @@ public enum FailureCause {
   }
 
   private static boolean isOfRecord(Throwable cause) {
-    return cause instanceof StateValueTooLargeException || UnreadableInput.isMarked(cause);
+    return cause instanceof RecordRejectedException
+        || cause instanceof StateValueTooLargeException
+        || UnreadableInput.isMarked(cause);
   }
 
   private static boolean hasSqlState(Throwable cause, Pattern states) {

@@ -1,0 +1,23 @@
+package io.hamstring.stage;
+
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** Warns once that a stage has rejected a record after it has sent outputs for it. Thread-safe. */
+final class KeptOutputsWarning {
+
+  private final AtomicBoolean hasWarned = new AtomicBoolean();
+
+  void warnOnce(InputRecord record) {
+    if (!hasWarned.getAndSet(true)) {
+      System.getLogger(RecordOutput.class.getName())
+          .log(
+              System.Logger.Level.WARNING,
+              "the stage called reject after send for the record at offset "
+                  + record.offset()
+                  + " of "
+                  + record.partition()
+                  + ": the outputs are written, but changes of the state are undone; throw a"
+                  + " RecordRejectedException to discard both");
+    }
+  }
+}

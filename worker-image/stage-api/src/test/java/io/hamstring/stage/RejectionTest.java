@@ -1,0 +1,112 @@
+package io.hamstring.stage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.logging.Logger;
+import org.junit.jupiter.api.Test;
+
+class RejectionTest {
+
+  private static final byte[] ACCOUNT = {1};
+
+  private static List<String> values(Result<?> result) {
+    return result.outputs().stream()
+        .map(output -> new String(output.value(), StandardCharsets.UTF_8))
+        .toList();
+  }
+
+  private static void book(InputRecord record, StateStore store, RecordOutput output) {
+    var stored = store.get(ACCOUNT);
+    int balance = stored == null ? 0 : Integer.parseInt(new String(stored, StandardCharsets.UTF_8));
+    balance += Integer.parseInt(new String(record.value(), StandardCharsets.UTF_8));
+    var text = String.valueOf(balance).getBytes(StandardCharsets.UTF_8);
+    store.put(ACCOUNT, text);
+    output.send(ACCOUNT, text);
+    if (balance > 120) {
+      throw new RecordRejectedException("above the limit");
+    }
+  }
+
+  @Test
+  void theExceptionDiscardsOutputsAndState() throws Exception {
+    var result = StageTestDriver.withState(RejectionTest::book).process("100", "50", "1");
+
+    assertThat(values(result)).containsExactly("100", "101");
+    assertThat(result.recordsWithoutOutput()).isEmpty();
+    assertThat(result.rejectedRecords())
+        .singleElement()
+        .returns(1L, rejected -> rejected.record().offset())
+        .returns("above the limit", RejectedRecord::reason);
+  }
+
+  @Test
+  void rejectKeepsEarlierOutputsAndWarnsOnce() throws Exception {
+    var warnings = new ArrayList<String>();
+    var logger = Logger.getLogger(RecordOutput.class.getName());
+    logger.setFilter(entry -> !warnings.add(entry.getMessage()));
+    try {
+      StageTestDriver.of((record, output) -> output.reject("bad")).process("a");
+      assertThat(warnings).isEmpty();
+
+      var result =
+          StageTestDriver.of(
+                  (record, output) -> {
+                    output.send(null, record.value());
+                    output.reject("bad");
+                  })
+              .process("a", "b");
+
+      assertThat(values(result)).containsExactly("a", "b");
+      assertThat(warnings).singleElement().asString().contains("RecordRejectedException");
+    } finally {
+      logger.setFilter(null);
+    }
+  }
+
+  @Test
+  void theDriverFindsTheRecordAmongThoseOfAFailedRequest() throws Exception {
+    var stage =
+        new StageProcessor<Void>() {
+          @Override
+          public Result<Void> process(Batch batch, Void state) throws Exception {
+            return processUntilFailure(batch, state).orThrow();
+          }
+
+          @Override
+          public PartialResult<Void> processUntilFailure(Batch batch, Void state) {
+            var result = new Result.Builder();
+            if (batch.records().stream().anyMatch(record -> record.offset() == 2)) {
+              return new PartialResult<>(
+                  result.build(), 0, new RecordConflictException("no parent", null), batch.size());
+            }
+            batch
+                .records()
+                .forEach(record -> result.output("output", null, record.value(), record));
+            return new PartialResult<>(result.build(), batch.size(), null);
+          }
+        };
+
+    var result = StageTestDriver.ofBatches(stage).process("a", "b", "c", "d");
+
+    assertThat(values(result)).containsExactly("a", "b", "d");
+    assertThat(result.rejectedRecords())
+        .extracting(RejectedRecord::reason)
+        .containsExactly("no parent");
+  }
+
+  @Test
+  void theDriverGivesUpNoUndecidedRecord() {
+    var driver =
+        StageTestDriver.of(
+            (record, output) -> {
+              throw new UndecidedFailureException("unknown schema", null);
+            });
+
+    assertThatThrownBy(() -> driver.process("a", "b"))
+        .isInstanceOf(UndecidedFailureException.class);
+  }
+}
