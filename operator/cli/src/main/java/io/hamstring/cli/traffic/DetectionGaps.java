@@ -2,6 +2,7 @@ package io.hamstring.cli.traffic;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hamstring.dns.format.DnsFields;
+import io.hamstring.dns.format.LogLine;
 import io.hamstring.dns.format.UnknownValue;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -24,6 +25,8 @@ final class DetectionGaps {
   private long lines;
   private long withoutCode;
   private long withoutType;
+  private long unprinted;
+  private String firstUnprintedClient;
 
   private record Unknown(long count, long firstLine, UnknownValue first) {}
 
@@ -53,13 +56,19 @@ final class DetectionGaps {
         .add(Outcome.of(code));
     withoutCode += code.isEmpty() && !line.hasNonNull(DnsFields.RESPONSE_CODE) ? 1 : 0;
     withoutType += line.hasNonNull(DnsFields.RECORD_TYPE) ? 0 : 1;
-    UnknownValue.in(line)
-        .ifPresent(
-            value ->
-                unknownByField.merge(
-                    value.field(),
-                    new Unknown(1, number, value),
-                    (known, next) -> new Unknown(known.count + 1, known.firstLine, known.first)));
+    var unknown = UnknownValue.in(line);
+    if (unknown.filter(UnknownValue::isUnprintedName).isPresent()) {
+      if (DnsFields.NOT_LOGGED.equals(code) && unprinted++ == 0) {
+        firstUnprintedClient = line.path(LogLine.SRC_IP).asText();
+      }
+      return;
+    }
+    unknown.ifPresent(
+        value ->
+            unknownByField.merge(
+                value.field(),
+                new Unknown(1, number, value),
+                (known, next) -> new Unknown(known.count + 1, known.firstLine, known.first)));
   }
 
   /** What cannot be found, and what to do. */
@@ -76,6 +85,11 @@ final class DetectionGaps {
                     unknown.first.field(),
                     unknown.first.value()));
       }
+    }
+    if (unprinted > 0) {
+      notes.add(
+          "dnsmasq did not print the names of %d queries, first of the client %s; tunnels such as iodine use such names, but cannot be found without them; check that client, or capture its queries with Zeek"
+              .formatted(unprinted, firstUnprintedClient));
     }
     outcomesBySource.forEach(
         (source, outcomes) -> {

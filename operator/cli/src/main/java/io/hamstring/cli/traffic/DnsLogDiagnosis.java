@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hamstring.contract.PrintableText;
 import io.hamstring.contract.settings.ConfigSection;
+import io.hamstring.dns.format.DnsmasqExchanges;
 import io.hamstring.dns.format.LogLine;
 import io.hamstring.dns.format.LogLineReader;
 import io.hamstring.dns.rules.LogLineRules;
@@ -91,7 +92,7 @@ final class DnsLogDiagnosis {
     }
   }
 
-  private record Collector(LogLineReader reader, LogLineRules rules) {}
+  private record Collector(LogLineReader reader, LogLineRules rules, DnsmasqExchanges exchanges) {}
 
   /** How much of a line was understood, in rising order. */
   private enum Progress {
@@ -115,7 +116,7 @@ final class DnsLogDiagnosis {
       var rules = LogLineRules.of(section, "requiredLogInformation");
       var reader = LogLineReader.of(section, rules::isTimestamp);
       if (problems.isEmpty()) {
-        collectors.add(new Collector(reader, rules));
+        collectors.add(new Collector(reader, rules, new DnsmasqExchanges()));
       }
     }
   }
@@ -134,6 +135,10 @@ final class DnsLogDiagnosis {
     Optional<String> rejection = Optional.empty();
     for (var collector : collectors) {
       var line = collector.reader.read(bytes, now);
+      // A sample lacks the query of a reply.
+      if (lines <= ALWAYS_CHECKED) {
+        line = collector.exchanges.complete(line, lines);
+      }
       var broken = Optional.ofNullable(line.fields()).flatMap(collector.rules::firstBrokenRule);
       if (line.fields() != null && broken.isEmpty()) {
         accepted = accepted == null ? line : accepted;
@@ -143,7 +148,7 @@ final class DnsLogDiagnosis {
         }
         return;
       }
-      rejection = broken.or(() -> Optional.ofNullable(line.invalidBecause()));
+      rejection = broken.isPresent() ? broken : Optional.ofNullable(line.invalidBecause());
       var refusal =
           broken.isPresent() ? ofFields(number, line, broken.get()) : ofOther(number, line, text);
       if (closest == null || refusal.progress.compareTo(closest.progress) > 0) {
@@ -233,6 +238,12 @@ final class DnsLogDiagnosis {
   }
 
   private static Refusal ofOther(long number, LogLine line, String text) {
+    if (line.hasUnknownForm()) {
+      return new Refusal(
+          Progress.QUERY,
+          "has no valid DNS query: line %d breaks the rule '%s': '%s'; send the resolver's lines unchanged, or convert them to JSON with the fields ts, src_ip and domain_name"
+              .formatted(number, line.invalidBecause(), excerpt(text)));
+    }
     var ignored = String.valueOf(line.ignoredBecause());
     for (var program : WITHOUT_RESPONSES.entrySet()) {
       if (ignored.contains(program.getKey())) {

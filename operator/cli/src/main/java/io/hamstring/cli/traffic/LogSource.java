@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 /** The program that wrote an accepted line, as far as the advice on missing responses differs. */
 enum LogSource {
   DNSMASQ(
-      "query\\[[\\w=-]+] |(?:reply|cached|cached-stale) \\S+ is ",
+      "query\\[[\\w=-]+] |(?:reply|cached|cached-stale) \\S.* is ",
       "the log of dnsmasq",
       "set log-queries=extra"),
   BIND(

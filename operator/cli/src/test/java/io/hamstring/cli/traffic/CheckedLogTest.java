@@ -176,18 +176,6 @@ class CheckedLogTest {
   }
 
   @Test
-  void aFailureOfDnsmasqGetsTheNameOfItsQuery() throws IOException {
-    var log =
-        """
-        dnsmasq[7]: 5 ::1/9 query[A] a.de from ::1
-        dnsmasq[7]: 6 ::1/9 query[A] b.de from ::1
-        dnsmasq[7]: 5 ::1/9 reply error is SERVFAIL
-        """;
-
-    assertThat(lines(file(log))).last().isEqualTo("dnsmasq[7]: 5 ::1/9 reply a.de is SERVFAIL");
-  }
-
-  @Test
   void eachFormatWithoutResponsesGetsItsOwnAdvice() throws IOException {
     assertThat(notes(file(DNSMASQ + BIND_QUERY)))
         .singleElement()

@@ -3,8 +3,9 @@ package io.hamstring.dns.collector;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.hamstring.contract.settings.ConfigSection;
-import io.hamstring.dns.collector.CollectorProcessor.CollectedLine;
+import io.hamstring.dns.collector.CollectorProcessor.Previous;
 import io.hamstring.dns.format.DeterministicId;
+import io.hamstring.dns.format.DnsmasqExchanges;
 import io.hamstring.dns.format.IpAddress;
 import io.hamstring.dns.format.IpAddress.SubnetPrefixLengths;
 import io.hamstring.dns.format.LogLine;
@@ -47,7 +48,7 @@ public record CollectorProcessor(
     int lookBack,
     int lookBackBytes,
     List<String> topics)
-    implements StageProcessor<Map<String, List<CollectedLine>>> {
+    implements StageProcessor<Previous> {
 
   /** The default size and timeout of a batch are HAMSTRING's. */
   public static CollectorProcessor of(ConfigSection config, List<String> topics) {
@@ -71,18 +72,18 @@ public record CollectorProcessor(
   }
 
   @Override
-  public Map<String, List<CollectedLine>> initialState() {
-    return Map.of();
+  public Previous initialState() {
+    return new Previous(Map.of(), new DnsmasqExchanges());
   }
 
   @Override
-  public Result<Map<String, List<CollectedLine>>> process(
-      Batch batch, Map<String, List<CollectedLine>> previous) {
+  public Result<Previous> process(Batch batch, Previous previous) {
+    var exchanges = previous.exchanges().copy();
     var result = new Result.Builder();
     var records = new HashMap<Long, InputRecord>();
     var lines = new ArrayList<CollectedLine>(batch.size());
     for (var record : batch.records()) {
-      var line = validate(record, result);
+      var line = validate(record, exchanges, result);
       if (line != null) {
         records.put(record.offset(), record);
         lines.add(line);
@@ -91,13 +92,13 @@ public record CollectorProcessor(
     bySubnet(lines)
         .forEach(
             (subnet, newLines) -> {
-              var repeated = previous.getOrDefault(subnet, List.of());
+              var repeated = previous.lines().getOrDefault(subnet, List.of());
               for (var subnetBatch : split(repeated, newLines)) {
                 write(subnet, subnetBatch, records, result);
               }
             });
     lines.removeIf(line -> isOfEarlierBatch(records.get(line.offset()), batch));
-    return result.build(bySubnet(newest(lines, lookBackBytes, lookBack)));
+    return result.build(new Previous(bySubnet(newest(lines, lookBackBytes, lookBack)), exchanges));
   }
 
   private static Map<String, List<CollectedLine>> bySubnet(List<CollectedLine> lines) {
@@ -121,8 +122,9 @@ public record CollectorProcessor(
    * Returns the record's log line. If the record is dropped, returns null and adds the reason to
    * the result. It never throws, whatever the record contains.
    */
-  private CollectedLine validate(InputRecord record, Result.Builder result) {
-    var parsed = reader.read(record);
+  private CollectedLine validate(
+      InputRecord record, DnsmasqExchanges exchanges, Result.Builder result) {
+    var parsed = exchanges.complete(reader.read(record), record.offset());
     if (parsed.invalidBecause() != null) {
       return drop(record, RecordOutcome.INVALID, parsed.invalidBecause(), result);
     }
@@ -242,6 +244,14 @@ public record CollectorProcessor(
     }
     return lines.subList(first, lines.size());
   }
+
+  /**
+   * What the earlier batches leave for the next one.
+   *
+   * @param lines those of the previous batch, by subnet
+   * @param exchanges must not be modified
+   */
+  record Previous(Map<String, List<CollectedLine>> lines, DnsmasqExchanges exchanges) {}
 
   /**
    * A valid log line, ready to be written.

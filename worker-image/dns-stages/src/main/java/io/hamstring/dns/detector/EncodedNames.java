@@ -23,6 +23,9 @@ final class EncodedNames implements StateValue {
   /** An idle tunnel polls rarely, so polls are also counted over this longer time. */
   private static final long POLL_WINDOW = TimeUnit.MINUTES.toMicros(30);
 
+  /** Clients wait for a response at most this long. */
+  private static final long MAX_RESPONSE_TIME = TimeUnit.SECONDS.toMicros(10);
+
   /** In that time, each polled name weighs this much. */
   private static final int WEIGHT_OF_POLL = 20;
 
@@ -115,6 +118,29 @@ final class EncodedNames implements StateValue {
     }
     lines.add(line);
     return Optional.of(heaviestWindow(time, weight.polls()));
+  }
+
+  /**
+   * Corrects a query that was weighed by its record type, after its response has shown that it
+   * fetched no data. The query stays in the list, so that its repetition is not counted again.
+   *
+   * @return whether there was such a query
+   */
+  boolean lighten(QueriedName name, DnsQuery response, int weight) {
+    int nameHash = Finding.hash(name.text());
+    int content = Finding.hash(response.name());
+    int end = countBefore(response.time() + 1);
+    boolean isChanged = false;
+    for (int i = countBefore(response.time() - MAX_RESPONSE_TIME); i < end; i++) {
+      var query = queries.get(i);
+      if (query.name == nameHash && query.content == content && query.weight > weight) {
+        var lighter = new WeighedQuery(query.time, nameHash, content, query.length, weight, false);
+        lighter.reported = query.reported;
+        queries.set(i, lighter);
+        isChanged = true;
+      }
+    }
+    return isChanged;
   }
 
   private void insert(WeighedQuery query) {

@@ -96,6 +96,11 @@ record QueryWeigher(NameModel model, DomainSet lookupDomains) {
         : isInRegistry || isService && name.scope() == QueriedName.Scope.PRIVATE;
   }
 
+  /** Whether the record type alone gives a query some weight. */
+  static boolean hasWeightedType(DnsQuery query) {
+    return weighType(query.recordType()) > 0;
+  }
+
   private static int weighType(String type) {
     if ("TXT".equals(type)) {
       return OF_TEXT_TYPE;

@@ -87,14 +87,20 @@ public record TunnelDetectorProcessor(
     if (name == null) {
       return;
     }
-    scorer
-        .weigh(name, query, settings.lookupDomains())
-        .filter(weight -> !settings.ignores(name.text()))
-        .ifPresent(
-            weight ->
-                byDomain
-                    .computeIfAbsent(name.domain(), domain -> new Analysis(client, domain, store))
-                    .add(name, weight, query));
+    var weight = scorer.weigh(name, query, settings.lookupDomains());
+    boolean isResponseWithoutData =
+        query.response() != DnsQuery.Response.UNKNOWN
+            && QueryWeigher.hasWeightedType(query)
+            && weight.filter(QueryWeight::polls).isEmpty();
+    if (weight.isEmpty() && !isResponseWithoutData || settings.ignores(name.text())) {
+      return;
+    }
+    var analysis =
+        byDomain.computeIfAbsent(name.domain(), domain -> new Analysis(client, domain, store));
+    if (isResponseWithoutData) {
+      analysis.lighten(name, query, weight.map(QueryWeight::weight).orElse(0));
+    }
+    weight.ifPresent(each -> analysis.add(name, each, query));
   }
 
   @Override
@@ -150,6 +156,10 @@ public record TunnelDetectorProcessor(
             window.report(),
             () -> detection(window, probability));
       }
+    }
+
+    void lighten(QueriedName name, DnsQuery response, int weight) {
+      changed |= names.lighten(name, response, weight);
     }
 
     void save() {

@@ -20,15 +20,22 @@ final class BindLog {
           "\\bnamed(?:\\[\\d+])?: |\\bclient (?:@\\w+ )?[\\p{XDigit}:.]{2,45}#\\d"
               + "|^\\d\\d-[A-Z][a-z]{2}-\\d{4} \\d\\d:\\d\\d:\\d\\d\\.\\d{3} ");
 
+  private static final Pattern QUERY_OR_RESPONSE =
+      Pattern.compile(":\\s+(?:query|response|answer):\\s");
+
   private BindLog() {}
 
   /** Converts a line; empty if BIND did not write it. */
   static Optional<LogLine> read(String line, Envelope envelope) {
     var parts = ENTRY.matcher(line);
     if (!parts.find()) {
-      return OTHER.matcher(line).find()
-          ? Optional.of(LogLine.ignored("line of BIND without a query"))
-          : Optional.empty();
+      if (!OTHER.matcher(line).find()) {
+        return Optional.empty();
+      }
+      return Optional.of(
+          QUERY_OR_RESPONSE.matcher(line).find()
+              ? LogLine.inUnknownForm("BIND")
+              : LogLine.ignored("line of BIND without a query"));
     }
     var query =
         new LineBuilder(envelope.after(line.substring(0, parts.start())).timeOrReceived())

@@ -4,6 +4,7 @@ import static io.hamstring.dns.format.ResolverText.group;
 
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.hamstring.dns.format.DnsmasqExchanges.Part;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -17,7 +18,9 @@ final class DnsmasqLog {
 
   /** The program's name, as dnsmasq itself and both forms of syslog write it. */
   private static final Pattern TAG =
-      Pattern.compile("\\b(?:dnsmasq(?:-\\w+)?|pihole-FTL)(?:(?:\\[\\d+])?: | (?:\\d+|-) - - )");
+      Pattern.compile(
+          "\\b(?:dnsmasq(?:-\\w+)?|pihole-FTL)(?:\\[\\d+])?"
+              + "(?::|:? (?:\\d+|-) \\S{1,32} (?:-|(?:\\[[^]]{1,500}]){1,10}))[ \\t][ \\t\\ufeff]*");
 
   private static final String ADDRESS = "[\\p{XDigit}:.]{2,45}(?:%[\\w.-]{1,20})?";
   private static final String EXTRA =
@@ -29,7 +32,23 @@ final class DnsmasqLog {
 
   /** Other sources, such as block lists and hosts files, do not show whether a name exists. */
   static final Pattern REPLY =
-      Pattern.compile(EXTRA + "(?:reply|cached|cached-stale) (?<name>\\S+) is (?<result>\\S+).*");
+      Pattern.compile(EXTRA + "(?:reply|cached|cached-stale) (?<name>.+?) is (?<result>.+)");
+
+  /** What remains recognizable of a query or a reply to a client in any form. */
+  private static final Pattern QUERY_OR_REPLY =
+      Pattern.compile(
+          "(?<![\\w-])query\\[|/\\d{1,5}\\s+(?:reply|cached\\S*)\\s+\\S+\\s+is\\s"
+              + "|\\b(?:reply|cached\\S*)\\s+\\S+\\s+is\\s+NXDOMAIN");
+
+  /** The keys that dnsmasq looks up itself, to validate a reply. */
+  private static final Pattern DNSSEC =
+      Pattern.compile("(?:DS|DNSKEY) .*keytag|no DS|BOGUS|not supported");
+
+  /** The result of a name whose target is in the next line. */
+  static final String ALIAS = "<CNAME>";
+
+  /** The result of a query that got the reply to another client's query. */
+  static final String DUPLICATE = "duplicate";
 
   /** Without the tag, as in a field of journald's JSON, only these other lines are recognized. */
   private static final Pattern OTHER =
@@ -38,7 +57,7 @@ final class DnsmasqLog {
   private static final Pattern BEFORE_NAME =
       Pattern.compile(EXTRA + "(?:query\\[|(?:reply|cached|cached-stale|forwarded) )");
 
-  static final Set<String> ERRORS = Set.of("NXDOMAIN", "SERVFAIL", "REFUSED");
+  private static final Set<String> ERRORS = Set.of("NXDOMAIN", "SERVFAIL", "REFUSED");
   private static final LogLine IGNORED = LogLine.ignored("line of dnsmasq without a query");
 
   /** Without these replies no generated names are found, so they must not vanish in silence. */
@@ -52,9 +71,20 @@ final class DnsmasqLog {
     return reply.group("result").startsWith("NXDOMAIN");
   }
 
-  /** Failures other than NXDOMAIN are logged as {@code reply error is SERVFAIL}. */
-  static boolean lacksName(Matcher reply) {
-    return "error".equals(reply.group("name"));
+  static String responseCode(String result) {
+    return ERRORS.stream().filter(result::startsWith).findFirst().orElse("NOERROR");
+  }
+
+  /** Whether a result is the data of an answer, and not a word of dnsmasq about it. */
+  static boolean isData(String result) {
+    return "NOERROR".equals(responseCode(result))
+        && !result.startsWith("NODATA")
+        && !"<TXT>".equals(result);
+  }
+
+  /** What the lines of a query and its reply share. The numbers begin again after a restart. */
+  static String exchange(Matcher line) {
+    return line.group("serial") + " " + line.group("peer") + "/" + line.group("port");
   }
 
   /** Where the text of dnsmasq begins; 0 if the line has no tag. */
@@ -75,6 +105,9 @@ final class DnsmasqLog {
     var query = QUERY.matcher(message);
     var reply = REPLY.matcher(message);
     if (!query.matches() && !reply.matches()) {
+      if (start > 0 && QUERY_OR_REPLY.matcher(message).find()) {
+        return Optional.of(LogLine.inUnknownForm("dnsmasq"));
+      }
       return start > 0 || OTHER.matcher(message).matches()
           ? Optional.of(IGNORED)
           : Optional.empty();
@@ -84,25 +117,30 @@ final class DnsmasqLog {
   }
 
   private static LogLine ofQuery(Matcher query, LineBuilder fields) {
-    return fields
-        .client(group(query, "client"), group(query, "port"))
-        .question(group(query, "name"), group(query, "type"))
-        .withoutResponse()
-        .build();
+    var line =
+        fields
+            .client(group(query, "client"), group(query, "port"))
+            .question(group(query, "name"), group(query, "type"))
+            .withoutResponse()
+            .build();
+    return query.group("peer") == null ? line : line.as(new Part(exchange(query), null));
   }
 
   private static LogLine ofReply(Matcher reply, LineBuilder fields) {
     if (reply.group("peer") == null) {
       return isMissing(reply) ? WITHOUT_CLIENT : IGNORED;
     }
-    if (lacksName(reply)) {
+    var result = reply.group("result");
+    // Failures are logged as "reply error is SERVFAIL". A rare code would be read as an answer.
+    boolean isRareError = "error".equals(reply.group("name")) && isData(result);
+    if (isRareError || DNSSEC.matcher(result).lookingAt()) {
       return IGNORED;
     }
-    var code = ERRORS.stream().filter(reply.group("result")::startsWith).findFirst();
     return fields
         .client(group(reply, "peer"), group(reply, "port"))
         .question(group(reply, "name"), MissingNode.getInstance())
-        .responseCode(TextNode.valueOf(code.orElse("NOERROR")))
-        .build();
+        .responseCode(TextNode.valueOf(responseCode(result)))
+        .build()
+        .as(new Part(exchange(reply), result));
   }
 }

@@ -2,6 +2,8 @@ package io.hamstring.dns.format;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -9,17 +11,28 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 
 /**
- * Completes the replies in a file of dnsmasq: it adds the client, as {@code log-queries=extra}
- * does, and the name of a failed query. It needs all lines in their order, which a stage does not
- * get. Not thread-safe.
+ * Completes a file of dnsmasq where that needs the lines of all clients in their order, which a
+ * stage does not get. It adds numbers and clients, as {@code log-queries=extra} does, and the
+ * result of a duplicate query. Not thread-safe.
  */
 public final class DnsmasqReplies {
 
   /** More than dnsmasq forwards at the same time. Blocked queries never get a reply. */
   private static final int MAX_WAITING = 10_000;
 
-  private final Map<String, String> clientsByName = new LinkedHashMap<>();
-  private final Map<String, String> namesBySerial = new LinkedHashMap<>();
+  /** A client asks for a few record types of one name. */
+  private static final int MAX_WAITING_PER_NAME = 8;
+
+  /** The prefixes that the queries without a reply have got, the latest first. */
+  private final Map<String, Deque<String>> prefixesByName = new LinkedHashMap<>();
+
+  private final Map<String, String> namesByExchange = new LinkedHashMap<>();
+  private final Map<String, String> resultsByName = new LinkedHashMap<>();
+  private long serial;
+
+  /** The prefix of the previous reply if that was an alias, whose target comes next. */
+  private String prefixOfAlias;
+
   private boolean hasGuessed;
 
   /** Whether a reply got the client that asked for its name last. */
@@ -37,52 +50,78 @@ public final class DnsmasqReplies {
     if (start == 0) {
       return bytes;
     }
-    var message = line.substring(start).strip();
-    var query = DnsmasqLog.QUERY.matcher(message);
-    if (query.matches()) {
-      if (query.group("peer") == null) {
-        remember(
-            clientsByName, query.group("name").toLowerCase(Locale.ROOT), query.group("client"));
-      } else {
-        remember(namesBySerial, serial(query), query.group("name"));
-      }
-    }
-    var reply = DnsmasqLog.REPLY.matcher(message);
-    if (!reply.matches()) {
-      return bytes;
-    }
-    return (reply.group("peer") == null ? withClient(reply) : withName(reply))
+    return completed(line.substring(start).strip())
         .map(text -> (line.substring(0, start) + text).getBytes(ISO_8859_1))
         .orElse(bytes);
   }
 
+  private Optional<String> completed(String message) {
+    var query = DnsmasqLog.QUERY.matcher(message);
+    if (query.matches()) {
+      prefixOfAlias = null;
+      if (query.group("peer") == null) {
+        return Optional.of(numbered(query));
+      }
+      remember(namesByExchange, DnsmasqLog.exchange(query), name(query));
+    }
+    var reply = DnsmasqLog.REPLY.matcher(message);
+    if (!reply.matches()) {
+      return Optional.empty();
+    }
+    return reply.group("peer") == null ? withClient(reply) : withResult(reply);
+  }
+
+  private String numbered(Matcher query) {
+    serial++;
+    var prefix = serial + " " + query.group("client") + "/0 ";
+    var waiting = prefixesByName.getOrDefault(name(query), new ArrayDeque<>());
+    waiting.addFirst(prefix);
+    if (waiting.size() > MAX_WAITING_PER_NAME) {
+      waiting.removeLast();
+    }
+    remember(prefixesByName, name(query), waiting);
+    return prefix + query.group();
+  }
+
   private Optional<String> withClient(Matcher reply) {
-    // A missing name has a reply for each record type. Another name can come again as the target
-    // of an alias that somebody else has asked for.
-    var name = reply.group("name").toLowerCase(Locale.ROOT);
-    var client = DnsmasqLog.isMissing(reply) ? clientsByName.get(name) : clientsByName.remove(name);
-    hasGuessed |= client != null;
-    return Optional.ofNullable(client).map(address -> "0 " + address + "/0 " + reply.group());
+    var prefix = prefixOfAlias == null ? takePrefix(reply) : prefixOfAlias;
+    prefixOfAlias = DnsmasqLog.ALIAS.equals(reply.group("result")) ? prefix : null;
+    hasGuessed |= prefix != null;
+    return Optional.ofNullable(prefix).map(text -> text + reply.group());
   }
 
-  /** A rare code, such as "not implemented", would be read as an answer. */
-  private Optional<String> withName(Matcher reply) {
-    var text = reply.group();
-    return Optional.ofNullable(namesBySerial.remove(serial(reply)))
-        .filter(
-            name ->
-                DnsmasqLog.lacksName(reply) && DnsmasqLog.ERRORS.contains(reply.group("result")))
-        .map(
-            name ->
-                text.substring(0, reply.start("name")) + name + text.substring(reply.end("name")));
+  private String takePrefix(Matcher reply) {
+    // A missing name has one line for each query. Another name can have many for one query.
+    var waiting =
+        DnsmasqLog.isMissing(reply)
+            ? prefixesByName.get(name(reply))
+            : prefixesByName.remove(name(reply));
+    if (waiting == null) {
+      return null;
+    }
+    return waiting.size() > 1 ? waiting.pollFirst() : waiting.peekFirst();
   }
 
-  /** The numbers begin again when dnsmasq restarts. */
-  private static String serial(Matcher line) {
-    return line.group("serial") + " " + line.group("peer") + "/" + line.group("port");
+  /** The reply to a duplicate query directly follows the reply to the original. */
+  private Optional<String> withResult(Matcher reply) {
+    var name = namesByExchange.get(DnsmasqLog.exchange(reply));
+    if (name == null) {
+      return Optional.empty();
+    }
+    if (!DnsmasqLog.DUPLICATE.equals(reply.group("result"))) {
+      remember(resultsByName, name, reply.group().substring(reply.start("name")));
+      return Optional.empty();
+    }
+    return Optional.ofNullable(resultsByName.get(name))
+        .map(result -> reply.group().substring(0, reply.start("name")) + result);
   }
 
-  private static void remember(Map<String, String> waiting, String key, String value) {
+  private static String name(Matcher line) {
+    return line.group("name").toLowerCase(Locale.ROOT);
+  }
+
+  private static <T> void remember(Map<String, T> waiting, String key, T value) {
+    waiting.remove(key);
     waiting.put(key, value);
     if (waiting.size() > MAX_WAITING) {
       waiting.remove(waiting.keySet().iterator().next());

@@ -9,12 +9,15 @@ import java.util.regex.Pattern;
 
 /**
  * The result of reading a record of a log: a line in the format of HAMSTRING's sensor, or the
- * reason why there is none. Exactly one component is not null. Reasons are short and stable texts.
+ * reason why there is none. Exactly one of the first three components is not null. Reasons are
+ * short and stable texts.
  *
  * @param ignoredBecause why the record says nothing about a response, although it is correct
  * @param invalidBecause why the record cannot be read
+ * @param part if not null, {@link DnsmasqExchanges} must complete the fields
  */
-public record LogLine(ObjectNode fields, String ignoredBecause, String invalidBecause) {
+public record LogLine(
+    ObjectNode fields, String ignoredBecause, String invalidBecause, DnsmasqExchanges.Part part) {
 
   /** The client's address in HAMSTRING's format. */
   public static final String SRC_IP = "src_ip";
@@ -34,20 +37,35 @@ public record LogLine(ObjectNode fields, String ignoredBecause, String invalidBe
   /** The result for a resolver's exchange with other servers, in which nobody is a client. */
   static final LogLine NOT_OF_A_CLIENT = ignored("event of a resolver without a client");
 
+  private static final String IN_UNKNOWN_FORM = " in an unknown form";
   private static final int UUID_LENGTH = 36;
   private static final Pattern UUID_TEXT =
       Pattern.compile("[0-9a-fA-F]{8}(?:-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}");
 
   static LogLine of(ObjectNode fields) {
-    return new LogLine(fields, null, null);
+    return new LogLine(fields, null, null, null);
   }
 
   static LogLine ignored(String reason) {
-    return new LogLine(null, reason, null);
+    return new LogLine(null, reason, null, null);
   }
 
   static LogLine invalid(String reason) {
-    return new LogLine(null, null, reason);
+    return new LogLine(null, null, reason, null);
+  }
+
+  /** The result for a line that is about a query, but cannot be parsed. */
+  static LogLine inUnknownForm(String resolver) {
+    return invalid("value: query or response of " + resolver + IN_UNKNOWN_FORM);
+  }
+
+  /** Whether this line of a resolver is about a query, but cannot be parsed. */
+  public boolean hasUnknownForm() {
+    return invalidBecause != null && invalidBecause.endsWith(IN_UNKNOWN_FORM);
+  }
+
+  LogLine as(DnsmasqExchanges.Part partOfExchange) {
+    return new LogLine(fields, null, null, partOfExchange);
   }
 
   /** Reads a line with the default settings; empty if it is invalid. */

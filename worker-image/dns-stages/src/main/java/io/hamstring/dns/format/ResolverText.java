@@ -11,9 +11,10 @@ import java.util.regex.Pattern;
  * Reads the text log of a resolver. Its lines have no time, except in what precedes them.
  *
  * @param response finds a response, with a named group for each field
+ * @param anyResponse finds a response in any form among the other lines
  * @param other finds the resolver's other lines, which are ignored
  */
-record ResolverText(String resolver, Pattern response, Pattern other) {
+record ResolverText(String resolver, Pattern response, Pattern anyResponse, Pattern other) {
 
   /** Longer than any line of a resolver. It limits the work of the patterns. */
   static final int MAX_LENGTH = 4_096;
@@ -27,6 +28,7 @@ record ResolverText(String resolver, Pattern response, Pattern other) {
                   + " - (?:\\[[^]]{1,40}] )?\\d{1,5} +\"(?<type>\\w+) \\w+ (?<name>.{1,1020}?)"
                   + " (?:udp|tcp) \\d+ (?:true|false) \\d+\" +(?<code>\\S+)"
                   + "(?: \\S* (?<size>\\d+) )?"),
+          Pattern.compile(" (?:udp|tcp) \\d+ (?:true|false) \\d+\""),
           Pattern.compile("\\[(?:INFO|WARNING|ERROR)] plugin/"));
 
   /** The option {@code log-replies}. */
@@ -36,7 +38,9 @@ record ResolverText(String resolver, Pattern response, Pattern other) {
           Pattern.compile(
               "(?:info|reply): (?<client>[\\p{XDigit}:.]{2,45})(?:@(?<port>\\d{1,5}))?"
                   + " (?<name>\\S+) (?<type>\\w+) \\w+ (?<code>\\w+) \\d+\\.\\d+ [01] (?<size>\\d+)"),
-          Pattern.compile("\\[\\d+:\\p{XDigit}+] (?:info|query|notice|warning|error|debug): "));
+          Pattern.compile("] (?:reply: |info: [\\p{XDigit}:.]{2,45}\\S* \\S+ \\w+ IN \\w)"),
+          Pattern.compile(
+              "\\[\\d+:\\p{XDigit}+] (?:info|query|reply|notice|warning|error|debug): "));
 
   /** Converts a line; empty if no known resolver wrote it. */
   static Optional<LogLine> readAny(String line, Envelope envelope) {
@@ -53,9 +57,13 @@ record ResolverText(String resolver, Pattern response, Pattern other) {
   private Optional<LogLine> read(String line, Envelope envelope) {
     var parts = response.matcher(line);
     if (!parts.find()) {
-      return other.matcher(line).find()
-          ? Optional.of(LogLine.ignored("line of " + resolver + " without a response"))
-          : Optional.empty();
+      if (!other.matcher(line).find()) {
+        return Optional.empty();
+      }
+      return Optional.of(
+          anyResponse.matcher(line).find()
+              ? LogLine.inUnknownForm(resolver)
+              : LogLine.ignored("line of " + resolver + " without a response"));
     }
     // The client chooses the name, so a time in it must not count.
     var beforeName = line.substring(0, parts.start("name"));

@@ -11,6 +11,9 @@ public record UnknownValue(String field, String value) {
   private static final int MAX_LENGTH = 60;
   private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}-]+");
 
+  /** What dnsmasq writes for a name with control characters or other bytes than ASCII. */
+  private static final String UNPRINTED = "<name unprintable>";
+
   /** The first such value of a line in the sensor's format. */
   public static Optional<UnknownValue> in(JsonNode line) {
     var code = DnsFields.responseCode(line);
@@ -22,7 +25,9 @@ public record UnknownValue(String field, String value) {
       return Optional.of(of(line, DnsFields.RECORD_TYPE, type));
     }
     var name = DnsFields.name(line);
-    return isNoText(line.path(DnsFields.NAME)) || DnsFields.isAddressType(type) && endsOddly(name)
+    return isNoText(line.path(DnsFields.NAME))
+            || UNPRINTED.equals(name)
+            || DnsFields.isAddressType(type) && endsOddly(name)
         ? Optional.of(of(line, DnsFields.NAME, name))
         : Optional.empty();
   }
@@ -48,8 +53,16 @@ public record UnknownValue(String field, String value) {
     return false;
   }
 
+  /** Whether the resolver has left the name out of its log. */
+  public boolean isUnprintedName() {
+    return UNPRINTED.equals(value);
+  }
+
   /** The broken rule. Reports count by rule, so it shows only the form of a name. */
   public String rule() {
+    if (isUnprintedName()) {
+      return field + ": not printed by dnsmasq";
+    }
     return DnsFields.NAME.equals(field)
         ? "%s: unknown form \"%s\"".formatted(field, WORD.matcher(value).replaceAll("x"))
         : "%s: unknown value \"%s\"".formatted(field, value);

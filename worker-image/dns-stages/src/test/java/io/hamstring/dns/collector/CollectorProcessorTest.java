@@ -34,9 +34,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class CollectorProcessorTest {
 
-  @SuppressWarnings("unchecked")
   private static Map<String, List<CollectedLine>> remembered(Result<Object> result) {
-    return (Map<String, List<CollectedLine>>) result.state();
+    return ((CollectorProcessor.Previous) result.state()).lines();
   }
 
   private static final String A = "192.168.3.141";

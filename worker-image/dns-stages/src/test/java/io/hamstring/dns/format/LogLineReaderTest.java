@@ -205,6 +205,7 @@ class LogLineReaderTest {
           dnsmasq[7]: query[A] a.de from 10.9.8.7                        | 10.9.8.7 a.de A NOT_LOGGED
           pi dnsmasq: 5 fd00::7/4711 query[type=65] a.de from fd00::7    | fd00::7 a.de HTTPS NOT_LOGGED
           pi dnsmasq 7 - - UDP 5 10.9.8.7/4711 reply a.de is NXDOMAIN    | 10.9.8.7 a.de NXDOMAIN
+          pi dnsmasq 7 - [meta id="1"]  5 10.9.8.7/1 reply a.de is NXDOMAIN | 10.9.8.7 a.de NXDOMAIN
           dnsmasq[7]: 5 10.9.8.7/4711 cached a.de is NODATA-IPv6         | 10.9.8.7 a.de NOERROR
           dnsmasq[7]: 5 10.9.8.7/4711 reply a.de is 192.0.2.1 (DNSSEC signed) | 10.9.8.7 a.de NOERROR
           dnsmasq[7]: 5 10.9.8.7/1 reply a.de is x query[A] b.de from ::1 | 10.9.8.7 a.de NOERROR
@@ -225,7 +226,9 @@ class LogLineReaderTest {
         "dnsmasq[7]: forwarded a.de to 192.0.2.30",
         "dnsmasq[7]: 5 10.9.8.7/4711 gravity blocked a.de is NXDOMAIN",
         "dnsmasq[7]: 5 10.9.8.7/4711 config a.de is NXDOMAIN",
-        "dnsmasq[7]: 5 10.9.8.7/4711 reply error is SERVFAIL",
+        "dnsmasq[7]: 5 10.9.8.7/4711 reply error is not implemented",
+        "dnsmasq[7]: 5 10.9.8.7/4711 reply de is DS keytag 26755, algo 8, digest 2",
+        "dnsmasq[7]: 6 dnssec-query[DS] de to 192.0.2.30",
         "dnsmasq-dhcp[7]: DHCPACK(eth0) 10.9.8.7 00:00:5e:00:53:01 laptop",
         "named[7]: zone a.de/IN: loaded serial 1",
         "client @0x7f00 10.9.8.7#1 (a.de): query (cache) 'a.de/A/IN' denied"

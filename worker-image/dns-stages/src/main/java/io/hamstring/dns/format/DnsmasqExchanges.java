@@ -1,0 +1,128 @@
+package io.hamstring.dns.format;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * Joins each reply of dnsmasq with its query. A reply has no record type, and its name can be the
+ * target of an alias, so alone it says nothing about what the client asked. Not thread-safe.
+ */
+public final class DnsmasqExchanges {
+
+  /** The most lines between a query and its reply. A restarted collector repeats as many. */
+  private static final int MAX_DISTANCE = 2_000;
+
+  private static final LogLine WITHOUT_QUERY =
+      LogLine.invalid("value: reply of dnsmasq without its query before it");
+  private static final LogLine WITHOUT_ORIGINAL =
+      LogLine.invalid("value: duplicate reply of dnsmasq without its original");
+  private static final LogLine ALIAS = LogLine.ignored("alias in a reply of dnsmasq");
+
+  /** By the ID of the exchange. */
+  private final Map<String, Seen<Question>> questions = new LinkedHashMap<>();
+
+  /** Results that came before their query, by the ID of the exchange. */
+  private final Map<String, Seen<String>> earlyResults = new LinkedHashMap<>();
+
+  private final Map<Question, Seen<String>> latestResults = new LinkedHashMap<>();
+
+  /**
+   * The part that a line has in the exchange of a query and its reply.
+   *
+   * @param id the same in all lines of the exchange
+   * @param result what a reply says, such as {@code NXDOMAIN} or a text; null for the query
+   */
+  public record Part(String id, String result) {}
+
+  private record Question(String name, String type) {
+
+    Question inLowerCase() {
+      return new Question(name.toLowerCase(Locale.ROOT), type);
+    }
+  }
+
+  private record Seen<T>(long position, T value) {}
+
+  /** Returns a copy that can change without changing this one. */
+  public DnsmasqExchanges copy() {
+    var copy = new DnsmasqExchanges();
+    copy.questions.putAll(questions);
+    copy.earlyResults.putAll(earlyResults);
+    copy.latestResults.putAll(latestResults);
+    return copy;
+  }
+
+  /**
+   * Takes the next line of any log, and returns it with what the earlier lines say about it.
+   *
+   * @param position the offset or the number of the line
+   */
+  public LogLine complete(LogLine line, long position) {
+    var part = line.part();
+    if (part == null) {
+      return line;
+    }
+    forgetBefore(position - MAX_DISTANCE, questions);
+    forgetBefore(position - MAX_DISTANCE, earlyResults);
+    forgetBefore(position - MAX_DISTANCE, latestResults);
+    if (part.result() == null) {
+      return query(line, position);
+    }
+    var question = questions.get(part.id());
+    if (DnsmasqLog.ALIAS.equals(part.result())
+        && (question == null || !"CNAME".equals(question.value().type()))) {
+      // The last line of the reply has the result.
+      return ALIAS;
+    }
+    if (question == null) {
+      remember(earlyResults, part.id(), new Seen<>(position, part.result()));
+      return WITHOUT_QUERY;
+    }
+    return answered(line.fields(), question.value(), part.result(), position);
+  }
+
+  private LogLine query(LogLine line, long position) {
+    var fields = line.fields();
+    var question = new Question(DnsFields.name(fields), DnsFields.recordType(fields));
+    remember(questions, line.part().id(), new Seen<>(position, question));
+    var early = earlyResults.remove(line.part().id());
+    return early == null || DnsmasqLog.DUPLICATE.equals(early.value())
+        ? line
+        : answered(fields, question, early.value(), position);
+  }
+
+  private LogLine answered(ObjectNode fields, Question question, String logged, long position) {
+    var result = logged;
+    if (DnsmasqLog.DUPLICATE.equals(logged)) {
+      var original = latestResults.get(question.inLowerCase());
+      if (original == null) {
+        return WITHOUT_ORIGINAL;
+      }
+      result = original.value();
+    } else {
+      remember(latestResults, question.inLowerCase(), new Seen<>(position, result));
+    }
+    fields
+        .put(DnsFields.NAME, question.name())
+        .put(DnsFields.RECORD_TYPE, question.type())
+        .put(DnsFields.RESPONSE_CODE, DnsmasqLog.responseCode(result));
+    if ("TXT".equals(question.type()) && DnsmasqLog.isData(result)) {
+      fields.putArray(DnsFields.ANSWERS).add(result);
+    }
+    return LogLine.of(fields);
+  }
+
+  private static <K, T> void remember(Map<K, Seen<T>> lines, K key, Seen<T> line) {
+    lines.remove(key);
+    lines.put(key, line);
+  }
+
+  private static <K, T> void forgetBefore(long position, Map<K, Seen<T>> lines) {
+    var oldest = lines.values().iterator();
+    while (oldest.hasNext() && oldest.next().position() < position) {
+      oldest.remove();
+    }
+  }
+}
