@@ -9,6 +9,8 @@ package io.hamstring.stage;
  * @param deliveredOffset the offset after the last record that the stage has reported as {@link
  *     RecordOutcome#DELIVERED}, or 0; skipped records and markers of transactions do not move it
  * @param rewind the latest request that has moved the offset back
+ * @param firstOffset where the stage has begun to deliver, or -1 if that is not known
+ * @param givenUpOffset no record from this offset on was given up or skipped; 0 if none is known
  */
 public record InputPosition(
     String group,
@@ -16,7 +18,20 @@ public record InputPosition(
     String topicId,
     long committedOffset,
     long deliveredOffset,
-    Rewind rewind) {
+    Rewind rewind,
+    long firstOffset,
+    long givenUpOffset) {
+
+  /** A position whose first offset is not known, and before which no record was given up. */
+  public InputPosition(
+      String group,
+      Partition partition,
+      String topicId,
+      long committedOffset,
+      long deliveredOffset,
+      Rewind rewind) {
+    this(group, partition, topicId, committedOffset, deliveredOffset, rewind, -1, 0);
+  }
 
   /** The position for a batch that was not read from Kafka. */
   public static InputPosition unknown(Partition partition, String topicId) {

@@ -2,6 +2,7 @@ package io.hamstring.stage;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A record that was read from an input topic. Its arrays belong to the Kafka client and must not be
@@ -77,5 +78,13 @@ public interface InputRecord {
   default String uniqueId() {
     var topicId = topicId();
     return topicId.isEmpty() ? id() : topicId + "-" + partition().number() + "-" + offset();
+  }
+
+  /**
+   * If this is a dead letter that an {@link OffsetStoringProcessor} gets again, the record that it
+   * stands for. Empty for other records, and if the dead letter does not name it.
+   */
+  default Optional<OriginalRecord> original() {
+    return Optional.empty();
   }
 }

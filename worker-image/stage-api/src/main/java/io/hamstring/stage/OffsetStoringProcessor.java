@@ -1,7 +1,9 @@
 package io.hamstring.stage;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * A stage that stores its offsets in another system, in the same transaction as its results, so
@@ -23,4 +25,21 @@ public interface OffsetStoringProcessor extends StageProcessor<Void> {
    */
   Optional<String> findLostDeliveries(List<InputPosition> positions)
       throws ProcessorUnavailableException;
+
+  /**
+   * The partitions that have lost deliveries, each with the offset from which the stage has to read
+   * again. It changes nothing. By default, that offset is not known.
+   *
+   * @throws ProcessorUnavailableException if the other system cannot be asked
+   */
+  default List<DeliveryGap> findGaps(List<InputPosition> positions)
+      throws ProcessorUnavailableException {
+    var gaps = new ArrayList<DeliveryGap>();
+    for (var position : positions) {
+      if (findLostDeliveries(List.of(position)).isPresent()) {
+        gaps.add(new DeliveryGap(position.partition(), OptionalLong.empty()));
+      }
+    }
+    return gaps;
+  }
 }

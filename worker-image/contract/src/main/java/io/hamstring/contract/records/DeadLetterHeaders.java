@@ -18,6 +18,10 @@ public final class DeadLetterHeaders {
   public static final String TOPIC = PREFIX + "topic";
   public static final String PARTITION = PREFIX + "partition";
   public static final String OFFSET = PREFIX + "offset";
+
+  /** The record that first failed. Only a stage of type {@code sql} writes it. */
+  public static final String ORIGINAL = PREFIX + "original";
+
   public static final String STACK_TRACE = PREFIX + "stack-trace";
 
   private DeadLetterHeaders() {}

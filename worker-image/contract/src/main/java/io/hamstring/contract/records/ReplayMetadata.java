@@ -24,6 +24,7 @@ public final class ReplayMetadata {
   private static final String DECISION = "decision";
   private static final String STATE = "state";
   private static final String DELIVERED = "delivered";
+  private static final String FIRST = "first";
 
   /** These describe the topic, and not the offset. */
   private static final Set<String> TOPIC_KEYS = Set.of("cluster", "topic", "of");
@@ -126,13 +127,38 @@ public final class ReplayMetadata {
     var values = withoutState(metadata, offset);
     long next = rewindIn(metadata).map(earlier -> earlier.number() + 1).orElse(1L);
     values.put(REWIND, Math.max(next, now.toEpochMilli()) + ":" + offset);
-    values.computeIfPresent(
-        DELIVERED,
-        (key, text) ->
-            text.matches("\\d{1,18}")
-                ? Long.toString(Math.min(Long.parseLong(text), offset))
-                : null);
+    lower(values, DELIVERED, offset);
+    lower(values, FIRST, offset);
     return encode(values, id);
+  }
+
+  /**
+   * For an offset that is moved back to where the stage's database is. The latest rewind is
+   * dropped, because it would reset a row from before it.
+   *
+   * @param delivered the database is expected to have the records before this offset
+   */
+  public static String resumed(String metadata, long delivered) {
+    var values = ofPartition(metadata);
+    values.remove(REWIND);
+    lower(values, DELIVERED, delivered);
+    return encode(values);
+  }
+
+  /** Where a stage with a database has begun to deliver; empty if that is not known. */
+  public static Optional<Long> firstOffsetIn(String metadata) {
+    return numberIn(parse(metadata), FIRST);
+  }
+
+  private static void lower(Map<String, String> values, String key, long max) {
+    numberIn(values, key)
+        .ifPresent(number -> values.put(key, Long.toString(Math.min(number, max))));
+  }
+
+  private static Optional<Long> numberIn(Map<String, String> values, String key) {
+    return Optional.ofNullable(values.get(key))
+        .filter(text -> text.matches("\\d{1,18}"))
+        .map(Long::valueOf);
   }
 
   /**
@@ -163,7 +189,11 @@ public final class ReplayMetadata {
     values
         .keySet()
         .removeIf(
-            key -> !TOPIC_KEYS.contains(key) && !key.startsWith(REQUEST) && !key.equals(DELIVERED));
+            key ->
+                !TOPIC_KEYS.contains(key)
+                    && !key.startsWith(REQUEST)
+                    && !key.equals(DELIVERED)
+                    && !key.equals(FIRST));
     return values;
   }
 

@@ -15,13 +15,15 @@ import java.util.stream.Stream;
  *     the last minute; zero if there was none
  * @param state null if the stage has no state store
  * @param trial null if the worker's version needed no trial, or its release does not report it
+ * @param deliveries null unless the stage stores its own offsets, and they have been compared
  */
 public record Diagnostics(
     List<WorkerProblem> problems,
     List<OffsetJump> offsetJumps,
     Duration recordAgeMax,
     StateReport state,
-    TrialReport trial) {
+    TrialReport trial,
+    DeliveryReport deliveries) {
 
   public static final Diagnostics NONE = new Diagnostics(List.of(), List.of(), Duration.ZERO);
 
@@ -51,10 +53,20 @@ public record Diagnostics(
     this(problems, offsetJumps, recordAgeMax, state, null);
   }
 
+  /** Creates the diagnostics of a stage that stores no offsets of its own. */
+  public Diagnostics(
+      List<WorkerProblem> problems,
+      List<OffsetJump> offsetJumps,
+      Duration recordAgeMax,
+      StateReport state,
+      TrialReport trial) {
+    this(problems, offsetJumps, recordAgeMax, state, trial, null);
+  }
+
   /** These diagnostics with the state of a trial, and with its problems. */
   public Diagnostics withTrial(TrialReport report, List<WorkerProblem> moreProblems) {
     var all = Stream.concat(problems.stream(), moreProblems.stream()).toList();
-    return new Diagnostics(all, offsetJumps, recordAgeMax, state, report);
+    return new Diagnostics(all, offsetJumps, recordAgeMax, state, report, deliveries);
   }
 
   /** The current problem of this kind, if there is one. */

@@ -6,7 +6,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The state of a worker at one moment ({@code GET /report}). Metrics and logs use the same names.
@@ -138,13 +137,7 @@ public record WorkerReport(
 
   /** This report with another readiness, and with additional problems. */
   public WorkerReport with(boolean isReady, List<WorkerProblem> moreProblems) {
-    return with(
-        isReady,
-        new Diagnostics(
-            Stream.concat(diagnostics.problems().stream(), moreProblems.stream()).toList(),
-            diagnostics.offsetJumps(),
-            diagnostics.recordAgeMax(),
-            diagnostics.state()));
+    return with(isReady, diagnostics.withTrial(diagnostics.trial(), moreProblems));
   }
 
   /** This report with another readiness and other diagnostics. */

@@ -5,9 +5,7 @@ import io.hamstring.recovery.partition.AssignedPartitions;
 import io.hamstring.recovery.partition.OffsetMetadata;
 import io.hamstring.recovery.partition.PartitionState;
 import io.hamstring.stage.Partition;
-import io.hamstring.stage.RecordOutcome;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /**
  * Adds batches to transactions with their offsets and states, and passes the outcome back to their
@@ -48,18 +46,12 @@ record BatchOffsets(AssignedPartitions partitions) {
     var metadata = partition.crashTracker.metadataAt(inFlight.nextPosition().offset());
     if (partitions.settings.storesDeliveries()) {
       var earlier = transaction.offsets().get(partition.partition);
-      long before =
-          (earlier == null ? metadata : OffsetMetadata.parse(earlier.metadata())).delivered();
-      metadata = metadata.withDelivered(endOfDeliveries(batch).orElse(before));
+      var before = earlier == null ? metadata : OffsetMetadata.parse(earlier.metadata());
+      long offset = inFlight.batch().records().get(0).offset();
+      metadata =
+          metadata.with(before.deliveries().after(offset, batch.result().recordsWithoutOutput()));
     }
     return batch.hasPoisonRecord() ? metadata.afterPoison(inFlight.lastOffset()) : metadata;
-  }
-
-  private static OptionalLong endOfDeliveries(ProcessedBatch batch) {
-    return batch.result().recordsWithoutOutput().stream()
-        .filter(each -> each.outcome() == RecordOutcome.DELIVERED)
-        .mapToLong(each -> each.record().offset() + 1)
-        .max();
   }
 
   /** Updates the partitions of a transaction that are still assigned. */

@@ -52,6 +52,7 @@ final class LatestWorkerReport {
   private final Backpressure backpressure;
   private final Supplier<List<WorkerProblem>> problems;
   private final StateManager stateManager;
+  private final DeliveryCheck deliveryCheck;
   private final Instant startedAt;
   private long publishedAt;
   private volatile WorkerReport latest;
@@ -72,9 +73,11 @@ final class LatestWorkerReport {
       RoleController roleController,
       Backpressure backpressure,
       StateManager stateManager,
+      DeliveryCheck deliveryCheck,
       Supplier<List<WorkerProblem>> problems) {
     this.problems = problems;
     this.stateManager = stateManager;
+    this.deliveryCheck = deliveryCheck;
     this.settings = settings;
     this.context = context;
     this.partitions = partitions;
@@ -153,7 +156,9 @@ final class LatestWorkerReport {
             problems.get(),
             metrics.offsetJumps.latest(),
             metrics.recordAgeMax(publishedAt),
-            stateManager.report()));
+            stateManager.report(),
+            null,
+            deliveryCheck.report()));
   }
 
   WorkerReport latest(boolean live) {

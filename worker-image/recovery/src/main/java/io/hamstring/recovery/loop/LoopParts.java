@@ -203,6 +203,7 @@ final class LoopParts {
             roleController,
             backpressure,
             stateManager,
+            deliveryCheck,
             () ->
                 Stream.of(
                         clients.writeProblems().stream(),

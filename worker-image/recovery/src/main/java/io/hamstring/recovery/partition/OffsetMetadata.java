@@ -2,6 +2,7 @@ package io.hamstring.recovery.partition;
 
 import io.hamstring.contract.records.ReplayMetadata;
 import io.hamstring.stage.InputPosition;
+import io.hamstring.stage.Partition;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +20,6 @@ import java.util.Map;
  *     record
  * @param requests the keys that the operator writes for {@code spec.replays}, or empty; they keep a
  *     request from running twice
- * @param delivered the offset after the last record that a stage with its own offsets has
- *     delivered, or 0
  */
 public record OffsetMetadata(
     String clusterId,
@@ -29,7 +28,7 @@ public record OffsetMetadata(
     CrashMark crashMark,
     long lookBackFrom,
     String requests,
-    long delivered) {
+    Deliveries deliveries) {
 
   public static final OffsetMetadata NONE = new OffsetMetadata("", "", 0, CrashMark.NONE, 0);
 
@@ -40,7 +39,7 @@ public record OffsetMetadata(
       int initialPartitionCount,
       CrashMark crashMark,
       long lookBackFrom) {
-    this(clusterId, topicId, initialPartitionCount, crashMark, lookBackFrom, "", 0);
+    this(clusterId, topicId, initialPartitionCount, crashMark, lookBackFrom, "", Deliveries.NONE);
   }
 
   public static OffsetMetadata parse(String metadata) {
@@ -58,7 +57,14 @@ public record OffsetMetadata(
         crashMark(values),
         number(values.get("from"), 18),
         ReplayMetadata.requestsIn(metadata),
-        number(values.get("delivered"), 18));
+        new Deliveries(firstOffset(values.get("first")), number(values.get("delivered"), 18)));
+  }
+
+  private static long firstOffset(String text) {
+    if (text == null) {
+      return Deliveries.NOT_BEGUN;
+    }
+    return text.matches("\\d{1,18}") ? Long.parseLong(text) : Deliveries.UNKNOWN;
   }
 
   /** Earlier releases write {@code starts} and {@code attempt}, and ignore the other keys. */
@@ -94,8 +100,24 @@ public record OffsetMetadata(
         "record",
         crashMark.recordOffset() < 0 ? "" : Long.toString(crashMark.recordOffset()));
     append(text, "tried", String.join(",", crashMark.triedBy()));
-    append(text, "delivered", delivered == 0 ? "" : Long.toString(delivered));
+    if (deliveries.first() != Deliveries.NOT_BEGUN) {
+      append(text, "first", deliveries.first() < 0 ? "unknown" : Long.toString(deliveries.first()));
+    }
+    append(text, "delivered", deliveries.end() == 0 ? "" : Long.toString(deliveries.end()));
     return requests.isEmpty() ? text.toString() : (text + " " + requests).strip();
+  }
+
+  /** Describes the offset that has this metadata to its stage. */
+  public InputPosition positionAt(String group, Partition partition, long offset) {
+    return new InputPosition(
+        group,
+        partition,
+        topicId,
+        offset,
+        deliveries.end(),
+        rewind(),
+        Math.max(-1, deliveries.first()),
+        lookBackFrom);
   }
 
   /** The latest request that has moved the offset back. */
@@ -107,9 +129,9 @@ public record OffsetMetadata(
             .orElse(InputPosition.Rewind.NONE);
   }
 
-  public OffsetMetadata withDelivered(long offset) {
+  public OffsetMetadata with(Deliveries later) {
     return new OffsetMetadata(
-        clusterId, topicId, initialPartitionCount, crashMark, lookBackFrom, requests, offset);
+        clusterId, topicId, initialPartitionCount, crashMark, lookBackFrom, requests, later);
   }
 
   private static void append(StringBuilder text, String key, String value) {
@@ -135,18 +157,18 @@ public record OffsetMetadata(
 
   OffsetMetadata with(CrashMark mark) {
     return new OffsetMetadata(
-        clusterId, topicId, initialPartitionCount, mark, lookBackFrom, requests, delivered);
+        clusterId, topicId, initialPartitionCount, mark, lookBackFrom, requests, deliveries);
   }
 
   /** The record at {@code offset} is a poison record. */
   public OffsetMetadata afterPoison(long offset) {
     return new OffsetMetadata(
-        clusterId, topicId, initialPartitionCount, crashMark, offset + 1, requests, delivered);
+        clusterId, topicId, initialPartitionCount, crashMark, offset + 1, requests, deliveries);
   }
 
   OffsetMetadata withTopic(String cluster, String topic, int partitionCount) {
     return new OffsetMetadata(
-        cluster, topic, partitionCount, crashMark, lookBackFrom, requests, delivered);
+        cluster, topic, partitionCount, crashMark, lookBackFrom, requests, deliveries);
   }
 
   /**
@@ -156,7 +178,7 @@ public record OffsetMetadata(
   OffsetMetadata inTopic(String cluster, String topic, int partitionCount) {
     int count = initialPartitionCount > 0 ? initialPartitionCount : partitionCount;
     return (isOfAnotherCluster(cluster)
-            ? new OffsetMetadata("", "", 0, CrashMark.NONE, 0, requests, 0)
+            ? new OffsetMetadata("", "", 0, CrashMark.NONE, 0, requests, Deliveries.NONE)
             : this)
         .withTopic(cluster, topic.isEmpty() ? topicId : topic, count);
   }

@@ -408,15 +408,7 @@ public final class PartitionState {
   /** What the group has committed. The start must be known. */
   public InputPosition inputPosition() {
     if (inputPosition == null) {
-      var stored = crashTracker.stored();
-      inputPosition =
-          new InputPosition(
-              settings.group(),
-              partition,
-              stored.topicId(),
-              stateOffset(),
-              stored.delivered(),
-              stored.rewind());
+      inputPosition = crashTracker.stored().positionAt(settings.group(), partition, stateOffset());
     }
     return inputPosition;
   }

@@ -1,8 +1,10 @@
 package io.hamstring.recovery.poison;
 
+import io.hamstring.contract.StageType;
 import io.hamstring.contract.records.DeadLetterHeaders;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.recovery.client.UnreadableRecords;
+import io.hamstring.stage.OriginalRecord;
 import io.hamstring.stage.OutputRecord;
 import io.hamstring.stage.RecordHeader;
 import java.nio.charset.StandardCharsets;
@@ -25,6 +27,7 @@ final class DeadLetters {
   private final String pipeline;
   private final String group;
   private final String topic;
+  private final boolean namesOriginal;
 
   /** The IDs of records whose next dead letter leaves something out. */
   private final Set<String> withoutStackTrace = new HashSet<>();
@@ -36,6 +39,7 @@ final class DeadLetters {
     this.pipeline = DeadLetterHeaders.pipelineOf(settings.namespace(), settings.pipeline());
     this.group = settings.stage().group();
     this.topic = settings.stage().onPoison().deadLetterTopic();
+    this.namesOriginal = settings.stage().type() == StageType.SQL;
   }
 
   /** Makes the next dead letter of this record smaller. Returns false if that is impossible. */
@@ -71,6 +75,11 @@ final class DeadLetters {
     addHeader(headers, DeadLetterHeaders.PREFIX + "message", shortened(reason));
     addHeader(headers, DeadLetterHeaders.PIPELINE, pipeline);
     addHeader(headers, DeadLetterHeaders.GROUP, group);
+    if (namesOriginal) {
+      var own =
+          new OriginalRecord(group, record.topicId(), record.partition().number(), record.offset());
+      addHeader(headers, DeadLetterHeaders.ORIGINAL, record.original().orElse(own).encoded());
+    }
     if (failure.thrown() != null && !withoutStackTrace.contains(record.id())) {
       addHeader(headers, DeadLetterHeaders.STACK_TRACE, stackTrace(failure.thrown()));
     }

@@ -3,6 +3,7 @@ package io.hamstring.recovery.loop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.hamstring.contract.report.DeliveryReport;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.settings.WorkerSettings.RecordLimits;
 import io.hamstring.stage.Batch;
@@ -40,8 +41,24 @@ class StoredOffsetsTest {
         .extracting(
             batch -> batch.position().committedOffset(),
             batch -> batch.position().deliveredOffset(),
+            batch -> batch.position().firstOffset(),
             Batch::mayReject)
-        .containsExactly(5L, 2L, false);
+        .containsExactly(5L, 2L, 0L, false);
+  }
+
+  @Test
+  void theFirstOffsetIsNotKnownIfTheStageLeavesOutItsFirstRecords() {
+    var begunBefore = Scenario.of(new Sink(), "filtered");
+    begunBefore.start("pod");
+    begunBefore.runUntilNoLag();
+    for (var value : List.of("a", "b")) {
+      begunBefore.write(0, value);
+      begunBefore.runUntilNoLag();
+    }
+
+    assertThat(batches.get(batches.size() - 1).position())
+        .extracting(InputPosition::deliveredOffset, InputPosition::firstOffset)
+        .containsExactly(2L, -1L);
   }
 
   @Test
@@ -59,6 +76,8 @@ class StoredOffsetsTest {
     assertThat(during.problem(WorkerProblem.Kind.DELIVERIES_LOST))
         .map(WorkerProblem::detail)
         .contains("the database is behind");
+    assertThat(during.deliveries().partitions())
+        .contains(new DeliveryReport.Checked(Scenario.IN, 0, true, null));
     assertThat(worker.processingLoop.report().diagnostics().problems()).isEmpty();
   }
 

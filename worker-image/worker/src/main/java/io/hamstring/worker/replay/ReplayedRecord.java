@@ -2,10 +2,12 @@ package io.hamstring.worker.replay;
 
 import io.hamstring.contract.records.DeadLetterHeaders;
 import io.hamstring.stage.InputRecord;
+import io.hamstring.stage.OriginalRecord;
 import io.hamstring.stage.Partition;
 import io.hamstring.stage.RecordHeader;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A dead letter with the key, value, headers and timestamp of the record that failed. Its partition
@@ -28,6 +30,16 @@ record ReplayedRecord(InputRecord deadLetter, List<RecordHeader> headers, long t
   static String text(InputRecord record, String header) {
     var value = record.header(header);
     return value == null ? "" : new String(value, StandardCharsets.UTF_8);
+  }
+
+  /** A header before those of this dead letter has come with the record, from another stage. */
+  @Override
+  public Optional<OriginalRecord> original() {
+    var all = deadLetter.headers();
+    return all.subList(headers.size(), all.size()).stream()
+        .filter(header -> header.name().equals(DeadLetterHeaders.ORIGINAL))
+        .findFirst()
+        .flatMap(header -> OriginalRecord.parse(text(deadLetter, header.name())));
   }
 
   @Override

@@ -11,6 +11,7 @@ import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.recovery.client.PollResult;
 import io.hamstring.recovery.client.Position;
 import io.hamstring.stage.InputRecord;
+import io.hamstring.stage.OriginalRecord;
 import io.hamstring.stage.Partition;
 import io.hamstring.stage.RecordHeader;
 import io.hamstring.stage.StageProcessor;
@@ -92,6 +93,18 @@ class DeadLetterReplayTest {
     assertThat(record.headers()).extracting(RecordHeader::name).containsExactly("own");
     assertThat(record.timestamp()).isEqualTo(1234);
     assertThat(record.text()).isEqualTo("value");
+  }
+
+  @Test
+  void onlyTheDeadLettersOwnHeaderNamesTheOriginal() {
+    var headers = new ArrayList<>(deadLetter(0, "a", "in", "whole").headers());
+    headers.add(0, header(DeadLetterHeaders.ORIGINAL, "other-id:1:2:other"));
+    var inherited = new Stored(DEAD, 0, 0, List.copyOf(headers));
+    headers.add(header(DeadLetterHeaders.ORIGINAL, "id:3:4:a: group"));
+
+    assertThat(poll(inherited, new Stored(DEAD, 1, 0, headers)).records().get(DEAD))
+        .extracting(record -> record.original().orElse(null))
+        .containsExactly(null, new OriginalRecord("a: group", "id", 3, 4));
   }
 
   @Test
