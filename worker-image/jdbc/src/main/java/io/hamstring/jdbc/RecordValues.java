@@ -31,7 +31,7 @@ final class RecordValues {
     boolean isWhole = parameter.path().isEmpty();
     return switch (parameter.source()) {
       case VALUE -> isWhole ? text(record.value(), parameter) : field(value(), parameter);
-      case KEY -> isWhole ? text(record.key(), parameter) : field(key(), parameter);
+      case KEY -> isWhole ? text(record.decodedKey(), parameter) : field(key(), parameter);
       case HEADER -> header(parameter);
       case TIMESTAMP ->
           record.timestamp() < 0
@@ -50,7 +50,7 @@ final class RecordValues {
   }
 
   private JsonNode key() {
-    key = key == null ? parse(record.key(), "key") : key;
+    key = key == null ? parse(record.decodedKey(), "key") : key;
     return key;
   }
 

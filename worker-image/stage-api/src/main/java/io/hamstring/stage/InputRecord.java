@@ -22,15 +22,24 @@ public interface InputRecord {
   /** Milliseconds since 1970, set by the producer or the broker. */
   long timestamp();
 
-  /** The key, or null. */
+  /** The key as it is in Kafka, or null. */
   byte[] key();
 
-  /** The key as UTF-8 text, or null. */
-  default String keyText() {
-    return key() == null ? null : new String(key(), StandardCharsets.UTF_8);
+  /**
+   * The content of the key, or null. With {@code inputs.keyFormat: registry} it is JSON, or the
+   * text of a key that is a string; otherwise it is {@link #key()}.
+   */
+  default byte[] decodedKey() {
+    return key();
   }
 
-  /** The value, or null for a tombstone. */
+  /** {@link #decodedKey()} as UTF-8 text, or null. */
+  default String keyText() {
+    var key = decodedKey();
+    return key == null ? null : new String(key, StandardCharsets.UTF_8);
+  }
+
+  /** The value, or null for a tombstone. With {@code inputs.valueFormat: registry} it is JSON. */
   byte[] value();
 
   /** The value as UTF-8 text, or null for a tombstone. */

@@ -122,7 +122,7 @@ final class RequestBody {
     json.writeNumber(record.offset());
     json.writeFieldName(TIMESTAMP);
     json.writeNumber(record.timestamp());
-    writeText(KEY, record.key());
+    writeText(KEY, record.decodedKey());
     writeDocument(VALUE, record.value());
     if (settings.state()) {
       writeDocument(STATE, state);
