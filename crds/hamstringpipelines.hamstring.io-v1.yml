@@ -1116,6 +1116,126 @@ spec:
                   type: object
                 maxItems: 64
                 type: array
+              schemaRegistry:
+                description: "Schema registry for stages that read or write Avro, Protobuf or JSON Schema. A stage uses it with inputs.valueFormat, inputs.keyFormat or outputs.schemas."
+                properties:
+                  passwordSecret:
+                    description: Secret entry with the user's password.
+                    properties:
+                      key:
+                        description: Key of the entry in the Secret.
+                        maxLength: 253
+                        minLength: 1
+                        pattern: "^[-._a-zA-Z0-9]+$"
+                        type: string
+                      name:
+                        description: Name of the Secret. It must be in the namespace of the pipeline.
+                        maxLength: 253
+                        minLength: 1
+                        pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                        type: string
+                      password:
+                        description: "Deprecated: use key."
+                        maxLength: 253
+                        minLength: 1
+                        pattern: "^[-._a-zA-Z0-9]+$"
+                        type: string
+                      secretName:
+                        description: "Deprecated: use name."
+                        maxLength: 253
+                        minLength: 1
+                        pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                        type: string
+                    type: object
+                    x-kubernetes-validations:
+                    - message: set name and key
+                      rule: (has(self.name) || has(self.secretName)) && (has(self.key) || has(self.password))
+                  trustedCertificates:
+                    description: "Certificates of the authorities that signed the registry's certificate, for an https address. By default, the workers trust the public authorities that Java knows."
+                    items:
+                      properties:
+                        certificate:
+                          description: "Deprecated: use key."
+                          maxLength: 253
+                          minLength: 1
+                          pattern: "^[-._a-zA-Z0-9]+$"
+                          type: string
+                        key:
+                          description: "Key of the entry, such as ca.crt. The entry contains one or more certificates in PEM format."
+                          maxLength: 253
+                          minLength: 1
+                          pattern: "^[-._a-zA-Z0-9]+$"
+                          type: string
+                        kind:
+                          default: Secret
+                          description: "Secret or ConfigMap, the kind of the object that contains the certificates."
+                          enum:
+                          - ConfigMap
+                          - Secret
+                          type: string
+                        name:
+                          description: Name of the Secret or ConfigMap. It must be in the namespace of the pipeline.
+                          maxLength: 253
+                          minLength: 1
+                          pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                          type: string
+                        secretName:
+                          description: "Deprecated: use name."
+                          maxLength: 253
+                          minLength: 1
+                          pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                          type: string
+                      type: object
+                      x-kubernetes-validations:
+                      - message: set name and key
+                        rule: (has(self.name) || has(self.secretName)) && (has(self.key) || has(self.certificate))
+                    maxItems: 16
+                    type: array
+                  url:
+                    description: "Address of the registry's API, such as https://schema-registry:8081. For Apicurio, include the path of its Confluent API, such as /apis/ccompat/v6."
+                    maxLength: 2048
+                    minLength: 8
+                    pattern: "^https?://[^\\s/@?#]+(/[^\\s?#]*)?$"
+                    type: string
+                  username:
+                    description: User name or API key for basic authentication.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  usernameSecret:
+                    description: Secret entry with the user name. It is used if username is missing.
+                    properties:
+                      key:
+                        description: Key of the entry in the Secret.
+                        maxLength: 253
+                        minLength: 1
+                        pattern: "^[-._a-zA-Z0-9]+$"
+                        type: string
+                      name:
+                        description: Name of the Secret. It must be in the namespace of the pipeline.
+                        maxLength: 253
+                        minLength: 1
+                        pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                        type: string
+                      password:
+                        description: "Deprecated: use key."
+                        maxLength: 253
+                        minLength: 1
+                        pattern: "^[-._a-zA-Z0-9]+$"
+                        type: string
+                      secretName:
+                        description: "Deprecated: use name."
+                        maxLength: 253
+                        minLength: 1
+                        pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                        type: string
+                    type: object
+                    x-kubernetes-validations:
+                    - message: set name and key
+                      rule: (has(self.name) || has(self.secretName)) && (has(self.key) || has(self.password))
+                required:
+                - url
+                type: object
               serviceAccount:
                 description: ServiceAccount that the operator creates for the workers.
                 properties:
@@ -1199,6 +1319,12 @@ spec:
                     inputs:
                       description: Stages and topics that the stage reads.
                       properties:
+                        keyFormat:
+                          description: "Format of the keys in all inputs, as in valueFormat."
+                          enum:
+                          - raw
+                          - registry
+                          type: string
                         stages:
                           description: Names of stages in this pipeline whose output the stage reads. The operator names the topics between them.
                           items:
@@ -1219,6 +1345,12 @@ spec:
                           maxItems: 32
                           type: array
                           x-kubernetes-list-type: set
+                        valueFormat:
+                          description: "Format of the values in all inputs. With registry, they are Avro, Protobuf or JSON Schema from spec.schemaRegistry, and the stage gets them as JSON. With raw, the default, it gets their bytes."
+                          enum:
+                          - raw
+                          - registry
+                          type: string
                       type: object
                     maxRecordsPerSecond:
                       description: "Limit for the records that each worker processes per second, including repeated attempts. It protects a service that the stage calls."
@@ -1305,6 +1437,53 @@ spec:
                           - prefilter
                           - sql
                           type: string
+                        schemas:
+                          description: "Outputs whose JSON the worker writes as Avro or JSON Schema, with a schema from spec.schemaRegistry. Other outputs are written as the stage sends them."
+                          items:
+                            properties:
+                              key:
+                                description: Schema of the keys.
+                                properties:
+                                  subject:
+                                    description: "Subject of the schema. By default, <topic>-value or <topic>-key."
+                                    maxLength: 512
+                                    minLength: 1
+                                    type: string
+                                  version:
+                                    description: "Version in that subject. It is fixed, so that a restart changes no result. You register the schema; the workers never do."
+                                    maximum: 2147483647
+                                    minimum: 1
+                                    type: integer
+                                required:
+                                - version
+                                type: object
+                              topic:
+                                description: "One of outputs.topics, or the name of a following stage."
+                                maxLength: 249
+                                minLength: 1
+                                pattern: "^[A-Za-z0-9._-]+$"
+                                type: string
+                              value:
+                                description: Schema of the values.
+                                properties:
+                                  subject:
+                                    description: "Subject of the schema. By default, <topic>-value or <topic>-key."
+                                    maxLength: 512
+                                    minLength: 1
+                                    type: string
+                                  version:
+                                    description: "Version in that subject. It is fixed, so that a restart changes no result. You register the schema; the workers never do."
+                                    maximum: 2147483647
+                                    minimum: 1
+                                    type: integer
+                                required:
+                                - version
+                                type: object
+                            required:
+                            - topic
+                            type: object
+                          maxItems: 32
+                          type: array
                         topics:
                           description: Full names of topics that the stage writes. An alerter without outputs writes hamstring_alerts.
                           items:

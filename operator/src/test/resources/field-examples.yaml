@@ -1,9 +1,10 @@
 # FieldEffectTest sets each field of the CRD in this spec. Keys below are regular expressions for the field's JSON pointer.
 spec:
   kafka: {bootstrapServers: "kafka:9092", tls: {}}
+  schemaRegistry: {url: "https://a"}
   stages:
     - {name: in, type: logserver, inputs: {topics: [in, in-too]}, outputs: {topics: [out]}}
-    - {name: alert, type: alerter, inputs: {topics: [findings]}}
+    - {name: alert, type: alerter, inputs: {topics: [findings], valueFormat: registry}}
 
 # Other fields that a field needs. Each match is put at the pointer in the first group, in this order.
 context:
@@ -21,6 +22,10 @@ context:
   (.*/authentication)/(client|scope|token|extensions).*:
     {type: oauthbearer, tokenEndpointUrl: "https://a", clientId: c, clientSecret: {name: s, key: k}}
   (/monitoring/clickhouse)/.*: {url: "https://a"}
+  (/schemaRegistry)/(?:username|password).*:
+    {url: "https://a", usernameSecret: {name: s, key: k}, passwordSecret: {name: s, key: k}}
+  (/stages/0/outputs)/schemas/.*:
+    {topics: [21s, 22s], schemas: [{topic: 21s, key: {version: 1}, value: {version: 1}}]}
   (.*Secret|.*Certificates/0)/.*: {name: s, key: k}
   (.*Secret|.*Certificates/0)/secretName: {key: k}
   (.*Secret|.*Certificates/0)/(password|certificate): {name: s}

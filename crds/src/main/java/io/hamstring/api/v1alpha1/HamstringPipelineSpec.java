@@ -48,6 +48,11 @@ public class HamstringPipelineSpec extends ApiObject {
   public KafkaSpec kafka;
 
   @JsonPropertyDescription(
+      "Schema registry for stages that read or write Avro, Protobuf or JSON Schema. A stage "
+          + "uses it with inputs.valueFormat, inputs.keyFormat or outputs.schemas.")
+  public SchemaRegistrySpec schemaRegistry;
+
+  @JsonPropertyDescription(
       "Steps of the pipeline. Each stage has its own workers and its own consumer group.")
   @Required
   @ValidationRule(value = "size(self) > 0", message = "add at least one stage")

@@ -175,6 +175,23 @@ public class StageSpec extends ApiObject {
             + "hamstring_input-dns.")
     @Size(max = 32)
     public List<@Pattern(FieldFormats.TOPIC) @Size(min = 1, max = 249) String> topics;
+
+    @JsonPropertyDescription(
+        "Format of the values in all inputs. With registry, they are Avro, Protobuf or JSON "
+            + "Schema from spec.schemaRegistry, and the stage gets them as JSON. With raw, the "
+            + "default, it gets their bytes.")
+    public InputFormat valueFormat;
+
+    @JsonPropertyDescription("Format of the keys in all inputs, as in valueFormat.")
+    public InputFormat keyFormat;
+  }
+
+  /** How the keys or values of a stage's inputs are encoded. */
+  public enum InputFormat {
+    @JsonProperty("raw")
+    RAW,
+    @JsonProperty("registry")
+    REGISTRY
   }
 
   public static class OutputsSpec extends ApiObject {
@@ -191,6 +208,44 @@ public class StageSpec extends ApiObject {
             + "default, and suspicious batches if another detector reads them.")
     @Default("custom")
     public StageType readBy;
+
+    @JsonPropertyDescription(
+        "Outputs whose JSON the worker writes as Avro or JSON Schema, with a schema from "
+            + "spec.schemaRegistry. Other outputs are written as the stage sends them.")
+    @Size(max = 32)
+    public List<OutputSchemasSpec> schemas;
+  }
+
+  /** The schemas of one output. */
+  public static class OutputSchemasSpec extends ApiObject {
+
+    @JsonPropertyDescription("One of outputs.topics, or the name of a following stage.")
+    @Required
+    @Pattern(FieldFormats.TOPIC)
+    @Size(min = 1, max = 249)
+    public String topic;
+
+    @JsonPropertyDescription("Schema of the values.")
+    public SchemaVersionSpec value;
+
+    @JsonPropertyDescription("Schema of the keys.")
+    public SchemaVersionSpec key;
+  }
+
+  /** A schema that is already in the registry. */
+  public static class SchemaVersionSpec extends ApiObject {
+
+    @JsonPropertyDescription("Subject of the schema. By default, <topic>-value or <topic>-key.")
+    @Size(min = 1, max = 512)
+    public String subject;
+
+    @JsonPropertyDescription(
+        "Version in that subject. It is fixed, so that a restart changes no result. You "
+            + "register the schema; the workers never do.")
+    @Required
+    @Min(1)
+    @Max(Integer.MAX_VALUE)
+    public Integer version;
   }
 
   @ValidationRule(

@@ -26,6 +26,7 @@ record DeprecatedSpecFields(ObjectNode spec, ProblemCollector problems) {
     translation.authentication("/kafka/authentication");
     translation.authentication("/kafka/admin/authentication");
     translation.clickHouse("/monitoring/clickhouse");
+    translation.server("/schemaRegistry");
     return translation.spec();
   }
 
@@ -58,10 +59,14 @@ record DeprecatedSpecFields(ObjectNode spec, ProblemCollector problems) {
     }
   }
 
-  private void clickHouse(String at) {
+  private void server(String at) {
     reference(at + "/usernameSecret", "password");
     reference(at + "/passwordSecret", "password");
     certificates(at + "/trustedCertificates");
+  }
+
+  private void clickHouse(String at) {
+    server(at);
     var secret = take(at, "credentialsSecret", "usernameSecret and passwordSecret");
     if (secret != null) {
       fill(at, "usernameSecret", entry(secret.asText(), "username"));

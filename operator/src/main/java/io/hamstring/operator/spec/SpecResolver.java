@@ -158,9 +158,11 @@ public final class SpecResolver {
     var topicConfig = client.texts("spec.kafka.topics.config", spec.kafka.topics.config);
     var templates = new HashMap<Node, WorkerPodOverrides>();
     var configs = new HashMap<Node, StageConfig>();
+    var formats = new FormatResolver(spec.schemaRegistry, graph, problems);
+    formats.validate();
     for (var node : graph.nodes()) {
       templates.put(node, PodTemplateParser.read(spec.template, node, problems));
-      configs.put(node, StageConfig.of(node, spec.monitoring, problems));
+      configs.put(node, StageConfig.of(node, spec.monitoring, formats, problems));
     }
     var replays = new ReplayResolver(graph, problems).resolve(spec.replays);
     if (problems.hasProblems()) {
@@ -225,7 +227,8 @@ public final class SpecResolver {
                     new RecordLimits(
                         Objects.requireNonNullElse(stage.parallelRecords, 0),
                         Objects.requireNonNullElse(stage.maxRecordsPerSecond, 0)))
-                .withOldestFirst(Boolean.TRUE.equals(stage.oldestFirst)),
+                .withOldestFirst(Boolean.TRUE.equals(stage.oldestFirst))
+                .withFormats(config.formats()),
             kafka,
             timeouts,
             batch(node).forStage(node.name(), node.type(), graph.inputsOf(node)),

@@ -11,6 +11,7 @@ import io.hamstring.api.v1alpha1.SecretKeyRef;
 import io.hamstring.api.v1alpha1.StageSpec;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.names.WorkerPodConstants;
+import io.hamstring.contract.settings.FormatSettings;
 import io.hamstring.operator.spec.SecretKeyReference.Content;
 import io.hamstring.operator.spec.StageGraph.Node;
 import java.util.ArrayList;
@@ -26,7 +27,10 @@ import java.util.SortedMap;
  *
  * @param files the Secret key behind each file
  */
-record StageConfig(Map<String, Object> settings, SortedMap<String, SecretKeyReference> files) {
+record StageConfig(
+    Map<String, Object> settings,
+    FormatSettings formats,
+    SortedMap<String, SecretKeyReference> files) {
 
   private static final ObjectMapper MAPPER = new ObjectMapper();
   private static final String WEBHOOK = "webhook";
@@ -35,7 +39,8 @@ record StageConfig(Map<String, Object> settings, SortedMap<String, SecretKeyRefe
   /**
    * @param monitoring {@code spec.monitoring}, which only a monitoring stage needs
    */
-  static StageConfig of(Node node, MonitoringSpec monitoring, ProblemCollector problems) {
+  static StageConfig of(
+      Node node, MonitoringSpec monitoring, FormatResolver formats, ProblemCollector problems) {
     var settings = settings(node.spec());
     var files = new SecretFiles();
     if (node.type() == StageType.MONITORING) {
@@ -55,7 +60,7 @@ record StageConfig(Map<String, Object> settings, SortedMap<String, SecretKeyRefe
       references.replace("password");
       references.replaceCertificates();
     }
-    return new StageConfig(settings, files.byName());
+    return new StageConfig(settings, formats.resolve(node, files), files.byName());
   }
 
   private static Map<String, Object> settings(StageSpec stage) {

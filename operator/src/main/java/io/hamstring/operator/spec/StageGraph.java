@@ -104,7 +104,7 @@ record StageGraph(List<Node> nodes, String prefix) {
         .toList();
   }
 
-  private String topicBetween(Node writer, Node reader) {
+  String topicBetween(Node writer, Node reader) {
     return prefix + TopicNames.betweenStages(writer.type(), reader.type(), reader.topicName());
   }
 

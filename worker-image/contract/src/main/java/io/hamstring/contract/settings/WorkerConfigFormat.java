@@ -33,6 +33,7 @@ import java.util.TreeMap;
 public final class WorkerConfigFormat {
 
   private static final String SIDECAR = "sidecar";
+  private static final String SCHEMA_REGISTRY = "schema_registry";
   private static final Duration MILLI = Duration.ofMillis(1);
 
   private WorkerConfigFormat() {}
@@ -71,7 +72,7 @@ public final class WorkerConfigFormat {
             "name",
             stage.name(),
             "type",
-            stage.type().id(),
+            typeName(stage.type(), stage.formats().usesRegistry()),
             "topic_name",
             stage.topicName(),
             "group",
@@ -92,6 +93,8 @@ public final class WorkerConfigFormat {
             unlessZero(stage.recordLimits().maxRecordsPerSecond()),
             "oldest_first",
             stage.oldestFirst() ? true : null,
+            SCHEMA_REGISTRY,
+            stage.formats().usesRegistry() ? stage.formats().toDocument() : null,
             "on_poison",
             ordered(
                 "max_attempts",
@@ -235,9 +238,14 @@ public final class WorkerConfigFormat {
       stage.problem("type", "is required");
     }
     var onPoison = stage.section("on_poison");
+    boolean usesRegistry = stage.has(SCHEMA_REGISTRY);
     return new Stage(
         name,
-        stage.choice("type", StageType.class, StageType.CUSTOM),
+        stage.choice(
+            "type",
+            List.of(StageType.values()),
+            type -> typeName(type, usesRegistry),
+            StageType.CUSTOM),
         stage.text("topic_name", name),
         stage.requiredText("group"),
         inputs,
@@ -261,7 +269,16 @@ public final class WorkerConfigFormat {
             stage.integer("parallel_records", 0, 1, RecordLimits.MAX_PARALLEL_RECORDS),
             stage.integer("max_records_per_second", 0, 1, Integer.MAX_VALUE)),
         stage.flag("oldest_first", false),
-        null);
+        null,
+        usesRegistry ? FormatSettings.parse(stage.section(SCHEMA_REGISTRY)) : FormatSettings.NONE);
+  }
+
+  /**
+   * Workers ignore unknown keys, so an image that is too old for a registry would write JSON into a
+   * topic of Avro. It refuses to start with an unknown type.
+   */
+  private static String typeName(StageType type, boolean usesRegistry) {
+    return usesRegistry ? type.id() + " with a schema registry" : type.id();
   }
 
   private static OnPoison.Retry retry(ConfigSection retry) {

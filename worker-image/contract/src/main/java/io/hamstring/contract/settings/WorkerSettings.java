@@ -149,6 +149,7 @@ public record WorkerSettings(
    * @param oldestFirst whether the worker reads a backlog in the order of the records' timestamps
    * @param onStateMismatch what to do if a changelog does not match its offset; null to wait. Only
    *     the library sets it
+   * @param formats which keys and values are in the format of a schema registry
    */
   public record Stage(
       String name,
@@ -164,7 +165,42 @@ public record WorkerSettings(
       boolean startsAsStandby,
       RecordLimits recordLimits,
       boolean oldestFirst,
-      StateDecision onStateMismatch) {
+      StateDecision onStateMismatch,
+      FormatSettings formats) {
+
+    /** A stage that uses no schema registry. */
+    public Stage(
+        String name,
+        StageType type,
+        String topicName,
+        String group,
+        List<String> inputs,
+        List<Output> outputs,
+        String className,
+        int concurrency,
+        OnPoison onPoison,
+        Map<String, Object> config,
+        boolean startsAsStandby,
+        RecordLimits recordLimits,
+        boolean oldestFirst,
+        StateDecision onStateMismatch) {
+      this(
+          name,
+          type,
+          topicName,
+          group,
+          inputs,
+          outputs,
+          className,
+          concurrency,
+          onPoison,
+          config,
+          startsAsStandby,
+          recordLimits,
+          oldestFirst,
+          onStateMismatch,
+          FormatSettings.NONE);
+    }
 
     /** A stage that processes the records of a partition in order, as fast as it can. */
     public Stage(
@@ -246,18 +282,23 @@ public record WorkerSettings(
           asStandby,
           recordLimits,
           oldestFirst,
-          onStateMismatch);
+          onStateMismatch,
+          formats);
     }
 
     public Stage withRecordLimits(RecordLimits limits) {
-      return with(limits, oldestFirst);
+      return with(limits, oldestFirst, formats);
     }
 
     public Stage withOldestFirst(boolean readsOldestFirst) {
-      return with(recordLimits, readsOldestFirst);
+      return with(recordLimits, readsOldestFirst, formats);
     }
 
-    private Stage with(RecordLimits limits, boolean readsOldestFirst) {
+    public Stage withFormats(FormatSettings others) {
+      return with(recordLimits, oldestFirst, others);
+    }
+
+    private Stage with(RecordLimits limits, boolean readsOldestFirst, FormatSettings otherFormats) {
       return new Stage(
           name,
           type,
@@ -272,7 +313,8 @@ public record WorkerSettings(
           startsAsStandby,
           limits,
           readsOldestFirst,
-          onStateMismatch);
+          onStateMismatch,
+          otherFormats);
     }
 
     /** The most calls of the processor that can run at the same time. */

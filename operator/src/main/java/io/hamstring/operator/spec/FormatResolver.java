@@ -1,0 +1,212 @@
+package io.hamstring.operator.spec;
+
+import io.hamstring.api.v1alpha1.SchemaRegistrySpec;
+import io.hamstring.api.v1alpha1.StageSpec.InputFormat;
+import io.hamstring.api.v1alpha1.StageSpec.OutputSchemasSpec;
+import io.hamstring.api.v1alpha1.StageSpec.SchemaVersionSpec;
+import io.hamstring.contract.StageType;
+import io.hamstring.contract.settings.FormatSettings;
+import io.hamstring.contract.settings.FormatSettings.OutputSchemas;
+import io.hamstring.contract.settings.FormatSettings.Registry;
+import io.hamstring.contract.settings.FormatSettings.SchemaVersion;
+import io.hamstring.operator.spec.SecretKeyReference.Content;
+import io.hamstring.operator.spec.StageGraph.Node;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Finds out how each stage uses the schema registry. The operator never calls the registry, so the
+ * workers check the schemas themselves.
+ *
+ * @param registry null if the pipeline has none
+ */
+record FormatResolver(SchemaRegistrySpec registry, StageGraph graph, ProblemCollector problems) {
+
+  private static final String FIELD = "spec.schemaRegistry";
+
+  /** Checks what concerns the whole pipeline. */
+  void validate() {
+    if (registry == null) {
+      return;
+    }
+    if (graph.nodes().stream().noneMatch(FormatResolver::usesRegistry)) {
+      problems.warn(
+          FIELD,
+          "has no effect, because no stage sets inputs.valueFormat, inputs.keyFormat or"
+              + " outputs.schemas");
+    }
+    checkUrl();
+    checkCredentials();
+    graph.nodes().forEach(this::warnOfOtherFormats);
+  }
+
+  /** The settings of a stage. Only a stage that uses the registry gets its files. */
+  FormatSettings resolve(Node node, SecretFiles files) {
+    if (!usesRegistry(node)) {
+      return FormatSettings.NONE;
+    }
+    if (node.type() == StageType.MONITORING) {
+      problems.add(
+          node.path(),
+          "uses the schema registry, but the monitoring topics contain plain JSON",
+          "remove inputs.valueFormat, inputs.keyFormat and outputs.schemas");
+    }
+    if (registry == null) {
+      problems.add(
+          FIELD,
+          "is missing, but stage '" + node.name() + "' uses a schema registry",
+          "set " + FIELD + ".url");
+      return FormatSettings.NONE;
+    }
+    return new FormatSettings(access(files), readsKeys(node), readsValues(node), outputs(node));
+  }
+
+  private static boolean usesRegistry(Node node) {
+    return readsKeys(node) || readsValues(node) || !schemasOf(node).isEmpty();
+  }
+
+  private static boolean readsKeys(Node node) {
+    return node.spec().inputs != null && node.spec().inputs.keyFormat == InputFormat.REGISTRY;
+  }
+
+  private static boolean readsValues(Node node) {
+    return node.spec().inputs != null && node.spec().inputs.valueFormat == InputFormat.REGISTRY;
+  }
+
+  private static List<OutputSchemasSpec> schemasOf(Node node) {
+    var outputs = node.spec().outputs;
+    return outputs == null || outputs.schemas == null ? List.of() : outputs.schemas;
+  }
+
+  private void checkUrl() {
+    try {
+      var url = new URI(registry.url).parseServerAuthority();
+      if (url.getPort() > 65_535) {
+        throw new URISyntaxException(registry.url, "The port is above 65535");
+      }
+    } catch (URISyntaxException invalid) {
+      problems.add(
+          FIELD + ".url",
+          "is not one valid address (" + invalid.getReason() + ")",
+          "use an address such as https://schema-registry:8081");
+    }
+    if (!isEncrypted() && registry.trustedCertificates != null) {
+      problems.warn(FIELD + ".trustedCertificates", "has no effect, because the url is not https");
+    }
+  }
+
+  private boolean isEncrypted() {
+    return registry.url.startsWith("https:");
+  }
+
+  private void checkCredentials() {
+    boolean hasUser = registry.username != null || registry.usernameSecret != null;
+    if (hasUser != (registry.passwordSecret != null)) {
+      problems.add(
+          FIELD + (hasUser ? ".passwordSecret" : ".username"),
+          "is missing",
+          "set both a user name and passwordSecret, or neither");
+    } else if (hasUser && !isEncrypted()) {
+      problems.warn(FIELD, "sends the password unencrypted, because the url is not https");
+    }
+    if (registry.username != null && registry.username.contains(":")) {
+      problems.add(
+          FIELD + ".username",
+          "contains a colon",
+          "set only the user name here, and put the password into passwordSecret");
+    }
+  }
+
+  /** These are only warnings, because a stage may have its own serializer. */
+  private void warnOfOtherFormats(Node writer) {
+    var outputs = outputs(writer);
+    for (var reader : graph.nodes()) {
+      for (var output : graph.outputsOf(writer)) {
+        boolean hasSchema =
+            outputs.stream()
+                .anyMatch(to -> to.topic().equals(output.topic()) && to.value() != null);
+        if (graph.inputsOf(reader).contains(output.topic()) && hasSchema != readsValues(reader)) {
+          problems.warn(
+              reader.path() + ".inputs.valueFormat",
+              "is %s, but stage '%s' has %s schema for the values of %s in outputs.schemas"
+                  .formatted(
+                      hasSchema ? "not registry" : "registry",
+                      writer.name(),
+                      hasSchema ? "a" : "no",
+                      output.topic()));
+        }
+      }
+    }
+  }
+
+  private Registry access(SecretFiles files) {
+    return new Registry(
+        registry.url,
+        registry.username,
+        registry.username != null || registry.usernameSecret == null
+            ? null
+            : files.add(
+                "registry-username",
+                registry.usernameSecret,
+                FIELD + ".usernameSecret",
+                Content.ANY),
+        registry.passwordSecret == null
+            ? null
+            : files.add(
+                "registry-password",
+                registry.passwordSecret,
+                FIELD + ".passwordSecret",
+                Content.PASSWORD),
+        files.addCertificates(
+            "registry-trusted", registry.trustedCertificates, FIELD + ".trustedCertificates"));
+  }
+
+  private List<OutputSchemas> outputs(Node writer) {
+    var topics = topicsByName(writer);
+    var outputs = new ArrayList<OutputSchemas>();
+    var entries = schemasOf(writer);
+    for (int i = 0; i < entries.size(); i++) {
+      var entry = entries.get(i);
+      var path = writer.path() + ".outputs.schemas[" + i + "]";
+      var topic = topics.get(entry.topic);
+      if (topic == null) {
+        problems.add(
+            path + ".topic",
+            "is '" + entry.topic + "', which is not an output of this stage",
+            topics.isEmpty()
+                ? "add it to outputs.topics"
+                : "use one of " + String.join(", ", topics.keySet()));
+      } else if (outputs.stream().anyMatch(earlier -> earlier.topic().equals(topic))) {
+        problems.add(path + ".topic", "is '" + entry.topic + "' again", "keep one entry for it");
+      } else if (entry.key == null && entry.value == null) {
+        problems.add(path, "names no schema", "set value.version, key.version or both");
+      } else {
+        outputs.add(
+            new OutputSchemas(
+                topic, version(entry.key, topic + "-key"), version(entry.value, topic + "-value")));
+      }
+    }
+    return outputs;
+  }
+
+  /** The name of a following stage stands for the topic to it. */
+  private Map<String, String> topicsByName(Node writer) {
+    var topics = new LinkedHashMap<String, String>();
+    graph.nodes().stream()
+        .filter(reader -> reader.inputStages().contains(writer.name()))
+        .forEach(reader -> topics.put(reader.name(), graph.topicBetween(writer, reader)));
+    graph.outputsOf(writer).forEach(output -> topics.put(output.topic(), output.topic()));
+    return topics;
+  }
+
+  private static SchemaVersion version(SchemaVersionSpec schema, String defaultSubject) {
+    return schema == null
+        ? null
+        : new SchemaVersion(
+            schema.subject == null ? defaultSubject : schema.subject, schema.version);
+  }
+}
