@@ -16,6 +16,7 @@ import io.hamstring.contract.settings.WorkerSettings.Stage;
 import io.hamstring.contract.settings.WorkerSettings.Timeouts;
 import io.hamstring.recovery.loop.ProcessingLoop;
 import io.hamstring.recovery.runtime.WorkerThreads;
+import io.hamstring.stage.RecordObserver;
 import io.hamstring.stage.RecordProcessor;
 import io.hamstring.stage.StageContext;
 import io.hamstring.stage.StageProcessor;
@@ -27,10 +28,16 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -38,7 +45,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Processes the records of topics exactly once in any Java program, and recovers from failures on
- * its own. It starts when it is created and runs on threads of its own until it is closed.
+ * its own. It runs on threads of its own until it is closed.
  *
  * <pre>{@code
  * var invoices =
@@ -52,10 +59,20 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(ExactlyOnceProcessor.class);
 
+  private static final Duration METER_INTERVAL = Duration.ofSeconds(1);
+
   private final ProcessingLoop loop;
   private final WorkerThreads workerThreads;
   private final Thread thread;
   private final Duration closeTimeout;
+  private final StageProcessor<?> processor;
+  private final InstanceFolder instance;
+  private final ReportMeters meters;
+  private final ScheduledExecutorService meterUpdates;
+
+  /** Set by the first of {@link #start} and {@link #close}. */
+  private final AtomicBoolean isClaimed = new AtomicBoolean();
+
   private final AtomicReference<Throwable> failure = new AtomicReference<>();
 
   private ExactlyOnceProcessor(
@@ -64,23 +81,57 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
       WorkerThreads workerThreads,
       StageProcessor<?> processor,
       InstanceFolder instance,
+      ReportMeters meters,
       Consumer<Throwable> failureListener) {
+    this.processor = processor;
+    this.instance = instance;
+    this.meters = meters;
     this.loop = loop;
     this.workerThreads = workerThreads;
     this.closeTimeout = settings.timeouts().shutdown().plus(settings.timeouts().transactionApi());
     this.thread =
         new Thread(
             () -> {
-              try (instance;
-                  workerThreads;
-                  processor) {
-                run();
+              try {
+                releaseAfter(this::run);
               } finally {
                 failure().ifPresent(failureListener);
               }
             },
             "hamstring-" + settings.stage().group());
+    this.meterUpdates =
+        Executors.newSingleThreadScheduledExecutor(
+            updates -> new Thread(updates, thread.getName() + "-meters"));
     workerThreads.onUncaught(this::fail);
+  }
+
+  /**
+   * Starts a processor that was built with {@link Builder#startedBy}. It does nothing if the
+   * processor has been started or closed.
+   */
+  public void start() {
+    if (isClaimed.compareAndSet(false, true)) {
+      meterUpdates.scheduleWithFixedDelay(
+          this::updateMeters, 0, METER_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+      thread.start();
+    }
+  }
+
+  private void updateMeters() {
+    meters.update(report());
+  }
+
+  private void releaseAfter(Runnable work) {
+    try (instance;
+        workerThreads;
+        processor) {
+      work.run();
+    } finally {
+      // The last update follows the periodic ones, and precedes the meters of a successor.
+      CompletableFuture.runAsync(this::updateMeters, meterUpdates)
+          .whenComplete((updated, thrown) -> meterUpdates.shutdown())
+          .join();
+    }
   }
 
   private void run() {
@@ -131,6 +182,10 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
    */
   @Override
   public void close() {
+    if (isClaimed.compareAndSet(false, true)) {
+      releaseAfter(() -> {});
+      return;
+    }
     loop.stop();
     if (Thread.currentThread() == thread || workerThreads.ownsCurrentThread()) {
       return;
@@ -149,6 +204,7 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
     private final String group;
     private List<String> inputs = List.of();
     private List<String> outputs = List.of();
+    private Map<String, String> defaultProperties = Map.of();
     private Map<String, String> properties = Map.of();
     private GroupProtocol protocol = GroupProtocol.CLASSIC;
     private OnPoison onPoison = OnPoison.DEFAULT;
@@ -160,6 +216,8 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
     private Consumer<Throwable> failureListener = thrown -> {};
     private Path stateFolder;
     private MeterRegistry metrics = new SimpleMeterRegistry();
+    private RecordObserver observer = RecordObserver.NONE;
+    private Consumer<ExactlyOnceProcessor> starter = ExactlyOnceProcessor::start;
 
     private Builder(String bootstrapServers, String group) {
       this.bootstrapServers = bootstrapServers;
@@ -184,6 +242,12 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
      */
     public Builder clientProperties(Map<String, String> settings) {
       properties = Map.copyOf(settings);
+      return this;
+    }
+
+    /** Settings for Kafka's clients that apply unless {@link #clientProperties} has the name. */
+    public Builder defaultClientProperties(Map<String, String> settings) {
+      defaultProperties = Map.copyOf(settings);
       return this;
     }
 
@@ -311,9 +375,24 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
       return this;
     }
 
-    /** Receives the metrics of the Kafka clients, and those of latencies, pauses and rebalances. */
+    /** Receives the metrics that a worker has. They are at most about a second old. */
     public Builder metrics(MeterRegistry registry) {
       metrics = registry;
+      return this;
+    }
+
+    /** Surrounds each call for a single record, for example with a span. */
+    public Builder observer(RecordObserver recordObserver) {
+      observer = recordObserver;
+      return this;
+    }
+
+    /**
+     * Leaves the start to a framework. The methods that start a processor then pass it to {@code
+     * owner}, which calls {@link ExactlyOnceProcessor#start()} when the program is ready.
+     */
+    public Builder startedBy(Consumer<ExactlyOnceProcessor> owner) {
+      starter = owner;
       return this;
     }
 
@@ -351,7 +430,7 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
       }
       SupportedClient.require();
       var settings = settings();
-      processor.init(new StageContext(group, outputs, Map.of()));
+      processor.init(new StageContext(group, outputs, Map.of(), observer));
       ProcessingLoop.requireSupported(settings.stage(), processor);
       var instance = InstanceFolder.open(stateFolder, group);
       try {
@@ -379,16 +458,19 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
               workerThreads,
               new RecoveryLogger());
       loop.observe(new LoopMeters(metrics, loop.report()));
-      var started =
+      var meters = new ReportMeters(metrics, loop.report());
+      var created =
           new ExactlyOnceProcessor(
-              settings, loop, workerThreads, processor, instance, failureListener);
-      started.thread.start();
-      return started;
+              settings, loop, workerThreads, processor, instance, meters, failureListener);
+      starter.accept(created);
+      return created;
     }
 
     private WorkerSettings settings() {
+      var merged = new HashMap<>(defaultProperties);
+      merged.putAll(properties);
       var clients =
-          new LibraryProperties(properties, bootstrapServers, group, protocol, shutdownTimeout);
+          new LibraryProperties(merged, bootstrapServers, group, protocol, shutdownTimeout);
       clients.refusals().forEach(reason -> LOG.warn("refused a client property: {}", reason));
       return new WorkerSettings(
           "library",

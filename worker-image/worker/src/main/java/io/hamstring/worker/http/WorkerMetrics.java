@@ -1,223 +1,32 @@
 package io.hamstring.worker.http;
 
-import io.hamstring.contract.FailureKind;
-import io.hamstring.contract.report.StateReport;
 import io.hamstring.contract.report.WorkerReport;
-import io.hamstring.contract.report.WorkerReport.PartitionReport;
-import io.hamstring.contract.report.WorkerReport.WorkerState;
-import io.hamstring.kafka.LoopMeters;
-import io.micrometer.core.instrument.FunctionCounter;
-import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.MultiGauge;
-import io.micrometer.core.instrument.Tags;
+import io.hamstring.kafka.ReportMeters;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.HashMap;
-import java.util.Locale;
-import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.ToDoubleFunction;
 
-/**
- * Publishes the worker's report as Prometheus metrics, with one new report per scrape. Durations
- * are in seconds, times in seconds since 1970.
- */
+/** Publishes the worker's report as Prometheus metrics, with one new report per scrape. */
 final class WorkerMetrics {
-
-  private static final String PREFIX = "hamstring.worker.";
 
   private final PrometheusMeterRegistry registry;
   private final Supplier<WorkerReport> reports;
-  private final Tags tags;
-  private final Map<MultiGauge, ToDoubleFunction<PartitionReport>> partitionGauges =
-      new HashMap<>();
+  private final ReportMeters meters;
   private final ReentrantLock scrapeLock = new ReentrantLock();
-  private volatile WorkerReport report;
 
   WorkerMetrics(PrometheusMeterRegistry registry, Supplier<WorkerReport> reports) {
     this.registry = registry;
     this.reports = reports;
-    this.report = reports.get();
-    this.tags = LoopMeters.tagsOf(report);
-    registerCounters();
-    registerGauges();
-    registerPartitionGauges();
-    registerStateMetrics();
+    this.meters = new ReportMeters(registry, reports.get());
   }
 
   String scrape() {
     scrapeLock.lock();
     try {
-      report = reports.get();
-      partitionGauges.forEach(
-          (gauge, value) ->
-              gauge.register(
-                  report.partitions().stream().map(each -> row(each, value)).toList(), true));
+      meters.update(reports.get());
       return registry.scrape();
     } finally {
       scrapeLock.unlock();
     }
-  }
-
-  private void registerCounters() {
-    counter("records.in", "Input records processed and committed", r -> r.counters().recordsIn());
-    counter("records.out", "Output records committed", r -> r.counters().recordsOut());
-    counter("batches", "Batches committed", r -> r.counters().batches());
-    counter("commits", "Transactions committed", r -> r.counters().commits());
-    counter("aborts", "Transactions aborted", r -> r.counters().aborts());
-    counter(
-        "stale.batches",
-        "Batches dropped because their partition was reassigned",
-        r -> r.counters().staleBatches());
-    counter(
-        "commits.rejected",
-        "Commits rejected by the group coordinator",
-        r -> r.counters().commitsRefused());
-    counter("filtered", "Records dropped by a filter rule", r -> r.counters().filtered());
-    counter("invalid", "Records rejected by a validation rule", r -> r.counters().invalid());
-    counter(
-        "dead.lettered", "Records sent to the dead-letter topic", r -> r.counters().deadLettered());
-    counter("skipped", "Poison records skipped", r -> r.counters().skipped());
-    counter("rebalances", "Rebalances that changed the assignment", r -> r.rebalances().count());
-    counter(
-        "rebalances.lost", "Rebalances in which partitions were lost", r -> r.rebalances().lost());
-    for (var kind : FailureKind.values()) {
-      counter(
-          "recoveries",
-          "Recoveries by cause",
-          r -> r.counters().recoveries().getOrDefault(kind, 0L),
-          "cause",
-          kind.name());
-    }
-  }
-
-  private void registerGauges() {
-    gauge("restart.number", "Restart number of the worker", WorkerReport::restart);
-    gauge("live", "1 while the processing loop is running", r -> r.live() ? 1 : 0);
-    gauge("ready", "1 while the worker is ready", r -> r.ready() ? 1 : 0);
-    gauge(
-        "assignment.epoch", "Number of assignments since the start", WorkerReport::assignmentEpoch);
-    gauge("generation", "The group's generation or member epoch", WorkerReport::generation);
-    gauge(
-        "recovery.attempt",
-        "Attempts of the current recovery, 0 if there is none",
-        r -> r.recovery() == null ? 0 : r.recovery().attempt());
-    gauge(
-        "memory.used.bytes",
-        "Memory of records that are not committed, and of their results",
-        r -> r.memory().used());
-    gauge(
-        "memory.limit.bytes",
-        "Used memory at which the worker fetches no more records",
-        r -> r.memory().limit());
-    gauge(
-        "last.commit.time.seconds",
-        "Time of the last committed transaction",
-        r -> epochSeconds(r.lastCommitAt()));
-    gauge("start.time.seconds", "Start time of this incarnation", r -> epochSeconds(r.startedAt()));
-    durationGauge("poll.interval.max.seconds", r -> r.latencies().pollIntervalMax());
-    durationGauge("commit.p50.seconds", r -> r.latencies().commitP50());
-    durationGauge("commit.p99.seconds", r -> r.latencies().commitP99());
-    durationGauge("batch.p50.seconds", r -> r.latencies().batchP50());
-    durationGauge("batch.p99.seconds", r -> r.latencies().batchP99());
-    durationGauge("batch.max.seconds", r -> r.latencies().batchMax());
-    for (var state : WorkerState.values()) {
-      gauge(
-          "state",
-          "1 for the current state of the worker",
-          r -> r.state() == state ? 1 : 0,
-          "state",
-          state.name().toLowerCase(Locale.ROOT));
-    }
-  }
-
-  private void registerStateMetrics() {
-    gauge("state.bytes", "Memory of the state stores", ofState(StateReport::bytes));
-    gauge("state.limit.bytes", "Memory that the state stores may use", ofState(StateReport::limit));
-    gauge("state.entries", "Keys in the state stores", ofState(StateReport::entries));
-    gauge(
-        "state.restore.seconds",
-        "How long the latest assignment waited for its state stores",
-        ofState(state -> state.restoreTime().toNanos() / 1e9));
-    counter(
-        "state.evictions",
-        "Keys dropped to keep a state store below its size",
-        ofState(StateReport::evictions));
-    counter(
-        "state.late.events",
-        "Events that arrived later than the stage allows",
-        ofState(StateReport::lateEvents));
-    counter(
-        "state.losses", "State stores that could not be restored", ofState(StateReport::losses));
-  }
-
-  private static ToDoubleFunction<WorkerReport> ofState(ToDoubleFunction<StateReport> value) {
-    return r -> r.diagnostics().state() == null ? 0 : value.applyAsDouble(r.diagnostics().state());
-  }
-
-  private void registerPartitionGauges() {
-    partitionGauge("position", "Next offset to fetch, -1 if unknown", PartitionReport::position);
-    partitionGauge("committed", "Committed offset, -1 if unknown", PartitionReport::committed);
-    partitionGauge("queued", "Records fetched and not yet in a batch", PartitionReport::queued);
-    partitionGauge("paused", "1 while fetching is paused", each -> each.paused() ? 1 : 0);
-    partitionGauge(
-        "waiting",
-        "1 while the worker cannot continue in the partition; its report says why",
-        each -> each.waiting() == null ? 0 : 1);
-    partitionGauge(
-        "record.age.seconds",
-        "Age of the oldest record not yet committed",
-        each -> ageSeconds(each.oldestRecordAt()));
-  }
-
-  private double ageSeconds(Instant oldest) {
-    // Another machine set the timestamp, and its clock may be ahead.
-    return oldest == null
-        ? 0
-        : Math.max(0, Duration.between(oldest, report.at()).toMillis()) / 1000.0;
-  }
-
-  private static double epochSeconds(Instant at) {
-    return at == null ? 0 : at.toEpochMilli() / 1000.0;
-  }
-
-  private static MultiGauge.Row<?> row(
-      PartitionReport partition, ToDoubleFunction<PartitionReport> value) {
-    var number = String.valueOf(partition.partition());
-    return MultiGauge.Row.of(
-        Tags.of("topic", partition.topic(), "partition", number), value.applyAsDouble(partition));
-  }
-
-  private void partitionGauge(
-      String name, String description, ToDoubleFunction<PartitionReport> value) {
-    var gauge =
-        MultiGauge.builder(PREFIX + "partition." + name).description(description).tags(tags);
-    partitionGauges.put(gauge.register(registry), value);
-  }
-
-  private void counter(
-      String name, String description, ToDoubleFunction<WorkerReport> value, String... more) {
-    FunctionCounter.builder(PREFIX + name, this, self -> value.applyAsDouble(self.report))
-        .description(description)
-        .tags(tags.and(more))
-        .register(registry);
-  }
-
-  private void durationGauge(String name, Function<WorkerReport, Duration> value) {
-    gauge(
-        name,
-        "Measured over the last few hundred observations",
-        r -> value.apply(r).toNanos() / 1e9);
-  }
-
-  private void gauge(
-      String name, String description, ToDoubleFunction<WorkerReport> value, String... more) {
-    Gauge.builder(PREFIX + name, this, self -> value.applyAsDouble(self.report))
-        .description(description)
-        .tags(tags.and(more))
-        .register(registry);
   }
 }
