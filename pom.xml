@@ -30,6 +30,7 @@
     <module>worker-image/dns-stages</module>
     <module>worker-image/clickhouse-sink</module>
     <module>worker-image/jdbc</module>
+    <module>worker-image/spring-boot</module>
     <module>worker-image/worker</module>
     <module>worker-image/bench</module>
     <module>operator/convert</module>

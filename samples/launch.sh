@@ -47,7 +47,7 @@ build() {
   echo "Building (the first time this fetches what is needed; it takes some minutes) …" >&2
   mkdir -p "$target"
   : >"$stamp.new"
-  (cd "$root" && ./mvnw -B -q -pl "$module" -am test-compile) </dev/null >&2 ||
+  (cd "$root" && ./mvnw -B -q -pl "$module" -am -Dassembly.skipAssembly test-compile) </dev/null >&2 ||
     fail "the build failed; see above"
   mv "$stamp.new" "$stamp"
 }

@@ -142,4 +142,31 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- The package's repository has the starter, so Maven must build it first. No class path gets it. -->
+    <profile>
+      <id>package</id>
+      <activation>
+        <property>
+          <name>!assembly.skipAssembly</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.hamstring</groupId>
+          <artifactId>hamstring-spring-boot-starter</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -53,6 +53,9 @@
         <include>sidecar/Dockerfile</include>
         <include>sidecar/*.py</include>
         <include>sidecar/*.yaml</include>
+        <include>spring-boot/README.md</include>
+        <include>spring-boot/pom.xml</include>
+        <include>spring-boot/src/**</include>
       </includes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>

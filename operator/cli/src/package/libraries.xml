@@ -32,6 +32,7 @@
     <library name="hamstring-kafka" module="worker-image/kafka" />
     <library name="hamstring-stage-support" module="worker-image/stage-support" />
     <library name="hamstring-jdbc" module="worker-image/jdbc" />
+    <library name="hamstring-spring-boot-starter" module="worker-image/spring-boot" />
 
     <fileset id="artifacts" dir="${repository}" includes="**/*.pom **/*.jar" />
     <checksum algorithm="MD5" fileext=".md5">

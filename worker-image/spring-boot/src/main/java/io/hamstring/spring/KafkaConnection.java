@@ -1,0 +1,79 @@
+package io.hamstring.spring;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import org.apache.kafka.clients.CommonClientConfigs;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.common.config.SslConfigs;
+import org.springframework.boot.kafka.autoconfigure.KafkaConnectionDetails;
+import org.springframework.boot.kafka.autoconfigure.KafkaProperties;
+
+/**
+ * How the application connects to Kafka. A processor's consumer and producer share a transaction,
+ * so both connect as the application's consumers do. Settings that tune its listeners, such as
+ * {@code spring.kafka.consumer.auto-offset-reset}, do not apply.
+ */
+final class KafkaConnection implements AutoCloseable {
+
+  private static final List<String> CONNECTION_PREFIXES =
+      List.of("security.", "ssl.", "sasl.", "config.providers", "client.dns.", "client.rack");
+
+  private final String bundleId = UUID.randomUUID().toString();
+  private final Map<String, String> clientProperties = new HashMap<>();
+  private final List<String> servers;
+
+  /** The details are null if the application has excluded Boot's configuration for Kafka. */
+  @SuppressWarnings("removal") // Boot 4.0 and 4.1 lack the successor of buildConsumerProperties.
+  KafkaConnection(KafkaProperties properties, KafkaConnectionDetails details) {
+    clientProperties.putAll(properties.getProperties());
+    properties
+        .buildConsumerProperties()
+        .forEach(
+            (name, value) -> {
+              if (isForConnection(name)) {
+                clientProperties.put(name, value.toString());
+              }
+            });
+    if (details == null) {
+      servers =
+          Objects.requireNonNullElse(
+              properties.getConsumer().getBootstrapServers(), properties.getBootstrapServers());
+      return;
+    }
+    var consumer = details.getConsumer();
+    servers = consumer.getBootstrapServers();
+    var protocol = consumer.getSecurityProtocol();
+    if (protocol != null && !protocol.isEmpty()) {
+      clientProperties.put(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG, protocol);
+    }
+    var bundle = consumer.getSslBundle();
+    if (bundle != null) {
+      NamedBundleEngineFactory.BUNDLES.put(bundleId, bundle);
+      clientProperties.put(NamedBundleEngineFactory.BUNDLE_ID, bundleId);
+      clientProperties.put(
+          SslConfigs.SSL_ENGINE_FACTORY_CLASS_CONFIG, NamedBundleEngineFactory.class.getName());
+    }
+  }
+
+  /** Names that the client does not know belong to plug-ins, such as those for a login. */
+  private static boolean isForConnection(String name) {
+    return CONNECTION_PREFIXES.stream().anyMatch(name::startsWith)
+        || !ConsumerConfig.configNames().contains(name);
+  }
+
+  String bootstrapServers() {
+    return String.join(",", servers);
+  }
+
+  Map<String, String> clientProperties() {
+    return Map.copyOf(clientProperties);
+  }
+
+  @Override
+  public void close() {
+    NamedBundleEngineFactory.BUNDLES.remove(bundleId);
+  }
+}

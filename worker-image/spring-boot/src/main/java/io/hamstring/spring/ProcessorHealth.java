@@ -1,0 +1,97 @@
+package io.hamstring.spring;
+
+import io.hamstring.contract.report.WorkerReport;
+import io.hamstring.contract.report.WorkerReport.PartitionReport;
+import io.hamstring.kafka.ExactlyOnceProcessor;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.springframework.boot.health.contributor.CompositeHealthContributor;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthContributor;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.health.contributor.Status;
+
+/** Actuator's entry for each processor. It reads the latest report, and asks no broker. */
+final class ProcessorHealth implements CompositeHealthContributor {
+
+  /** Actuator leaves this status out of the sum, because a restart does not end a wait. */
+  static final Status WAITING = new Status("WAITING");
+
+  private final ProcessorLifecycle lifecycle;
+
+  ProcessorHealth(ProcessorLifecycle lifecycle) {
+    this.lifecycle = lifecycle;
+  }
+
+  @Override
+  public HealthContributor getContributor(String name) {
+    var processor = lifecycle.byName().get(name);
+    return processor == null ? null : indicator(processor);
+  }
+
+  @Override
+  public Stream<Entry> stream() {
+    return lifecycle.byName().entrySet().stream()
+        .map(named -> new Entry(named.getKey(), indicator(named.getValue())));
+  }
+
+  private HealthIndicator indicator(ExactlyOnceProcessor processor) {
+    return () -> health(processor);
+  }
+
+  private Health health(ExactlyOnceProcessor processor) {
+    if (!lifecycle.hasStartedProcessors()) {
+      return Health.status(WAITING)
+          .withDetail("waits", List.of("the application is not ready"))
+          .build();
+    }
+    return processor
+        .failure()
+        .map(failure -> Health.down(failure).build())
+        .orElseGet(() -> health(processor.report()));
+  }
+
+  private static Health health(WorkerReport report) {
+    if (!report.live()) {
+      return Health.down().withDetail("error", "the processing loop does not respond").build();
+    }
+    var waits = waits(report);
+    var health = waits.isEmpty() ? Health.up() : Health.status(WAITING).withDetail("waits", waits);
+    return health
+        .withDetail("state", report.state())
+        .withDetail("partitions", report.partitions().stream().map(ProcessorHealth::name).toList())
+        .build();
+  }
+
+  private static List<String> waits(WorkerReport report) {
+    var waits = new ArrayList<String>();
+    var recovery = report.recovery();
+    if (recovery != null) {
+      waits.add(describe(recovery.cause(), recovery.detail()));
+    }
+    for (var problem : report.diagnostics().problems()) {
+      waits.add(describe(problem.kind(), problem.detail()));
+    }
+    for (var partition : report.partitions()) {
+      var wait = partition.waiting();
+      if (wait != null) {
+        var place = name(partition) + (wait.offset() < 0 ? "" : " at offset " + wait.offset());
+        var cause = wait.cause() == null ? wait.reason() : wait.cause();
+        waits.add(place + ": " + describe(cause, wait.detail()));
+      }
+    }
+    if (waits.isEmpty() && !report.ready()) {
+      waits.add("the processor is not in its group");
+    }
+    return waits;
+  }
+
+  private static String describe(Enum<?> cause, String detail) {
+    return detail == null ? cause.name() : cause.name() + ": " + detail;
+  }
+
+  private static String name(PartitionReport partition) {
+    return partition.topic() + "-" + partition.partition();
+  }
+}

@@ -1,0 +1,62 @@
+package io.hamstring.spring;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.hamstring.stage.InputRecord;
+import io.hamstring.stage.RecordHeader;
+import io.hamstring.stage.RecordObserver;
+import io.micrometer.observation.Observation;
+import io.micrometer.observation.ObservationRegistry;
+import io.micrometer.observation.transport.Kind;
+import io.micrometer.observation.transport.ReceiverContext;
+import io.micrometer.tracing.Tracer;
+import io.micrometer.tracing.propagation.Propagator;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Makes one observation of each record. Its span continues the trace of the input, and is the
+ * parent in the outputs. The keys are OpenTelemetry's for messaging.
+ */
+record TracingObserver(
+    String group, ObservationRegistry registry, Tracer tracer, Propagator propagator)
+    implements RecordObserver {
+
+  @Override
+  public void observe(InputRecord record, Call call) throws Exception {
+    var topic = record.partition().topic();
+    Observation.createNotStarted("hamstring.process", () -> contextOf(record), registry)
+        .contextualName("process " + topic)
+        .lowCardinalityKeyValue("messaging.system", "kafka")
+        .lowCardinalityKeyValue("messaging.operation.type", "process")
+        .lowCardinalityKeyValue("messaging.destination.name", topic)
+        .lowCardinalityKeyValue("messaging.consumer.group.name", group)
+        .highCardinalityKeyValue(
+            "messaging.destination.partition.id", String.valueOf(record.partition().number()))
+        .highCardinalityKeyValue("messaging.kafka.offset", String.valueOf(record.offset()))
+        .observeChecked(() -> call.run(traceHeaders()));
+  }
+
+  private static ReceiverContext<InputRecord> contextOf(InputRecord record) {
+    var context = new ReceiverContext<InputRecord>(TracingObserver::headerText, Kind.CONSUMER);
+    context.setCarrier(record);
+    return context;
+  }
+
+  private static String headerText(InputRecord record, String name) {
+    var value = record.header(name);
+    return value == null ? null : new String(value, UTF_8);
+  }
+
+  private List<RecordHeader> traceHeaders() {
+    var headers = new ArrayList<RecordHeader>();
+    var span = tracer.currentSpan();
+    if (span != null) {
+      propagator.inject(
+          span.context(),
+          headers,
+          (carrier, name, value) -> carrier.add(new RecordHeader(name, value.getBytes(UTF_8))));
+    }
+    return headers;
+  }
+}
