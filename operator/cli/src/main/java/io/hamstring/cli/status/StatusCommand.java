@@ -86,7 +86,7 @@ public final class StatusCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     try {
-      var config = Kubeconfig.read(kubeconfig, context, variables);
+      var config = Kubeconfig.read(kubeconfig, context, variables, command.commandLine().getErr());
       // A person is waiting.
       config.setRequestRetryBackoffLimit(1);
       if (namespace == null || namespace.isEmpty()) {

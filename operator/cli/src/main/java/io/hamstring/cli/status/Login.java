@@ -1,0 +1,133 @@
+package io.hamstring.cli.status;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.kubernetes.api.model.AuthInfo;
+import io.fabric8.kubernetes.api.model.ExecConfig;
+import io.hamstring.contract.PrintableText;
+import io.hamstring.support.Json;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Gets the credentials of a kubeconfig's user from a token file or a login plugin, as kubectl does.
+ * The client library ignores the file, and hides the failures of a plugin.
+ *
+ * @param folder that of the kubeconfig; relative paths begin there
+ * @param err gets what the plugin says to the user
+ */
+record Login(Path folder, PrintWriter err) {
+
+  /**
+   * Replaces the token file or the plugin of this user by its credentials.
+   *
+   * @throws IOException if there are none; the message has the remedy
+   */
+  void resolve(AuthInfo user) throws IOException {
+    var plugin = user.getExec();
+    user.setExec(null);
+    if (isSet(user.getTokenFile())) {
+      user.setToken(readToken(folder.resolve(user.getTokenFile())));
+    }
+    if (plugin == null || isSet(user.getToken())) {
+      return;
+    }
+    var credential = run(plugin);
+    user.setToken(credential.path("token").textValue());
+    if (credential.hasNonNull("clientCertificateData")) {
+      user.setClientCertificateData(encoded(credential.path("clientCertificateData")));
+      user.setClientKeyData(encoded(credential.path("clientKeyData")));
+    }
+  }
+
+  private static String readToken(Path file) throws IOException {
+    try {
+      return Files.readString(file).strip();
+    } catch (IOException unreadable) {
+      throw new IOException(
+          "cannot read %s; correct the user's tokenFile in the kubeconfig".formatted(file),
+          unreadable);
+    }
+  }
+
+  private JsonNode run(ExecConfig plugin) throws IOException {
+    var process = start(plugin);
+    // A plugin can ask the user to open a page, and wait for that.
+    var messages =
+        new Thread(
+            () -> process.errorReader(UTF_8).lines().map(PrintableText::of).forEach(err::println),
+            "login-plugin");
+    messages.setDaemon(true);
+    messages.start();
+    var output = process.getInputStream().readAllBytes();
+    try {
+      messages.join();
+      if (process.waitFor() != 0) {
+        throw new IOException(
+            "the login plugin %s ended with exit code %d; log in to the cluster again"
+                .formatted(plugin.getCommand(), process.exitValue()));
+      }
+    } catch (InterruptedException e) {
+      process.destroy();
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("the login was interrupted");
+    }
+    return Json.line(output)
+        .map(answer -> answer.path("status"))
+        .filter(status -> status.hasNonNull("token") || status.hasNonNull("clientCertificateData"))
+        .orElseThrow(
+            () ->
+                new IOException(
+                    "the login plugin %s printed no ExecCredential with a token or a certificate; check it with 'kubectl version'"
+                        .formatted(plugin.getCommand())));
+  }
+
+  private Process start(ExecConfig plugin) throws IOException {
+    var program = Objects.requireNonNullElse(plugin.getCommand(), "");
+    var command = new ArrayList<String>();
+    command.add(program.contains("/") ? folder.resolve(program).toString() : program);
+    command.addAll(Objects.requireNonNullElse(plugin.getArgs(), List.of()));
+    var builder = new ProcessBuilder(command);
+    boolean isInteractive =
+        System.console() != null && !"Never".equals(plugin.getInteractiveMode());
+    var request = Json.object().put("apiVersion", plugin.getApiVersion());
+    request.put("kind", "ExecCredential").putObject("spec").put("interactive", isInteractive);
+    builder.environment().put("KUBERNETES_EXEC_INFO", request.toString());
+    if (plugin.getEnv() != null) {
+      plugin
+          .getEnv()
+          .forEach(
+              each ->
+                  builder.environment().put(each.getName(), Objects.toString(each.getValue(), "")));
+    }
+    if (isInteractive) {
+      builder.redirectInput(ProcessBuilder.Redirect.INHERIT);
+    }
+    try {
+      var process = builder.start();
+      process.getOutputStream().close();
+      return process;
+    } catch (IOException missing) {
+      throw new IOException(
+          "cannot start the login plugin '%s'; %s"
+              .formatted(program, Objects.toString(plugin.getInstallHint(), "install it")),
+          missing);
+    }
+  }
+
+  private static String encoded(JsonNode pem) {
+    return Base64.getEncoder().encodeToString(pem.asText().getBytes(UTF_8));
+  }
+
+  private static boolean isSet(String text) {
+    return text != null && !text.isEmpty();
+  }
+}

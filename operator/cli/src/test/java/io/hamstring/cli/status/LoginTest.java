@@ -1,0 +1,124 @@
+package io.hamstring.cli.status;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** The command logs in as kubectl does. */
+class LoginTest {
+
+  private static final String PLUGIN =
+      "{exec: {apiVersion: client.authentication.k8s.io/v1, command: ./login, args: ['a b'],"
+          + " env: [{name: WHO, value: ada}], installHint: ask the platform team}}";
+
+  private final List<String> logins = new CopyOnWriteArrayList<>();
+  private HttpServer api;
+
+  @TempDir private Path folder;
+
+  @BeforeEach
+  void start() throws IOException {
+    api = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    api.createContext(
+        "/",
+        exchange -> {
+          logins.add(String.valueOf(exchange.getRequestHeaders().getFirst("Authorization")));
+          exchange.sendResponseHeaders(403, -1);
+          exchange.close();
+        });
+    api.start();
+  }
+
+  @AfterEach
+  void stop() {
+    api.stop(0);
+  }
+
+  @Test
+  void aTokenFileIsReadBesideTheKubeconfig() throws IOException {
+    Files.writeString(folder.resolve("token"), "from-file\n");
+
+    status("{tokenFile: token}");
+
+    assertThat(logins).containsOnly("Bearer from-file");
+  }
+
+  @Test
+  void aMissingTokenFileIsNamed() throws IOException {
+    assertThat(status("{tokenFile: token}")).contains("tokenFile", folder + "/token");
+    assertThat(logins).isEmpty();
+  }
+
+  @Test
+  void aPluginMayPrintAWarning() throws IOException {
+    plugin(
+        """
+        echo 'this version is old' >&2
+        case $KUBERNETES_EXEC_INFO in *ExecCredential*) ;; *) exit 1 ;; esac
+        echo '{"kind": "ExecCredential", "status": {"token": "'"$WHO-$1"'"}}'
+        """);
+
+    assertThat(status(PLUGIN)).contains("this version is old");
+    assertThat(logins).containsOnly("Bearer ada-a b");
+  }
+
+  @Test
+  void theErrorOfAPluginIsShown() throws IOException {
+    plugin("echo 'your session has expired' >&2; exit 3");
+
+    assertThat(status(PLUGIN))
+        .contains("your session has expired", "login plugin", "exit code 3")
+        .doesNotContain("you may not read");
+    assertThat(logins).isEmpty();
+  }
+
+  @Test
+  void aPluginThatIsMissingOrPrintsNoCredentialIsNamed() throws IOException {
+    assertThat(status(PLUGIN)).contains("cannot start", "ask the platform team");
+    plugin("echo secret");
+
+    assertThat(status(PLUGIN)).contains("printed no ExecCredential").doesNotContain("secret");
+  }
+
+  private void plugin(String script) throws IOException {
+    var file = Files.writeString(folder.resolve("login"), "#!/bin/sh\n" + script);
+    assertThat(file.toFile().setExecutable(true)).isTrue();
+  }
+
+  private String status(String user) throws IOException {
+    var kubeconfig =
+        """
+        apiVersion: v1
+        kind: Config
+        current-context: c
+        clusters: [{name: k, cluster: {server: "http://127.0.0.1:%d"}}]
+        contexts: [{name: c, context: {cluster: k, user: u}}]
+        users: [{name: other, user: {token: other}}, {name: u, user: %s}]
+        """
+            .formatted(api.getAddress().getPort(), user);
+    var file = Files.writeString(folder.resolve("config"), kubeconfig);
+    var printed = new ByteArrayOutputStream();
+    var out = new PrintStream(printed, true, UTF_8);
+    new CommandLine(new StatusCommand(out, Map.of()))
+        .setErr(new PrintWriter(out, true, UTF_8))
+        .execute("--kubeconfig", file.toString());
+    return printed.toString(UTF_8);
+  }
+}
