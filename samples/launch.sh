@@ -23,6 +23,9 @@ for argument; do
   esac
 done
 
+# Java takes the encoding of paths from the locale, and the POSIX locale has only ASCII.
+case $(locale charmap 2>/dev/null) in ANSI_X3.4-1968 | US-ASCII | ASCII) export LC_ALL=C.UTF-8 ;; esac
+
 java=${JAVA_HOME:+$JAVA_HOME/bin/}java
 command -v "$java" >/dev/null 2>&1 || fail "no Java found; install JDK 17 or newer, or set JAVA_HOME"
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
+import io.hamstring.contract.PrintableText;
 import io.hamstring.operator.convert.ConversionResult;
 import io.hamstring.operator.convert.HamstringConfigConverter;
 import io.hamstring.operator.yaml.YamlReader;
@@ -43,6 +44,7 @@ public final class ConvertConfigCommand {
               .disable(YAMLGenerator.Feature.SPLIT_LINES)
               .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
               .enable(YAMLGenerator.Feature.MINIMIZE_QUOTES)
+              .enable(YAMLGenerator.Feature.ALWAYS_QUOTE_NUMBERS_AS_STRINGS)
               .build());
 
   private ConvertConfigCommand() {}
@@ -77,10 +79,10 @@ public final class ConvertConfigCommand {
       err.println(file + " does not exist");
       return UNREADABLE;
     } catch (IOException unreadable) {
-      err.println(unreadable.getMessage());
+      err.println(PrintableText.ofLines(String.valueOf(unreadable.getMessage())));
       return UNREADABLE;
     } catch (IllegalArgumentException unusable) {
-      err.println(file + " cannot be converted: " + unusable.getMessage());
+      err.println(PrintableText.of(file + " cannot be converted: " + unusable.getMessage()));
       return UNREADABLE;
     }
   }
@@ -101,12 +103,12 @@ public final class ConvertConfigCommand {
   private static void print(ConversionResult conversionResult, boolean verbose, PrintStream err) {
     var decisions = conversionResult.decisions();
     int shown = verbose || decisions.size() <= MAX_LINES ? decisions.size() : MAX_LINES - 1;
-    decisions.subList(0, shown).forEach(decision -> err.println("- " + decision));
+    decisions.subList(0, shown).forEach(decision -> err.println("- " + PrintableText.of(decision)));
     if (shown < decisions.size()) {
       err.println("- " + (decisions.size() - shown) + " more decisions: use " + VERBOSE + ".");
     }
     if (verbose) {
-      conversionResult.details().forEach(err::println);
+      conversionResult.details().forEach(detail -> err.println(PrintableText.of(detail)));
     }
   }
 }

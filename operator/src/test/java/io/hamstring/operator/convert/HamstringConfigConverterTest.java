@@ -138,9 +138,9 @@ class HamstringConfigConverterTest {
             "environment.kafka_brokers[0].external_port",
             "environment.kafka_brokers[0].node_ip",
             "environment.kafka_brokers[1].external_port",
-            "environment.kafka_brokers[1].node_ip",
-            "environment.kafka_topics.stages.inspector_to_detector");
+            "environment.kafka_brokers[1].node_ip");
     assertThat(converted.decisions())
+        .anyMatch(line -> line.matches("environment.kafka_topics: .* 8 partitions.*"))
         .anyMatch(line -> line.startsWith("Left out: attributor, orphan. They need Python."));
   }
 

@@ -1,6 +1,7 @@
 package io.hamstring.contract;
 
 import java.util.Locale;
+import java.util.stream.Collectors;
 
 /**
  * Makes a text of unknown origin safe for a terminal or a message. The result is one line, and has
@@ -19,6 +20,11 @@ public final class PrintableText {
     text.codePoints()
         .forEach(c -> printable.append(isPrintable(c) ? Character.toString(c) : escaped(c)));
     return printable.toString();
+  }
+
+  /** The same for a message of several lines, which keeps its line feeds. */
+  public static String ofLines(String text) {
+    return text.lines().map(PrintableText::of).collect(Collectors.joining("\n"));
   }
 
   private static boolean isPrintable(int character) {

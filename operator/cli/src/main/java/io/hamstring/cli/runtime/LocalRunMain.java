@@ -8,6 +8,7 @@ import io.hamstring.cli.traffic.DnsTraffic;
 import io.hamstring.cli.userkafka.UserKafka;
 import io.hamstring.cli.view.ProgressDisplay;
 import io.hamstring.cli.watch.PipelineSettings;
+import io.hamstring.contract.PrintableText;
 import io.hamstring.contract.StageType;
 import io.hamstring.operator.spec.SecretKeyReference.Source;
 import java.io.IOException;
@@ -75,7 +76,7 @@ public final class LocalRunMain implements Callable<Integer> {
   private static int print(CommandLine command, RunFailedException failed) {
     var err = command.getErr();
     var name = command.getCommandSpec().qualifiedName();
-    err.println(name + ": " + failed.getMessage());
+    err.println(name + ": " + PrintableText.ofLines(String.valueOf(failed.getMessage())));
     if (failed.status() == ExitStatus.USAGE) {
       err.println("See " + name + " --help.");
     }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.cli.apiserver.ResourceValidator;
+import io.hamstring.contract.PrintableText;
 import io.hamstring.operator.spec.ExclusiveResources;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelinePolicy;
@@ -75,6 +76,7 @@ public final class PipelineChecker {
       } else if (problems.isEmpty()) {
         problems = new ArrayList<>(claimNames(resolution.pipeline().orElseThrow()));
         problems.addAll(referenceProblems(resolution, objects));
+        problems.addAll(ByteQuantities.problems(document.content().path("spec"), "spec"));
       }
     }
     return new Findings(
@@ -146,7 +148,14 @@ public final class PipelineChecker {
       List<String> messages, String file, YamlDocument document, String severity) {
     return messages.stream()
         .sorted(Comparator.comparingInt(message -> lineOf(message, document)))
-        .map(message -> file + ":" + lineOf(message, document) + ": " + severity + message)
+        .map(
+            message ->
+                file
+                    + ":"
+                    + lineOf(message, document)
+                    + ": "
+                    + severity
+                    + PrintableText.of(message))
         .toList();
   }
 

@@ -1,6 +1,7 @@
 package io.hamstring.cli.validation;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.hamstring.contract.PrintableText;
 import io.hamstring.operator.spec.PipelinePolicy;
 import io.hamstring.operator.yaml.YamlDocument;
 import io.hamstring.operator.yaml.YamlReader;
@@ -138,7 +139,7 @@ public final class ValidateCommand implements Callable<Integer> {
 
   private void fail(String message) {
     failed = true;
-    out.println(message);
+    out.println(PrintableText.ofLines(message));
   }
 
   private List<YamlDocument> read(String file) throws IOException {

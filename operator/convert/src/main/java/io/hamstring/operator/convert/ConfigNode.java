@@ -10,6 +10,7 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -59,11 +60,6 @@ record ConfigNode(String path, JsonNode node, Set<String> read) {
   Optional<JsonNode> raw() {
     read.add(path);
     return node.isMissingNode() || node.isNull() ? Optional.empty() : Optional.of(node);
-  }
-
-  /** The number in a field, or 0, without marking it as read. */
-  int peek(String key) {
-    return node.path(key).asInt();
   }
 
   /** A scalar as text; empty if it is missing or blank. */
@@ -118,8 +114,20 @@ record ConfigNode(String path, JsonNode node, Set<String> read) {
     return DurationFormat.format(Duration.ofMillis(seconds.movePointRight(3).longValue()));
   }
 
+  /**
+   * A switch. As in HAMSTRING, 1 and 0 mean true and false.
+   *
+   * @throws IllegalArgumentException for any other value, whose meaning would be a guess
+   */
   boolean flag(boolean otherwise) {
-    return text().map(Boolean::parseBoolean).orElse(otherwise);
+    var text = text().orElse(String.valueOf(otherwise));
+    return switch (text.strip().toLowerCase(Locale.ROOT)) {
+      case "true", "1" -> true;
+      case "false", "0" -> false;
+      default ->
+          throw new IllegalArgumentException(
+              "%s must be true or false, was '%s'".formatted(path, text));
+    };
   }
 
   /** The strings of a list or of a comma-separated text, without duplicates. */

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
@@ -131,19 +130,11 @@ public final class HamstringConfigConverter {
             .formatted(kafka.get("bootstrapServers").asText()));
     var topics = environment.at("kafka_topics");
     var given = kafka.putObject("topics");
-    given.put("create", true).put("partitions", partitions(topics));
+    given.put("create", true);
+    new TopicLimits(topics).addTo(given, result);
     growth(topics.at("auto_expand_partitions"));
     int replicas = topics.at("replication_factor").number().orElse(Math.max(1, brokers.size()));
     given.put("replicationFactor", Math.min(replicas, Math.max(1, brokers.size())));
-    topics
-        .at("config")
-        .raw()
-        .filter(JsonNode::isObject)
-        .ifPresent(
-            config -> {
-              var texts = given.putObject("config");
-              config.properties().forEach(e -> texts.put(e.getKey(), e.getValue().asText()));
-            });
   }
 
   /**
@@ -162,20 +153,6 @@ public final class HamstringConfigConverter {
               + ": applies only to the topics between stages; for existing inputs and outputs, set"
               + " spec.kafka.topics.growExisting");
     }
-  }
-
-  private static int partitions(ConfigNode topics) {
-    var hops = topics.at("stages").members().stream().map(Map.Entry::getValue).toList();
-    var partitions =
-        topics
-            .at("partitions")
-            .number()
-            .orElse(hops.stream().mapToInt(hop -> hop.peek("partitions")).max().orElse(0));
-    // The others are reported as left out.
-    hops.stream()
-        .filter(hop -> hop.peek("partitions") == partitions)
-        .forEach(hop -> hop.at("partitions").raw());
-    return partitions == 0 ? 12 : partitions;
   }
 
   private void timeouts(ObjectNode timeouts) {

@@ -94,7 +94,7 @@ public final class YamlReader {
     options.setMaxAliasesForCollections(Integer.MAX_VALUE);
     options.setCodePointLimit(Integer.MAX_VALUE);
     options.setNestingDepthLimit(YamlLimits.MAX_DEPTH);
-    var text = YamlText.read(file, content);
+    var text = YamlTabs.replace(YamlText.read(file, content), options);
     var parser = new ParserImpl(new StreamReader(text), options);
     var composer = new Composer(limits.limit(parser), new Resolver(), options);
     var documents = new ArrayList<YamlDocument>();

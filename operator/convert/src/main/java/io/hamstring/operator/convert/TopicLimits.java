@@ -1,0 +1,67 @@
+package io.hamstring.operator.convert;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Converts the partitions and the retention of topics. HAMSTRING sets them for each topic, and a
+ * pipeline for all. The largest value of each loses no record that HAMSTRING would have kept.
+ *
+ * @param topics the section {@code environment.kafka_topics}
+ */
+record TopicLimits(ConfigNode topics) {
+
+  private static final int DEFAULT_PARTITIONS = 12;
+  private static final List<String> RETENTION = List.of("retention.ms", "retention.bytes");
+
+  /** Kafka writes "no limit" as -1. */
+  private static final Comparator<JsonNode> BY_SIZE =
+      Comparator.comparingLong(limit -> limit.asLong() < 0 ? Long.MAX_VALUE : limit.asLong());
+
+  /** Writes {@code partitions} and {@code config} of {@code spec.kafka.topics}. */
+  void addTo(ObjectNode spec, ConversionResult result) {
+    var merged = new ArrayList<String>();
+    var counts = sections().flatMap(each -> each.at("partitions").number().stream()).toList();
+    int partitions =
+        counts.stream()
+            .max(Integer::compare)
+            .filter(count -> count != 0)
+            .orElse(DEFAULT_PARTITIONS);
+    spec.put("partitions", partitions);
+    if (counts.stream().distinct().count() > 1) {
+      merged.add(partitions + " partitions");
+    }
+    topics.at("config").raw().stream()
+        .flatMap(JsonNode::propertyStream)
+        .forEach(each -> spec.withObject("/config").put(each.getKey(), each.getValue().asText()));
+    for (var key : RETENTION) {
+      var limits = sections().flatMap(each -> each.at("config", key).raw().stream()).toList();
+      // Without a general limit, the other topics have that of the broker, which can be larger.
+      if (spec.path("config").has(key) && limits.stream().distinct().count() > 1) {
+        var largest = limits.stream().max(BY_SIZE).orElseThrow().asText();
+        spec.withObject("/config").put(key, largest);
+        merged.add(key + " " + largest);
+      } else if (!spec.path("config").has(key) && !limits.isEmpty()) {
+        merged.add("the broker's " + key);
+      }
+    }
+    if (!merged.isEmpty()) {
+      result.decision(
+          "%s: a pipeline has one setting for all its topics, so they get the largest of yours or the default: %s. To give a topic less, create it yourself."
+              .formatted(topics.path(), String.join(", ", merged)));
+    }
+  }
+
+  private Stream<ConfigNode> sections() {
+    return Stream.concat(
+        Stream.of(topics),
+        Stream.of("stages", "topics")
+            .flatMap(key -> topics.at(key).members().stream())
+            .map(Map.Entry::getValue));
+  }
+}

@@ -1,0 +1,58 @@
+package io.hamstring.operator.yaml;
+
+import java.util.BitSet;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.events.Event;
+import org.yaml.snakeyaml.events.ScalarEvent;
+import org.yaml.snakeyaml.parser.ParserImpl;
+import org.yaml.snakeyaml.reader.StreamReader;
+
+/**
+ * Replaces the tabs between tokens by blanks. YAML and kubectl allow them, but our parser does not.
+ */
+final class YamlTabs {
+
+  private YamlTabs() {}
+
+  /** Tabs in texts and in the indentation stay. */
+  static String replace(String text, LoaderOptions options) {
+    if (text.indexOf('\t') < 0) {
+      return text;
+    }
+    // The parser's positions count code points.
+    var original = text.codePoints().toArray();
+    var replaced = original.clone();
+    boolean isIndentation = true;
+    for (int i = 0; i < original.length; i++) {
+      if (original[i] != ' ' && original[i] != '\t') {
+        isIndentation = original[i] == '\n' || original[i] == '\r';
+      } else if (!isIndentation) {
+        replaced[i] = ' ';
+      }
+    }
+    scalarsIn(new String(replaced, 0, replaced.length), options).stream()
+        .forEach(i -> replaced[i] = original[i]);
+    return new String(replaced, 0, replaced.length);
+  }
+
+  /** Ends at the first error, which the reader then meets and reports. */
+  private static BitSet scalarsIn(String text, LoaderOptions options) {
+    var positions = new BitSet();
+    var limits = new YamlLimits();
+    var parser = limits.limit(new ParserImpl(new StreamReader(text), options));
+    try {
+      while (!parser.checkEvent(Event.ID.StreamEnd)) {
+        var event = parser.getEvent();
+        if (event instanceof ScalarEvent) {
+          positions.set(event.getStartMark().getIndex(), event.getEndMark().getIndex());
+        } else if (event.is(Event.ID.DocumentEnd)) {
+          limits.endDocument();
+        }
+      }
+      return positions;
+    } catch (YAMLException invalid) {
+      return positions;
+    }
+  }
+}
