@@ -32,6 +32,11 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
+      <source>../../samples/kafka.yaml</source>
+      <outputDirectory>templates/common</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>../../mvnw</source>
       <outputDirectory>templates/java</outputDirectory>
       <fileMode>0755</fileMode>

@@ -1,10 +1,10 @@
 package io.hamstring.broker;
 
+import io.hamstring.broker.TopicConsole.Format;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** The main of the broker's image: one node with small buffers, reachable under one address. */
 final class ContainerMain {
@@ -20,19 +20,22 @@ final class ContainerMain {
    *     command for the broker that runs in this container
    */
   public static void main(String[] arguments) throws Exception {
-    var settings = Stream.of(arguments).skip(2).map(text -> text.split("=", 2)).toList();
-    if (arguments.length < 2 || settings.stream().anyMatch(pair -> pair.length < 2)) {
-      System.err.println(
-          "usage: HOST:PORT FOLDER [SETTING=VALUE]..., such as kafka-bootstrap.default.svc:9092 /data");
-      System.err.println(
-          "   or: send TOPIC    sends each line of the standard input to this broker");
-      System.err.println(
-          "   or: show TOPIC    prints the committed records of a topic of this broker");
-      System.exit(64);
-    }
     System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "warn");
+    if (arguments.length < 2) {
+      System.exit(usage());
+    }
+    var further = List.of(arguments).subList(2, arguments.length);
     if (List.of("send", "show").contains(arguments[0])) {
-      System.exit(runCommand(arguments[0], arguments[1]));
+      System.exit(
+          switch (String.join("=", further)) {
+            case "", "--format=lines" -> runCommand(arguments[0], arguments[1], Format.LINES);
+            case "--format=records" -> runCommand(arguments[0], arguments[1], Format.RECORDS);
+            default -> usage();
+          });
+    }
+    var settings = further.stream().map(text -> text.split("=", 2)).toList();
+    if (settings.stream().anyMatch(pair -> pair.length < 2)) {
+      System.exit(usage());
     }
     // Log4j's own would need java.desktop, which the image's runtime lacks.
     System.setProperty(
@@ -45,11 +48,23 @@ final class ContainerMain {
     BrokerMain.run(new BrokerCluster(options, List.of(PORTS)).properties(1, options));
   }
 
-  private static int runCommand(String command, String topic) {
-    var console = new TopicConsole("127.0.0.1:" + PORTS.internal(), topic);
+  private static int usage() {
+    System.err.print(
+        """
+        usage: HOST:PORT FOLDER [SETTING=VALUE]..., such as kafka-bootstrap.default.svc:9092 /data
+           or: send TOPIC [--format lines|records]    sends each line of the standard input to this broker
+           or: show TOPIC [--format lines|records]    prints the committed records of a topic of this broker
+        With lines, the default, a line is a value. With records, it is JSON such as {"key": "a", "value": {"id": 1}}.
+        """);
+    return 64;
+  }
+
+  private static int runCommand(String command, String topic, Format format) {
+    var console = new TopicConsole("127.0.0.1:" + PORTS.internal(), topic, format);
     try {
       if ("send".equals(command)) {
-        System.out.println("sent " + console.send(System.in) + " records to " + topic);
+        long sent = console.send(System.in, note -> System.err.println("send: " + note));
+        System.out.println("sent " + sent + " records to " + topic);
       } else {
         console.show(System.out, FIRST_RECORD_TIMEOUT);
       }

@@ -1,6 +1,7 @@
 package io.hamstring.broker;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -12,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -21,15 +24,23 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** Sends lines to a topic and shows its records, for users who try a pipeline. */
-record TopicConsole(String bootstrapServers, String topic) {
+record TopicConsole(String bootstrapServers, String topic, Format format) {
+
+  /** What a line stands for. */
+  enum Format {
+    /** The value of a record. */
+    LINES,
+    /** A whole record, as {@link RecordJson}. */
+    RECORDS
+  }
 
   private static final Duration POLL_TIMEOUT = Duration.ofMillis(200);
 
   /** Results of one input arrive in several transactions, so the first one is not the end. */
   private static final Duration QUIET_PERIOD = Duration.ofSeconds(2);
 
-  /** Sends each line that is not blank as the value of a record, and returns their number. */
-  long send(InputStream input) throws IOException {
+  /** Sends each line that is not blank as a record, and returns their number. */
+  long send(InputStream input, Consumer<String> notes) throws IOException {
     var settings =
         Map.<String, Object>of("bootstrap.servers", bootstrapServers, "buffer.memory", "4194304");
     var failure = new AtomicReference<Exception>();
@@ -43,9 +54,13 @@ record TopicConsole(String bootstrapServers, String topic) {
       for (var next = lines.filter(line -> !line.isBlank()).iterator();
           failure.get() == null && next.hasNext();
           sent++) {
+        var line = next.next().getBytes(ISO_8859_1);
+        if (sent == 0 && format == Format.LINES && RecordJson.looksLikeRecord(line)) {
+          notes.accept(
+              "the first line has the fields key and value, but each whole line becomes a value without a key; add --format records");
+        }
         producer.send(
-            new ProducerRecord<>(topic, next.next().getBytes(ISO_8859_1)),
-            (metadata, refusal) -> failure.compareAndSet(null, refusal));
+            record(line, sent), (metadata, refusal) -> failure.compareAndSet(null, refusal));
       }
     } catch (KafkaException e) {
       failure.compareAndSet(null, e);
@@ -60,8 +75,28 @@ record TopicConsole(String bootstrapServers, String topic) {
     return sent;
   }
 
+  private ProducerRecord<byte[], byte[]> record(byte[] line, long sent) throws IOException {
+    try {
+      return format == Format.LINES
+          ? new ProducerRecord<>(topic, line)
+          : RecordJson.parse(topic, line);
+    } catch (IllegalArgumentException invalid) {
+      throw new IOException(
+          "%d records were sent, but the next line is invalid: %s"
+              .formatted(sent, invalid.getMessage()),
+          invalid);
+    }
+  }
+
+  private byte[] line(ConsumerRecord<byte[], byte[]> record) {
+    if (format == Format.RECORDS) {
+      return RecordJson.format(record).getBytes(UTF_8);
+    }
+    return record.value() == null ? "null".getBytes(UTF_8) : record.value();
+  }
+
   /**
-   * Prints the values of all committed records, each in a line, until no more arrive.
+   * Prints all committed records, each in a line, until no more arrive.
    *
    * @param patience how long to wait for the first record
    */
@@ -72,7 +107,7 @@ record TopicConsole(String bootstrapServers, String topic) {
       long end = System.nanoTime() + patience.toNanos();
       while (System.nanoTime() - end < 0) {
         for (var record : consumer.poll(POLL_TIMEOUT)) {
-          out.write(record.value() == null ? "null".getBytes(ISO_8859_1) : record.value());
+          out.write(line(record));
           out.write('\n');
           shown++;
           end = System.nanoTime() + QUIET_PERIOD.toNanos();

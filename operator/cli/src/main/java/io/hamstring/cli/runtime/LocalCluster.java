@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -233,7 +234,13 @@ public final class LocalCluster implements AutoCloseable {
       KubeletSettings pods, BrokerSecurity security, UnaryOperator<OperatorSettings> settings)
       throws IOException {
     if (security != null) {
-      var options = BrokerOptions.withDefaults(folder.resolve("broker")).with(security);
+      // Input can have old timestamps. The first check of the retention never comes, so that a
+      // topic's own limits delete nothing either.
+      var options =
+          BrokerOptions.withDefaults(folder.resolve("broker"))
+              .with(security)
+              .with("log.retention.ms", "-1")
+              .with("log.initial.task.delay.ms", Long.toString(TimeUnit.DAYS.toMillis(10_000)));
       broker = closeLater(BrokerProcess.start(options));
     }
     api = closeLater(LocalApiServer.start());

@@ -121,14 +121,19 @@ public record PipelineFile(Path path, YamlDocument document, List<ConfigObject> 
         .toList();
   }
 
-  /** Whether a stage that is not made for DNS logs names this topic as an input. */
+  /**
+   * Whether a stage that is not made for DNS logs names this topic as an input.
+   *
+   * @param topic null for the input of the first stage
+   */
   boolean isReadByOwnStage(String topic) {
     return object()
         .at("/spec/stages")
         .valueStream()
+        .limit(topic == null ? 1 : Long.MAX_VALUE)
         .filter(stage -> List.of("custom", "sql").contains(stage.path("type").asText()))
         .flatMap(stage -> stage.at("/inputs/topics").valueStream())
-        .anyMatch(input -> input.asText().equals(topic));
+        .anyMatch(input -> topic == null || input.asText().equals(topic));
   }
 
   boolean writesMonitoringRows() {

@@ -1,10 +1,10 @@
 package io.hamstring.cli.runtime;
 
 import com.google.common.collect.Iterators;
+import io.hamstring.broker.RecordJson;
 import io.hamstring.cli.runtime.RunOptions.InputFormat;
 import io.hamstring.cli.traffic.CheckedLog;
 import io.hamstring.cli.traffic.LogFile;
-import io.hamstring.support.Json;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -69,12 +69,8 @@ final class RunInput {
   }
 
   private static boolean beginsWithRecord(InputFile file) throws IOException {
-    try (var lines = LogFile.lines(file.path())) {
-      return lines
-          .findFirst()
-          .flatMap(Json::line)
-          .filter(json -> json.has("key") && json.has("value"))
-          .isPresent();
+    try (var lines = LogFile.unchangedLines(file.path())) {
+      return lines.findFirst().filter(RecordJson::looksLikeRecord).isPresent();
     }
   }
 
@@ -107,7 +103,7 @@ final class RunInput {
     for (var topic : filesByTopic.entrySet()) {
       var ofTopic = new ArrayList<Iterator<ProducerRecord<byte[], byte[]>>>();
       for (var checked : topic.getValue()) {
-        var records = open(checked.file(), topic.getKey());
+        var records = open(checked, topic.getKey());
         opened.add(records);
         ofTopic.add(records.iterator());
       }
@@ -124,11 +120,14 @@ final class RunInput {
         .onClose(() -> opened.forEach(Stream::close));
   }
 
-  private Stream<ProducerRecord<byte[], byte[]>> open(InputFile file, String topic)
+  private Stream<ProducerRecord<byte[], byte[]>> open(CheckedFile checked, String topic)
       throws IOException {
-    return format == InputFormat.RECORDS
-        ? LogFile.records(file.path(), topic)
-        : LogFile.lines(file.path()).map(line -> new ProducerRecord<>(topic, line));
+    var path = checked.file().path();
+    if (format == InputFormat.RECORDS) {
+      return LogFile.records(path, topic);
+    }
+    var lines = checked.content().isDnsLog() ? LogFile.lines(path) : LogFile.unchangedLines(path);
+    return lines.map(line -> new ProducerRecord<>(topic, line));
   }
 
   private static final class TopicRecords {

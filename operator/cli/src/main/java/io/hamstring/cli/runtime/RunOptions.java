@@ -239,7 +239,7 @@ public final class RunOptions {
             new CheckedFile(
                 input,
                 inputFormat == InputFormat.RECORDS
-                    ? new CheckedLog(LogFile.countRecords(input.path()), List.of())
+                    ? new CheckedLog(LogFile.countRecords(input.path()), List.of(), false)
                     : CheckedLog.of(input.path(), collectors)));
       }
     } catch (IOException e) {

@@ -12,15 +12,16 @@ import java.util.List;
  *
  * @param lines the number of lines that become records
  * @param notes what the user should know about the file
+ * @param isDnsLog whether a collector reads it; only then are its lines converted
  */
-public record CheckedLog(long lines, List<String> notes) {
+public record CheckedLog(long lines, List<String> notes, boolean isDnsLog) {
 
   /**
    * @param collectors the {@code config} of each collector; one of them must accept a line
    * @throws IOException if the file is invalid; the message contains its path and the remedy
    */
   public static CheckedLog of(Path path, List<JsonNode> collectors) throws IOException {
-    var file = new LogFile(path);
+    var file = new LogFile(path, !collectors.isEmpty());
     var diagnosis = new DnsLogDiagnosis(collectors);
     long count = 0;
     try (var lines = file.stream()) {
@@ -50,6 +51,6 @@ public record CheckedLog(long lines, List<String> notes) {
     }
     var notes = new ArrayList<>(file.notes());
     notes.addAll(diagnosis.notes());
-    return new CheckedLog(count, notes);
+    return new CheckedLog(count, notes, !collectors.isEmpty());
   }
 }

@@ -2,6 +2,7 @@ package io.hamstring.cli.traffic;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.hamstring.broker.RecordJson;
 import io.hamstring.dns.format.DnsmasqReplies;
 import io.hamstring.dns.format.ZeekColumns;
 import io.hamstring.support.Json;
@@ -18,9 +19,9 @@ import java.util.zip.ZipException;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
 /**
- * Reads the lines of a plain or gzipped log file as bytes. Skips empty and oversized lines. Lines
- * of a Zeek log with a header are converted to JSON, because a Kafka record does not contain the
- * header. Replies in a log of dnsmasq are completed.
+ * Reads the lines of a plain or gzipped log file as bytes. Skips empty and oversized lines. In a
+ * DNS log, lines of Zeek with a header are converted to JSON, because a Kafka record does not
+ * contain the header. Replies in a log of dnsmasq are completed.
  */
 public final class LogFile {
 
@@ -31,6 +32,7 @@ public final class LogFile {
   private static final int MAX_SKIPPED_BYTES = 64 << 20;
 
   private final Path path;
+  private final boolean isDnsLog;
   private final TextFileInput input;
   private final DnsmasqReplies replies = new DnsmasqReplies();
   private final byte[] buffer = new byte[1 << 16];
@@ -46,19 +48,25 @@ public final class LogFile {
   /** Null until a header of Zeek was read. */
   private ZeekColumns columns;
 
-  LogFile(Path path) throws IOException {
+  LogFile(Path path, boolean isDnsLog) throws IOException {
+    this.isDnsLog = isDnsLog;
     this.path = path;
     this.input = TextFileInput.open(path);
   }
 
   /**
-   * Returns the lines of a file, without line breaks. If the rest cannot be read, the stream throws
-   * an {@link UncheckedIOException}.
+   * Returns the lines of a DNS log, without line breaks. If the rest cannot be read, the stream
+   * throws an {@link UncheckedIOException}.
    *
    * @throws IOException if the file cannot be read; the message contains its path and the reason
    */
   public static Stream<byte[]> lines(Path path) throws IOException {
-    return new LogFile(path).stream();
+    return new LogFile(path, true).stream();
+  }
+
+  /** Returns the lines of any file as they are. It fails as {@link #lines} does. */
+  public static Stream<byte[]> unchangedLines(Path path) throws IOException {
+    return new LogFile(path, false).stream();
   }
 
   /**
@@ -67,7 +75,7 @@ public final class LogFile {
    */
   public static Stream<ProducerRecord<byte[], byte[]>> records(Path path, String topic)
       throws IOException {
-    var file = new LogFile(path);
+    var file = new LogFile(path, false);
     return Stream.generate(file::nextWithoutSkipping)
         .takeWhile(line -> line.length > 0)
         .onClose(file::close)
@@ -184,7 +192,7 @@ public final class LogFile {
   /** Returns the next line, or an empty array at the end of the file. */
   private byte[] next() {
     var next = nextLine();
-    while (next.length > 0 && readsAsHeader(next)) {
+    while (isDnsLog && next.length > 0 && readsAsHeader(next)) {
       next = nextLine();
     }
     bytesSinceRecord = 0;
@@ -193,6 +201,9 @@ public final class LogFile {
     }
     if (firstOfOtherFile == 0 && TextFileInput.beginsOtherFile(next)) {
       firstOfOtherFile = number;
+    }
+    if (!isDnsLog) {
+      return next;
     }
     return columns == null
         ? replies.completed(next)

@@ -1,6 +1,6 @@
 package io.hamstring.cli.watch;
 
-import io.hamstring.cli.traffic.RecordJson;
+import io.hamstring.broker.RecordJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;

@@ -1,6 +1,6 @@
 package io.hamstring.cli.watch;
 
-import io.hamstring.cli.traffic.RecordJson;
+import io.hamstring.broker.RecordJson;
 import io.hamstring.contract.names.ChangelogTopics;
 import io.hamstring.contract.settings.WorkerSettings.Stage;
 import java.io.IOException;

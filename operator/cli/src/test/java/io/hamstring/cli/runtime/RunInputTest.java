@@ -10,6 +10,7 @@ import io.hamstring.cli.traffic.CheckedLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,19 @@ class RunInputTest {
 
     assertThat(input.topics()).containsExactly("payments");
     assertThat(input.notes()).containsExactly("no file for refunds; --input refunds=FILE adds one");
+  }
+
+  @Test
+  void anOwnStageGetsLinesOfZeekAndDnsmasqUnchanged() throws IOException {
+    var inputs = Path.of("../../worker-image/dns-stages/src/test/resources/dns-inputs-3");
+    var lines = new ArrayList<>(Files.readAllLines(inputs.resolve("own-stage-zeek-conn.txt")));
+    lines.add("dnsmasq[7]: query[A] a.de from 10.9.8.7");
+    var input = input(file("payments", lines.toArray(String[]::new)));
+
+    try (var records = input.records()) {
+      assertThat(records.map(one -> new String(one.value(), UTF_8))).isEqualTo(lines);
+    }
+    assertThat(input.count()).contains(4L);
   }
 
   @Test

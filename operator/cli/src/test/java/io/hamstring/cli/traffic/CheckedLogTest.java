@@ -54,7 +54,8 @@ class CheckedLogTest {
         var file = file(text.getBytes(Charset.forName(encoding)));
 
         assertThat(lines(file)).containsExactly("DNS log of Monday", QUERY);
-        assertThat(CheckedLog.of(file, DEFAULT_COLLECTOR)).isEqualTo(new CheckedLog(2, List.of()));
+        assertThat(CheckedLog.of(file, DEFAULT_COLLECTOR))
+            .isEqualTo(new CheckedLog(2, List.of(), true));
       }
     }
   }

@@ -1,14 +1,18 @@
-package io.hamstring.cli.traffic;
+package io.hamstring.broker;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.hamstring.support.Json;
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -40,6 +44,14 @@ public final class RecordJson {
   private static final String EXAMPLE =
       "; write one record per line, such as {\"key\": \"a\", \"value\": {\"id\": 1}, \"headers\": {\"source\": \"shop\"}}";
 
+  /** Numbers keep their digits. */
+  private static final JsonMapper JSON =
+      JsonMapper.builder()
+          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+          .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+          .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+          .build();
+
   private RecordJson() {}
 
   /**
@@ -48,7 +60,7 @@ public final class RecordJson {
    * @throws IllegalArgumentException if the line is no record; the message has the remedy
    */
   public static ProducerRecord<byte[], byte[]> parse(String topic, byte[] line) {
-    var json = Json.line(line).orElseThrow(() -> invalid("it is not a JSON object in UTF-8"));
+    var json = object(line).orElseThrow(() -> invalid("it is not a JSON object in UTF-8"));
     for (var field : json.properties()) {
       if (!FIELDS.contains(field.getKey())) {
         throw invalid("the field " + TextNode.valueOf(field.getKey()) + " is unknown");
@@ -67,6 +79,19 @@ public final class RecordJson {
     addHeaders(json.path("headers"), RecordJson::plain, record);
     addHeaders(json.path("headersBase64"), RecordJson::decoded, record);
     return record;
+  }
+
+  /** Whether a line that is about to become a value was probably meant as a whole record. */
+  public static boolean looksLikeRecord(byte[] line) {
+    return object(line).filter(json -> json.has("key") && json.has("value")).isPresent();
+  }
+
+  private static Optional<JsonNode> object(byte[] line) {
+    try {
+      return Optional.of(JSON.readTree(line)).filter(JsonNode::isObject);
+    } catch (IOException | NumberFormatException noJson) {
+      return Optional.empty();
+    }
   }
 
   private static Long timestamp(JsonNode millis) {
@@ -135,7 +160,9 @@ public final class RecordJson {
 
   /** An object with only the key and the value of a record; each may be null. */
   public static ObjectNode keyAndValue(byte[] key, byte[] value) {
-    return Json.object().put(field("key", key), text(key)).put(field("value", value), text(value));
+    return JSON.createObjectNode()
+        .put(field("key", key), text(key))
+        .put(field("value", value), text(value));
   }
 
   private static String field(String name, byte[] bytes) {
