@@ -134,11 +134,7 @@ final class DnsLogDiagnosis {
     checked++;
     Optional<String> rejection = Optional.empty();
     for (var collector : collectors) {
-      var line = collector.reader.read(bytes, now);
-      // A sample lacks the query of a reply.
-      if (lines <= ALWAYS_CHECKED) {
-        line = collector.exchanges.complete(line, lines);
-      }
+      var line = read(collector, bytes);
       var broken = Optional.ofNullable(line.fields()).flatMap(collector.rules::firstBrokenRule);
       if (line.fields() != null && broken.isEmpty()) {
         accepted = accepted == null ? line : accepted;
@@ -148,7 +144,7 @@ final class DnsLogDiagnosis {
         }
         return;
       }
-      rejection = broken.isPresent() ? broken : Optional.ofNullable(line.invalidBecause());
+      rejection = broken.or(() -> Optional.ofNullable(line.invalidBecause()));
       var refusal =
           broken.isPresent() ? ofFields(number, line, broken.get()) : ofOther(number, line, text);
       if (closest == null || refusal.progress.compareTo(closest.progress) > 0) {
@@ -156,6 +152,12 @@ final class DnsLogDiagnosis {
       }
     }
     rejection.ifPresent(rule -> rejected.add(number, " (" + rule + ")", text));
+  }
+
+  private LogLine read(Collector collector, byte[] bytes) {
+    var line = collector.reader.read(bytes, now);
+    // A sample lacks the query of a reply.
+    return lines <= ALWAYS_CHECKED ? collector.exchanges.complete(line, lines) : line;
   }
 
   /** Whether the rest of the file need not be read to refuse it. */
