@@ -1055,11 +1055,12 @@ spec:
                 items:
                   properties:
                     action:
-                      description: "The actions fromBeginning, fromTime and fromOffsets move the stage's offsets; it then writes its outputs again, and its state starts empty. fromOffsets with a record that blocks its partition only tries that record again. skip passes such records. deadLetters processes the stage's dead letters again. keepState and discardState let partitions continue whose state does not match their offset, with the changelog's state or with none."
+                      description: "The actions fromBeginning, fromTime and fromOffsets move the stage's offsets; it then writes its outputs again, and its state starts empty. fromOffsets with a record that blocks its partition only tries that record again. skip passes such records. deadLetters processes the stage's dead letters again. keepState and discardState let partitions continue whose state does not match their offset, with the changelog's state or with none. fromDatabase lets a stage of type sql continue from where its restored database is, and applies no record twice."
                       enum:
                       - deadLetters
                       - discardState
                       - fromBeginning
+                      - fromDatabase
                       - fromOffsets
                       - fromTime
                       - keepState

@@ -27,7 +27,7 @@ public class ReplaySpec extends ApiObject {
   public String id;
 
   @JsonPropertyDescription(
-      "The actions fromBeginning, fromTime and fromOffsets move the stage's offsets; it then writes its outputs again, and its state starts empty. fromOffsets with a record that blocks its partition only tries that record again. skip passes such records. deadLetters processes the stage's dead letters again. keepState and discardState let partitions continue whose state does not match their offset, with the changelog's state or with none.")
+      "The actions fromBeginning, fromTime and fromOffsets move the stage's offsets; it then writes its outputs again, and its state starts empty. fromOffsets with a record that blocks its partition only tries that record again. skip passes such records. deadLetters processes the stage's dead letters again. keepState and discardState let partitions continue whose state does not match their offset, with the changelog's state or with none. fromDatabase lets a stage of type sql continue from where its restored database is, and applies no record twice.")
   @Required
   public ReplayAction action;
 
@@ -59,7 +59,9 @@ public class ReplaySpec extends ApiObject {
     @JsonProperty("keepState")
     KEEP_STATE,
     @JsonProperty("discardState")
-    DISCARD_STATE
+    DISCARD_STATE,
+    @JsonProperty("fromDatabase")
+    FROM_DATABASE
   }
 
   /** The place of a record in Kafka. */

@@ -30,7 +30,7 @@ record OffsetCommit(Replay replay, Map<Partition, StageGroup.Offset> committed) 
             offsets.put(partition, new StageGroup.Offset(stored.offset(), metadata));
           }
         });
-    replay.moves().forEach(move -> offsets.put(move.partition(), offsetAfter(move)));
+    replay.moves().forEach(move -> offsets.put(move.partition(), offsetAfter(move, stage)));
     offsets
         .keySet()
         .removeIf(partition -> ReplayMetadata.hasRequest(metadataOf(partition), replay.id()));
@@ -53,12 +53,12 @@ record OffsetCommit(Replay replay, Map<Partition, StageGroup.Offset> committed) 
     return history.with(replay);
   }
 
-  private StageGroup.Offset offsetAfter(Replay.Move move) {
+  private StageGroup.Offset offsetAfter(Replay.Move move, PipelineStage stage) {
     boolean isEnd = replay.action() == ReplayRequest.Action.DEAD_LETTERS;
-    return new StageGroup.Offset(isEnd ? move.from() : move.to(), metadataAfter(move));
+    return new StageGroup.Offset(isEnd ? move.from() : move.to(), metadataAfter(move, stage));
   }
 
-  private String metadataAfter(Replay.Move move) {
+  private String metadataAfter(Replay.Move move, PipelineStage stage) {
     var stored = metadataOf(move.partition());
     var id = replay.id();
     return switch (replay.action()) {
@@ -66,6 +66,11 @@ record OffsetCommit(Replay replay, Map<Partition, StageGroup.Offset> committed) 
       case SKIP -> ReplayMetadata.skipped(stored, id, move.from(), move.to());
       case KEEP_STATE -> ReplayMetadata.decided(stored, id, StateDecision.KEEP, move.to());
       case DISCARD_STATE -> ReplayMetadata.decided(stored, id, StateDecision.DISCARD, move.to());
+      case FROM_DATABASE -> {
+        // Nothing is known of what the database has of the dead-letter topic.
+        long delivered = stage.inputTopics().contains(move.partition().topic()) ? move.to() : 0;
+        yield ReplayMetadata.unmoved(ReplayMetadata.resumed(stored, delivered), id);
+      }
       case FROM_BEGINNING, FROM_TIME, FROM_OFFSETS -> {
         if (move.to() < move.from()) {
           yield ReplayMetadata.rewound(stored, id, move.to(), replay.since());

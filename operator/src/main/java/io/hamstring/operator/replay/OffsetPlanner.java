@@ -1,12 +1,12 @@
 package io.hamstring.operator.replay;
 
+import io.hamstring.contract.records.ReplayMetadata;
 import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
 import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.spec.ReplayRequest;
 import io.hamstring.operator.telemetry.Partition;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +44,62 @@ record OffsetPlanner(
           default -> request.offsets().stream().map(position -> moveTo(logs, position, waiting));
         };
     return moves.sorted(Comparator.comparing(Replay.Move::partition)).toList();
+  }
+
+  /** The input partitions in which the stage has an offset, in their order. */
+  List<Partition> startedPartitions() {
+    return group.logs(stage.inputTopics()).keySet().stream()
+        .filter(committed::containsKey)
+        .toList();
+  }
+
+  /**
+   * The changes of {@code fromDatabase}. The database may also have lost dead letters that were
+   * processed again, so the next such request reads them all.
+   *
+   * @param resumeOffsets the first offsets that the database lacks
+   */
+  List<Replay.Move> resume(Map<Partition, Long> resumeOffsets, List<Replay> history) {
+    var moves = new ArrayList<Replay.Move>();
+    group
+        .logs(stage.inputTopics())
+        .forEach(
+            (partition, log) -> {
+              if (resumeOffsets.containsKey(partition)) {
+                moves.add(resume(partition, log, resumeOffsets.get(partition)));
+              }
+            });
+    var topic = stage.settings().stage().onPoison().deadLetterTopic();
+    if (topic != null) {
+      group
+          .logs(List.of(topic))
+          .forEach(
+              (partition, log) -> {
+                long done = nextDeadLetter(partition, log, history);
+                long first = Math.max(log.start(), firstOffset(partition));
+                if (first < done) {
+                  moves.add(new Replay.Move(partition, log.topicId(), done, first));
+                }
+              });
+    }
+    return moves;
+  }
+
+  private Replay.Move resume(Partition partition, StageGroup.Log log, long offset) {
+    if (offset < log.start()) {
+      throw ReplayException.permanent(
+          ("the database lacks the offsets %d to %d of %s, and Kafka has deleted them; restore a"
+                  + " newer backup, or accept the loss as the manual describes")
+              .formatted(offset, log.start() - 1, partition));
+    }
+    long from = nextOffset(partition, log);
+    return new Replay.Move(partition, log.topicId(), from, Math.min(from, offset));
+  }
+
+  private long firstOffset(Partition partition) {
+    return Optional.ofNullable(committed.get(partition))
+        .flatMap(stored -> ReplayMetadata.firstOffsetIn(stored.metadata()))
+        .orElse(0L);
   }
 
   /** It never moves a stage forward, because that would pass records unseen. */
@@ -129,29 +185,33 @@ record OffsetPlanner(
     return new Replay.Move(partition, log.topicId(), from, position.offset() + 1);
   }
 
-  /** Kafka forgets the offsets of a topic that a group no longer reads, so the status helps out. */
   private List<Replay.Move> deadLetters(List<Replay> history) {
-    var earlierEnds = new HashMap<String, Long>();
-    history.stream()
-        .filter(
-            replay ->
-                replay.stage().equals(stage.name())
-                    && replay.action() == ReplayRequest.Action.DEAD_LETTERS)
-        .filter(Replay::hasCompleted)
-        .flatMap(replay -> replay.moves().stream())
-        .forEach(move -> earlierEnds.put(move.topicId() + move.partition(), move.to()));
     var moves = new ArrayList<Replay.Move>();
     group
         .logs(List.of(stage.settings().stage().onPoison().deadLetterTopic()))
         .forEach(
             (partition, log) -> {
-              long done =
-                  offsetIn(partition)
-                      .orElse(earlierEnds.getOrDefault(log.topicId() + partition, 0L));
-              long from = Math.max(log.start(), done);
+              long from = nextDeadLetter(partition, log, history);
               moves.add(new Replay.Move(partition, log.topicId(), from, Math.max(from, log.end())));
             });
     return moves;
+  }
+
+  /** Kafka forgets the offsets of a topic that a group no longer reads, so the status helps out. */
+  private long nextDeadLetter(Partition partition, StageGroup.Log log, List<Replay> history) {
+    long earlierEnd =
+        history.stream()
+            .filter(replay -> replay.stage().equals(stage.name()) && replay.hasCompleted())
+            .filter(
+                replay ->
+                    replay.action() == ReplayRequest.Action.DEAD_LETTERS
+                        || replay.action() == ReplayRequest.Action.FROM_DATABASE)
+            .flatMap(replay -> replay.moves().stream())
+            .filter(
+                move -> move.partition().equals(partition) && move.topicId().equals(log.topicId()))
+            .map(Replay.Move::to)
+            .reduce(0L, (earlier, later) -> later);
+    return Math.max(log.start(), offsetIn(partition).orElse(earlierEnd));
   }
 
   private Optional<Long> offsetIn(Partition partition) {

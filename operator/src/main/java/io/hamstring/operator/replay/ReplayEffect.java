@@ -22,11 +22,26 @@ final class ReplayEffect {
           "process up to " + replay.records() + " records of the dead-letter topic";
       case KEEP_STATE -> "continue in " + partitions + " with the state that the changelog has";
       case DISCARD_STATE -> "clear the state of " + partitions + ", and continue without it";
+      case FROM_DATABASE -> onDatabase(replay, stage);
       case FROM_BEGINNING, FROM_TIME, FROM_OFFSETS ->
           replay.action() == ReplayRequest.Action.FROM_OFFSETS && replay.records() == 0
               ? "try the next record of " + partitions + " with all its attempts"
               : onRecords(replay, stage) + onState(replay, stage, workers);
     };
+  }
+
+  private static String onDatabase(Replay replay, PipelineStage stage) {
+    var inputs =
+        replay.moves().stream()
+            .filter(move -> stage.inputTopics().contains(move.partition().topic()))
+            .toList();
+    return "apply up to %s that the database lacks, in %s%s"
+        .formatted(
+            count(replay.with(inputs).records(), "record"),
+            count(inputs.size(), "partition"),
+            inputs.size() == replay.moves().size()
+                ? ""
+                : "; a request with deadLetters then applies the dead letters that it lacks");
   }
 
   private static String onRecords(Replay replay, PipelineStage stage) {

@@ -1,5 +1,7 @@
 package io.hamstring.operator.replay;
 
+import static java.util.stream.Collectors.toMap;
+
 import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.spec.ReplayRequest;
 import java.time.Duration;
@@ -99,13 +101,27 @@ record ReplayStep(
       }
       group.requireOnlyOwnMembers();
       var planner = new OffsetPlanner(stage, group, committed);
-      var planned = replay.with(planner.plan(request, workers.waiting(), history));
+      var planned =
+          replay.with(
+              request.action() == ReplayRequest.Action.FROM_DATABASE
+                  ? planner.resume(
+                      gapsFor(replay).resumeOffsets(planner.startedPartitions()), history)
+                  : planner.plan(request, workers.waiting(), history));
       if (request.isDryRun()) {
         return planned.in(Replay.Phase.DRY_RUN, "would " + effectOf(planned), now);
+      }
+      if (request.action() == ReplayRequest.Action.FROM_DATABASE && planned.moves().isEmpty()) {
+        return planned.in(Replay.Phase.COMPLETED, "the database lacks no record", now);
       }
       ReplayRetention.requireRoomFor(planned, history);
       return planned.in(Replay.Phase.STOPPING, "the stage's workers stop", now);
     }
+  }
+
+  /** The restore may have ended just before the request, or after its dry run. */
+  private DatabaseGaps gapsFor(Replay replay) {
+    var askedAt = replay.phase() == Replay.Phase.DRY_RUN ? now : replay.since();
+    return DatabaseGaps.since(askedAt, workers.reports());
   }
 
   /** A request that frees a waiting partition never waits, because the rollout may need it. */
@@ -114,7 +130,7 @@ record ReplayStep(
         && switch (request.action()) {
           case FROM_BEGINNING, FROM_TIME, DEAD_LETTERS -> true;
           case FROM_OFFSETS -> !request.offsets().stream().allMatch(workers.waiting()::isBlockedAt);
-          case SKIP, KEEP_STATE, DISCARD_STATE -> false;
+          case SKIP, KEEP_STATE, DISCARD_STATE, FROM_DATABASE -> false;
         };
   }
 
@@ -126,8 +142,14 @@ record ReplayStep(
     try (var group = groups.get()) {
       group.fenceWorkers();
       var planner = new OffsetPlanner(stage, group, group.stableOffsets());
+      var moves =
+          request.action() == ReplayRequest.Action.FROM_DATABASE
+              ? planner.resume(
+                  replay.moves().stream().collect(toMap(Replay.Move::partition, Replay.Move::to)),
+                  history)
+              : planner.plan(request, WaitingPartitions.asChecked(replay, request), history);
       return replay
-          .with(planner.plan(request, WaitingPartitions.asChecked(replay, request), history))
+          .with(moves)
           .in(Replay.Phase.COMMITTING, "the operator commits the offsets", now);
     }
   }
@@ -160,6 +182,10 @@ record ReplayStep(
   private Replay followDeadLetters(Replay replay) {
     if (workers.hasState()) {
       throw ReplayException.permanent(HAS_STATE);
+    }
+    if (gapsFor(replay).isBehind()) {
+      throw ReplayException.permanent(
+          "the database lacks records that the stage has written, so fromDatabase has to run first");
     }
     var withoutBody =
         Stream.concat(replay.withoutBody().stream(), workers.deadLettersWithoutBody())

@@ -43,7 +43,8 @@ public record ReplayRequest(
     SKIP("skip"),
     DEAD_LETTERS("deadLetters"),
     KEEP_STATE("keepState"),
-    DISCARD_STATE("discardState");
+    DISCARD_STATE("discardState"),
+    FROM_DATABASE("fromDatabase");
 
     private final String id;
 

@@ -49,6 +49,9 @@ record ReplayResolver(StageGraph graph, ProblemCollector problems) {
     requireIf(needsOffsets, !offsets.isEmpty(), path + ".offsets", action);
     if (action == ReplayRequest.Action.DEAD_LETTERS) {
       checkDeadLetters(path, node);
+    } else if (action == ReplayRequest.Action.FROM_DATABASE && node.type() != StageType.SQL) {
+      problems.add(
+          path + ".action", "fromDatabase is only for a stage of type sql", "use fromTime instead");
     }
     return new ReplayRequest(
         spec.stage,

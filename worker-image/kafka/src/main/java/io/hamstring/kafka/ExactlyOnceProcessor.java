@@ -16,6 +16,9 @@ import io.hamstring.contract.settings.WorkerSettings.Stage;
 import io.hamstring.contract.settings.WorkerSettings.Timeouts;
 import io.hamstring.recovery.loop.ProcessingLoop;
 import io.hamstring.recovery.runtime.WorkerThreads;
+import io.hamstring.stage.OffsetStoringProcessor;
+import io.hamstring.stage.Partition;
+import io.hamstring.stage.ProcessorUnavailableException;
 import io.hamstring.stage.RecordObserver;
 import io.hamstring.stage.RecordProcessor;
 import io.hamstring.stage.StageContext;
@@ -422,9 +425,7 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
      * @throws IOException if the state folder cannot be written
      */
     public ExactlyOnceProcessor startBatches(StageProcessor<?> processor) throws IOException {
-      if (inputs.isEmpty()) {
-        throw new IllegalStateException("name the topics to read with from(...)");
-      }
+      requireInputs();
       if (oldestFirst && recordLimits.isParallel()) {
         throw new IllegalStateException("use either oldestFirst() or parallelRecords(...)");
       }
@@ -438,6 +439,31 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
       } catch (IOException | RuntimeException failure) {
         instance.close();
         throw failure;
+      }
+    }
+
+    /**
+     * After a restore of the sink's database, moves the group's offsets back to where that database
+     * is. The next start applies what it lacks, and no record twice. Stop all instances first.
+     *
+     * @param dryRun whether to change nothing
+     * @return the new offset of each partition that is behind
+     * @throws IllegalStateException if an instance runs, if it is not known where a partition has
+     *     to continue, or if Kafka has deleted these records
+     * @throws ProcessorUnavailableException if the database cannot be reached, or is read-only
+     */
+    public Map<Partition, Long> continueFromDatabase(OffsetStoringProcessor sink, boolean dryRun)
+        throws ProcessorUnavailableException {
+      requireInputs();
+      var settings = settings();
+      try (var admin = DatabaseResume.connect(settings)) {
+        return new DatabaseResume(admin, settings.stage(), sink).run(dryRun);
+      }
+    }
+
+    private void requireInputs() {
+      if (inputs.isEmpty()) {
+        throw new IllegalStateException("name the topics to read with from(...)");
       }
     }
 

@@ -40,6 +40,13 @@ final class ReportValidator {
       require(jump.topic(), "offsetJumps.topic");
       requireTime(jump.at(), "offsetJumps.at");
     }
+    var deliveries = report.diagnostics().deliveries();
+    if (deliveries != null) {
+      requireTime(deliveries.at(), "deliveries.at");
+      for (var checked : deliveries.partitions()) {
+        require(checked.topic(), "deliveries.topic");
+      }
+    }
   }
 
   private static void require(Object value, String field) throws IOException {

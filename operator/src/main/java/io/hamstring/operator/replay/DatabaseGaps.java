@@ -1,0 +1,59 @@
+package io.hamstring.operator.replay;
+
+import io.hamstring.contract.report.DeliveryReport;
+import io.hamstring.contract.report.WorkerReport;
+import io.hamstring.operator.telemetry.Partition;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Where the database of a stage is, according to its workers. The operator has no access to it. An
+ * answer that is outdated does no harm: the stage leaves out what the database has, and waits again
+ * if it lacks more.
+ */
+record DatabaseGaps(Map<Partition, DeliveryReport.Checked> checks) {
+
+  /** Uses only the comparisons that began at or after this time. */
+  static DatabaseGaps since(Instant time, List<WorkerReport> reports) {
+    var checks = new HashMap<Partition, DeliveryReport.Checked>();
+    reports.stream()
+        .map(report -> report.diagnostics().deliveries())
+        .filter(Objects::nonNull)
+        .filter(report -> !report.at().isBefore(time))
+        .flatMap(report -> report.partitions().stream())
+        .forEach(one -> checks.put(new Partition(one.topic(), one.partition()), one));
+    return new DatabaseGaps(checks);
+  }
+
+  boolean isBehind() {
+    return checks.values().stream().anyMatch(DeliveryReport.Checked::isBehind);
+  }
+
+  /** For those of the partitions that are behind, the first offset that the database lacks. */
+  Map<Partition, Long> resumeOffsets(Collection<Partition> partitions) {
+    var offsets = new HashMap<Partition, Long>();
+    for (var partition : partitions) {
+      var check = checks.get(partition);
+      if (check == null) {
+        throw ReplayException.temporary(
+            ("no worker has compared %s with the database since the request; that needs running"
+                    + " workers of this release, and a database that is writable")
+                .formatted(partition));
+      }
+      if (check.isBehind() && check.resumeOffset() == null) {
+        throw ReplayException.permanent(
+            ("the database has no row for %s, and Kafka does not have the offset at which the stage"
+                    + " began; restore the stage's tables too, or name that offset with fromOffsets")
+                .formatted(partition));
+      }
+      if (check.isBehind()) {
+        offsets.put(partition, check.resumeOffset());
+      }
+    }
+    return offsets;
+  }
+}

@@ -1,0 +1,108 @@
+package io.hamstring.kafka;
+
+import static io.hamstring.kafka.KafkaOffsetReader.await;
+
+import io.hamstring.contract.names.Incarnation;
+import io.hamstring.contract.records.ReplayMetadata;
+import io.hamstring.contract.settings.WorkerSettings;
+import io.hamstring.recovery.client.MemoryBudget;
+import io.hamstring.recovery.partition.OffsetMetadata;
+import io.hamstring.stage.DeliveryGap;
+import io.hamstring.stage.InputPosition;
+import io.hamstring.stage.OffsetStoringProcessor;
+import io.hamstring.stage.Partition;
+import io.hamstring.stage.ProcessorUnavailableException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.UnknownMemberIdException;
+
+/** Moves the offsets of a program's group back to where its restored database is. */
+record DatabaseResume(Admin admin, WorkerSettings.Stage stage, OffsetStoringProcessor sink) {
+
+  /** Connects as the program's consumer does. */
+  static Admin connect(WorkerSettings settings) {
+    var incarnation = new Incarnation("library", "library", "library", "resume", 0);
+    var memory = new MemoryBudget(Runtime.getRuntime().maxMemory());
+    var properties =
+        new ClientProperties(settings, incarnation, new SecretFiles(Path.of("")), memory);
+    properties.allowTokenSource();
+    return Admin.create(properties.admin());
+  }
+
+  /** Returns the new offsets. If it refuses one partition, it changes none. */
+  SortedMap<Partition, Long> run(boolean isDryRun) throws ProcessorUnavailableException {
+    var committed = committed();
+    var positions = new ArrayList<InputPosition>();
+    committed.forEach(
+        (partition, stored) ->
+            positions.add(
+                OffsetMetadata.parse(stored.metadata())
+                    .positionAt(stage.group(), partition, stored.offset())));
+    var offsets = new TreeMap<Partition, Long>();
+    var commits = new HashMap<TopicPartition, OffsetAndMetadata>();
+    for (var gap : sink.findGaps(positions)) {
+      var stored = committed.get(gap.partition());
+      long offset = Math.min(stored.offset(), resumeOffset(gap));
+      offsets.put(gap.partition(), offset);
+      commits.put(
+          KafkaTypeConverter.toKafka(gap.partition()),
+          new OffsetAndMetadata(offset, ReplayMetadata.resumed(stored.metadata(), offset)));
+    }
+    if (!isDryRun && !commits.isEmpty()) {
+      commit(commits);
+    }
+    return offsets;
+  }
+
+  private Map<Partition, OffsetAndMetadata> committed() {
+    var stable = new ListConsumerGroupOffsetsOptions().requireStable(true);
+    var committed = new TreeMap<Partition, OffsetAndMetadata>();
+    await(admin.listConsumerGroupOffsets(stage.group(), stable).partitionsToOffsetAndMetadata())
+        .forEach(
+            (partition, stored) -> {
+              if (stored != null && stage.inputs().contains(partition.topic())) {
+                committed.put(KafkaTypeConverter.fromKafka(partition), stored);
+              }
+            });
+    return committed;
+  }
+
+  private long resumeOffset(DeliveryGap gap) {
+    if (gap.resumeOffset().isEmpty()) {
+      throw new IllegalStateException(
+          ("the database has no row for %s, and Kafka does not have the offset at which the group"
+                  + " began; restore the sink's tables too, or set that offset with Kafka's tools")
+              .formatted(gap.partition()));
+    }
+    long offset = gap.resumeOffset().getAsLong();
+    var partition = KafkaTypeConverter.toKafka(gap.partition());
+    var earliest = admin.listOffsets(Map.of(partition, OffsetSpec.earliest()));
+    long start = await(earliest.partitionResult(partition)).offset();
+    if (offset < start) {
+      throw new IllegalStateException(
+          ("the database lacks the offsets %d to %d of %s, and Kafka has deleted them; restore a"
+                  + " newer backup, or accept the loss as the manual describes")
+              .formatted(offset, start - 1, gap.partition()));
+    }
+    return offset;
+  }
+
+  private void commit(Map<TopicPartition, OffsetAndMetadata> offsets) {
+    try {
+      await(admin.alterConsumerGroupOffsets(stage.group(), offsets).all());
+    } catch (UnknownMemberIdException hasMembers) {
+      throw new IllegalStateException(
+          "the group %s has members; stop all instances first".formatted(stage.group()),
+          hasMembers);
+    }
+  }
+}
