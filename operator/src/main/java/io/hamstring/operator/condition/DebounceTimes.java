@@ -1,6 +1,7 @@
 package io.hamstring.operator.condition;
 
 import io.hamstring.operator.symptom.ConditionStatus;
+import io.hamstring.operator.symptom.DatabaseRules;
 import io.hamstring.operator.symptom.SymptomType;
 import io.hamstring.operator.symptom.TimeScale;
 import java.time.Duration;
@@ -36,6 +37,16 @@ public record DebounceTimes(Duration raiseAfter, Duration clearAfter, Duration u
       case WRITES_DELAYED -> ofSeconds(15, 60, timeScale);
       case SLOW_BATCHES, RETENTION_RISK -> ofSeconds(30, 120, timeScale);
     };
+  }
+
+  /**
+   * The times while a condition has this reason. A loss stays visible for an hour, but not the
+   * advice for a gap that has been closed.
+   */
+  static DebounceTimes of(SymptomType type, String reason, TimeScale timeScale) {
+    return reason.equals(DatabaseRules.DELIVERIES_LOST)
+        ? ofSeconds(0, 10, timeScale)
+        : of(type, timeScale);
   }
 
   private static DebounceTimes ofSeconds(long raise, long clear, TimeScale timeScale) {

@@ -37,6 +37,8 @@ public record PipelineConditions(
   /** Until a rollout has ended, the pipeline is not ready, but that is no problem. */
   private static final String ROLLOUT_IN_PROGRESS = "RolloutInProgress";
 
+  private static final int MAX_NAMED_STAGES = 10;
+
   public static PipelineConditions notObserved() {
     return new PipelineConditions(Map.of(), Map.of(), 0);
   }
@@ -81,12 +83,11 @@ public record PipelineConditions(
               var before = stages.getOrDefault(stage, Map.of());
               var after = new EnumMap<SymptomType, ReportedCondition>(SymptomType.class);
               symptoms.forEach(
-                  (type, symptom) ->
-                      after.put(
-                          type,
-                          before
-                              .getOrDefault(type, new ReportedCondition(NOT_OBSERVED, now))
-                              .afterObservation(symptom, DebounceTimes.of(type, timeScale), now)));
+                  (type, symptom) -> {
+                    var was = before.getOrDefault(type, new ReportedCondition(NOT_OBSERVED, now));
+                    var times = DebounceTimes.of(type, was.observed().reason(), timeScale);
+                    after.put(type, was.afterObservation(symptom, times, now));
+                  });
               observed.put(stage, after);
             });
     var symptoms = new EnumMap<SymptomType, ReportedCondition>(SymptomType.class);
@@ -144,14 +145,31 @@ public record PipelineConditions(
                 Comparator.comparing(ObservedCondition::status)
                     .thenComparing(condition -> !condition.stopsStage()))
             .orElseThrow();
-    var more = all.stream().filter(other -> other.status() == ConditionStatus.TRUE).count() - 1;
-    return worst.status() != ConditionStatus.TRUE || more == 0
-        ? worst
-        : ObservedCondition.alert(
-                worst.reason(),
-                worst.magnitude(),
-                worst.message() + "; and " + more + (more == 1 ? " other stage" : " other stages"))
-            .stoppingStage(worst.stopsStage());
+    var active = new LinkedHashMap<String, ObservedCondition>();
+    observed.forEach(
+        (stage, symptoms) -> {
+          if (symptoms.containsKey(type)
+              && symptoms.get(type).observed().status() == ConditionStatus.TRUE) {
+            active.put(stage, symptoms.get(type).observed());
+          }
+        });
+    active.values().remove(worst);
+    var others =
+        active.keySet().stream()
+            .map(stage -> stage + " (" + active.get(stage).reason() + ")")
+            .toList();
+    if (others.isEmpty()) {
+      return worst;
+    }
+    var message =
+        "%s; and %d other %s: %s"
+            .formatted(
+                worst.message(),
+                others.size(),
+                others.size() == 1 ? "stage" : "stages",
+                String.join(", ", others.subList(0, Math.min(others.size(), MAX_NAMED_STAGES))));
+    return ObservedCondition.alert(worst.reason(), worst.magnitude(), message)
+        .stoppingStage(worst.stopsStage());
   }
 
   /**

@@ -163,7 +163,7 @@ public final class SecretResolver {
       }
       case FORBIDDEN -> {
         var what = "refers to " + key.source() + ", which the operator is not allowed to read";
-        var remedy = "allow the operator's service account to get, list and watch it";
+        var remedy = howToAllow(key.source());
         if (key.isForContainersOnly()) {
           problems.warn(
               key.field(),
@@ -175,6 +175,16 @@ public final class SecretResolver {
         }
       }
     }
+  }
+
+  /** The command replaces the namespace's list, which other pipelines may need. */
+  private String howToAllow(Source source) {
+    if (source.kind() != SecretKeyReference.Kind.SECRET) {
+      return "allow the operator's service account to get, list and watch it";
+    }
+    return ("add it to the chart's rbac.secrets: helm upgrade <release> <chart> --namespace <its"
+            + " namespace> --reset-then-reuse-values --set 'rbac.secrets.%s={<present names>,%s}'")
+        .formatted(pipeline.namespace(), source.name());
   }
 
   private void checkForm(SecretKeyReference key) {

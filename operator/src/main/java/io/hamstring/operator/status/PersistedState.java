@@ -49,7 +49,7 @@ final class PersistedState {
           .build();
 
   /** What {@link PipelineConditions} adds to the message of the first stage. */
-  private static final String OTHER_STAGES = "; and \\d+ other stages?$";
+  private static final String OTHER_STAGES = "; and \\d+ other stages?(: [^;]*)?$";
 
   private PersistedState() {}
 

@@ -1,6 +1,7 @@
 package io.hamstring.operator.status;
 
 import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.contract.StageType;
 import io.hamstring.operator.autoscaler.ScalingPlan;
 import io.hamstring.operator.autoscaler.ScalingPlanner;
 import io.hamstring.operator.condition.PipelineConditions;
@@ -237,7 +238,8 @@ public final class StateEvaluator {
             pipeline.namespace(),
             stage.name(),
             stage.objectName(),
-            stage.settings().stage().onPoison().deadLetterTopic());
+            stage.settings().stage().onPoison().deadLetterTopic(),
+            stage.type() == StageType.SQL);
     var thresholds = telemetryConfig.thresholds(pipeline);
     var hasWorkers = workers.wanted() > 0;
     var evaluated =

@@ -7,13 +7,16 @@ import io.hamstring.contract.report.WorkerReport;
 import java.util.Optional;
 
 /** Symptoms of a stage that writes to a SQL database. */
-final class DatabaseRules {
+public final class DatabaseRules {
 
-  /** Keeps the message within the limit of a condition. The others appear after a replay. */
+  /** The reason of a data loss that lasts until the database has the records again. */
+  public static final String DELIVERIES_LOST = "DeliveriesLost";
+
+  /** Keeps the message within the limit of a condition. */
   private static final int MAX_WORKERS = 10;
 
   private static final String REPLAY =
-      "add a request with the action fromOffsets and these offsets to spec.replays";
+      "when the restore of the database is complete, add a request with the action fromDatabase to spec.replays";
 
   private DatabaseRules() {}
 
@@ -35,7 +38,6 @@ final class DatabaseRules {
                     remedyFor(failure)));
   }
 
-  /** Has the offsets of all workers, so that one request can replay them. */
   static Optional<ObservedCondition> lostDeliveries(StageEvidence evidence) {
     var details =
         evidence.freshReports().stream()
@@ -53,7 +55,25 @@ final class DatabaseRules {
     }
     var shown = details.subList(0, Math.min(details.size(), MAX_WORKERS));
     var message = "stage %s: " + "%s; ".repeat(shown.size()) + REPLAY;
-    return Optional.of(evidence.alert("DeliveriesLost", details.size(), message, shown.toArray()));
+    return Optional.of(evidence.alert(DELIVERIES_LOST, details.size(), message, shown.toArray()));
+  }
+
+  /** Such a stage filters nothing else. */
+  static Optional<ObservedCondition> leftOut(StageEvidence evidence) {
+    var window = evidence.thresholds().recordWindow();
+    long records = evidence.countersWithin(window).filteredRecords();
+    if (!evidence.stage().isSql() || records == 0) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        evidence.alert(
+            "RecordsLeftOut",
+            records,
+            "stage %s left out %s of its records within %s, because its database has passed them"
+                + " already. That is right for repeated dead letters. Offsets that Kafka's tools"
+                + " have moved back apply nothing again; a request in spec.replays does",
+            records,
+            StageEvidence.text(window)));
   }
 
   private static Optional<DatabaseFailure> failureOf(WorkerReport report) {
@@ -78,7 +98,7 @@ final class DatabaseRules {
       case READ_ONLY -> "let config.url lead to the primary server";
       case BUSY -> "check the database's locks, connections, memory and disk";
       case MISCONFIGURED -> "correct the database's schema, or the stage's statement";
-      case BEHIND -> "the condition DataLoss has the offsets of all partitions; " + REPLAY;
+      case BEHIND -> REPLAY;
     };
   }
 }

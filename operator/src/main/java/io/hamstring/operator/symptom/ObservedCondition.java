@@ -12,7 +12,7 @@ import java.util.Set;
  *
  * @param reason a stable word in CamelCase
  * @param message says where the problem is, how large it is, and what to do
- * @param magnitude the number behind the message; the message is updated when this changes
+ * @param magnitude stands for what the message is about; the message is updated when this changes
  * @param endedReasons reasons of an active symptom that this poll disproves, although the status is
  *     unknown or an earlier one stays
  * @param keepsEarlier whether an earlier status stays, because the operator has not observed the

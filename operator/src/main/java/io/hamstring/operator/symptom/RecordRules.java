@@ -126,7 +126,7 @@ final class RecordRules {
             .orElseThrow();
     return evidence.alert(
         "PartitionBlocked",
-        blocked.size(),
+        Objects.hash(blocked.size(), oldest.waiting().offset()),
         "stage %s stopped in %s at the record with offset %s%s, which it cannot process: %s; %s."
             + " To see the record:"
             + " kafka-console-consumer.sh --bootstrap-server <brokers> --topic %s --partition %s"
@@ -151,6 +151,10 @@ final class RecordRules {
   }
 
   static ObservedCondition recordsRejected(StageEvidence evidence) {
+    return DatabaseRules.leftOut(evidence).orElseGet(() -> invalidRecords(evidence));
+  }
+
+  private static ObservedCondition invalidRecords(StageEvidence evidence) {
     var window = evidence.thresholds().recordWindow();
     var recent = evidence.countersWithin(window);
     var percent = 100 * recent.invalidRecords() / Math.max(1, recent.recordsIn());

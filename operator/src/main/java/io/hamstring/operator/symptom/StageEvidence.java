@@ -25,12 +25,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What the rules know of a stage at one moment, and the conditions that they derive from it. */
 record StageEvidence(
     MonitoredStage stage, ObservationWindow window, SymptomThresholds thresholds, Instant now) {
+
+  private static final Pattern DURATION = Pattern.compile("\\b(\\d+(ms|[hms]))+\\b");
 
   StageObservation latest() {
     return window.latest();
@@ -162,9 +165,18 @@ record StageEvidence(
     return latest().cluster().isReachable() && latest().topicProblems().isEmpty();
   }
 
-  /** The symptom is present. The first value of the message is the stage. */
+  /**
+   * The symptom is present. The first value of the message is the stage. The message is renewed
+   * when the magnitude changes, or a value that is neither a number nor a duration.
+   */
   ObservedCondition alert(String reason, long magnitude, String message, Object... values) {
-    return ObservedCondition.alert(reason, magnitude, format(message, values));
+    var subjects =
+        Arrays.stream(values)
+            .filter(value -> !(value instanceof Number))
+            .map(value -> DURATION.matcher(String.valueOf(value)).replaceAll(""))
+            .toList();
+    return ObservedCondition.alert(
+        reason, 31 * magnitude + subjects.hashCode(), format(message, values));
   }
 
   /**

@@ -87,9 +87,16 @@ public final class SymptomEvaluator {
    * The names that messages about a stage contain.
    *
    * @param deadLetterTopic topic for records that it cannot process, or null
+   * @param isSql whether it has the type {@code sql}
    */
   public record MonitoredStage(
-      String namespace, String name, String deployment, String deadLetterTopic) {
+      String namespace, String name, String deployment, String deadLetterTopic, boolean isSql) {
+
+    /** A stage of another type than {@code sql}. */
+    public MonitoredStage(
+        String namespace, String name, String deployment, String deadLetterTopic) {
+      this(namespace, name, deployment, deadLetterTopic, false);
+    }
 
     String logsCommand(String pod) {
       return "kubectl logs -n " + namespace + " " + pod;

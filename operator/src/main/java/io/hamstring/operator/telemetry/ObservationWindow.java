@@ -217,11 +217,12 @@ public record ObservationWindow(
    *
    * @param poisonRecords records written to a dead-letter topic or skipped
    * @param invalidRecords records that broke a validation rule of the stage
+   * @param filteredRecords records that the stage dropped as not relevant
    */
   public record StageCounters(
-      long recordsIn, long aborts, long poisonRecords, long invalidRecords) {
+      long recordsIn, long aborts, long poisonRecords, long invalidRecords, long filteredRecords) {
 
-    static final StageCounters ZERO = new StageCounters(0, 0, 0, 0);
+    static final StageCounters ZERO = new StageCounters(0, 0, 0, 0, 0);
 
     static StageCounters of(WorkerReport report) {
       var counters = report.counters();
@@ -229,7 +230,8 @@ public record ObservationWindow(
           counters.recordsIn(),
           counters.aborts(),
           counters.deadLettered() + counters.skipped(),
-          counters.invalid());
+          counters.invalid(),
+          counters.filtered());
     }
 
     StageCounters plus(StageCounters other) {
@@ -237,7 +239,8 @@ public record ObservationWindow(
           recordsIn + other.recordsIn,
           aborts + other.aborts,
           poisonRecords + other.poisonRecords,
-          invalidRecords + other.invalidRecords);
+          invalidRecords + other.invalidRecords,
+          filteredRecords + other.filteredRecords);
     }
 
     public StageCounters minus(StageCounters earlier) {
@@ -245,7 +248,8 @@ public record ObservationWindow(
           recordsIn - earlier.recordsIn,
           aborts - earlier.aborts,
           poisonRecords - earlier.poisonRecords,
-          invalidRecords - earlier.invalidRecords);
+          invalidRecords - earlier.invalidRecords,
+          filteredRecords - earlier.filteredRecords);
     }
   }
 }

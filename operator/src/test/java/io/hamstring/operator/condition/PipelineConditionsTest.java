@@ -401,4 +401,22 @@ class PipelineConditionsTest {
     assertThat(List.of(message("Ready"), message("PoisonRecords"), message("RetentionRisk")))
         .containsOnly("spec.suspend is true, so there are no workers");
   }
+
+  @Test
+  void lostDeliveriesEndWithTheirGapAndALingeringLossHidesNoStage() {
+    say("a", SymptomType.DATA_LOSS, ObservedCondition.alert("OffsetsLost", 1, "a lost some"));
+    say("b", SymptomType.DATA_LOSS, ObservedCondition.alert("DeliveriesLost", 1, "b is behind"));
+    var both = PipelineConditions.notObserved().afterObservation(look(), TimeScale.REAL_TIME, T0);
+    verdicts
+        .keySet()
+        .forEach(stage -> say(stage, SymptomType.DATA_LOSS, SymptomType.DATA_LOSS.healthy()));
+
+    var later =
+        both.afterObservation(look(), TimeScale.REAL_TIME, T0.plusSeconds(5))
+            .afterObservation(look(), TimeScale.REAL_TIME, T0.plusSeconds(25));
+
+    assertThat(both.conditions().get("DataLoss").observed().message())
+        .isEqualTo("a lost some; and 1 other stage: b (DeliveriesLost)");
+    assertThat(later.conditions().get("DataLoss").observed().message()).isEqualTo("a lost some");
+  }
 }

@@ -161,8 +161,9 @@ class SecretResolverTest {
     assertThat(check(SCRAM).problems())
         .containsExactly(
             "spec.kafka.authentication.passwordSecret: refers to Secret 'dns', which the operator"
-                + " is not allowed to read (secrets \"dns\" is forbidden); allow the operator's"
-                + " service account to get, list and watch it");
+                + " is not allowed to read (secrets \"dns\" is forbidden); add it to the chart's"
+                + " rbac.secrets: helm upgrade <release> <chart> --namespace <its namespace>"
+                + " --reset-then-reuse-values --set 'rbac.secrets.security={<present names>,dns}'");
   }
 
   @ParameterizedTest
@@ -231,7 +232,9 @@ class SecretResolverTest {
         .containsExactly(
             "stage detect, environment: refers to Secret 'token', which the operator is not allowed"
                 + " to read, so the workers are not restarted when it changes; to change that,"
-                + " allow the operator's service account to get, list and watch it");
+                + " add it to the chart's rbac.secrets: helm upgrade <release> <chart> --namespace <its"
+                + " namespace> --reset-then-reuse-values --set"
+                + " 'rbac.secrets.security={<present names>,token}'");
   }
 
   @Test

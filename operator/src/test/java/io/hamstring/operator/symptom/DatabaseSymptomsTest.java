@@ -8,8 +8,10 @@ import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.DatabaseFailure;
 import io.hamstring.contract.report.Diagnostics;
 import io.hamstring.contract.report.WorkerProblem;
+import io.hamstring.operator.symptom.SymptomEvaluator.MonitoredStage;
 import io.hamstring.operator.telemetry.StageObservations.Report;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +28,7 @@ class DatabaseSymptomsTest {
     "READ_ONLY,     DatabaseReadOnly,      primary server",
     "BUSY,          DatabaseBusy,          locks",
     "MISCONFIGURED, DatabaseMisconfigured, statement",
-    "BEHIND,        DatabaseBehind,        fromOffsets",
+    "BEHIND,        DatabaseBehind,        fromDatabase",
   })
   void eachCauseHasItsReasonAndRemedy(DatabaseFailure failure, String reason, String remedy) {
     var detail = failure.describe("100%s of the sidecar table; The database is read-only");
@@ -44,12 +46,45 @@ class DatabaseSymptomsTest {
   }
 
   @Test
-  void lostDeliveriesHaveTheOffsetsOfAllWorkers() {
-    stage.see(0, caughtUp(0, lost("w-0", "replay from [0]"), lost("w-1", "replay from [1]")));
+  void lostDeliveriesAreCurrentAndNeedNoOffsets() {
+    stage.see(0, caughtUp(0, lost("w-0", "it lacks 3 to 9"), lost("w-1", "it lacks 1 to 4")));
+    var first = stage.verdict(SymptomType.DATA_LOSS);
+    stage.see(10, caughtUp(10, lost("w-0", "it lacks 7 to 9"), lost("w-1", "it lacks 1 to 4")));
 
-    var condition = stage.verdict(SymptomType.DATA_LOSS);
-    assertThat(condition.reason()).isEqualTo("DeliveriesLost");
-    assertThat(condition.message()).contains("replay from [0]", "replay from [1]", "fromOffsets");
+    assertThat(first.reason()).isEqualTo("DeliveriesLost");
+    assertThat(first.message())
+        .contains("3 to 9", "1 to 4", "fromDatabase")
+        .doesNotContain("fromOffsets");
+    assertThat(first.isOutdatedBy(stage.verdict(SymptomType.DATA_LOSS))).isTrue();
+  }
+
+  @Test
+  void anotherErrorWithTheSameReasonReplacesTheMessage() {
+    var conditions = new ArrayList<ObservedCondition>();
+    for (var table : List.of("orders", "orders", "items")) {
+      var detail = DatabaseFailure.MISCONFIGURED.describe("there is no table " + table);
+      var report = Report.of("w-0", 1).recovering(FailureKind.PROCESSOR_UNAVAILABLE, 0, detail);
+      stage.see(conditions.size(), caughtUp(conditions.size(), report));
+      conditions.add(stage.verdict(SymptomType.PROCESSOR_UNAVAILABLE));
+    }
+
+    assertThat(conditions.get(0).isOutdatedBy(conditions.get(1))).isFalse();
+    assertThat(conditions.get(0).isOutdatedBy(conditions.get(2))).isTrue();
+  }
+
+  @Test
+  void recordsThatAreLeftOutAreReportedOnlyForADatabase() {
+    var sql =
+        new ObservedStage(new MonitoredStage("bank", "balances", "p-balances", null, true), 0);
+    for (var observed : List.of(sql, stage)) {
+      observed.see(0, caughtUp(0, Report.of("w-0", 1)));
+      observed.see(10, caughtUp(10, Report.of("w-0", 1).filtered(200)));
+    }
+
+    assertThat(sql.verdict(SymptomType.RECORDS_REJECTED).reason()).isEqualTo("RecordsLeftOut");
+    assertThat(sql.verdict(SymptomType.RECORDS_REJECTED).message()).contains("200");
+    assertThat(stage.verdict(SymptomType.RECORDS_REJECTED).status())
+        .isEqualTo(ConditionStatus.FALSE);
   }
 
   private static Report lost(String pod, String detail) {

@@ -29,6 +29,11 @@ final class ObservedStage {
   }
 
   ObservedStage(String deadLetterTopic, int deadLetterPercent) {
+    this(new MonitoredStage("dns", "detector", "p-detector", deadLetterTopic), deadLetterPercent);
+  }
+
+  ObservedStage(MonitoredStage stage, int deadLetterPercent) {
+    this.stage = stage;
     thresholds =
         new SymptomThresholds(
             new AlertSettings(
@@ -42,7 +47,6 @@ final class ObservedStage {
             Duration.ofMinutes(5),
             Duration.ofSeconds(30),
             Duration.ofMinutes(10));
-    stage = new MonitoredStage("dns", "detector", "p-detector", deadLetterTopic);
   }
 
   /** A stage whose workers have processed everything. */

@@ -174,6 +174,7 @@ public final class StageObservations {
     private long aborts;
     private long deadLettered;
     private long invalid;
+    private long filtered;
     private RecoveryInProgress recoveryInProgress;
     private final List<RecoveryReport> recoveries = new ArrayList<>();
     private final List<WorkerReport.PartitionReport> partitions = new ArrayList<>();
@@ -315,6 +316,11 @@ public final class StageObservations {
       return this;
     }
 
+    public Report filtered(long records) {
+      filtered = records;
+      return this;
+    }
+
     public Report invalid(long records) {
       invalid = records;
       return this;
@@ -359,7 +365,7 @@ public final class StageObservations {
           new Latencies(
               pollIntervalMax, Duration.ZERO, Duration.ZERO, Duration.ZERO, batchP99, batchP99),
           new Counters(
-              recordsIn, 0, 0, commits, aborts, 0, 0, 0, invalid, deadLettered, 0, Map.of()),
+              recordsIn, 0, 0, commits, aborts, 0, 0, filtered, invalid, deadLettered, 0, Map.of()),
           T0,
           recoveries,
           role,
