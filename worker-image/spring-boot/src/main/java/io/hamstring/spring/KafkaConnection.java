@@ -26,7 +26,7 @@ final class KafkaConnection implements AutoCloseable {
   private final List<String> servers;
 
   /** The details are null if the application has excluded Boot's configuration for Kafka. */
-  @SuppressWarnings("removal") // Boot 4.0 and 4.1 lack the successor of buildConsumerProperties.
+  @SuppressWarnings("removal") // Boot 4.2 deprecates buildConsumerProperties, but still has it.
   KafkaConnection(KafkaProperties properties, KafkaConnectionDetails details) {
     clientProperties.putAll(properties.getProperties());
     properties
