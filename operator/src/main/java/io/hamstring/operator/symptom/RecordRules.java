@@ -118,6 +118,18 @@ final class RecordRules {
         : Math.max(records, MIN_RECORDS) * evidence.thresholds().alerts().deadLetterPercent() / 100;
   }
 
+  private static String remedy(StageEvidence evidence, WaitCause cause) {
+    if (cause == WaitCause.UNDECIDED) {
+      return "the record may be good, so the worker keeps trying it and never gives it up. Check"
+          + " the stage and what it calls; if only this record fails, skip it with spec.replays";
+    }
+    return evidence.stage().deadLetterTopic() == null
+        ? "if a change of the stage caused this, undo it; otherwise set the stage's"
+            + " onPoison.deadLetterTopic, or skip the record with spec.replays"
+        : "a new version writes no dead letter until it has committed records, so undo or"
+            + " correct the last change";
+  }
+
   private static ObservedCondition blockedAlert(
       StageEvidence evidence, List<PartitionReport> blocked) {
     var oldest =
@@ -135,11 +147,7 @@ final class RecordRules {
         oldest.waiting().offset(),
         blocked.size() > 1 ? ", and in " + (blocked.size() - 1) + " more partitions" : "",
         oldest.waiting().detail(),
-        evidence.stage().deadLetterTopic() == null
-            ? "if a change of the stage caused this, undo it; otherwise set the stage's"
-                + " onPoison.deadLetterTopic, or skip the record with spec.replays"
-            : "a new version writes no dead letter until it has committed records, so undo or"
-                + " correct the last change",
+        remedy(evidence, oldest.waiting().cause()),
         oldest.topic(),
         oldest.partition(),
         oldest.waiting().offset());

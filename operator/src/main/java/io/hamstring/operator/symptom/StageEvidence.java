@@ -76,7 +76,9 @@ record StageEvidence(
 
   List<PartitionReport> partitionsWaitingFor(WaitReason reason) {
     return ownedPartitions()
-        .filter(partition -> partition.waitsFor(reason) && partition.waiting().cause() == null)
+        .filter(partition -> partition.waitsFor(reason))
+        .filter(
+            one -> one.waiting().cause() == null || one.waiting().cause() == WaitCause.UNDECIDED)
         .toList();
   }
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.SinkFailure;
+import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.operator.telemetry.StageObservations;
 import io.hamstring.operator.telemetry.StageObservations.Report;
@@ -18,6 +19,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RecordSymptomsTest {
 
   private final ObservedStage stage = new ObservedStage();
+
+  @Test
+  void anUndecidedRecordIsNamedWithoutTheAdviceToAddADeadLetterTopic() {
+    stage.see(0, caughtUp(0, Report.of("w-0", 1).blocked(4, WaitCause.UNDECIDED, "no response")));
+
+    var verdict = stage.verdict(SymptomType.POISON_RECORDS);
+    assertThat(verdict.reason()).isEqualTo("PartitionBlocked");
+    assertThat(verdict.message())
+        .contains("in-4", "no response", "the record may be good", "spec.replays")
+        .doesNotContain("deadLetterTopic");
+  }
 
   @Test
   void blockedPartitionsAndSkippedRecordsArePoisonSymptoms() {

@@ -8,6 +8,8 @@ public enum WaitCause {
   UNREADABLE_RECORDS(WaitReason.POISON_RECORD),
   /** The stage cannot run, for example because a class is missing. The record is not at fault. */
   STAGE_FAULT(WaitReason.POISON_RECORD),
+  /** A record fails, and the stage cannot tell whether it is at fault. It is never given up. */
+  UNDECIDED(WaitReason.POISON_RECORD),
   /** The changelog of the partition's state cannot be read or written. */
   STATE_CHANGELOG(WaitReason.LEADER),
   /** The partition's state does not fit into the worker's memory. */

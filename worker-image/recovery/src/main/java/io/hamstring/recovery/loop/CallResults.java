@@ -1,14 +1,18 @@
 package io.hamstring.recovery.loop;
 
+import io.hamstring.recovery.commit.AuditTrail;
+import io.hamstring.recovery.commit.ProcessedBatch;
 import io.hamstring.recovery.commit.TransactionBuilder;
 import io.hamstring.recovery.partition.AssignedPartitions;
 import io.hamstring.recovery.partition.Call;
 import io.hamstring.recovery.partition.CallOutcome;
+import io.hamstring.recovery.partition.InFlightBatch;
 import io.hamstring.recovery.partition.PartitionState;
-import io.hamstring.recovery.poison.BatchResultHandler;
 import io.hamstring.recovery.poison.FailureCause;
 import io.hamstring.recovery.poison.FailurePolicy;
+import io.hamstring.recovery.poison.PoisonRecordHandler;
 import io.hamstring.recovery.state.StateManager;
+import io.hamstring.stage.Result;
 import io.hamstring.stage.StateLimitException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,93 +26,77 @@ final class CallResults {
 
   private final AssignedPartitions partitions;
   private final TransactionBuilder transactions;
-  private final BatchResultHandler batchResults;
+  private final AuditTrail auditTrail;
+  private final PoisonRecordHandler poisonRecords;
   private final FailurePolicy policy;
   private final ProcessorOutage outage;
   private final StateManager stateManager;
   private final ResultMemory memory;
-  private final int maxAttempts;
   private int rotation;
 
   CallResults(
       AssignedPartitions partitions,
       TransactionBuilder transactions,
-      BatchResultHandler batchResults,
+      AuditTrail auditTrail,
+      PoisonRecordHandler poisonRecords,
       FailurePolicy policy,
       ProcessorOutage outage,
       StateManager stateManager,
-      ResultMemory memory,
-      int maxAttempts) {
+      ResultMemory memory) {
     this.partitions = partitions;
     this.transactions = transactions;
-    this.batchResults = batchResults;
+    this.auditTrail = auditTrail;
+    this.poisonRecords = poisonRecords;
     this.policy = policy;
     this.outage = outage;
     this.stateManager = stateManager;
     this.memory = memory;
-    this.maxAttempts = maxAttempts;
   }
 
-  /**
-   * Handles a call that has returned.
-   *
-   * @param successBeforeCall the {@link FailurePolicy#latestSuccess} when it started
-   */
-  void callEnded(
-      PartitionState partition, Call call, CallOutcome outcome, long successBeforeCall, long now) {
-    int done = 0;
-    for (var part : outcome.parts()) {
-      policy.succeeded(partition, call, done, part);
-      done += part.records();
+  /** Handles a call that has returned. */
+  void callEnded(PartitionState partition, Call call, CallOutcome outcome, long now) {
+    policy.evidence().callEnded(partition, call, outcome);
+    boolean isOutage = isOutage(outcome);
+    if (isOutage || call.isProbe()) {
+      partition.failures().forgive();
     }
-    var cause = outcome.failure() == null ? null : FailureCause.of(outcome.failure());
-    if (cause != FailureCause.OUTAGE && call.isProbe()) {
+    if (!isOutage && call.isProbe()) {
       outage.resume(partition);
     }
-    if (cause != null && cause != FailureCause.OUTAGE) {
-      boolean isAtFault =
-          outcome.failedRecords() == 1
-              && policy.isAtFault(
-                  call.records.get(done),
-                  outcome.failure(),
-                  cause,
-                  successBeforeCall,
-                  partition.lanes.hasResultBehind(call));
-      partition.lanes.countFailure(call, isAtFault);
-    }
+    boolean isSettled = !isOutage && count(partition, call, outcome);
     if (!partitions.settings.hasKeyLanes()) {
       partition.lanes.finish(call, outcome, 0);
-      accept(partition, call, outcome, call.startedAt());
-      partition.lanes.removeFirst(1, maxAttempts);
-    } else if (cause == null || !retryInLane(partition, call, outcome, cause, now)) {
+      accept(partition, call, outcome, call.startedAt(), now);
+      partition.lanes.removeFirst(1);
+    } else if (isOutage) {
+      partition.lanes.makeReady(call);
+    } else if (isSettled || partition.lanes.isFirst(call)) {
       partition.lanes.finish(call, outcome, memory.measure(outcome));
+    } else {
+      partition.lanes.retry(call, now);
     }
     // The calls that were running when the outage began count as one attempt.
-    if (cause == FailureCause.OUTAGE && (call.isProbe() || !partition.waitsForService())) {
+    if (isOutage && (call.isProbe() || !partition.waitsForService())) {
+      policy.postpone(partition);
       outage.postpone(partition, outcome);
     }
   }
 
-  /**
-   * Only the first record of a partition can be given up. Later ones use their attempts meanwhile,
-   * so that their delays do not add up. Returns whether the call is tried again.
-   */
-  private boolean retryInLane(
-      PartitionState partition, Call call, CallOutcome outcome, FailureCause cause, long now) {
-    if (cause == FailureCause.OUTAGE) {
-      partition.lanes.makeReady(call);
+  /** A grown batch may only have been too large for a service, so a smaller one comes first. */
+  private boolean isOutage(CallOutcome outcome) {
+    return outcome.failure() != null
+        && FailureCause.of(outcome.failure()) == FailureCause.OUTAGE
+        && (outcome.failedRecords() <= partitions.settings.batchSize()
+            || !outcome.processorReady());
+  }
+
+  /** Counts the failure of a single record. Returns false if another attempt may help it. */
+  private boolean count(PartitionState partition, Call call, CallOutcome outcome) {
+    if (outcome.failedRecords() != 1 || outcome.failure() instanceof StateLimitException) {
       return true;
     }
-    boolean isBad =
-        cause == FailureCause.RECORD || (call.isAtFault() && call.failures() >= maxAttempts);
-    if (isBad || partition.lanes.isFirst(call)) {
-      return false;
-    }
-    if (call.failures() == 1) {
-      batchResults.logRetry(call.firstRecord(), outcome.failure());
-    }
-    partition.lanes.retryAt(call, now + partition.batchBisection.delayAfter(call.failures()));
-    return true;
+    var record = call.records.get(outcome.finishedRecords());
+    return policy.count(partition, call, record, outcome.failure());
   }
 
   /** Whether {@link #collect} has something to do. */
@@ -149,11 +137,12 @@ final class CallResults {
         partition,
         first,
         calls.size() == 1 ? first.outcome() : joined(calls),
-        earliestStart(calls));
+        earliestStart(calls),
+        now);
     if (partition.queued() < queued) {
-      partition.lanes.removeFirst(calls.size(), maxAttempts);
+      partition.lanes.removeFirst(calls.size());
     } else if (calls.size() == 1) {
-      partition.lanes.repeatFirst(partition.batchBisection.nextAttemptAt(now));
+      partition.lanes.repeatFirst(now);
     }
   }
 
@@ -173,28 +162,64 @@ final class CallResults {
   }
 
   /** Passes on the outcome of the first records, as far as the partition can go. */
-  private void accept(PartitionState partition, Call first, CallOutcome outcome, long startedAt) {
+  private void accept(
+      PartitionState partition, Call first, CallOutcome outcome, long startedAt, long now) {
+    InFlightBatch batch = null;
     for (var part : outcome.parts()) {
       int queued = partition.queued();
-      batchResults.succeeded(
-          partition,
-          partition.firstBatch(first, part.records(), startedAt),
-          part.result(),
-          outcome.isQuick());
-      if (partition.queued() == queued || (partition.isWaiting() && outcome.failure() != null)) {
+      batch = partition.firstBatch(first, part.records(), startedAt);
+      succeeded(partition, batch, part.result(), outcome.isQuick());
+      if (partition.queued() == queued) {
         return;
       }
     }
-    var failure = outcome.failure();
-    if (failure instanceof StateLimitException) {
-      stateManager.limitReached(partition, outcome.failedRecords());
-    } else if (failure != null && FailureCause.of(failure) != FailureCause.OUTAGE) {
-      partition.batchBisection.failedEarlier(first.failures() - 1);
-      batchResults.failed(
-          partition,
-          partition.firstBatch(first, outcome.failedRecords(), startedAt),
-          failure,
-          first.isAtFault());
+    if (outcome.failure() == null) {
+      partition.widen(
+          outcome.finishedRecords(),
+          batch.lastOffset(),
+          outcome.lastBatchNanos(),
+          memoryShare(outcome),
+          now);
+    } else if (batch == null || !partition.isWaiting()) {
+      failed(
+          partition, partition.firstBatch(first, outcome.failedRecords(), startedAt), outcome, now);
     }
+  }
+
+  private void succeeded(
+      PartitionState partition, InFlightBatch batch, Result<?> result, boolean isQuick) {
+    if (result.rejectedRecords().isEmpty() || batch.isReplay()) {
+      var audit = auditTrail.auditRecords(result.recordsWithoutOutput());
+      var processed = new ProcessedBatch(batch, result, audit, false);
+      transactions.add(partition, isQuick ? processed.asQuick() : processed);
+    } else {
+      poisonRecords.rejected(partition, batch, result);
+    }
+  }
+
+  private void failed(
+      PartitionState partition, InFlightBatch batch, CallOutcome outcome, long now) {
+    if (outcome.failure() instanceof StateLimitException) {
+      stateManager.limitReached(partition, outcome.failedRecords());
+    } else if (!isOutage(outcome)) {
+      int queued = partition.queued();
+      policy.decide(partition, batch, outcome.failure(), outcome.lastBatchNanos());
+      if (partition.queued() < queued) {
+        partition.widen(1, batch.lastOffset(), 0, 0, now);
+      }
+    }
+  }
+
+  /** The part of a call's memory that its outputs have used. Only growing batches need it. */
+  private double memoryShare(CallOutcome outcome) {
+    if (!partitions.settings.growsBatches()) {
+      return 0;
+    }
+    long bytes = 0;
+    for (var part : outcome.parts()) {
+      bytes += ProcessedBatch.outputBytesOf(part.result());
+    }
+    long limit = memory.maxOutputBytesOfCall(transactions.sizeLimit().groupCommit());
+    return (double) bytes / Math.max(1, limit);
   }
 }

@@ -1,6 +1,7 @@
 package io.hamstring.recovery.loop;
 
 import io.hamstring.contract.settings.WorkerSettings;
+import io.hamstring.recovery.commit.AuditTrail;
 import io.hamstring.recovery.commit.TransactionBuilder;
 import io.hamstring.recovery.context.LoopContext;
 import io.hamstring.recovery.context.LoopMetrics;
@@ -9,10 +10,11 @@ import io.hamstring.recovery.partition.AssignedPartitions;
 import io.hamstring.recovery.partition.Call;
 import io.hamstring.recovery.partition.CallOutcome;
 import io.hamstring.recovery.partition.CallScheduler;
+import io.hamstring.recovery.partition.OutageEvidence;
 import io.hamstring.recovery.partition.PartitionSettings;
 import io.hamstring.recovery.partition.PartitionState;
-import io.hamstring.recovery.poison.BatchResultHandler;
 import io.hamstring.recovery.poison.FailurePolicy;
+import io.hamstring.recovery.poison.PoisonRecordHandler;
 import io.hamstring.recovery.state.StateManager;
 import io.hamstring.stage.Batch;
 import io.hamstring.stage.Partition;
@@ -34,8 +36,8 @@ final class LaneExecutor implements RunningBatches {
   private final TransactionBuilder transactions;
   private final StateManager stateManager;
   private final LoopMetrics metrics;
-  private final BatchResultHandler batchResults;
-  private final FailurePolicy policy;
+  private final PoisonRecordHandler poisonRecords;
+  private final OutageEvidence evidence;
   private final RateLimit rateLimit;
   private final ResultMemory memory;
   private final RunningCalls running;
@@ -49,7 +51,8 @@ final class LaneExecutor implements RunningBatches {
       TransactionBuilder transactions,
       StateManager stateManager,
       LoopMetrics metrics,
-      BatchResultHandler batchResults,
+      AuditTrail auditTrail,
+      PoisonRecordHandler poisonRecords,
       FailurePolicy policy,
       ProcessorOutage outage) {
     this.caller = caller;
@@ -59,8 +62,8 @@ final class LaneExecutor implements RunningBatches {
     this.transactions = transactions;
     this.stateManager = stateManager;
     this.metrics = metrics;
-    this.batchResults = batchResults;
-    this.policy = policy;
+    this.poisonRecords = poisonRecords;
+    this.evidence = policy.evidence();
     this.rateLimit =
         new RateLimit(worker.stage().recordLimits().maxRecordsPerSecond(), context.nanos());
     this.memory = new ResultMemory(partitions, context.memoryBudget());
@@ -69,12 +72,12 @@ final class LaneExecutor implements RunningBatches {
         new CallResults(
             partitions,
             transactions,
-            batchResults,
+            auditTrail,
+            poisonRecords,
             policy,
             outage,
             stateManager,
-            memory,
-            worker.stage().onPoison().maxAttempts());
+            memory);
   }
 
   @Override
@@ -125,7 +128,7 @@ final class LaneExecutor implements RunningBatches {
       if (turn == null) {
         return;
       }
-      if (!batchResults.giveUpIfProven(turn.partition(), turn.call())) {
+      if (!poisonRecords.giveUpIfProven(turn.partition(), turn.call())) {
         start(turn.partition(), turn.call(), now);
       }
       if (!settings.isBlocking()) {
@@ -153,24 +156,23 @@ final class LaneExecutor implements RunningBatches {
     var position = partition.inputPosition();
     var batch =
         new Batch(
-            name, call.records, position.topicId(), position, batchResults.canGiveUp(partition));
-    var growth = partition.batchGrowth;
+            name, call.records, position.topicId(), position, poisonRecords.canGiveUp(partition));
     var state = stateManager.stateForBatch(partition);
     long maxBytes = memory.maxOutputBytesOfCall(transactions.sizeLimit().groupCommit());
-    long latestSuccess = policy.latestSuccess();
+    evidence.callStarted(call);
     if (!settings.isBlocking()) {
-      callEnded(name, call, caller.call(call, batch, growth, state, maxBytes), latestSuccess);
+      callEnded(name, call, caller.call(call, batch, state, maxBytes));
       return;
     }
     Runnable task =
         () -> {
-          var outcome = caller.call(call, batch, growth, state, maxBytes);
-          context.post(() -> callEnded(name, call, running.ended(call, outcome), latestSuccess));
+          var outcome = caller.call(call, batch, state, maxBytes);
+          context.post(() -> callEnded(name, call, running.ended(call, outcome)));
         };
     running.started(call, context.submitBatch(task));
   }
 
-  private void callEnded(Partition name, Call call, CallOutcome outcome, long successBeforeCall) {
+  private void callEnded(Partition name, Call call, CallOutcome outcome) {
     long now = context.nanos();
     rateLimit.notStarted(call.records.size() - outcome.passedRecords());
     var partition = partitions.callReturned(name, call).orElse(null);
@@ -179,6 +181,6 @@ final class LaneExecutor implements RunningBatches {
       return;
     }
     metrics.recordBatch(outcome.lastBatchNanos(), now);
-    results.callEnded(partition, call, outcome, successBeforeCall, now);
+    results.callEnded(partition, call, outcome, now);
   }
 }

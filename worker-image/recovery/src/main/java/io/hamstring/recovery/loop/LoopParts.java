@@ -22,11 +22,10 @@ import io.hamstring.recovery.membership.RoleController;
 import io.hamstring.recovery.membership.ShutdownController;
 import io.hamstring.recovery.membership.UncommittedWork;
 import io.hamstring.recovery.partition.AssignedPartitions;
-import io.hamstring.recovery.partition.BatchBisection;
+import io.hamstring.recovery.partition.CallSize;
 import io.hamstring.recovery.partition.CrashTracker;
 import io.hamstring.recovery.partition.PartitionSettings;
 import io.hamstring.recovery.partition.StartOffsetResolver;
-import io.hamstring.recovery.poison.BatchResultHandler;
 import io.hamstring.recovery.poison.FailureLog;
 import io.hamstring.recovery.poison.FailurePolicy;
 import io.hamstring.recovery.poison.PoisonRecordHandler;
@@ -87,9 +86,7 @@ final class LoopParts {
         new AssignedPartitions(
             partitionSettings,
             processor::initialState,
-            () ->
-                new BatchBisection(
-                    onPoison.maxAttempts(), partitionSettings.firstBatchSize(), onPoison.retry()),
+            () -> new CallSize(partitionSettings, partitionSettings.firstBatchSize()),
             () ->
                 new CrashTracker(
                     incarnation.instanceId(), context::version, onPoison.maxAttempts()));
@@ -118,7 +115,9 @@ final class LoopParts {
             recoveryTracker,
             metrics);
 
-    var policy = new FailurePolicy(stage, processor.isNonBlocking(), context, partitions);
+    var policy =
+        new FailurePolicy(
+            stage, processor.isNonBlocking(), context, partitions, poisonRecords, failureLog);
     var outage = new ProcessorOutage(context, partitions, recoveryTracker);
     var deliveryCheck = new DeliveryCheck(processor, context, partitions);
     executor =
@@ -129,8 +128,8 @@ final class LoopParts {
             transactions,
             stateManager,
             metrics,
-            new BatchResultHandler(
-                context, transactions, auditTrail, poisonRecords, policy, failureLog),
+            auditTrail,
+            poisonRecords,
             policy,
             outage);
     processing =

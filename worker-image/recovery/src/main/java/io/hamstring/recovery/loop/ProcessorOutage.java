@@ -41,7 +41,7 @@ final class ProcessorOutage {
 
   /** Handles a call that has failed because the processor is unavailable. */
   void postpone(PartitionState partitionState, CallOutcome outcome) {
-    partitionState.waitForService(context.nanos());
+    partitionState.waitForService();
     var reason = FailureCause.describeOutage(outcome.failure());
     if (outcome.processorReady()) {
       postponed.add(partitionState);

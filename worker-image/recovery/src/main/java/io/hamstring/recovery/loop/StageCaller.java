@@ -3,13 +3,13 @@ package io.hamstring.recovery.loop;
 import io.hamstring.recovery.client.UnreadableRecords;
 import io.hamstring.recovery.commit.ProcessedBatch;
 import io.hamstring.recovery.context.LoopContext;
-import io.hamstring.recovery.partition.BatchGrowth;
 import io.hamstring.recovery.partition.Call;
 import io.hamstring.recovery.partition.CallOutcome;
 import io.hamstring.recovery.partition.PartitionSettings;
 import io.hamstring.recovery.poison.FailureCause;
 import io.hamstring.recovery.poison.UnreadableInput;
 import io.hamstring.stage.Batch;
+import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.ProcessorUnavailableException;
 import io.hamstring.stage.Result;
 import io.hamstring.stage.StageProcessor;
@@ -37,9 +37,6 @@ record StageCaller(
   /** After this time no further batch starts, and the thread is offered to the other partitions. */
   private static final long TURN_NANOS = 5_000_000;
 
-  /** A grown batch that fails within this time is repeated in smaller ones, without a report. */
-  private static final long REPEAT_NANOS = 1_000_000_000;
-
   /** What the stage has made of one batch; {@code result} is null if no record has one. */
   private record Attempt(int records, Result<?> result, Throwable failure, int failedRecords) {
 
@@ -49,8 +46,7 @@ record StageCaller(
   }
 
   /** Processes at least one record, and more until one fails or a limit is reached. */
-  CallOutcome call(
-      Call call, Batch all, BatchGrowth growth, Object stageState, long maxOutputBytes) {
+  CallOutcome call(Call call, Batch all, Object stageState, long maxOutputBytes) {
     BooleanSupplier shouldStop = () -> call.shouldStop() || isStopping.getAsBoolean();
     JoinedResult earlier = null;
     var state = stageState;
@@ -59,21 +55,11 @@ record StageCaller(
     long bytes = 0;
     int from = 0;
     while (true) {
-      int to = from + growth.nextSize(all.records(), from, maxOutputBytes);
+      int to = from + batchSize(all.records(), from, maxOutputBytes);
       var last = attempt(part(all, from, to), state, shouldStop);
       long now = context.nanos();
-      adjust(growth, last, now - batchStartedAt, maxOutputBytes, now);
-      if (last.failedRecords() > settings.batchSize()
-          && now - batchStartedAt < REPEAT_NANOS
-          && !(last.failure() instanceof InterruptedException)) {
-        batchStartedAt = now;
-        continue;
-      }
-      boolean mayContinue =
-          to < all.size()
-              && last.isClean()
-              && from + last.records() == to
-              && now - startedAt < TURN_NANOS;
+      to = from + last.records();
+      boolean mayContinue = to < all.size() && last.isClean() && now - startedAt < TURN_NANOS;
       bytes += mayContinue ? ProcessedBatch.outputBytesOf(last.result()) : 0;
       if (!mayContinue || bytes >= maxOutputBytes || shouldStop.getAsBoolean()) {
         return outcome(earlier, from, last, now - batchStartedAt);
@@ -85,18 +71,20 @@ record StageCaller(
     }
   }
 
-  private static void adjust(
-      BatchGrowth growth, Attempt last, long nanos, long maxOutputBytes, long now) {
-    if (!growth.isEnabled()) {
-      return;
+  /** A grown batch has all remaining records, as far as they stay within {@code maxBytes}. */
+  int batchSize(List<? extends InputRecord> records, int from, long maxBytes) {
+    int available = records.size() - from;
+    if (available <= settings.batchSize() || !settings.growsBatches()) {
+      return Math.min(available, settings.batchSize());
     }
-    if (last.failure() == null) {
-      double memoryShare =
-          (double) ProcessedBatch.outputBytesOf(last.result()) / Math.max(1, maxOutputBytes);
-      growth.succeeded(last.records(), nanos, memoryShare, now);
-    } else {
-      growth.failed(last.failedRecords(), now);
+    long bytes = 0;
+    for (int fitting = 0; fitting < available; fitting++) {
+      bytes += records.get(from + fitting).size();
+      if (bytes > maxBytes) {
+        return Math.max(settings.batchSize(), fitting);
+      }
     }
+    return available;
   }
 
   private static Batch part(Batch all, int from, int to) {

@@ -23,11 +23,16 @@ public final class AssignedPartitions {
   public final CallScheduler scheduler;
 
   private final Supplier<Object> initialState;
-  private final Supplier<BatchBisection> newBatchBisection;
+  private final Supplier<CallSize> newCallSize;
   private final Supplier<CrashTracker> newCrashTracker;
   private final TreeMap<Partition, PartitionState> partitions = new TreeMap<>();
   private final Map<Partition, PartitionState> unassigned = new HashMap<>();
   private final Map<Partition, KnownOffset> formerOffsets = new TreeMap<>();
+
+  /** These outlast an assignment, because a worker leaves its group while its sidecar restarts. */
+  private final Map<Partition, FailureHistory> failures = new HashMap<>();
+
+  private final Map<Partition, CallSize> callSizes = new HashMap<>();
 
   /** A local counter that increases with every change of the assignment. */
   private long latestEpoch;
@@ -35,11 +40,11 @@ public final class AssignedPartitions {
   public AssignedPartitions(
       PartitionSettings settings,
       Supplier<Object> initialState,
-      Supplier<BatchBisection> newBatchBisection,
+      Supplier<CallSize> newCallSize,
       Supplier<CrashTracker> newCrashTracker) {
     this.settings = settings;
     this.initialState = initialState;
-    this.newBatchBisection = newBatchBisection;
+    this.newCallSize = newCallSize;
     this.newCrashTracker = newCrashTracker;
     this.scheduler = new CallScheduler(partitions.values(), settings);
   }
@@ -81,7 +86,8 @@ public final class AssignedPartitions {
               now,
               settings,
               initialState.get(),
-              newBatchBisection.get(),
+              failures.computeIfAbsent(partition, first -> new FailureHistory()),
+              callSizes.computeIfAbsent(partition, first -> newCallSize.get()),
               newCrashTracker.get());
       state.setIntake(scheduler.intake());
       var earlier = unassigned.remove(partition);

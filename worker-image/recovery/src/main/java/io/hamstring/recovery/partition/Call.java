@@ -42,10 +42,9 @@ public final class Call {
 
   long startedAt;
   long retryAt;
-  int failures;
 
-  /** Whether its latest failure is known to be no outage. */
-  boolean isAtFault;
+  /** The {@link OutageEvidence#latestSuccess} when it started. */
+  long successBefore;
 
   private volatile boolean shouldStop;
 
@@ -68,14 +67,6 @@ public final class Call {
   /** The monotonic time of its latest start. */
   public long startedAt() {
     return startedAt;
-  }
-
-  public int failures() {
-    return failures;
-  }
-
-  public boolean isAtFault() {
-    return isAtFault;
   }
 
   public boolean isProbe() {

@@ -17,6 +17,7 @@ public final class CallAdmission {
   private final PartitionState partition;
   private final PartitionSettings settings;
   private final PartitionLifecycle lifecycle;
+  private final CallSize callSize;
 
   /** Records from this offset on may come from a recreated topic. */
   private long checkedEnd = Long.MAX_VALUE;
@@ -28,7 +29,11 @@ public final class CallAdmission {
   long lastTurn;
 
   CallAdmission(
-      PartitionState partition, PartitionSettings settings, PartitionLifecycle lifecycle) {
+      PartitionState partition,
+      PartitionSettings settings,
+      PartitionLifecycle lifecycle,
+      CallSize callSize) {
+    this.callSize = callSize;
     this.partition = partition;
     this.settings = settings;
     this.lifecycle = lifecycle;
@@ -49,42 +54,59 @@ public final class CallAdmission {
       return null;
     }
     long end = partition.isReplaying() ? partition.committed().offset() : Long.MAX_VALUE;
+    if (!settings.hasKeyLanes() && !partition.queue().isEmpty()) {
+      end = Math.min(end, partition.failures().nextFailingAfter(partition.queue().peek()));
+    }
     return partition.lanes.next(reach, callSize(maxRecords), Math.min(end, checkedEnd), now);
   }
 
   /** How many calls from the front may start. */
   private int reach(long now) {
     var lanes = partition.lanes;
-    var bisection = partition.batchBisection;
     boolean isRetry = lanes.isEmpty() || lifecycle.waitsFor(WaitSource.SERVICE);
-    if (!mayCall()
-        || awaitsCommit()
-        || lanes.isProbing()
-        || (isRetry && bisection.isBackingOff(now))) {
+    if (!mayCall() || awaitsCommit() || lanes.isProbing() || (isRetry && isBackingOff(now))) {
       return 0;
     }
-    if (!settings.hasKeyLanes() || lifecycle.waitsFor(WaitSource.RECORD) || isCut()) {
+    if (!settings.hasKeyLanes()
+        || lifecycle.waitsFor(WaitSource.RECORD)
+        || isCut()
+        || mustRunAlone()) {
       return 1;
     }
-    return bisection.awaitsEachCommit() ? batchLimit(Integer.MAX_VALUE) : uncommittedLimit();
+    return partition.failures().awaitsEachCommit()
+        ? batchLimit(Integer.MAX_VALUE)
+        : uncommittedLimit();
   }
 
-  /** A processing thread gets several batches at once, unless the partition has a problem. */
+  /**
+   * A processing thread gets several batches or a grown one, unless the partition has a problem.
+   */
   private int callSize(int maxRecords) {
-    if (settings.hasKeyLanes()) {
+    if (settings.hasKeyLanes() || partition.failures().of(partition.queue().peek()).isPresent()) {
       return 1;
     }
     int size = batchLimit(Math.min(settings.batchSize(), maxRecords));
     boolean isHealthy =
         !partition.isReplaying()
             && !partition.isRecordByRecord()
-            && !partition.batchBisection.isRetrying();
+            && !partition.failures().isRetrying();
+    int most = settings.growsBatches() ? callSize.records() : MAX_CALL_RECORDS;
     return isHealthy
             && size == settings.batchSize()
             && settings.isBlocking()
             && settings.allowsPartialBatches()
-        ? Math.max(size, Math.min(MAX_CALL_RECORDS, Math.min(maxRecords, uncommittedLimit())))
+        ? Math.max(size, Math.min(most, Math.min(maxRecords, uncommittedLimit())))
         : size;
+  }
+
+  /** Whether its first record was in a call during which the stage's process ended. */
+  boolean mustRunAlone() {
+    var first = partition.failures().of(partition.queue().peek()).orElse(null);
+    return first != null && first.crashes() > 0;
+  }
+
+  private boolean isBackingOff(long now) {
+    return partition.failures().nextAttemptAt(partition.queue().peek(), now) != now;
   }
 
   /** Whether a call may start, as far as that is known without looking at the keys. */
@@ -136,9 +158,7 @@ public final class CallAdmission {
   }
 
   private boolean isFree(long now) {
-    return mayCall()
-        && partition.lanes.running() == 0
-        && !partition.batchBisection.isBackingOff(now);
+    return mayCall() && partition.lanes.running() == 0 && !isBackingOff(now);
   }
 
   private boolean mayCall() {
@@ -164,7 +184,7 @@ public final class CallAdmission {
   }
 
   private int batchLimit(int size) {
-    int limit = partition.batchBisection.limit(size);
+    int limit = Math.min(size, callSize.records());
     return partition.isReplaying() ? limit : Math.min(limit, uncommittedLimit());
   }
 

@@ -27,7 +27,12 @@ public record CallOutcome(
 
   /** How many records the stage has seen. */
   public int passedRecords() {
-    int records = failedRecords;
+    return finishedRecords() + failedRecords;
+  }
+
+  /** How many records have a result. */
+  public int finishedRecords() {
+    int records = 0;
     for (var part : parts) {
       records += part.records();
     }

@@ -2,6 +2,7 @@ package io.hamstring.recovery.partition;
 
 import io.hamstring.recovery.client.PollResult;
 import io.hamstring.stage.Partition;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -34,6 +35,10 @@ public final class CallScheduler {
   private final TimestampOrder timestampOrder;
 
   private final PriorityQueue<PartitionState> candidates = new PriorityQueue<>(NEXT_FIRST);
+
+  /** The partitions whose next call must not share a crash of the stage's process with others. */
+  private final List<PartitionState> alone = new ArrayList<>();
+
   private PartitionState lastChosen;
   private int withoutThread;
   private long turns;
@@ -68,6 +73,7 @@ public final class CallScheduler {
   void forget(Set<Partition> removed) {
     suspect = suspect != null && removed.contains(suspect.partition) ? null : suspect;
     candidates.clear();
+    alone.clear();
     lastChosen = null;
     if (timestampOrder != null) {
       timestampOrder.forget(removed);
@@ -120,11 +126,12 @@ public final class CallScheduler {
   public void beginRound() {
     candidates.clear();
     lastChosen = null;
+    alone.clear();
     withoutThread = 0;
     for (var state : partitions) {
       withoutThread += state.lanes.running() == 0 ? 1 : 0;
       if (state.queued() > 0 && hasTurn(state)) {
-        candidates.add(state);
+        (state.admission.mustRunAlone() ? alone : candidates).add(state);
       }
     }
   }
@@ -138,6 +145,16 @@ public final class CallScheduler {
    */
   public Turn next(
       int freeThreads, int maxRecords, ToIntFunction<PartitionState> maxReach, long now) {
+    if (!alone.isEmpty() && alone.stream().anyMatch(state -> state.lanes.running() > 0)) {
+      return null;
+    }
+    for (var state : alone) {
+      var call =
+          state.admission.isDue(maxRecords, now) ? state.admission.next(intake, 1, 1, now) : null;
+      if (call != null) {
+        return freeThreads < settings.threads() ? null : new Turn(state, call);
+      }
+    }
     if (timestampOrder != null && suspect == null) {
       return oldest(maxRecords, now);
     }

@@ -23,6 +23,7 @@ public final class Lanes {
   private static final int MIN_FAILING_LIMIT = 16;
 
   private final RecordQueue queue;
+  private final FailureHistory history;
   private final boolean byKey;
 
   /** No new record starts while this many fail, as they do in an outage. */
@@ -49,7 +50,8 @@ public final class Lanes {
   private int dropped;
   private boolean isProbing;
 
-  Lanes(RecordQueue queue, PartitionSettings settings) {
+  Lanes(RecordQueue queue, FailureHistory history, PartitionSettings settings) {
+    this.history = history;
     this.queue = queue;
     this.byKey = settings.hasKeyLanes();
     this.maxFailing = Math.max(MIN_FAILING_LIMIT, settings.threads());
@@ -79,7 +81,7 @@ public final class Lanes {
   }
 
   /** Whether a record after this call has a result. */
-  public boolean hasResultBehind(Call call) {
+  boolean hasResultBehind(Call call) {
     return calls.stream().anyMatch(other -> other.number > call.number && other.hasResult());
   }
 
@@ -156,20 +158,11 @@ public final class Lanes {
     ready.add(call);
   }
 
-  /**
-   * Counts a failure that is not known to be an outage.
-   *
-   * @param isAtFault whether it is known to be none
-   */
-  public void countFailure(Call call, boolean isAtFault) {
-    call.failures++;
-    call.isAtFault = isAtFault;
+  /** Tries a call that has failed again after the delay of its record. */
+  public void retry(Call call, long now) {
     failing.add(call);
-  }
-
-  public void retryAt(Call call, long at) {
     call.status = Call.Status.BACKING_OFF;
-    call.retryAt = at;
+    call.retryAt = history.nextAttemptAt(call.firstRecord(), now);
     backingOff.add(call);
   }
 
@@ -186,6 +179,8 @@ public final class Lanes {
     // Behind the first call, only one that is at fault finishes with a failure.
     if (call.hasResult() || !isFirst(call)) {
       failing.remove(call);
+    } else {
+      failing.add(call);
     }
     if (!call.holdsLane()) {
       freeLane(call);
@@ -218,7 +213,7 @@ public final class Lanes {
   }
 
   /** Removes finished calls. Those of their records that are still queued get new calls. */
-  public void removeFirst(int count, int maxAttempts) {
+  public void removeFirst(int count) {
     for (int i = 0; i < count; i++) {
       var call = calls.removeFirst();
       if (call.holdsLane()) {
@@ -230,20 +225,19 @@ public final class Lanes {
     }
     var first = calls.peekFirst();
     // Its failures may be those of an outage that is over, so only a new attempt can decide.
-    if (first != null && first.failures >= maxAttempts && backingOff.remove(first)) {
+    if (first != null
+        && history.of(first.firstRecord()).filter(FailingRecord::isBeyondAttempts).isPresent()
+        && backingOff.remove(first)) {
       makeReady(first);
     }
   }
 
   /** Discards the outcome of the first call, which has failed and is tried again. */
-  public void repeatFirst(long at) {
+  public void repeatFirst(long now) {
     var first = calls.getFirst();
-    if (first.failures > 0) {
-      failing.add(first);
-    }
     outcomeBytes -= first.outcomeBytes;
     first.outcomeBytes = 0;
-    retryAt(first, at);
+    retry(first, now);
   }
 
   void askToStop() {

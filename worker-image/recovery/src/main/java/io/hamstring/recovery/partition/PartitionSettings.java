@@ -61,8 +61,13 @@ public record PartitionSettings(
         hasKeyLanes ? stage.recordLimits().parallelRecords() : stage.concurrency());
   }
 
+  /** Whether batches may grow beyond their size. */
+  public boolean growsBatches() {
+    return !targetBatchTime.isZero();
+  }
+
   /** Batches start small if they need not be full, so that the first output comes early. */
   public int firstBatchSize() {
-    return allowsPartialBatches ? BatchBisection.FIRST_BATCH_SIZE : batchSize;
+    return allowsPartialBatches ? 1 : batchSize;
   }
 }

@@ -23,8 +23,6 @@ public final class PartitionState {
   public final Partition partition;
   public final long epoch;
   public final Instant assignedAt;
-  public final BatchBisection batchBisection;
-  public final BatchGrowth batchGrowth;
   public final CrashTracker crashTracker;
   public final FetchRetry fetchRetry = new FetchRetry();
   public final StateCheckpoint checkpoint;
@@ -34,6 +32,8 @@ public final class PartitionState {
 
   private final PartitionSettings settings;
   private final PartitionLifecycle lifecycle;
+  private final FailureHistory failures;
+  private final CallSize callSize;
   private final RecordQueue queue = new RecordQueue();
   private final UncommittedBatches uncommitted = new UncommittedBatches();
 
@@ -60,7 +60,8 @@ public final class PartitionState {
       Instant assignedAt,
       PartitionSettings settings,
       Object initialState,
-      BatchBisection batchBisection,
+      FailureHistory failures,
+      CallSize callSize,
       CrashTracker crashTracker) {
     this.partition = partition;
     this.epoch = epoch;
@@ -68,13 +69,13 @@ public final class PartitionState {
     this.settings = settings;
     this.committedStageState = initialState;
     this.stageState = initialState;
-    this.batchBisection = batchBisection;
-    this.batchGrowth = new BatchGrowth(settings);
+    this.failures = failures;
+    this.callSize = callSize;
     this.crashTracker = crashTracker;
     this.checkpoint = new StateCheckpoint(partition);
     this.lifecycle = new PartitionLifecycle(partition);
-    this.lanes = new Lanes(queue, settings);
-    this.admission = new CallAdmission(this, settings, lifecycle);
+    this.lanes = new Lanes(queue, failures, settings);
+    this.admission = new CallAdmission(this, settings, lifecycle, callSize);
     this.commits = new PositionCommits(this, crashTracker);
   }
 
@@ -113,7 +114,7 @@ public final class PartitionState {
 
   /** Whether nothing prevents the partition from processing its records. */
   public boolean canProcess() {
-    return isActive() && !batchBisection.isRetrying();
+    return isActive() && !failures.isRetrying();
   }
 
   /** Whether no batch is running or uncommitted, so that the committed state may be replaced. */
@@ -136,6 +137,10 @@ public final class PartitionState {
     position = position == null ? committedAt : position;
     crashTracker.continueFrom(offsetMetadata, committedAt.offset(), end);
     located();
+    if (failures.isRewoundTo(committedAt.offset())) {
+      forgetFailures();
+    }
+    failures.resumeAt(committedAt.offset()).ifPresent(wait -> waitFor(WaitSource.RECORD, wait));
   }
 
   /** Starts from {@code chosen} after this position has been committed. */
@@ -145,6 +150,13 @@ public final class PartitionState {
     commits.startAt(chosen);
     position = chosen;
     located();
+    forgetFailures();
+  }
+
+  /** The same offsets may now be other records. */
+  private void forgetFailures() {
+    failures.resumeAt(Long.MAX_VALUE);
+    callSize.reset();
   }
 
   private void located() {
@@ -193,6 +205,10 @@ public final class PartitionState {
 
   /** The partition is no longer assigned. It is released when its running calls have returned. */
   void unassigned() {
+    if (!isNew() && committed != null) {
+      failures.suspend(committed.offset(), lifecycle.reason(WaitSource.RECORD));
+    }
+    callSize.suspend();
     queue.clear();
     lanes.dropAll();
     revoke();
@@ -246,7 +262,8 @@ public final class PartitionState {
   /** Tries a record again later, and reports it until a later offset is committed. */
   public void block(PartitionWait reason, long now) {
     waitFor(WaitSource.RECORD, reason);
-    batchBisection.blocked(now);
+    failures.blocked(reason.offset(), now);
+    passSingly();
   }
 
   /** Keeps the time of an earlier wait for the same reason. */
@@ -277,9 +294,8 @@ public final class PartitionState {
   }
 
   /** Something that the stage calls is unavailable, so one call tries again after a delay. */
-  public void waitForService(long now) {
+  public void waitForService() {
     lifecycle.waitFor(WaitSource.SERVICE, null);
-    batchBisection.postponed(now);
   }
 
   public boolean waitsForService() {
@@ -288,6 +304,45 @@ public final class PartitionState {
 
   public void serviceIsBack() {
     lifecycle.endWait(WaitSource.SERVICE);
+  }
+
+  // Failures and the size of calls
+
+  public FailureHistory failures() {
+    return failures;
+  }
+
+  /**
+   * One of these records has failed, so the next call gets fewer.
+   *
+   * @param slowNanos how long the call took if it may have been too slow, otherwise 0
+   */
+  public void narrow(InFlightBatch failed, long slowNanos, long now) {
+    callSize.failed(failed.batch().size(), failed.lastOffset(), slowNanos, now);
+  }
+
+  /** The record that has made a larger call fail is found. */
+  public void endSearch() {
+    callSize.endSearch();
+  }
+
+  /** The next call gets one record. */
+  public void passSingly() {
+    passSinglyUpTo(-1);
+  }
+
+  /** Each call gets one record, until one fails or this offset is reached. */
+  public void passSinglyUpTo(long lastOffset) {
+    callSize.singleRecordsUpTo(lastOffset);
+  }
+
+  /**
+   * The records of a call up to {@code lastOffset} have left the queue, so the next may get more.
+   *
+   * @param memoryShare the part of their memory that the outputs have used
+   */
+  public void widen(int records, long lastOffset, long nanos, double memoryShare, long now) {
+    callSize.succeeded(records, lastOffset, nanos, memoryShare, now);
   }
 
   // The queue
@@ -433,6 +488,7 @@ public final class PartitionState {
    */
   public void batchFinished(InFlightBatch finished, Object nextState) {
     queue.removeFirst(finished.batch().size());
+    failures.passed(finished.lastOffset());
     stageState = nextState;
     if (finished.isReplay()) {
       committedStageState = nextState;
@@ -455,9 +511,6 @@ public final class PartitionState {
     uncommitted.clear();
     stageState = committedStageState;
     deadLetterTopicFound();
-    if (!batches.isEmpty()) {
-      batchBisection.rewound();
-    }
   }
 
   /** Drops the requeued records behind the first, which are read again from {@code next}. */
@@ -468,7 +521,7 @@ public final class PartitionState {
 
   /** Whether the next record is processed only after the previous one was committed. */
   public boolean isRecordByRecord() {
-    return crashTracker.isSuspect() || batchBisection.awaitsEachCommit();
+    return crashTracker.isSuspect() || failures.awaitsEachCommit();
   }
 
   // Commits
@@ -501,7 +554,7 @@ public final class PartitionState {
     var blockedAt = lifecycle.reason(WaitSource.RECORD);
     if (blockedAt != null && committed.offset() > blockedAt.offset()) {
       lifecycle.endWait(WaitSource.RECORD);
-      batchBisection.unblocked();
+      failures.unblocked();
     }
     commits.committed();
     crashTracker.committed(OffsetMetadata.parse(to.metadata()));

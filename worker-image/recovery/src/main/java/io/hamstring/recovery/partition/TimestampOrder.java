@@ -97,7 +97,7 @@ final class TimestampOrder {
   }
 
   private boolean mayHaveOlder(PartitionState partition, long time) {
-    if (partition.waiting() != null || partition.batchBisection.isRetrying()) {
+    if (partition.waiting() != null || partition.failures().isRetrying()) {
       return false;
     }
     return partition.queued() > 0

@@ -4,6 +4,7 @@ import io.hamstring.contract.StageType;
 import io.hamstring.contract.records.DeadLetterHeaders;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.recovery.client.UnreadableRecords;
+import io.hamstring.recovery.partition.RecordFailure;
 import io.hamstring.stage.OriginalRecord;
 import io.hamstring.stage.OutputRecord;
 import io.hamstring.stage.RecordHeader;

@@ -1,24 +1,32 @@
 package io.hamstring.recovery.poison;
 
 import io.hamstring.stage.ProcessorUnavailableException;
+import io.hamstring.stage.RecordConflictException;
 import io.hamstring.stage.RecordRejectedException;
 import io.hamstring.stage.StateValueTooLargeException;
+import io.hamstring.stage.UndecidedFailureException;
 import java.sql.SQLException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What an exception of the stage says about its cause. All its causes count, because lambdas and
- * serdes wrap exceptions. If they say different things, the first constant wins.
+ * What an exception of the stage says about how its call has ended. Its causes count too, because
+ * lambdas and serdes wrap exceptions, up to the first exception of the stage API: there the stage
+ * has said it. If they say different things, the first constant wins.
  */
 public enum FailureCause {
   /** Something that the stage calls is unavailable. No attempt is counted. */
   OUTAGE,
   /** The stage cannot load its code. Its partition waits. */
   STAGE,
+  /** A process that all partitions need has ended during the call. */
+  CRASH,
+  /** The stage cannot tell whether a record is at fault. */
+  UNDECIDED,
   /**
    * The service or the record may be slow. Other records prove nothing, because they may be
    * quicker.
@@ -26,6 +34,8 @@ public enum FailureCause {
   TIMEOUT,
   /** The record can never be processed. */
   RECORD,
+  /** The record conflicts with data that may still change. */
+  CONFLICT,
   /** Other records have to show whether there is an outage. */
   UNKNOWN;
 
@@ -60,15 +70,34 @@ public enum FailureCause {
     if (outageIn(thrown).isPresent()) {
       return OUTAGE;
     }
-    if (thrown instanceof LinkageError
-        || thrown instanceof ClassNotFoundException
-        || thrown.getCause() instanceof LinkageError) {
+    var stated = statedIn(thrown).orElse(null);
+    if (stated == null && isLoadingFailure(thrown)) {
       return STAGE;
+    }
+    if (stated instanceof UndecidedFailureException undecided) {
+      return undecided.isCrash() ? CRASH : UNDECIDED;
     }
     if (causes(thrown).anyMatch(FailureCause::isTimeout)) {
       return TIMEOUT;
     }
-    return causes(thrown).anyMatch(FailureCause::isOfRecord) ? RECORD : UNKNOWN;
+    if (causes(thrown).anyMatch(FailureCause::isOfRecord)) {
+      return RECORD;
+    }
+    return stated instanceof RecordConflictException ? CONFLICT : UNKNOWN;
+  }
+
+  /** The reason for a dead letter or a wait. */
+  static String describe(Throwable thrown) {
+    return statedIn(thrown).map(Throwable::getMessage).orElseGet(thrown::toString);
+  }
+
+  /** The classes of all causes and where they were thrown. Messages often name the record. */
+  static String signature(Throwable thrown) {
+    return causes(thrown)
+        .map(
+            cause ->
+                cause.getClass().getName() + Stream.of(cause.getStackTrace()).limit(1).toList())
+        .collect(Collectors.joining());
   }
 
   /** What to report about an {@link #OUTAGE}. */
@@ -81,8 +110,27 @@ public enum FailureCause {
     return text.contains(outage.toString()) ? text : text + ": " + outage;
   }
 
-  static Stream<Throwable> causes(Throwable thrown) {
-    return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
+  private static Stream<Throwable> causes(Throwable thrown) {
+    return Stream.iterate(
+            thrown, Objects::nonNull, cause -> isStated(cause) ? null : cause.getCause())
+        .limit(MAX_CAUSES);
+  }
+
+  private static Optional<Throwable> statedIn(Throwable thrown) {
+    return causes(thrown).filter(FailureCause::isStated).findFirst();
+  }
+
+  private static boolean isStated(Throwable cause) {
+    return cause instanceof RecordRejectedException
+        || cause instanceof RecordConflictException
+        || cause instanceof UndecidedFailureException
+        || cause instanceof ProcessorUnavailableException;
+  }
+
+  private static boolean isLoadingFailure(Throwable thrown) {
+    return thrown instanceof LinkageError
+        || thrown instanceof ClassNotFoundException
+        || thrown.getCause() instanceof LinkageError;
   }
 
   private static Optional<Throwable> outageIn(Throwable thrown) {

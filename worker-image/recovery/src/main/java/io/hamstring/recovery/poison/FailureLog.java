@@ -2,6 +2,7 @@ package io.hamstring.recovery.poison;
 
 import io.hamstring.recovery.context.LoopContext;
 import io.hamstring.recovery.context.WorkerEvent;
+import io.hamstring.recovery.partition.RecordFailure;
 import java.time.Duration;
 import java.util.function.Consumer;
 

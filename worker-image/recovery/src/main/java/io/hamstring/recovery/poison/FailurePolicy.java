@@ -1,207 +1,233 @@
 package io.hamstring.recovery.poison;
 
 import io.hamstring.contract.DurationFormat;
+import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerProblem;
+import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.contract.settings.WorkerSettings;
+import io.hamstring.contract.settings.WorkerSettings.OnPoison;
+import io.hamstring.recovery.client.UnreadableRecords;
 import io.hamstring.recovery.context.LoopContext;
 import io.hamstring.recovery.partition.AssignedPartitions;
 import io.hamstring.recovery.partition.Call;
-import io.hamstring.recovery.partition.CallOutcome;
+import io.hamstring.recovery.partition.FailingRecord;
+import io.hamstring.recovery.partition.FailureHistory;
+import io.hamstring.recovery.partition.InFlightBatch;
+import io.hamstring.recovery.partition.OutageEvidence;
 import io.hamstring.recovery.partition.PartitionState;
+import io.hamstring.recovery.partition.RecordFailure;
 import io.hamstring.stage.InputRecord;
-import io.hamstring.stage.Partition;
-import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * Decides whether a record that throws is at fault, and when it is given up. Used by the loop
- * thread only.
+ * Decides what follows a failed call, for every kind of stage, from the partition's {@link
+ * FailureHistory}. Several records are passed again in smaller calls. Used by the loop thread only.
  *
  * <table>
- * <caption>When a record is given up</caption>
- * <tr><th>{@link FailureCause}<th>when
- * <tr><td>{@code OUTAGE}, {@code STAGE}<td>never
- * <tr><td>{@code RECORD}<td>at once
- * <tr><td>{@code TIMEOUT}<td>after its attempts and the tolerance
- * <tr><td>{@code UNKNOWN}<td>after its attempts, and with proof or after the tolerance
+ * <caption>A record that fails on its own</caption>
+ * <tr><th>{@link FailureCause}<th>it is
+ * <tr><td>{@code RECORD}<td>given up at once
+ * <tr><td>{@code CONFLICT}<td>given up after the attempts of its batch
+ * <tr><td>{@code UNKNOWN}<td>given up after its attempts, with {@link OutageEvidence proof} or after the tolerance
+ * <tr><td>{@code TIMEOUT}<td>given up after its attempts and the tolerance
+ * <tr><td>{@code UNDECIDED}, {@code CRASH}<td>reported, and tried without a limit
+ * <tr><td>{@code OUTAGE}, {@code STAGE}<td>not blamed, and tried without a limit
  * </table>
- *
- * <p>It is proof that a record fails both before and after the success of another one. A failure of
- * the previous record with the same key and exception counts as its own, unless other records have
- * begun to fail since the last success. That success must be within the tolerance, or of a later
- * record.
  */
 public final class FailurePolicy {
 
   /** Keeps the report steady from one failing record to the next. */
   private static final Duration PROBLEM_LINGERS = Duration.ofSeconds(10);
 
+  /** An undecided record is reported after this time, even if slow calls leave it attempts. */
+  private static final Duration REPORT_UNDECIDED_AFTER = Duration.ofSeconds(20);
+
+  /** Another call may have caused the first crash. During the second, no other was running. */
+  private static final int CRASHES_TO_REPORT = 2;
+
+  private final OnPoison onPoison;
   private final Duration tolerance;
   private final LoopContext context;
   private final AssignedPartitions partitions;
-
-  /** For each partition, the lanes whose latest record has failed. */
-  private final Map<Partition, Map<Lane, Failing>> failing = new HashMap<>();
-
-  /** The tolerance counts only for the first record of a partition, so an outage costs few. */
-  private final Map<PartitionState, FirstRecord> firstRecords = new HashMap<>();
-
-  private boolean stageHasOutputs;
-
-  /** The latest start of a call whose result has shown that there is no outage. */
-  private long latestSuccess;
-
-  private long latestFailure;
+  private final OutageEvidence evidence;
+  private final PoisonRecordHandler poisonRecords;
+  private final FailureLog log;
   private WorkerProblem problem;
-
-  /** A key, or the offset of a record without one. */
-  private record Lane(ByteBuffer key, long offset) {
-
-    static Lane of(InputRecord record) {
-      var key = record.key();
-      return key == null ? new Lane(null, record.offset()) : new Lane(ByteBuffer.wrap(key), -1);
-    }
-  }
-
-  /**
-   * The latest record of a lane. Times are monotonic.
-   *
-   * @param runSince since when the lane's records have failed with this exception
-   * @param isExplained whether a success has come between this failure and an earlier one of the
-   *     run
-   */
-  private record Failing(
-      long offset,
-      String exception,
-      long since,
-      long runSince,
-      long latestAt,
-      boolean isExplained) {}
-
-  private record FirstRecord(long offset, long since, boolean timesOut) {}
+  private long reportedAt;
+  private long successAtReport;
 
   /** A stage that never blocks calls nothing, and so has no outages. */
   public FailurePolicy(
       WorkerSettings.Stage stage,
       boolean isNonBlocking,
       LoopContext context,
-      AssignedPartitions partitions) {
-    this.tolerance = isNonBlocking ? Duration.ZERO : stage.onPoison().retry().outageTolerance();
-    this.stageHasOutputs = !stage.outputs().isEmpty();
+      AssignedPartitions partitions,
+      PoisonRecordHandler poisonRecords,
+      FailureLog log) {
+    this.onPoison = stage.onPoison();
+    this.tolerance = isNonBlocking ? Duration.ZERO : onPoison.retry().outageTolerance();
     this.context = context;
     this.partitions = partitions;
-    this.latestSuccess = context.nanos();
+    this.poisonRecords = poisonRecords;
+    this.log = log;
+    this.evidence =
+        new OutageEvidence(partitions, tolerance, !stage.outputs().isEmpty(), context.nanos());
   }
 
-  /** What a call has to pass to {@link #isAtFault} if it starts now and fails. */
-  public long latestSuccess() {
-    return latestSuccess;
+  /** It must be told of each call. */
+  public OutageEvidence evidence() {
+    return evidence;
   }
 
-  /** Notes that the records of a call from {@code from} on have a result. */
-  public void succeeded(PartitionState partition, Call call, int from, CallOutcome.Part part) {
-    var lanes = failing.isEmpty() ? null : failing.get(partition.partition);
-    for (int i = from; lanes != null && !lanes.isEmpty() && i < from + part.records(); i++) {
-      lanes.remove(Lane.of(call.records.get(i)));
-    }
-    if (!firstRecords.isEmpty() && partition.lanes.isFirst(call)) {
-      firstRecords.remove(partition);
-    }
-    if (disprovesOutage(part)) {
-      latestSuccess = call.startedAt() - latestSuccess > 0 ? call.startedAt() : latestSuccess;
-      if (problem != null && firstRecords.values().stream().noneMatch(FirstRecord::timesOut)) {
-        problem = null;
-      }
-    }
+  /** Delays the next call of a partition that has met an outage. */
+  public void postpone(PartitionState partition) {
+    var history = partition.failures();
+    history.pauseUntil(context.nanos() + delayAfter(history.countOutage()));
   }
 
   /**
-   * Records that the stage drops prove nothing, unless it never has outputs, because they may not
-   * have needed the service. Neither do tombstones.
-   */
-  private boolean disprovesOutage(CallOutcome.Part part) {
-    var outputs = part.result().outputs();
-    stageHasOutputs |= !outputs.isEmpty();
-    for (var output : outputs) {
-      if (output.value() != null) {
-        return true;
-      }
-    }
-    return !stageHasOutputs && part.result().rejectedRecords().size() < part.records();
-  }
-
-  /**
-   * Notes the failure of a single record, and returns whether that is proven to be no outage.
+   * Counts the failure of a single record. With parallel records it need not be the first of its
+   * partition: it then uses its attempts meanwhile, so that the delays of several do not add up.
    *
-   * @param successBeforeCall the {@link #latestSuccess} when the call started
-   * @param hasResultBehind whether a later record of its partition has succeeded
+   * @return whether further attempts cannot change what {@link #decide} will do
    */
-  public boolean isAtFault(
-      InputRecord record,
-      Throwable thrown,
-      FailureCause cause,
-      long successBeforeCall,
-      boolean hasResultBehind) {
-    if (cause != FailureCause.UNKNOWN) {
-      return cause == FailureCause.RECORD;
-    }
-    long now = context.nanos();
-    var exception = signature(thrown);
-    var lanes = failing.computeIfAbsent(record.partition(), partition -> new HashMap<>());
-    var known = lanes.get(Lane.of(record));
-    boolean isKnown = known != null && known.offset() == record.offset();
-    boolean continuesRun = known != null && known.exception().equals(exception);
-    long since = isKnown ? known.since() : now;
-    long runSince = continuesRun ? known.runSince() : since;
-    boolean isProven = successBeforeCall - since > 0;
-    boolean followsFailure = since - runSince > 0 && latestSuccess - runSince > 0;
-    lanes.put(
-        Lane.of(record),
-        new Failing(record.offset(), exception, since, runSince, now, isProven || followsFailure));
-    boolean isSuccessRecent = hasResultBehind || now - latestSuccess < tolerance.toNanos();
-    return isProven || (followsFailure && isSuccessRecent && !haveOthersBegunToFail());
-  }
-
-  private boolean haveOthersBegunToFail() {
-    return failing.values().stream()
-        .flatMap(lanes -> lanes.values().stream())
-        .anyMatch(lane -> !lane.isExplained() && lane.latestAt() - latestSuccess > 0);
-  }
-
-  /** The classes of all causes and where they were thrown. Messages often name the record. */
-  private static String signature(Throwable thrown) {
-    return FailureCause.causes(thrown)
-        .map(
-            cause ->
-                cause.getClass().getName() + Stream.of(cause.getStackTrace()).limit(1).toList())
-        .collect(Collectors.joining());
-  }
-
-  /** The first record of a partition has failed. Returns whether it has to be given up. */
-  boolean mustGiveUp(
-      PartitionState partition,
-      RecordFailure failure,
-      FailureCause cause,
-      boolean hasAttemptsLeft,
-      boolean isAtFault) {
-    long offset = failure.record().offset();
-    latestFailure = context.nanos();
-    var known = firstRecords.remove(partition);
-    long since = known != null && known.offset() == offset ? known.since() : latestFailure;
-    boolean isTolerated = !isAtFault && latestFailure - since < tolerance.toNanos();
-    if (cause == FailureCause.RECORD || (!hasAttemptsLeft && !isTolerated)) {
+  public boolean count(PartitionState partition, Call call, InputRecord record, Throwable thrown) {
+    var cause = FailureCause.of(thrown);
+    if (cause == FailureCause.RECORD) {
       return true;
     }
-    firstRecords.put(partition, new FirstRecord(offset, since, cause == FailureCause.TIMEOUT));
-    if (!hasAttemptsLeft) {
+    long now = context.nanos();
+    var failing = partition.failures().failed(record, call.startedAt());
+    switch (cause) {
+      case UNDECIDED, CRASH -> failing.failedUndecided(cause == FailureCause.CRASH);
+      case STAGE -> failing.failedUndecided(false);
+      default -> {
+        boolean isProven =
+            cause == FailureCause.CONFLICT
+                || (cause == FailureCause.UNKNOWN
+                    && evidence.isAtFault(
+                        partition, call, record, FailureCause.signature(thrown), now));
+        failing.failed(isProven, cause == FailureCause.TIMEOUT, onPoison.maxAttempts());
+      }
+    }
+    // The conflicts of a batch share their delays.
+    if (cause != FailureCause.CONFLICT || partitions.settings.hasKeyLanes()) {
+      failing.delayUntil(now + delayAfter(failing.failures()));
+    }
+    boolean isSettled = failing.isAtFault() && failing.attempts() >= onPoison.maxAttempts();
+    if (failing.failures() == 1 && !isSettled && cause != FailureCause.STAGE) {
+      log.log(failureOf(record, thrown, 1), "is tried again");
+    }
+    return isSettled;
+  }
+
+  /**
+   * Handles a failure of the first records of a partition. They stay in the queue, unless the only
+   * one is given up. The failure of a single record must have been {@link #count counted}.
+   *
+   * @param nanos how long the call took
+   */
+  public void decide(PartitionState partition, InFlightBatch batch, Throwable thrown, long nanos) {
+    var cause = FailureCause.of(thrown);
+    if (cause == FailureCause.STAGE) {
+      stageFailed(partition, batch.firstRecord(), thrown);
+    } else if (cause == FailureCause.CONFLICT && conflictHasAttemptsLeft(partition, batch)) {
+      return;
+    } else if (batch.batch().size() == 1) {
+      decideOnRecord(partition, batch, thrown, cause);
+    } else if (cause == FailureCause.CRASH) {
+      partition.passSinglyUpTo(batch.lastOffset());
+    } else {
+      boolean mayBeTooSlow = cause == FailureCause.TIMEOUT || cause == FailureCause.UNDECIDED;
+      partition.narrow(batch, mayBeTooSlow ? nanos : 0, context.nanos());
+    }
+  }
+
+  /** The records that are queued now share the attempts, because they all wait meanwhile. */
+  private boolean conflictHasAttemptsLeft(PartitionState partition, InFlightBatch batch) {
+    if (partitions.settings.hasKeyLanes()) {
+      return false;
+    }
+    int sharing = Math.max(batch.batch().size(), partitions.settings.batchSize());
+    var last = partition.queuedRecord(Math.min(sharing, partition.queued()) - 1);
+    int conflicts = partition.failures().countConflict(batch.firstRecord().offset(), last.offset());
+    if (conflicts >= onPoison.maxAttempts()) {
+      return false;
+    }
+    partition.failures().pauseUntil(context.nanos() + delayAfter(conflicts));
+    return true;
+  }
+
+  private void decideOnRecord(
+      PartitionState partition, InFlightBatch batch, Throwable thrown, FailureCause cause) {
+    var record = batch.firstRecord();
+    var failing = partition.failures().of(record).orElse(null);
+    var failure = failureOf(record, thrown, failing == null ? 1 : Math.max(1, failing.failures()));
+    if (cause == FailureCause.RECORD) {
+      partition.endSearch();
+      poisonRecords.giveUp(partition, batch, failure);
+      return;
+    }
+    partition.narrow(batch, 0, context.nanos());
+    if (failing == null) {
+      // An outage has ended since the failure, so the record starts anew.
+      return;
+    }
+    if (cause == FailureCause.UNDECIDED || cause == FailureCause.CRASH) {
+      if (isWorthReporting(failing)) {
+        waitAt(partition, WaitCause.UNDECIDED, failure);
+      }
+    } else if (mustGiveUp(partition, batch, failing, cause)) {
+      poisonRecords.giveUp(partition, batch, failure);
+    } else if (failing.isBeyondAttempts()) {
       report(failure, cause);
     }
-    return false;
+  }
+
+  private boolean isWorthReporting(FailingRecord failing) {
+    return failing.crashes() > 0
+        ? failing.crashes() >= CRASHES_TO_REPORT
+        : failing.failures() >= onPoison.maxAttempts()
+            || failing.hasFailedFor(REPORT_UNDECIDED_AFTER, context.nanos());
+  }
+
+  private boolean mustGiveUp(
+      PartitionState partition, InFlightBatch batch, FailingRecord failing, FailureCause cause) {
+    if (cause == FailureCause.CONFLICT && !partitions.settings.hasKeyLanes()) {
+      // The attempts of its batch may all have ended at an earlier record.
+      return failing.attempts() >= Math.min(2, onPoison.maxAttempts());
+    }
+    boolean isToleranceOver = failing.useTolerance(tolerance, context.nanos());
+    // Blocking a partition loses nothing, so only passing a record needs proof.
+    boolean needsProof = poisonRecords.canGiveUp(partition) || batch.isReplay();
+    return failing.attempts() >= onPoison.maxAttempts()
+        && (failing.isAtFault() || isToleranceOver || !needsProof);
+  }
+
+  private void stageFailed(PartitionState partition, InputRecord record, Throwable thrown) {
+    var reason =
+        "the stage cannot load its code: "
+            + thrown
+            + "; check that its class path has all dependencies";
+    waitAt(partition, WaitCause.STAGE_FAULT, new RecordFailure(record, reason, thrown, 1));
+  }
+
+  private void waitAt(PartitionState partition, WaitCause cause, RecordFailure failure) {
+    partition.block(
+        PartitionWait.of(cause, failure.record().offset(), failure.reason(), context.now()),
+        context.nanos());
+    log.log(failure, "waits");
+  }
+
+  private long delayAfter(int failures) {
+    return FailureHistory.delay(onPoison.retry().delay(), onPoison.retry().maxDelay(), failures);
+  }
+
+  private static RecordFailure failureOf(InputRecord record, Throwable thrown, int attempts) {
+    return record instanceof UnreadableRecords unreadable
+        ? new RecordFailure(record, unreadable.reason(), null, 1)
+        : new RecordFailure(record, FailureCause.describe(thrown), thrown, attempts);
   }
 
   private void report(RecordFailure failure, FailureCause cause) {
@@ -218,26 +244,28 @@ public final class FailurePolicy {
             WorkerProblem.Kind.NO_RECORD_SUCCEEDS,
             detail,
             problem == null ? context.now() : problem.since());
+    reportedAt = context.nanos();
+    successAtReport = evidence.latestSuccess();
   }
 
   /** Forgets what is over. Returns what to report while records are tried beyond their attempts. */
   public Optional<WorkerProblem> problem() {
     long now = context.nanos();
-    failing
-        .values()
-        .forEach(
-            lanes -> lanes.values().removeIf(lane -> now - lane.latestAt() > tolerance.toNanos()));
-    failing
-        .entrySet()
-        .removeIf(lanes -> lanes.getValue().isEmpty() || partitions.find(lanes.getKey()).isEmpty());
-    firstRecords.entrySet().removeIf(first -> !isStillQueued(first.getKey(), first.getValue()));
-    if (firstRecords.isEmpty() && now - latestFailure > PROBLEM_LINGERS.toNanos()) {
+    evidence.expire(now);
+    if (problem == null) {
+      return Optional.empty();
+    }
+    var failing =
+        partitions.all().stream()
+            .flatMap(partition -> partition.failures().of(partition.queuedRecord(0)).stream())
+            .filter(first -> first.attempts() > 0)
+            .toList();
+    boolean isDisproved =
+        evidence.latestSuccess() != successAtReport
+            && failing.stream().noneMatch(FailingRecord::timesOut);
+    if (isDisproved || (failing.isEmpty() && now - reportedAt > PROBLEM_LINGERS.toNanos())) {
       problem = null;
     }
     return Optional.ofNullable(problem);
-  }
-
-  private static boolean isStillQueued(PartitionState partition, FirstRecord first) {
-    return partition.queued() > 0 && partition.queuedRecord(0).offset() <= first.offset();
   }
 }

@@ -16,18 +16,18 @@ import io.hamstring.recovery.commit.TransactionBuilder;
 import io.hamstring.recovery.context.LoopContext;
 import io.hamstring.recovery.context.LoopMetrics;
 import io.hamstring.recovery.partition.AssignedPartitions;
+import io.hamstring.recovery.partition.Call;
 import io.hamstring.recovery.partition.InFlightBatch;
 import io.hamstring.recovery.partition.PartitionState;
+import io.hamstring.recovery.partition.RecordFailure;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.OutputRecord;
-import io.hamstring.stage.Partition;
 import io.hamstring.stage.RecordOutcome;
 import io.hamstring.stage.RecordWithoutOutput;
 import io.hamstring.stage.RejectedRecord;
 import io.hamstring.stage.Result;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,9 +53,6 @@ public final class PoisonRecordHandler implements AbortHandler {
   private final TransactionBuilder transactions;
   private final AuditTrail auditTrail;
   private final LoopMetrics metrics;
-
-  /** For each partition, the record whose output or dead letter Kafka has rejected. */
-  private final Map<Partition, RecordFailure> refused = new HashMap<>();
 
   /** Why the records of uncommitted dead letters failed, in case that Kafka rejects these. */
   private final Map<InFlightBatch, List<RecordFailure>> uncommittedFailures =
@@ -87,36 +84,56 @@ public final class PoisonRecordHandler implements AbortHandler {
     this.nextTopicCheckAt = context.nanos();
   }
 
-  /** Whether poison records may be removed without a person. */
-  boolean canGiveUp(Partition partition) {
+  /** Whether a poison record is passed now, and does not block its partition. */
+  public boolean canGiveUp(PartitionState partition) {
     return (onPoison.deadLetterTopic() != null || onPoison.then() == OnPoison.Then.SKIP)
-        && context.mayGiveUpRecords(partition);
+        && context.mayGiveUpRecords(partition.partition);
   }
 
   /**
-   * The reason to give up the first record of a partition without another attempt, if there is one.
+   * Gives up the only record of a call without another attempt if it is known to fail, and says so.
    */
-  Optional<RecordFailure> giveUpReason(PartitionState partitionState, InputRecord record) {
+  public boolean giveUpIfProven(PartitionState partition, Call call) {
+    if (partition.lanes.records() > 1 || !partition.hasState()) {
+      return false;
+    }
+    var failure = giveUpReason(partition, call.firstRecord());
+    if (failure.isPresent()) {
+      partition.dropCalls();
+      giveUp(partition, partition.firstBatch(call, 1, context.nanos()), failure.get());
+    }
+    return failure.isPresent();
+  }
+
+  private Optional<RecordFailure> giveUpReason(PartitionState partitionState, InputRecord record) {
     if (partitionState.crashTracker.hasNoAttemptsLeft()) {
       int crashes = partitionState.crashTracker.attempts();
       var reason = "the process crashed " + crashes + " times while it processed only this record";
       return Optional.of(new RecordFailure(record, reason, null, crashes));
     }
-    return Optional.ofNullable(refused.remove(record.partition()))
-        .filter(failure -> failure.record() == record);
+    return partitionState.failures().takeRefusal(record);
   }
 
   /** Gives up the only record of a batch, or blocks the partition. */
   void giveUp(PartitionState partitionState, InFlightBatch batch, RecordFailure failure) {
-    giveUp(
-        partitionState,
-        batch,
-        new Result.Builder().build(partitionState.stageState()),
-        List.of(failure));
+    var nothing = new Result.Builder().build(partitionState.stageState());
+    if (batch.isReplay()) {
+      log.log(failure, "is left out of the look-back");
+      transactions.add(partitionState, new ProcessedBatch(batch, nothing, List.of(), false));
+    } else {
+      giveUp(partitionState, batch, nothing, List.of(failure));
+    }
   }
 
-  /** Commits the good part of a batch with rejected records, or blocks the partition. */
-  void giveUp(PartitionState partitionState, InFlightBatch batch, Result<?> result) {
+  /**
+   * Commits the good part of a batch with rejected records. If they have to block the partition,
+   * the first one is searched.
+   */
+  public void rejected(PartitionState partitionState, InFlightBatch batch, Result<?> result) {
+    if (batch.batch().size() > 1 && !canGiveUp(partitionState)) {
+      partitionState.passSingly();
+      return;
+    }
     giveUp(
         partitionState,
         batch,
@@ -131,12 +148,11 @@ public final class PoisonRecordHandler implements AbortHandler {
       InFlightBatch batch,
       Result<?> result,
       List<RecordFailure> failures) {
-    if (!canGiveUp(partitionState.partition)) {
+    if (!canGiveUp(partitionState)) {
       block(partitionState, failures.get(0));
       return;
     }
-    partitionState.batchBisection.succeeded(batch.batch().size());
-    partitionState.batchBisection.poisonRecordFound();
+    partitionState.failures().awaitEachCommit(false);
     var processedBatch = withDeadLetters(batch, result, failures);
     if (isTopicAvailable()) {
       transactions.add(partitionState, processedBatch);
@@ -246,9 +262,9 @@ public final class PoisonRecordHandler implements AbortHandler {
           partitionState -> {
             var failure = firstFailure(aborted, inFlightBatch.firstRecord(), reason);
             transactions.reprocess(partitionState);
-            partitionState.batchBisection.processSingleRecords();
+            partitionState.passSingly();
             if (inFlightBatch.batch().size() == 1) {
-              refused.put(partitionState.partition, failure);
+              partitionState.failures().refused(failure);
             }
           });
     }
@@ -268,10 +284,11 @@ public final class PoisonRecordHandler implements AbortHandler {
             .filter(first -> first.batch().size() == 1 && first.firstRecord().equals(source))
             .isPresent();
     transactions.reprocess(partitionState);
-    partitionState.batchBisection.outputRefused();
+    partitionState.passSingly();
+    partitionState.failures().awaitEachCommit(true);
     var failure = firstFailure(aborted, source, rejected.getMessage());
     if (isSingleRecord) {
-      refused.put(source.partition(), failure);
+      partitionState.failures().refused(failure);
     }
     var deadLetterTopic = onPoison.deadLetterTopic();
     boolean isDeadLetter = deadLetterTopic != null && deadLetterTopic.equals(rejected.topic());

@@ -262,7 +262,7 @@ public final class StateManager {
   /** Stops a partition whose store has no room for a single record, until more memory is free. */
   public void limitReached(PartitionState partition, int batchSize) {
     if (batchSize > 1) {
-      partition.batchBisection.processSingleRecords();
+      partition.passSingly();
       return;
     }
     var one = assigned.get(partition.partition);

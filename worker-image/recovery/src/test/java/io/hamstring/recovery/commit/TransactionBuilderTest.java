@@ -457,7 +457,7 @@ class TransactionBuilderTest {
   @Test
   void aPartitionWithSingleRecordsClosesTheTransaction() {
     assign(FIRST);
-    assignedPartitions.find(FIRST).orElseThrow().batchBisection.outputRefused();
+    assignedPartitions.find(FIRST).orElseThrow().failures().awaitEachCommit(true);
     addProcessedBatch(FIRST, 1);
 
     assertThat(next(0).orElseThrow().isOpen()).isFalse();

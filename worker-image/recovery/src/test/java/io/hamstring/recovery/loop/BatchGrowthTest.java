@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hamstring.contract.settings.BatchSettings;
 import io.hamstring.contract.settings.BatchSettings.BatchLimits;
 import io.hamstring.contract.settings.BatchSettings.GroupCommit;
+import io.hamstring.recovery.partition.PartitionSettings;
+import io.hamstring.recovery.simulation.SimulatedRecord;
 import io.hamstring.stage.Batch;
 import io.hamstring.stage.ProcessorUnavailableException;
 import io.hamstring.stage.Result;
@@ -97,6 +99,20 @@ class BatchGrowthTest {
     run();
 
     assertThat(Collections.max(sizes(0))).isBetween(100, (1 << 20) / outputBytes);
+  }
+
+  @Test
+  void onlyAGrownBatchEndsAtTheLimitForItsInput() {
+    var record = new SimulatedRecord(Scenario.partition(0), 0, null);
+    var records = Collections.nCopies(100, record);
+    var settings =
+        new PartitionSettings(
+            "g", 50, Duration.ZERO, Duration.ofMillis(50), true, false, true, false, false, 1);
+    var caller = new StageCaller(null, null, settings, () -> false);
+
+    assertThat(caller.batchSize(records, 0, Long.MAX_VALUE)).isEqualTo(100);
+    assertThat(caller.batchSize(records, 0, 70L * record.size())).isEqualTo(70);
+    assertThat(caller.batchSize(records, 0, record.size())).isEqualTo(50);
   }
 
   @Test

@@ -162,7 +162,8 @@ enum Mutant {
   A_WRAPPED_OUTAGE_COUNTS_AGAINST_THE_RECORD(
       new Edit("poison/FailureCause", "MAX_CAUSES = 20;", "MAX_CAUSES = 1;")),
   A_VERSION_ON_TRIAL_GIVES_UP_RECORDS(
-      new Edit("poison/PoisonRecordHandler", "&& context.mayGiveUpRecords(partition);", ";")),
+      new Edit(
+          "poison/PoisonRecordHandler", "&& context.mayGiveUpRecords(partition.partition);", ";")),
   A_WAIT_FOR_A_SERVICE_IS_NOT_REPORTED(
       new Edit("loop/ProcessorOutage", "      report(reason);\n", "")),
   A_STOP_LEAVES_GAPS(
@@ -174,7 +175,7 @@ enum Mutant {
       "partitionsThatRetryLeaveMemoryToTheOthers",
       new Edit(
           "partition/PartitionState",
-          "return isActive() && !batchBisection.isRetrying();",
+          "return isActive() && !failures.isRetrying();",
           "return isActive();"));
 
   final List<Edit> edits;

@@ -45,7 +45,9 @@ class PoisonRecordTest {
         deadLetter.headers().stream()
             .map(header -> header.name() + "=" + text(header.value()))
             .toList();
-    assertThat(headers.toString()).contains("in", "=1", "=2", "IllegalArgumentException");
+    // No other record succeeds meanwhile, so it is tried for the whole tolerance.
+    assertThat(headers.toString())
+        .contains("topic=in,", "offset=1,", "attempts=30,", "IllegalArgumentException");
   }
 
   @Test

@@ -67,7 +67,7 @@ class PartitionStateTest {
     TestPartitions.run(partition, 0);
     fetch(0);
 
-    partition.batchBisection.failed(1, 0);
+    partition.failures().pauseUntil(100_000_000);
 
     assertThat(partitions.scheduler.nanosUntilDue(1)).isEqualTo(100_000_000);
   }

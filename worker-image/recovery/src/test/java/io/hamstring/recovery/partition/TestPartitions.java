@@ -20,7 +20,7 @@ public final class TestPartitions {
 
   private static AssignedPartitions create(
       int batchSize, boolean oldestFirst, boolean storesDeliveries) {
-    return new AssignedPartitions(
+    var settings =
         new PartitionSettings(
             "group",
             batchSize,
@@ -31,9 +31,11 @@ public final class TestPartitions {
             false,
             oldestFirst,
             storesDeliveries,
-            1),
+            1);
+    return new AssignedPartitions(
+        settings,
         () -> null,
-        () -> new BatchBisection(3, batchSize),
+        () -> new CallSize(settings, batchSize),
         () -> new CrashTracker("pod_1", () -> "v1", 3));
   }
 

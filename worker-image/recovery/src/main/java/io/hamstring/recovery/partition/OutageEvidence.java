@@ -1,0 +1,134 @@
+package io.hamstring.recovery.partition;
+
+import io.hamstring.stage.InputRecord;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+
+/**
+ * Tells a bad record from an outage by what the other records of the worker do. Used by the loop
+ * thread only.
+ *
+ * <p>It is proof that a record fails both before and after the success of another one. A failure of
+ * the previous record with the same key and exception counts as its own, unless other records have
+ * begun to fail since the last success. That success must be within the tolerance, or of a later
+ * record. If a record succeeds after it has used its attempts, there was an outage.
+ */
+public final class OutageEvidence {
+
+  private final AssignedPartitions partitions;
+  private final long toleranceNanos;
+  private boolean stageHasOutputs;
+
+  /** The latest start of a call whose result has shown that there is no outage. */
+  private long latestSuccess;
+
+  /** A key, or the offset of a record without one. */
+  record Lane(ByteBuffer key, long offset) {
+
+    static Lane of(InputRecord record) {
+      var key = record.key();
+      return key == null ? new Lane(null, record.offset()) : new Lane(ByteBuffer.wrap(key), -1);
+    }
+  }
+
+  /**
+   * The latest record of a lane whose records fail. Times are monotonic.
+   *
+   * @param runSince since when the lane's records have failed with this exception
+   * @param isExplained whether a success has come between this failure and an earlier one of the
+   *     run
+   */
+  record Run(
+      long offset,
+      String exception,
+      long since,
+      long runSince,
+      long latestAt,
+      boolean isExplained) {}
+
+  public OutageEvidence(
+      AssignedPartitions partitions, Duration tolerance, boolean stageHasOutputs, long now) {
+    this.partitions = partitions;
+    this.toleranceNanos = tolerance.toNanos();
+    this.stageHasOutputs = stageHasOutputs;
+    this.latestSuccess = now;
+  }
+
+  /** Changes whenever a result shows that there is no outage. */
+  public long latestSuccess() {
+    return latestSuccess;
+  }
+
+  public void callStarted(Call call) {
+    call.successBefore = latestSuccess;
+  }
+
+  /** Notes the results of a call. */
+  public void callEnded(PartitionState partition, Call call, CallOutcome outcome) {
+    var history = partition.failures();
+    int done = outcome.finishedRecords();
+    for (int i = 0; i < done && !history.runs.isEmpty(); i++) {
+      history.runs.remove(Lane.of(call.records.get(i)));
+    }
+    if (done > 0
+        && history.succeeded(call.firstRecord().offset(), call.records.get(done - 1).offset())) {
+      partitions.all().forEach(each -> each.failures().forgive());
+    }
+    for (var part : outcome.parts()) {
+      if (disprovesOutage(part) && call.startedAt - latestSuccess > 0) {
+        latestSuccess = call.startedAt;
+      }
+    }
+  }
+
+  /**
+   * Records that the stage drops prove nothing, unless it never has outputs, because they may not
+   * have needed the service. Neither do tombstones.
+   */
+  private boolean disprovesOutage(CallOutcome.Part part) {
+    var outputs = part.result().outputs();
+    stageHasOutputs |= !outputs.isEmpty();
+    for (var output : outputs) {
+      if (output.value() != null) {
+        return true;
+      }
+    }
+    return !stageHasOutputs && part.result().rejectedRecords().size() < part.records();
+  }
+
+  /**
+   * Notes the failure of a single record, and returns whether that is proven to be no outage.
+   *
+   * @param exception equal for failures of the same kind
+   */
+  public boolean isAtFault(
+      PartitionState partition, Call call, InputRecord record, String exception, long now) {
+    var runs = partition.failures().runs;
+    var known = runs.get(Lane.of(record));
+    boolean isKnown = known != null && known.offset() == record.offset();
+    boolean continuesRun = known != null && known.exception().equals(exception);
+    long since = isKnown ? known.since() : now;
+    long runSince = continuesRun ? known.runSince() : since;
+    boolean isProven = call.successBefore - since > 0;
+    boolean followsFailure = since - runSince > 0 && latestSuccess - runSince > 0;
+    runs.put(
+        Lane.of(record),
+        new Run(record.offset(), exception, since, runSince, now, isProven || followsFailure));
+    boolean isSuccessRecent =
+        partition.lanes.hasResultBehind(call) || now - latestSuccess < toleranceNanos;
+    return isProven || (followsFailure && isSuccessRecent && !haveOthersBegunToFail());
+  }
+
+  private boolean haveOthersBegunToFail() {
+    return partitions.all().stream()
+        .flatMap(partition -> partition.failures().runs.values().stream())
+        .anyMatch(run -> !run.isExplained() && run.latestAt() - latestSuccess > 0);
+  }
+
+  /** Forgets the lanes that have not failed within the tolerance. */
+  public void expire(long now) {
+    for (var partition : partitions.all()) {
+      partition.failures().runs.values().removeIf(run -> now - run.latestAt() > toleranceNanos);
+    }
+  }
+}
