@@ -2,4 +2,5 @@
 ARG WORKER=hamstring-worker:0.1.0-SNAPSHOT
 FROM ${WORKER}
 ARG JAR=target/java-stage.jar
-COPY --chmod=644 ${JAR} target/dependency/*.jar /opt/hamstring/jars/
+# The pod does not run as root. Some builders also give this mode to the folder, so it is not 644.
+COPY --chmod=755 ${JAR} target/dependency/*.jar /opt/hamstring/jars/
