@@ -16,7 +16,10 @@ paths:
     get:
       summary: Tells whether the sidecar can process records. The worker is not ready before the sidecar is.
       responses:
-        '200': {description: The sidecar can process records.}
+        '200':
+          description: The sidecar can process records.
+          headers:
+            Hamstring-Features: {$ref: '#/components/headers/Features'}
         '503': {description: 'The sidecar cannot process records yet. Any other status, or no answer within a second, means the same.'}
   /process:
     post:
@@ -29,6 +32,8 @@ paths:
       responses:
         '200':
           description: The result for each record.
+          headers:
+            Hamstring-Features: {$ref: '#/components/headers/Features'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Answer'}
@@ -37,16 +42,26 @@ paths:
         '422': {$ref: '#/components/responses/Refused'}
         '500':
           description: >-
-            The worker sends the records again. If the same records get this status three times while
-            GET /ready succeeds, it counts like an exception of a Java stage, and onPoison applies.
-            Answer 503 when a service that the sidecar needs is down.
+            While GET /ready succeeds, this counts like an exception of a Java stage: the worker finds the
+            failing record, and onPoison applies. An invalid answer counts the same. Answer 503 when a service
+            that the sidecar needs is down.
         default:
           description: >-
-            The sidecar cannot process records now (503, any other status, no answer within the
-            timeout, no connection). This is not the fault of the records: the worker sends them again
-            after increasing delays. If GET /ready fails too, the worker leaves its group, so that
-            another worker processes the records. The worker's report names the cause.
+            The sidecar cannot process records now (503, any other status, no connection). This is not the
+            fault of the records: the worker sends them again after increasing delays. If GET /ready fails too,
+            the worker leaves its group, so that another worker processes the records. Without a response in
+            time, or if the connection closes, the worker sends smaller requests. It waits at a record for which
+            that happens, and never gives it up. The worker's report names the cause.
 components:
+  headers:
+    Features:
+      description: >-
+        The optional parts of the protocol that the sidecar wants, separated by commas. Send the same list in each
+        response. Older workers ignore it, so the sidecar must also accept requests without them.
+        base64: all values and states come as bytes, as with the setting values: base64.
+        repeated-keys: a key can occur several times in a request; see the field state.
+        stop: requests have stopAfter, and answers may have stop.
+      schema: {type: string, example: 'base64, repeated-keys, stop'}
   responses:
     Refused:
       description: >-
@@ -66,6 +81,12 @@ components:
         topic: {type: string, description: The topic of the records.}
         partition: {type: integer}
         outputTopics: {type: array, items: {type: string}, description: The topics to which the stage can write.}
+        stopAfter:
+          type: object
+          description: Only with the feature stop. The sidecar should begin no further record when it has reached one of these limits.
+          properties:
+            millis: {type: integer, description: The time since the request has arrived.}
+            bytes: {type: integer, description: The size of the outputs and states so far.}
         records: {type: array, minItems: 1, items: {$ref: '#/components/schemas/Record'}}
     Record:
       type: object
@@ -85,7 +106,9 @@ components:
           description: >-
             Only with the setting state: true. The stored value of the record's key, as JSON. Null if the key has
             no value, if that has expired, or if the record has no key. A key occurs only once in a request, and
-            the next request has the changes of the previous one.
+            the next request has the changes of the previous one. With the feature repeated-keys, this is still the value
+            from before the request. If an earlier record of the request has changed it and was not rejected, use that
+            change instead. If that change has a timeToLive that is over at this record's timestamp, stop before this record.
         stateBase64: {type: string, format: byte, description: 'Replaces state if the stored value is not valid JSON. With the setting values: base64, it replaces every state that is not null.'}
         headers: {type: array, items: {$ref: '#/components/schemas/Header'}}
     Header:
@@ -99,7 +122,7 @@ components:
       type: object
       required: [requestId]
       description: >-
-        Each record of the request must be either a source of an output, or dropped, or rejected.
+        Each record of the request, up to its stop, must be either a source of an output, or dropped, or rejected.
         Otherwise the answer is invalid.
       properties:
         requestId: {type: string}
@@ -107,6 +130,20 @@ components:
         drops: {type: array, items: {$ref: '#/components/schemas/Drop'}}
         rejections: {type: array, items: {$ref: '#/components/schemas/Rejection'}}
         states: {type: array, items: {$ref: '#/components/schemas/State'}, description: 'Only with the setting state: true. A record that is not listed keeps the state of its key.'}
+        stop: {$ref: '#/components/schemas/Stop'}
+    Stop:
+      type: object
+      required: [id]
+      description: >-
+        Only if the request has stopAfter. The answer then covers only the records before this one. The worker keeps
+        their results, and sends the others again. A stop at the first record needs a cause.
+      properties:
+        id: {type: string, description: The first record without a result.}
+        cause:
+          type: string
+          enum: [failed, undecided, unavailable]
+          description: How the call for this record has ended, like the status 500, a timeout or the status 503. Leave it out if there was no call.
+        reason: {type: string, description: 'The reason, for people. At most 1,000 characters.'}
     Output:
       type: object
       required: [sources]

@@ -1,93 +1,135 @@
-"""The HTTP server through which a Hamstring worker calls a stage, one function call for each record."""
+"""The HTTP server through which a Hamstring worker calls a stage, one function call for each record.
+
+To renew this file, copy it from a project that "hamstring new DIR --language python" has just written.
+"""
 
 from __future__ import annotations
 
+import errno
 import json
+import math
 import os
+import re
 import signal
+import socket
 import sys
+import time
 import traceback
+from binascii import a2b_base64, b2a_base64
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
-from typing import Any, Callable
+from typing import Any, NoReturn, Optional, Union
+
+TextOrBytes = Union[str, bytes, None]
+Headers = Union[Mapping[str, TextOrBytes], Iterable[tuple[str, TextOrBytes]]]
+Header = tuple[str, Optional[bytes]]
+
+
+class Rejected(Exception):
+    """Raise it for a record that can never be processed. It has the same effect as Output.reject."""
 
 
 class Unavailable(Exception):
-    """Raise it when a service is down. The worker then tries the same records again until they succeed."""
+    """Raise it when a service is down. The worker then tries the record again until it succeeds.
 
-
-@dataclass(frozen=True)
-class Record:
-    """An input record."""
-
-    key: str | None  # None if it has no key, or the key is not text
-    value: Any  # parsed JSON; None if it has no value, or the value is not JSON
-    state: Any = None  # what set_state has last stored for this key
-    topic: str = ""
-    timestamp: int = 0  # milliseconds since 1970
-    unique_id: str = ""  # the same in each attempt: an idempotency key for calls to other systems
+    A failed connection has the same effect, so you need not catch it.
+    """
 
 
 @dataclass
+class Record:
+    """An input record."""
+
+    key: TextOrBytes  # text if it is UTF-8, otherwise bytes; None if the record has no key
+    value: Any  # parsed if it is JSON, otherwise bytes; None for a tombstone
+    state: Any = None  # what set_state has last stored for this key, in the same form as the value
+    topic: str = ""
+    timestamp: int = 0  # milliseconds since 1970
+    unique_id: str = ""  # the same in each attempt: an idempotency key for calls to other systems
+    headers: Sequence[Header] = ()  # names and values in their order; a name can occur several times
+    _value_bytes: bytes | None = field(default=None, init=False, repr=False, compare=False)
+    _state_bytes: bytes | None = field(default=None, init=False, repr=False, compare=False)
+
+    @property
+    def key_bytes(self) -> bytes | None:
+        return _bytes_of(self.key, "a key")
+
+    @property
+    def value_bytes(self) -> bytes | None:
+        """The value as it is in Kafka. Use it for binary formats, because some of their values look like JSON."""
+        return _encode(self.value) if self._value_bytes is None else self._value_bytes
+
+    @property
+    def state_bytes(self) -> bytes | None:
+        """The state as it is stored. Use it if you store bytes."""
+        return _encode(self.state) if self._state_bytes is None else self._state_bytes
+
+    @property
+    def text(self) -> str | None:
+        """The value as text, such as a line of CSV. It rejects the record if the value is not UTF-8."""
+        value = self.value_bytes
+        try:
+            return None if value is None else value.decode()
+        except UnicodeDecodeError as invalid:
+            raise Rejected(f"the value is not text: {invalid}") from None
+
+
 class Output:
     """What a stage makes of one record. A record for which it sends nothing is dropped."""
 
-    sent: list[tuple[str | None, str | None, Any]] = field(default_factory=list)  # destination, key, value
-    state_change: dict[str, Any] | None = None
-    rejection: str | None = None
+    def __init__(self, source: Record | None = None) -> None:
+        self.rejection: str | None = None
+        self._source = source
+        self._sent: list[tuple[str | None, TextOrBytes, bytes | None, Sequence[Header]]] = []
+        self._state: tuple[bytes | None, str | None] | None = None
 
-    def send(self, key: str | None, value: Any, to: str | None = None) -> None:
-        """Writes a record to an output topic or a following stage; by default to all of them."""
-        self.sent.append((to, key, _copy(value)))
+    def send(self, key: TextOrBytes, value: Any, to: str | None = None, headers: Headers = ()) -> None:
+        """Writes a record to an output topic or a following stage; by default to all of them.
+
+        Bytes are written as they are, None as a tombstone, and any other value as JSON, so a str gets quotes.
+        The record's own value keeps its exact bytes unless you have changed it.
+        """
+        source = self._source
+        if source is not None and value is source.value and _is_unchanged(source):
+            value = source.value_bytes
+        if key is not None and not (isinstance(key, str) and key.isascii()):
+            encoded_key = _bytes_of(key, "a key")
+            key = key if isinstance(key, str) else encoded_key
+        self._sent.append((to, key, _encode(value), _header_list(headers) if headers else ()))
+
+    def send_text(self, key: TextOrBytes, text: str | None, to: str | None = None, headers: Headers = ()) -> None:
+        """Writes a text as it is, without quotes."""
+        self.send(key, _bytes_of(text, "a text"), to, headers)
 
     def set_state(self, value: Any, time_to_live: str | None = None) -> None:
-        """Stores a value for the record's key, for ever or for a time such as "24h". None deletes it."""
-        self.state_change = {"value": _copy(value)}
-        if time_to_live is not None:
-            self.state_change["timeToLive"] = time_to_live
+        """Stores JSON or bytes for the record's key, for ever or for a time such as "24h". None deletes the state."""
+        self._state = (_encode(value), time_to_live)
 
     def reject(self, reason: str) -> None:
-        """Sends the input record to the dead-letter topic, and discards its change of the state.
-
-        It also discards what was already sent for this record, whereas a stage in Java still writes that.
-        """
+        """Sends the input record to the dead-letter topic, and discards its outputs and its change of the state."""
         self.rejection = reason
+
+    @property
+    def sent(self) -> list[tuple[str | None, TextOrBytes, Any]]:
+        """For tests: the destination, key and value of each output. A value has the same form as Record.value."""
+        return [(to, key, _decode(value)) for to, key, value, _ in self._sent]
+
+    @property
+    def sent_headers(self) -> list[list[Header]]:
+        """For tests: the headers of each output."""
+        return [list(headers) for *_, headers in self._sent]
+
+    @property
+    def state_change(self) -> dict[str, Any] | None:
+        """For tests: the value that set_state has got, and its timeToLive if it has one."""
+        if self._state is None:
+            return None
+        value, time_to_live = self._state
+        return {"value": _decode(value), **({} if time_to_live is None else {"timeToLive": time_to_live})}
 
 
 Stage = Callable[[Record, Output], None]
-
-
-def answer(request: dict[str, Any], stage: Stage) -> dict[str, Any]:
-    """Calls the stage for each record of a request, and returns the answer for the worker."""
-    outputs, drops, rejections, states = [], [], [], []
-    for item in request["records"]:
-        record = Record(
-            key=item.get("key"),
-            value=item.get("value"),
-            state=item.get("state"),
-            topic=request["topic"],
-            timestamp=item["timestamp"],
-            unique_id=item["uniqueId"],
-        )
-        output = Output()
-        stage(record, output)
-        if output.rejection is not None:
-            rejections.append({"id": item["id"], "reason": output.rejection})
-            continue
-        for to, key, value in output.sent:
-            for topic in request["outputTopics"] if to is None else [to]:
-                outputs.append({"topic": topic, "key": key, "value": value, "sources": [item["id"]]})
-        if not output.sent:
-            drops.append({"id": item["id"], "rule": "no output"})
-        if output.state_change is not None:
-            states.append({"id": item["id"], **output.state_change})
-    return {
-        "requestId": request["requestId"],
-        "outputs": outputs,
-        "drops": drops,
-        "rejections": rejections,
-        "states": states,
-    }
 
 
 def serve(stage: Stage) -> None:
@@ -101,22 +143,23 @@ def serve(stage: Stage) -> None:
             self.reply(200 if self.path == "/ready" else 404, "")
 
         def do_POST(self) -> None:
-            body = self.rfile.read(int(self.headers["Content-Length"]))
-            try:
-                status, text = 200, json.dumps(answer(json.loads(body), stage))
-            except Unavailable as outage:
-                status, text = 503, str(outage)
-            except Exception as failure:  # the worker finds the failing record, and applies onPoison
-                traceback.print_exc()
-                status, text = 500, repr(failure)
-            self.reply(status, text)
+            request = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+            result = answer(request, stage)
+            if "stop" in result and "stopAfter" not in request:  # an older worker
+                self.reply(500 if result["stop"]["cause"] == "failed" else 503, result["stop"]["reason"])
+            else:
+                self.reply(200, _JSON(result))
 
         def reply(self, status: int, text: str) -> None:
             body = text.encode(errors="replace")
-            self.send_response(status)
-            self.send_header("Content-Length", str(len(body)))
-            self.end_headers()
-            self.wfile.write(body)
+            try:
+                self.send_response(status)
+                self.send_header("Hamstring-Features", "base64, repeated-keys, stop")
+                self.send_header("Content-Length", str(len(body)))
+                self.end_headers()
+                self.wfile.write(body)
+            except ConnectionError:  # the worker has stopped waiting, and reports that
+                self.close_connection = True
 
         def log_request(self, *_: object) -> None:
             pass  # the worker reports failures
@@ -128,6 +171,176 @@ def serve(stage: Stage) -> None:
     Server(("127.0.0.1", int(os.environ["HAMSTRING_SIDECAR_PORT"])), Handler).serve_forever()
 
 
-def _copy(value: Any) -> Any:
-    """The stage may change its objects after it has passed them."""
-    return json.loads(json.dumps(value, allow_nan=False))
+def answer(request: dict[str, Any], stage: Stage) -> dict[str, Any]:
+    """Calls the stage for the records of a request, until one fails or the worker needs the answer."""
+    limits = request.get("stopAfter", {"millis": math.inf, "bytes": math.inf})
+    deadline = time.monotonic() + limits["millis"] / 1000
+    result = _Answer(request)
+    for number, item in enumerate(request["records"]):
+        record = result.record_of(item)
+        if record is None or (number > 0 and (time.monotonic() > deadline or result.size > limits["bytes"])):
+            return {**result.fields, "stop": {"id": item["id"]}}
+        key = record.key
+        output = Output(record)
+        try:
+            stage(record, output)
+        except Rejected as rejection:
+            output.reject(str(rejection))
+        except Exception as failure:
+            cause, reason = _describe(failure)
+            if not isinstance(failure, Unavailable):
+                traceback.print_exc()
+            return {**result.fields, "stop": {"id": item["id"], "cause": cause, "reason": reason}}
+        result.add(item, key, output)
+    return result.fields
+
+
+class _Answer:
+    """Collects the results of a request, and carries the state of each key from record to record."""
+
+    def __init__(self, request: dict[str, Any]) -> None:
+        self.fields: dict[str, Any] = {"requestId": request["requestId"]}
+        self.fields.update(outputs=[], drops=[], rejections=[], states=[])
+        self.size = 0  # roughly, in bytes
+        self._topic: str = request["topic"]
+        self._output_topics: list[str] = request["outputTopics"]
+        self._changes: dict[TextOrBytes, tuple[bytes | None, float]] = {}  # the state, and until when it surely lasts
+
+    def record_of(self, item: dict[str, Any]) -> Record | None:
+        """Returns None if the state may have expired within this request. Only the worker can decide that."""
+        key = a2b_base64(item["keyBase64"]) if "keyBase64" in item else item.get("key")
+        value = _field(item, "value", "valueBase64")
+        if key in self._changes:
+            state, lasts_until = self._changes[key]
+            if item["timestamp"] >= lasts_until:
+                return None
+        else:
+            state = _field(item, "state", "stateBase64")
+        headers = [_header_of(header) for header in item["headers"]] if item.get("headers") else []
+        record = Record(key, _decode(value), _decode(state), self._topic, item["timestamp"], item["uniqueId"], headers)
+        record._value_bytes = value
+        record._state_bytes = state
+        return record
+
+    def add(self, item: dict[str, Any], key: TextOrBytes, output: Output) -> None:
+        record_id = item["id"]
+        if output.rejection is not None:
+            self.fields["rejections"].append({"id": record_id, "reason": str(output.rejection)})
+            return
+        outputs = self.fields["outputs"]
+        count = len(outputs)
+        for to, sent_key, value, headers in output._sent:
+            entry: dict[str, Any] = {"valueBase64": self._base64(value), "sources": [record_id]}
+            if isinstance(sent_key, bytes):
+                entry["keyBase64"] = self._base64(sent_key)
+            elif sent_key is not None:
+                entry["key"] = sent_key
+            if headers:
+                entry["headers"] = [{"name": name, "valueBase64": self._base64(data)} for name, data in headers]
+            if to is None and len(self._output_topics) == 1:
+                outputs.append(entry)
+            else:
+                outputs.extend({"topic": topic, **entry} for topic in (self._output_topics if to is None else [to]))
+        if len(outputs) == count:
+            self.fields["drops"].append({"id": record_id, "rule": "no output"})
+        if output._state is not None:
+            state, time_to_live = output._state
+            change = {"id": record_id, "valueBase64": self._base64(state)}
+            lasts_until = math.inf
+            if time_to_live is not None:
+                change["timeToLive"] = time_to_live
+                lasts_until = item["timestamp"] + _millis(time_to_live)
+            self.fields["states"].append(change)
+            if key is not None:
+                self._changes[key] = (state, lasts_until)
+
+    def _base64(self, data: bytes | None) -> str | None:
+        if data is None:
+            return None
+        self.size += len(data)
+        return b2a_base64(data, newline=False).decode()
+
+
+def _describe(failure: Exception) -> tuple[str, str]:
+    """Returns how the call has ended, and why. Libraries wrap exceptions, so all causes count."""
+    causes = list(_causes(failure))
+    for cause in causes:
+        if isinstance(cause, Unavailable):
+            return "unavailable", str(cause)
+        if isinstance(cause, (ConnectionError, socket.gaierror, ImportError)) or (
+            isinstance(cause, OSError) and cause.errno in (errno.EHOSTUNREACH, errno.ENETUNREACH, errno.EADDRNOTAVAIL)
+        ):
+            return "unavailable", repr(failure)
+    if any("timeout" in kind.__name__.lower() for cause in causes for kind in type(cause).__mro__):
+        return "undecided", repr(failure)
+    return "failed", repr(failure)
+
+
+def _causes(failure: BaseException | None) -> Iterator[BaseException]:
+    for _ in range(20):
+        if failure is not None:
+            yield failure
+            failure = failure.__cause__ if failure.__suppress_context__ else failure.__context__
+
+
+def _refuse(constant: str) -> NoReturn:
+    raise ValueError(f"{constant} is not JSON")
+
+
+_JSON = json.JSONEncoder(separators=(",", ":"), allow_nan=False).encode
+_PARSE = json.JSONDecoder(parse_constant=_refuse).decode
+_MAY_BE_JSON = re.compile(rb'[ \t\r\n]*[-{\["0-9tf]').match  # not null, which would look like a tombstone
+_UNITS = {"h": 3_600_000, "m": 60_000, "s": 1_000, "ms": 1}
+
+
+def _encode(value: Any) -> bytes | None:
+    """The result is a copy, so the stage may change its objects after it has passed them."""
+    if value is None:
+        return None
+    return bytes(value) if isinstance(value, (bytes, bytearray, memoryview)) else _JSON(value).encode()
+
+
+def _decode(data: bytes | None) -> Any:
+    if data is None or not _MAY_BE_JSON(data):
+        return data
+    try:
+        return _PARSE(data.decode())
+    except (ValueError, RecursionError):
+        return data
+
+
+def _is_unchanged(record: Record) -> bool:
+    """Compares texts, because 1 == 1.0 == True."""
+    return record._value_bytes is not None and (
+        record.value is record._value_bytes or repr(record.value) == repr(_decode(record._value_bytes))
+    )
+
+
+def _bytes_of(data: TextOrBytes, what: str) -> bytes | None:
+    if isinstance(data, str):
+        return data.encode()
+    if data is None or isinstance(data, (bytes, bytearray, memoryview)):
+        return _encode(data)
+    raise TypeError(f"{what} must be str, bytes or None, but is {type(data).__name__}")
+
+
+def _field(item: dict[str, Any], name: str, base64_name: str) -> bytes | None:
+    """An older worker sends JSON as part of the request, which loses its spaces."""
+    if base64_name in item:
+        return a2b_base64(item[base64_name])
+    value = item.get(name)
+    return None if value is None else json.dumps(value, separators=(",", ":")).encode()
+
+
+def _header_of(item: dict[str, Any]) -> Header:
+    return item["name"], a2b_base64(item["valueBase64"]) if "valueBase64" in item else _bytes_of(item.get("value"), "")
+
+
+def _header_list(headers: Headers) -> list[Header]:
+    pairs = headers.items() if isinstance(headers, Mapping) else headers
+    return [(name, _bytes_of(value, f"the header {name}")) for name, value in pairs]
+
+
+def _millis(duration: str) -> int:
+    """The worker checks the format."""
+    return sum(int(amount) * _UNITS[unit] for amount, unit in re.findall(r"(\d+)(ms|h|m|s)", str(duration)))

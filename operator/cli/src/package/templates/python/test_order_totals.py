@@ -3,7 +3,7 @@
 import unittest
 
 from order_totals import process
-from sidecar import Output, Record
+from sidecar import Output, Record, Rejected
 
 
 def result_of(record: Record) -> Output:
@@ -25,5 +25,5 @@ class OrderTotalsTest(unittest.TestCase):
 
     def test_invalid_orders_are_rejected(self) -> None:
         for record in [Record("ada", None), Record("ada", {"item": "gift"}), Record(None, {"cents": 100})]:
-            with self.subTest(record):
-                self.assertIsNotNone(result_of(record).rejection)
+            with self.subTest(record), self.assertRaises(Rejected):
+                result_of(record)

@@ -8,13 +8,15 @@ import java.util.List;
  * The content of a response. It has not been compared with its request yet.
  *
  * @param requestId null if it has none
+ * @param stop null if it covers all records
  */
 record Answer(
     String requestId,
     List<Output> outputs,
     List<NoOutput> drops,
     List<NoOutput> rejections,
-    List<StateChange> states) {
+    List<StateChange> states,
+    Stop stop) {
 
   /** For a number that the sidecar has not set. */
   static final long UNSET = -1;
@@ -33,6 +35,13 @@ record Answer(
       List<String> sources,
       long timestamp,
       long partition) {}
+
+  /**
+   * The first record for which the answer has no result.
+   *
+   * @param failure how the call for that record has ended; null if it was not made
+   */
+  record Stop(String id, Exception failure) {}
 
   /** A dropped record with its rule, or a rejected one with its reason. */
   record NoOutput(String id, String why) {}

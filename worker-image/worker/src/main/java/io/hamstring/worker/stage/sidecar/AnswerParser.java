@@ -10,6 +10,7 @@ import com.fasterxml.jackson.core.util.ByteArrayBuilder;
 import io.hamstring.contract.DurationFormat;
 import io.hamstring.stage.ProcessorUnavailableException;
 import io.hamstring.stage.RecordHeader;
+import io.hamstring.stage.UndecidedFailureException;
 import io.hamstring.support.Json;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -26,6 +27,7 @@ final class AnswerParser {
 
   private final JsonParser json;
   private final boolean hasState;
+  private final boolean mayStop;
   private final JsonGenerator copier;
   private final ByteArrayBuilder copy;
 
@@ -34,26 +36,32 @@ final class AnswerParser {
   }
 
   private AnswerParser(
-      JsonParser json, JsonGenerator copier, ByteArrayBuilder copy, boolean hasState) {
+      JsonParser json,
+      JsonGenerator copier,
+      ByteArrayBuilder copy,
+      boolean hasState,
+      boolean mayStop) {
     this.json = json;
     this.copier = copier;
     this.copy = copy;
     this.hasState = hasState;
+    this.mayStop = mayStop;
   }
 
   /**
    * Reads the body of a response.
    *
    * @param hasState whether the stage has the setting {@code state}
+   * @param mayStop whether the request has allowed {@link Feature#STOP}
    * @throws ProcessorUnavailableException if it sets states without that setting, which is not the
    *     fault of any record
    */
-  static Answer parse(byte[] response, boolean hasState)
+  static Answer parse(byte[] response, boolean hasState, boolean mayStop)
       throws InvalidResponseException, ProcessorUnavailableException {
     var copy = new ByteArrayBuilder();
     try (var json = Json.documentParser(response);
         var copier = Json.factory().createGenerator(copy).setRootValueSeparator(null)) {
-      return new AnswerParser(json, copier, copy, hasState).answer();
+      return new AnswerParser(json, copier, copy, hasState, mayStop).answer();
     } catch (JsonProcessingException notJson) {
       throw new InvalidResponseException("not a JSON object: " + notJson.getOriginalMessage());
     } catch (IOException | NumberFormatException notJson) {
@@ -72,6 +80,7 @@ final class AnswerParser {
     List<Answer.NoOutput> drops = List.of();
     List<Answer.NoOutput> rejections = List.of();
     List<Answer.StateChange> states = List.of();
+    Answer.Stop stop = null;
     for (var field = nextField(); field != null; field = nextField()) {
       switch (field) {
         case "requestId" -> requestId = textOrNull();
@@ -79,13 +88,47 @@ final class AnswerParser {
         case "drops" -> drops = list(field, () -> noOutput("a drop", "rule"));
         case "rejections" -> rejections = list(field, () -> noOutput("a rejection", "reason"));
         case "states" -> states = hasState ? list(field, this::stateChange) : refuseStates();
+        case "stop" -> stop = stop();
         default -> skip(field);
       }
     }
     if (json.nextToken() != null) {
       throw new InvalidResponseException("not a JSON object: more text follows it");
     }
-    return new Answer(requestId, outputs, drops, rejections, states);
+    return new Answer(requestId, outputs, drops, rejections, states, stop);
+  }
+
+  private Answer.Stop stop() throws IOException, InvalidResponseException {
+    if (!mayStop) {
+      json.skipChildren();
+      return null;
+    }
+    requireObject("stop is not an object");
+    String id = null;
+    String cause = null;
+    String reason = "";
+    for (var field = nextField(); field != null; field = nextField()) {
+      switch (field) {
+        case "id" -> id = textOrNull();
+        case "cause" -> cause = text(field);
+        case "reason" -> reason = ": " + SidecarRequest.shortReason(text(field));
+        default -> json.skipChildren();
+      }
+    }
+    return new Answer.Stop(
+        required(id, "stop", "id"), cause == null ? null : failure(cause, reason));
+  }
+
+  private static Exception failure(String cause, String reason) throws InvalidResponseException {
+    return switch (cause) {
+      case "failed" -> new SidecarFailedException("the sidecar failed" + reason);
+      case "undecided" -> new UndecidedFailureException("the sidecar got no result" + reason, null);
+      case "unavailable" ->
+          new ProcessorUnavailableException("the sidecar waits for a service" + reason, null);
+      default ->
+          throw new InvalidResponseException(
+              "the cause of stop is unknown; use failed, undecided or unavailable");
+    };
   }
 
   private Answer.Output output() throws IOException, InvalidResponseException {

@@ -12,14 +12,13 @@ import io.hamstring.support.Json;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.http.HttpRequest.BodyPublisher;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.CharsetDecoder;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The JSON of a request. It is written record by record, and a record that makes it too long is
@@ -28,6 +27,12 @@ import java.util.Optional;
 final class RequestBody {
 
   private static final byte[] END = "]}".getBytes(UTF_8);
+
+  /** A sidecar that can stop answers this soon, so that a slow request delays no handover. */
+  private static final long STOP_AFTER_MILLIS = 250;
+
+  /** It also stops at this fraction of the timeout and of the longest answer. */
+  private static final int STOP_RESERVE = 4;
 
   private static final SerializableString ID = new SerializedString("id");
   private static final SerializableString UNIQUE_ID = new SerializedString("uniqueId");
@@ -47,6 +52,7 @@ final class RequestBody {
   }
 
   private final SidecarSettings settings;
+  private final boolean valuesAsBytes;
   private final Buffer buffer = new Buffer();
   private final CharsetDecoder utf8 = UTF_8.newDecoder();
   private final JsonGenerator json;
@@ -59,8 +65,11 @@ final class RequestBody {
       String stage,
       Partition partition,
       List<String> outputTopics,
-      SidecarSettings settings) {
+      SidecarSettings settings,
+      Set<Feature> features) {
     this.settings = settings;
+    valuesAsBytes =
+        settings.values() == SidecarSettings.Values.BASE64 || features.contains(Feature.BASE64);
     try {
       json = Json.factory().createGenerator(buffer);
       json.writeStartObject();
@@ -73,6 +82,13 @@ final class RequestBody {
         json.writeString(topic);
       }
       json.writeEndArray();
+      if (features.contains(Feature.STOP)) {
+        json.writeObjectFieldStart("stopAfter");
+        json.writeNumberField(
+            "millis", Math.min(STOP_AFTER_MILLIS, settings.timeout().toMillis() / STOP_RESERVE));
+        json.writeNumberField("bytes", settings.maxAnswerBytes() / STOP_RESERVE);
+        json.writeEndObject();
+      }
       json.writeArrayFieldStart("records");
     } catch (IOException e) {
       throw unwritable(e);
@@ -102,7 +118,7 @@ final class RequestBody {
   }
 
   /** Ends the request after the last record that fits. */
-  BodyPublisher finish() {
+  ByteBuffer finish() {
     try {
       // This returns the generator's buffers to its pool.
       json.close();
@@ -140,10 +156,7 @@ final class RequestBody {
   }
 
   private void writeDocument(BytesField field, byte[] bytes) throws IOException {
-    var text =
-        bytes == null || settings.values() == SidecarSettings.Values.BASE64
-            ? Optional.<String>empty()
-            : Json.documentText(bytes);
+    var text = bytes == null || valuesAsBytes ? Optional.<String>empty() : Json.documentText(bytes);
     if (text.isPresent()) {
       json.writeFieldName(field.readable());
       json.writeRawValue(text.get());
@@ -187,10 +200,10 @@ final class RequestBody {
 
   private static final class Buffer extends ByteArrayOutputStream {
 
-    BodyPublisher endAt(int length) {
+    ByteBuffer endAt(int length) {
       count = length;
       writeBytes(END);
-      return BodyPublishers.ofByteArray(buf, 0, count);
+      return ByteBuffer.wrap(buf, 0, count);
     }
   }
 }

@@ -4,23 +4,28 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.hamstring.contract.settings.SidecarSettings;
 import io.hamstring.stage.ProcessorUnavailableException;
-import io.hamstring.support.HttpClients;
-import io.hamstring.worker.stage.sidecar.SidecarProcessor.BatchRejectedException;
+import io.hamstring.stage.RecordRejectedException;
+import io.hamstring.stage.UndecidedFailureException;
+import io.hamstring.worker.stage.sidecar.SidecarConnection.Response;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpTimeoutException;
+import java.net.ProtocolException;
+import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Deque;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.TimeUnit;
 
 /**
- * The HTTP client for the sidecar container in the same pod. Processing a batch twice is safe.
- * Thread-safe.
+ * Calls the sidecar container in the same pod, and says how each call ended. It never repeats a
+ * request. Thread-safe.
  */
-final class SidecarClient {
+final class SidecarClient implements AutoCloseable {
 
   /** Short enough for the kubelet's readiness probe. */
   private static final Duration READY_TIMEOUT = Duration.ofSeconds(1);
@@ -28,103 +33,176 @@ final class SidecarClient {
   private static final int EXCERPT = 300;
 
   private final SidecarSettings settings;
-  private final HttpClient http;
-  private final URI process;
-  private final URI ready;
+  private final Deque<SidecarConnection> idle = new ConcurrentLinkedDeque<>();
+  private volatile Set<Feature> features = Set.of();
 
   SidecarClient(SidecarSettings settings) {
     this.settings = settings;
-    var base = "http://127.0.0.1:" + settings.port();
-    this.process = URI.create(base + "/process");
-    this.ready = URI.create(base + "/ready");
-    // No task of this client blocks, so none needs to be handed to another thread.
-    this.http =
-        HttpClients.newBuilder().proxy(HttpClient.Builder.NO_PROXY).executor(Runnable::run).build();
+  }
+
+  /** What the sidecar has asked for in its latest successful response. */
+  Set<Feature> features() {
+    return features;
   }
 
   /**
-   * @throws BatchRejectedException if the sidecar says that the records are invalid
-   * @throws ProcessorUnavailableException if the sidecar cannot process any records now
+   * Sends a request, and returns the body of its response.
+   *
+   * @param used the features that the request relies on
+   * @throws RecordRejectedException if the sidecar says that a record is invalid
+   * @throws UndecidedFailureException if it does not respond
+   * @throws ProcessorUnavailableException if it cannot process any records now
    */
-  byte[] process(HttpRequest.BodyPublisher body)
+  byte[] process(ByteBuffer body, Set<Feature> used)
       throws ProcessorUnavailableException,
-          BatchRejectedException,
-          InvalidResponseException,
+          UndecidedFailureException,
+          SidecarFailedException,
           InterruptedException {
-    var request =
-        HttpRequest.newBuilder(process).header("Content-Type", "application/json").POST(body);
-    var answer = send(request, settings.timeout());
-    var text = answer.body();
-    return switch (answer.statusCode()) {
-      case 200 ->
-          text.orElseThrow(
+    var answer = post(body);
+    int status = answer.status();
+    if (status == 200) {
+      if (!featuresOf(answer).containsAll(used)) {
+        // It may have read a state that an earlier record of the request has changed.
+        throw unavailable(
+            "no longer asks for %s; send the same header %s in each response"
+                .formatted(used, Feature.HEADER));
+      }
+      return answer
+          .body()
+          .orElseThrow(
               () ->
                   new InvalidResponseException(
                       "longer than maxAnswerBytes, " + settings.maxAnswerBytes()));
-      case 400, 413, 422 ->
-          throw new BatchRejectedException(
-              "the sidecar rejected the batch: " + answer.statusCode() + excerpt(text));
-      case 500 -> {
-        // Web frameworks answer an uncaught exception with this status, whatever caused it.
-        var what = "returned status 500" + excerpt(text);
-        if (whyUnready().isPresent()) {
-          throw unavailable(what, null);
-        }
-        throw new InvalidResponseException("it " + what);
-      }
-      default -> throw unavailable("returned status " + answer.statusCode() + excerpt(text), null);
-    };
+    }
+    if (status == 400 || status == 413 || status == 422) {
+      throw new RecordRejectedException(
+          "the sidecar rejected the batch: " + status + excerpt(answer.body()));
+    }
+    var what = "returned status " + status + excerpt(answer.body());
+    // Web frameworks answer an uncaught exception with 500, whatever caused it.
+    if (status == 500 && whyUnready().isEmpty()) {
+      throw new SidecarFailedException("the sidecar " + what);
+    }
+    throw unavailable(what);
+  }
+
+  private Response post(ByteBuffer body)
+      throws ProcessorUnavailableException, UndecidedFailureException, InterruptedException {
+    try {
+      return send("/process", body, settings.timeout());
+    } catch (ConnectException | ProtocolException e) {
+      throw unavailable(describe(e));
+    } catch (SocketTimeoutException e) {
+      throw new UndecidedFailureException(about(describe(e)), null);
+    } catch (IOException e) {
+      throw whyUnready().isEmpty()
+          ? new UndecidedFailureException(about(describe(e)), null)
+          : UndecidedFailureException.ofCrash(about("ended during the call"), null);
+    }
   }
 
   /** Why the sidecar is not ready; empty if it is ready. Returns within one second. */
   Optional<String> whyUnready() {
     try {
-      int status = send(HttpRequest.newBuilder(ready), READY_TIMEOUT).statusCode();
+      int status = send("/ready", null, READY_TIMEOUT).status();
       return status / 100 == 2
           ? Optional.empty()
-          : Optional.of("the sidecar returned status " + status + " for GET " + ready);
-    } catch (ProcessorUnavailableException e) {
-      return Optional.of(e.getMessage());
+          : Optional.of(about("returned status " + status + " for GET /ready"));
+    } catch (IOException e) {
+      return Optional.of(about(describe(e)));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return Optional.of("interrupted while checking the sidecar");
     }
   }
 
-  /** Repeats the request once if the sidecar closed the connection, which may have been idle. */
-  private HttpResponse<Optional<byte[]>> send(HttpRequest.Builder builder, Duration timeout)
-      throws ProcessorUnavailableException, InterruptedException {
-    var request = builder.timeout(timeout).build();
-    for (boolean mayRepeat = true; ; mayRepeat = false) {
-      long deadline = System.nanoTime() + timeout.toNanos();
-      try {
-        // Unlike send, sendAsync starts a thread for each call on a machine with one or two cores.
-        return http.send(request, head -> new LimitedBody(settings.maxAnswerBytes(), deadline));
-      } catch (ConnectException e) {
-        throw unavailable("cannot be reached", e);
-      } catch (IOException e) {
-        if (e instanceof HttpTimeoutException || System.nanoTime() - deadline >= 0) {
-          throw unavailable("did not respond within " + timeout.toMillis() + " ms", null);
-        }
-        if (!mayRepeat) {
-          throw unavailable("closed the connection without a response", e);
-        }
+  /**
+   * Closes the connection after any failure, so that a late response is not taken for the next.
+   *
+   * @throws ConnectException if the sidecar has not received the request
+   */
+  private Response send(String path, ByteBuffer body, Duration timeout)
+      throws IOException, InterruptedException {
+    SidecarConnection connection = null;
+    var inTime = new CompletableFuture<Void>().orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS);
+    boolean isConnected = false;
+    try {
+      connection = connection();
+      closeIfLate(connection, inTime);
+      connection.connect();
+      isConnected = true;
+      var response = connection.exchange(path, body, settings.maxAnswerBytes());
+      features = response.status() / 100 == 2 ? featuresOf(response) : features;
+      if (inTime.complete(null)) {
+        idle.push(connection);
       }
+      return response;
+    } catch (IOException e) {
+      boolean isLate = !inTime.complete(null);
+      if (connection != null) {
+        connection.close();
+      }
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      if (!isConnected) {
+        throw new ConnectException(isLate ? "it accepts no connection" : e.getMessage());
+      }
+      throw isLate
+          ? new SocketTimeoutException("did not respond within " + timeout.toMillis() + " ms")
+          : e;
     }
   }
 
-  private ProcessorUnavailableException unavailable(String what, Throwable cause) {
-    return new ProcessorUnavailableException(
-        "the sidecar on port "
-            + settings.port()
-            + " "
-            + what
-            + (cause == null || cause.getMessage() == null ? "" : ": " + cause.getMessage()),
-        cause);
+  private static void closeIfLate(SidecarConnection connection, CompletableFuture<Void> inTime) {
+    inTime.exceptionally(
+        late -> {
+          connection.close();
+          return null;
+        });
+  }
+
+  private SidecarConnection connection() throws IOException {
+    for (var used = idle.poll(); used != null; used = idle.poll()) {
+      if (used.isReusable()) {
+        return used;
+      }
+      used.close();
+    }
+    return new SidecarConnection(settings.port());
+  }
+
+  private static Set<Feature> featuresOf(Response response) {
+    return Feature.parse(
+        response.headers().getOrDefault(Feature.HEADER.toLowerCase(Locale.ROOT), ""));
+  }
+
+  private static String describe(IOException failure) {
+    if (failure instanceof SocketTimeoutException) {
+      return failure.getMessage();
+    }
+    return failure instanceof ConnectException || failure instanceof ProtocolException
+        ? "cannot be reached: " + failure.getMessage()
+        : "closed the connection without a response";
+  }
+
+  private ProcessorUnavailableException unavailable(String what) {
+    return new ProcessorUnavailableException(about(what), null);
+  }
+
+  private String about(String what) {
+    return "the sidecar on port " + settings.port() + " " + what;
   }
 
   private static String excerpt(Optional<byte[]> body) {
     var text = body.map(bytes -> new String(bytes, UTF_8).strip()).orElse("");
     return text.isEmpty() ? "" : ": " + text.substring(0, Math.min(EXCERPT, text.length()));
+  }
+
+  @Override
+  public void close() {
+    for (var connection = idle.poll(); connection != null; connection = idle.poll()) {
+      connection.close();
+    }
   }
 }

@@ -3,27 +3,26 @@ package io.hamstring.worker.stage.sidecar;
 import io.hamstring.contract.settings.SidecarSettings;
 import io.hamstring.stage.Batch;
 import io.hamstring.stage.Destinations;
-import io.hamstring.stage.InputRecord;
-import io.hamstring.stage.Partition;
+import io.hamstring.stage.OutputRecord;
+import io.hamstring.stage.PartialResult;
 import io.hamstring.stage.ProcessorUnavailableException;
+import io.hamstring.stage.RecordWithoutOutput;
+import io.hamstring.stage.RejectedRecord;
 import io.hamstring.stage.Result;
 import io.hamstring.stage.StageProcessor;
 import io.hamstring.stage.StateStore;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 
 /**
  * Sends batches to a sidecar container over HTTP, which can process them in any programming
- * language.
+ * language. One call is one request; the recovery core decides what follows a failure.
  */
 public final class SidecarProcessor implements StageProcessor<Void> {
-
-  /** After this many invalid responses, the records are considered the cause. */
-  private static final int MAX_INVALID_RESPONSES = 3;
 
   /** A request that takes this long hides the cost of its round trip. */
   private static final Duration TARGET_BATCH_TIME = Duration.ofMillis(50);
@@ -36,7 +35,6 @@ public final class SidecarProcessor implements StageProcessor<Void> {
   private final List<String> topics;
   private final Destinations destinations;
   private final SidecarClient client;
-  private final ConcurrentMap<Partition, SuspectRecords> suspects = new ConcurrentHashMap<>();
   private final AtomicLong requests = new AtomicLong();
 
   /**
@@ -51,92 +49,67 @@ public final class SidecarProcessor implements StageProcessor<Void> {
   }
 
   @Override
-  public Result<Void> process(Batch batch, Void state)
-      throws ProcessorUnavailableException, BatchRejectedException, InterruptedException {
-    return send(batch, null);
+  public Result<Void> process(Batch batch, Void state) throws Exception {
+    return sendAll(batch, null);
+  }
+
+  @Override
+  public PartialResult<Void> processUntilStopped(
+      Batch batch, Void state, BooleanSupplier shouldStop) throws InterruptedException {
+    return sendFirst(batch, null);
+  }
+
+  /** For callers that need the whole batch; the worker is not one of them. */
+  Result<Void> sendAll(Batch batch, StateStore store) throws Exception {
+    var outputs = new ArrayList<OutputRecord>();
+    var dropped = new ArrayList<RecordWithoutOutput>();
+    var rejected = new ArrayList<RejectedRecord>();
+    var rest = batch.records();
+    while (!rest.isEmpty()) {
+      var part = sendFirst(new Batch(batch.partition(), rest), store);
+      if (part.failure() != null) {
+        throw part.failure();
+      }
+      outputs.addAll(part.result().outputs());
+      dropped.addAll(part.result().recordsWithoutOutput());
+      rejected.addAll(part.result().rejectedRecords());
+      rest = rest.subList(part.records(), rest.size());
+    }
+    return new Result<>(outputs, dropped, rejected, null);
   }
 
   /**
-   * Sends a batch in as few requests as possible, one after another.
+   * Sends the records that fit into one request. A record that is too large for any request is
+   * rejected.
    *
-   * @param store null if the stage has no state
+   * @param store null if the stage has no state; it must be discarded if no record has a result
    */
-  Result<Void> send(Batch batch, StateStore store)
-      throws ProcessorUnavailableException, BatchRejectedException, InterruptedException {
-    var result = new Result.Builder();
-    try {
-      int done = 0;
-      while (done < batch.size()) {
-        done += sendFirst(batch.records().subList(done, batch.size()), store, result);
-      }
-    } catch (InvalidResponseException e) {
-      var message = "invalid response from the sidecar: " + e.getMessage();
-      if (areCause(batch)) {
-        throw new BatchRejectedException(message, e);
-      }
-      throw new ProcessorUnavailableException(message, e);
-    }
-    suspects.computeIfPresent(batch.partition(), (p, known) -> known.endsIn(batch) ? null : known);
-    return result.build();
-  }
-
-  /**
-   * A range of offsets, and how many batches in a row that started in it got an invalid response.
-   */
-  private record SuspectRecords(long first, long last, int times) {
-
-    /** With parallel records, later ones can succeed while these still fail. */
-    private boolean endsIn(Batch batch) {
-      return batch.records().get(0).offset() <= last && last <= lastOffset(batch);
-    }
-
-    /** A retry may contain more or fewer records, so it counts if it starts inside the range. */
-    private SuspectRecords merge(SuspectRecords next) {
-      return first <= next.first && next.first <= last
-          ? new SuspectRecords(first, Math.max(last, next.last), times + 1)
-          : next;
-    }
-  }
-
-  /**
-   * Counts an invalid response and returns whether the records cause it. A sidecar that is starting
-   * or stopping may send invalid responses for any records. If it does so repeatedly for the same
-   * records, these records cause the error.
-   */
-  private boolean areCause(Batch batch) {
-    var records = new SuspectRecords(batch.records().get(0).offset(), lastOffset(batch), 1);
-    return suspects.merge(batch.partition(), records, SuspectRecords::merge).times
-        >= MAX_INVALID_RESPONSES;
-  }
-
-  private static long lastOffset(Batch batch) {
-    return batch.records().get(batch.size() - 1).offset();
-  }
-
-  /**
-   * Sends the records that fit into one request, and returns their number. A record that is too
-   * large for any request is rejected.
-   */
-  private int sendFirst(
-      List<? extends InputRecord> records, StateStore store, Result.Builder result)
-      throws ProcessorUnavailableException,
-          BatchRejectedException,
-          InvalidResponseException,
-          InterruptedException {
-    var first = records.get(0);
+  PartialResult<Void> sendFirst(Batch batch, StateStore store) throws InterruptedException {
+    var first = batch.records().get(0);
     var id = first.id() + "/" + requests.incrementAndGet();
-    var body = new RequestBody(id, stage, first.partition(), topics, settings);
+    var features = client.features();
+    var body = new RequestBody(id, stage, batch.partition(), topics, settings, features);
     var request = new SidecarRequest(id, body, topics, destinations, store);
-    int taken = request.fill(records);
+    var result = new Result.Builder();
+    int taken = request.fill(batch.records(), features.contains(Feature.REPEATED_KEYS));
     if (taken == 0) {
       result.reject(
           first,
           "a request with this record is %d bytes long, above maxRequestBytes"
               .formatted(body.neededBytes()));
-      return 1;
+      return new PartialResult<>(result.build(), 1, null);
     }
-    request.apply(AnswerParser.parse(client.process(body.finish()), settings.state()), result);
-    return taken;
+    try {
+      var response = client.process(body.finish(), features);
+      var answer = AnswerParser.parse(response, settings.state(), features.contains(Feature.STOP));
+      int done = request.apply(answer, result);
+      var failure = answer.stop() == null ? null : answer.stop().failure();
+      return new PartialResult<>(result.build(), done, failure);
+    } catch (InterruptedException interrupted) {
+      throw interrupted;
+    } catch (Exception failure) {
+      return new PartialResult<>(new Result.Builder().build(), 0, failure, taken);
+    }
   }
 
   @Override
@@ -158,23 +131,8 @@ public final class SidecarProcessor implements StageProcessor<Void> {
     return client.whyUnready();
   }
 
-  /** Thrown if the sidecar can never process these records. */
-  public static final class BatchRejectedException extends Exception {
-
-    private static final long serialVersionUID = 1L;
-
-    BatchRejectedException(String message) {
-      super(message);
-    }
-
-    BatchRejectedException(String message, Throwable cause) {
-      super(message, cause);
-    }
-
-    /** This becomes the reason of a dead letter, where the name of a Java class would not help. */
-    @Override
-    public String toString() {
-      return getMessage();
-    }
+  @Override
+  public void close() {
+    client.close();
   }
 }

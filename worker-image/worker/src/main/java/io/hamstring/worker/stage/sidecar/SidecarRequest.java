@@ -64,14 +64,16 @@ final class SidecarRequest {
   }
 
   /**
-   * Takes the first records that fit, and returns their number. With state, it ends before a key
-   * occurs again, because that record needs the state that the answer will set.
+   * Takes the first records that fit, and returns their number.
+   *
+   * @param mayRepeatKeys otherwise, with state, it ends before a key occurs again, because that
+   *     record needs the state that the answer will set
    */
-  int fill(List<? extends InputRecord> records) {
+  int fill(List<? extends InputRecord> records, boolean mayRepeatKeys) {
     var keys = new HashSet<ByteBuffer>();
     for (var record : records) {
       boolean hasState = store != null && record.key() != null;
-      if (hasState && !keys.add(ByteBuffer.wrap(record.key()))) {
+      if (hasState && !mayRepeatKeys && !keys.add(ByteBuffer.wrap(record.key()))) {
         break;
       }
       var recordId = record.id();
@@ -86,13 +88,16 @@ final class SidecarRequest {
   /**
    * Adds the outputs of an answer to {@code result} and changes the store. Both must be discarded
    * if this throws. Each record must be the source of an output, dropped or rejected, and only one
-   * of these.
+   * of these. Returns the number of records, which is smaller if the sidecar has stopped.
    */
-  void apply(Answer answer, Result.Builder result) throws InvalidResponseException {
+  int apply(Answer answer, Result.Builder result) throws InvalidResponseException {
     if (!id.equals(answer.requestId())) {
       throw new InvalidResponseException(
           "requestId is %s, expected %s"
               .formatted(Objects.requireNonNullElse(answer.requestId(), "none"), id));
+    }
+    if (answer.stop() != null) {
+      endBefore(answer.stop());
     }
     for (var output : answer.outputs()) {
       addOutput(output, result);
@@ -104,7 +109,7 @@ final class SidecarRequest {
     for (var rejection : answer.rejections()) {
       var entry = withoutOutput(rejection.id());
       entry.isRejected = true;
-      result.reject(entry.record, truncate(rejection.why(), REASON_LENGTH));
+      result.reject(entry.record, shortReason(rejection.why()));
     }
     for (var entry : entries.values()) {
       if (!entry.hasResult) {
@@ -115,6 +120,15 @@ final class SidecarRequest {
     }
     if (store != null) {
       changeStates(answer.states());
+    }
+    return entries.size();
+  }
+
+  private void endBefore(Answer.Stop stop) throws InvalidResponseException {
+    long end = entry(stop.id()).record.offset();
+    entries.values().removeIf(entry -> entry.record.offset() >= end);
+    if (entries.isEmpty() && stop.failure() == null) {
+      throw new InvalidResponseException("it stops before the first record without a cause");
     }
   }
 
@@ -199,7 +213,8 @@ final class SidecarRequest {
   private Entry entry(String recordId) throws InvalidResponseException {
     var entry = entries.get(recordId);
     if (entry == null) {
-      throw new InvalidResponseException("record " + recordId + " is not part of the request");
+      throw new InvalidResponseException(
+          "record " + recordId + " is not part of the request, or not before its stop");
     }
     return entry;
   }
@@ -217,6 +232,10 @@ final class SidecarRequest {
     }
     entry.hasResult = true;
     return entry;
+  }
+
+  static String shortReason(String reason) {
+    return truncate(reason, REASON_LENGTH);
   }
 
   private static String truncate(String text, int length) {

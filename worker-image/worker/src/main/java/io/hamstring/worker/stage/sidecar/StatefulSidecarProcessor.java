@@ -1,13 +1,15 @@
 package io.hamstring.worker.stage.sidecar;
 
 import io.hamstring.stage.Batch;
+import io.hamstring.stage.PartialResult;
 import io.hamstring.stage.ProcessorUnavailableException;
 import io.hamstring.stage.Result;
+import io.hamstring.stage.StateSnapshot;
 import io.hamstring.stage.StateStore;
 import io.hamstring.stage.StatefulStageProcessor;
-import io.hamstring.worker.stage.sidecar.SidecarProcessor.BatchRejectedException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * A sidecar with the setting {@code state}. The worker keeps its store like that of a Java stage.
@@ -15,9 +17,25 @@ import java.util.Optional;
 public record StatefulSidecarProcessor(SidecarProcessor sidecar) implements StatefulStageProcessor {
 
   @Override
-  public Result<Void> process(Batch batch, StateStore store)
-      throws ProcessorUnavailableException, BatchRejectedException, InterruptedException {
-    return sidecar.send(batch, store);
+  public Result<Void> process(Batch batch, StateStore store) throws Exception {
+    return sidecar.sendAll(batch, store);
+  }
+
+  @Override
+  public PartialResult<StateSnapshot> processUntilStopped(
+      Batch batch, StateSnapshot state, BooleanSupplier shouldStop) throws InterruptedException {
+    var store = state.open();
+    var part = sidecar.sendFirst(batch, store);
+    var done = part.result();
+    return new PartialResult<>(
+        new Result<>(
+            done.outputs(),
+            done.recordsWithoutOutput(),
+            done.rejectedRecords(),
+            part.records() == 0 ? state : store.snapshot()),
+        part.records(),
+        part.failure(),
+        part.failedRecords());
   }
 
   @Override
@@ -33,5 +51,10 @@ public record StatefulSidecarProcessor(SidecarProcessor sidecar) implements Stat
   @Override
   public Optional<String> unreadyReason() {
     return sidecar.unreadyReason();
+  }
+
+  @Override
+  public void close() {
+    sidecar.close();
   }
 }

@@ -13,12 +13,13 @@ import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.OutputRecord;
 import io.hamstring.stage.ProcessorUnavailableException;
 import io.hamstring.stage.RecordHeader;
+import io.hamstring.stage.RecordRejectedException;
 import io.hamstring.stage.Result;
+import io.hamstring.stage.UndecidedFailureException;
 import io.hamstring.support.Json;
 import io.hamstring.support.TestRecords;
 import io.hamstring.support.TestStageSettings;
 import io.hamstring.worker.stage.TestProcessors;
-import io.hamstring.worker.stage.sidecar.SidecarProcessor.BatchRejectedException;
 import io.hamstring.worker.stage.sidecar.TestSidecar.Response;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -155,49 +156,63 @@ class SidecarProcessorTest {
           {"requestId":"ID","drops":[{"id":"in-3-100","rule":"r"},{"id":"in-3-100","rule":"r"}]} | record in-3-100 has more than one result
           {"requestId":"ID","outputs":[{"sources":["in-3-100"]}],"rejections":[{"id":"in-3-100","reason":"r"}]} | record in-3-100 has more than one result
           """)
-  void anInvalidResponseIsFirstTreatedAsAFailureOfTheSidecar(String answer, String message) {
+  void anInvalidResponseIsAFailure(String answer, String message) {
     sidecar.respondsWith(id -> answer.replace("ID", id));
 
     assertThatThrownBy(() -> process(ONE))
-        .isInstanceOf(ProcessorUnavailableException.class)
+        .isInstanceOf(SidecarFailedException.class)
+        .hasMessageContaining(message);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          "stop":{"id":"in-3-100"}                                         | before the first record
+          "stop":{"id":"in-3-7"}                                           | not part of the request
+          "stop":{"id":"in-3-101"}                                         | record in-3-100 is missing
+          "stop":{"id":"in-3-100","cause":"bored"}                         | the cause of stop is unknown
+          "stop":{"id":"in-3-100","cause":"failed"},"drops":[{"id":"in-3-101","rule":"r"}] | not before its stop
+          """)
+  void aWrongStopNamesItsMistake(String fields, String message) throws Exception {
+    sidecar.asksFor("Stop, later-feature");
+    sidecar.respondsWith(id -> "{\"requestId\":\"" + id + "\"," + fields + "}");
+    var processor = sidecar.processor(Map.of(), "out");
+    processor.prepare();
+
+    assertThatThrownBy(() -> processor.process(batchAt(100, "1", "2"), null))
+        .isInstanceOf(InvalidResponseException.class)
         .hasMessageContaining(message);
   }
 
   @Test
-  void repeatedInvalidResponsesForTheSameRecordsRejectThem() throws Exception {
-    sidecar.respondsWith(id -> "nonsense");
-    var whole = batchAt(100, "1", "2", "3", "4");
-    var otherPartition = TestRecords.read("other", List.of(output("1")));
+  void anAnswerThatLacksAFeatureOfItsRequestIsNotUsed() throws Exception {
+    sidecar.asksFor("repeated-keys");
+    sidecar.respondsWith(id -> dropping(id, 100));
     var processor = sidecar.processor(Map.of(), "out");
-    for (int i = 0; i < 2; i++) {
-      assertThatThrownBy(() -> processor.process(whole, null))
-          .isInstanceOf(ProcessorUnavailableException.class);
-    }
+    processor.prepare();
+    sidecar.asksFor("");
 
-    assertThatThrownBy(() -> processor.process(whole, null))
-        .isInstanceOf(BatchRejectedException.class);
-    assertThatThrownBy(() -> processor.process(batchAt(100, "1", "2"), null))
-        .isInstanceOf(BatchRejectedException.class);
-    assertThatThrownBy(() -> processor.process(batchAt(102, "3", "4"), null))
-        .isInstanceOf(BatchRejectedException.class);
-    assertThatThrownBy(() -> processor.process(otherPartition, null))
-        .isInstanceOf(ProcessorUnavailableException.class);
-    assertThatThrownBy(() -> processor.process(batchAt(104, "5"), null))
-        .isInstanceOf(ProcessorUnavailableException.class);
+    assertThatThrownBy(() -> processor.process(ONE, null))
+        .isInstanceOf(ProcessorUnavailableException.class)
+        .hasMessageContaining("no longer asks for [repeated-keys]");
+    assertThat(processor.process(ONE, null).recordsWithoutOutput()).hasSize(1);
   }
 
   @Test
-  void laterRecordsThatSucceedInParallelDoNotExcuseInvalidResponses() throws Exception {
-    sidecar.respondsWith(id -> id.startsWith("in-3-101") ? dropping(id, 101) : "nonsense");
-    var processor = sidecar.processor(Map.of(), "out");
-    for (int i = 0; i < 2; i++) {
-      assertThatThrownBy(() -> processor.process(batchAt(100, "1"), null))
-          .isInstanceOf(ProcessorUnavailableException.class);
-      processor.process(batchAt(101, "2"), null);
-    }
+  void oneCallIsOneRequestAndItsFailureIsThatOfItsRecords() throws Exception {
+    sidecar.respondsBy(request -> new Response(422, ""));
+    var value = "\"" + "a".repeat(300) + "\"";
 
-    assertThatThrownBy(() -> processor.process(batchAt(100, "1"), null))
-        .isInstanceOf(BatchRejectedException.class);
+    var call =
+        sidecar
+            .processor(Map.of("maxRequestBytes", "1k"), "out")
+            .processUntilStopped(batchAt(100, value, value, value), null, () -> false);
+
+    assertThat(sidecar.requests()).hasSize(1);
+    assertThat(call.records()).isZero();
+    assertThat(call.failedRecords()).isEqualTo(2);
   }
 
   @ParameterizedTest
@@ -206,13 +221,12 @@ class SidecarProcessorTest {
     sidecar.respondsBy(request -> new Response(status, "no such field"));
 
     assertThatThrownBy(() -> process(ONE))
-        .isInstanceOf(BatchRejectedException.class)
-        .hasMessage("the sidecar rejected the batch: " + status + ": no such field")
-        .hasToString("the sidecar rejected the batch: " + status + ": no such field");
+        .isInstanceOf(RecordRejectedException.class)
+        .hasMessage("the sidecar rejected the batch: " + status + ": no such field");
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {302, 404, 429, 500, 503})
+  @ValueSource(ints = {302, 404, 429, 503})
   void otherStatusCodesDoNotRejectTheRecords(int status) {
     sidecar.respondsBy(request -> new Response(status, ""));
 
@@ -222,18 +236,14 @@ class SidecarProcessorTest {
   }
 
   @Test
-  void aRecordThatAlwaysCausesStatus500FailsLikeAnException() {
+  void status500IsAFailureOnlyWhileTheSidecarIsReady() {
     sidecar.respondsBy(request -> new Response(500, "KeyError"));
-    var processor = sidecar.processor(Map.of(), "out");
 
-    for (int i = 0; i < 2; i++) {
-      assertThatThrownBy(() -> processor.process(ONE, null))
-          .isInstanceOf(ProcessorUnavailableException.class);
-    }
-
-    assertThatThrownBy(() -> processor.process(ONE, null))
-        .isInstanceOf(BatchRejectedException.class)
-        .hasMessageContaining("status 500: KeyError");
+    assertThatThrownBy(() -> process(ONE))
+        .isInstanceOf(SidecarFailedException.class)
+        .hasToString("the sidecar returned status 500: KeyError");
+    sidecar.ready(503);
+    assertThatThrownBy(() -> process(ONE)).isInstanceOf(ProcessorUnavailableException.class);
   }
 
   @Test
@@ -285,7 +295,7 @@ class SidecarProcessorTest {
     var processor = sidecar.processor(Map.of("timeout", "300ms"), "out");
 
     assertThatThrownBy(() -> processor.process(ONE, null))
-        .isInstanceOf(ProcessorUnavailableException.class)
+        .isInstanceOf(UndecidedFailureException.class)
         .hasMessageContaining("did not respond within 300 ms");
     late.countDown();
     var patient = sidecar.processor(Map.of(), "out");
@@ -314,6 +324,17 @@ class SidecarProcessorTest {
         assertThatThrownBy(call::get).hasMessageContaining("did not respond within 300 ms");
         assertThat(request.readAllBytes()).as("the connection is closed").isNotEmpty();
       }
+    }
+  }
+
+  @Test
+  void aRequestThatNobodyReadsIsLate() throws Exception {
+    try (var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      var config = Map.<String, Object>of("port", server.getLocalPort(), "timeout", "300ms");
+      var processor = TestProcessors.processor(StageType.CUSTOM, Map.of("sidecar", config));
+
+      assertThatThrownBy(() -> processor.process(TestRecords.batchOf(0, new byte[6_000_000]), null))
+          .hasMessageContaining("did not respond within 300 ms");
     }
   }
 
@@ -359,7 +380,7 @@ class SidecarProcessorTest {
 
     assertThatThrownBy(
             () -> sidecar.processor(Map.of("maxAnswerBytes", "1k"), "out").process(ONE, null))
-        .isInstanceOf(ProcessorUnavailableException.class)
+        .isInstanceOf(InvalidResponseException.class)
         .hasMessageContaining("longer than maxAnswerBytes");
   }
 

@@ -178,7 +178,7 @@ class StatefulSidecarProcessorTest {
     answers(DROP + "," + field);
 
     assertThatThrownBy(() -> processor(Map.of()).process(one("k"), StateSnapshot.EMPTY))
-        .isInstanceOf(ProcessorUnavailableException.class)
+        .isInstanceOf(InvalidResponseException.class)
         .hasMessageContaining(message);
   }
 

@@ -32,6 +32,7 @@ final class TestSidecar implements AutoCloseable {
   private final List<String> requests = Collections.synchronizedList(new ArrayList<>());
   private volatile Responder responder = request -> new Response(503, "nothing to say");
   private volatile int readiness = 200;
+  private volatile String features = "";
 
   TestSidecar() throws IOException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -50,6 +51,10 @@ final class TestSidecar implements AutoCloseable {
 
   void ready(int status) {
     readiness = status;
+  }
+
+  void asksFor(String names) {
+    features = names;
   }
 
   void respondsBy(Responder given) {
@@ -82,6 +87,9 @@ final class TestSidecar implements AutoCloseable {
                   exchange.getRequestURI().getPath().equals("/ready") ? readiness : 404, "")
               : answered(request);
       var body = response.body().getBytes(UTF_8);
+      if (!features.isEmpty()) {
+        exchange.getResponseHeaders().set(Feature.HEADER, features);
+      }
       exchange.sendResponseHeaders(response.status(), body.length == 0 ? -1 : body.length);
       exchange.getResponseBody().write(body);
     } catch (InterruptedException closed) {
