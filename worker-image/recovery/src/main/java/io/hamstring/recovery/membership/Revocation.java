@@ -8,6 +8,7 @@ import io.hamstring.recovery.context.ConsumerHolder;
 import io.hamstring.recovery.context.LoopContext;
 import io.hamstring.recovery.context.RecoveryTracker;
 import io.hamstring.recovery.partition.AssignedPartitions;
+import io.hamstring.recovery.partition.Intake;
 import io.hamstring.recovery.partition.PartitionState;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
@@ -31,6 +32,7 @@ public final class Revocation {
   private static final Duration STEP = Duration.ofMillis(10);
 
   private final Duration callWait;
+  private final Duration leaveTimeout;
   private final Duration commitWait;
   private final LoopContext context;
   private final AssignedPartitions partitions;
@@ -56,9 +58,9 @@ public final class Revocation {
       RecoveryRunner recoveryRunner,
       Processing processing,
       Runnable showsLife) {
-    this.callWait =
-        Collections.min(
-            List.of(MAX_CALL_WAIT, timeouts.maxPollInterval().dividedBy(POLL_INTERVAL_DIVISOR)));
+    var limit = timeouts.maxPollInterval().dividedBy(POLL_INTERVAL_DIVISOR);
+    this.callWait = Collections.min(List.of(MAX_CALL_WAIT, limit));
+    this.leaveTimeout = Collections.min(List.of(timeouts.shutdown(), limit));
     this.commitWait = timeouts.transactionApi();
     this.context = context;
     this.partitions = partitions;
@@ -74,10 +76,13 @@ public final class Revocation {
   void handOver(Set<Partition> revoked) {
     var leaving =
         revoked.stream().flatMap(partition -> partitions.find(partition).stream()).toList();
-    leaving.forEach(PartitionState::revoke);
     // A worker that closes its consumer has waited before, or has failed and must not delay the
     // others.
     boolean isOrderly = !consumerHolder.isClosingConsumer();
+    if (isOrderly) {
+      fillGaps(leaving);
+    }
+    leaving.forEach(PartitionState::revoke);
     if (isOrderly) {
       awaitCalls(leaving);
     }
@@ -89,15 +94,40 @@ public final class Revocation {
     commitFinalOffsets(revoked);
   }
 
-  /** The partitions that stay continue meanwhile, as far as their records are fetched. */
+  /**
+   * With parallel records, other keys can be far ahead of a frequent one. Their results can only be
+   * committed once it has caught up, for which it has the same time as at a stop.
+   */
+  private void fillGaps(List<PartitionState> leaving) {
+    long deadline = context.nanos() + leaveTimeout.toNanos();
+    while (true) {
+      long now = context.nanos();
+      boolean hasGaps = false;
+      for (var partition : leaving) {
+        hasGaps |= partition.fillGaps(now);
+      }
+      if (!hasGaps
+          || !recoveryTracker.isStable()
+          || Intake.whileLeaving(leaveTimeout, deadline, now) == Intake.NONE) {
+        return;
+      }
+      advance();
+    }
+  }
+
   private void awaitCalls(List<PartitionState> leaving) {
     long deadline = context.nanos() + callWait.toNanos();
     while (leaving.stream().anyMatch(partition -> partition.lanes.running() > 0)
         && context.nanos() - deadline < 0) {
-      recoveryRunner.runStepsInGroup();
-      processing.advance();
-      awaitEvent();
+      advance();
     }
+  }
+
+  /** The partitions that stay continue meanwhile, as far as their records are fetched. */
+  private void advance() {
+    recoveryRunner.runStepsInGroup();
+    processing.advance();
+    awaitEvent();
   }
 
   private void commitFinished(Set<Partition> revoked, List<PartitionState> leaving, long deadline) {

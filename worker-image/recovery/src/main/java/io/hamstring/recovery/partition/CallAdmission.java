@@ -45,9 +45,9 @@ public final class CallAdmission {
    * @param maxReach only this many calls from the front may start
    * @param maxRecords the most records of a new call
    */
-  Call next(Intake intake, int maxReach, int maxRecords, long now) {
+  Call next(int maxReach, int maxRecords, long now) {
     int reach = Math.min(maxReach, reach(now));
-    if (intake == Intake.GAPS) {
+    if (partition.intake() == Intake.GAPS) {
       reach = Math.min(reach, partition.lanes.upToLastStarted());
     }
     if (reach == 0) {

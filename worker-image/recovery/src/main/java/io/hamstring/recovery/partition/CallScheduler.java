@@ -149,8 +149,7 @@ public final class CallScheduler {
       return null;
     }
     for (var state : alone) {
-      var call =
-          state.admission.isDue(maxRecords, now) ? state.admission.next(intake, 1, 1, now) : null;
+      var call = state.admission.isDue(maxRecords, now) ? state.admission.next(1, 1, now) : null;
       if (call != null) {
         return freeThreads < settings.threads() ? null : new Turn(state, call);
       }
@@ -170,7 +169,7 @@ public final class CallScheduler {
       }
       var call =
           state.admission.isDue(maxRecords, now)
-              ? state.admission.next(intake, maxReach.applyAsInt(state), maxRecords, now)
+              ? state.admission.next(maxReach.applyAsInt(state), maxRecords, now)
               : null;
       if (call != null) {
         withoutThread -= hasThread ? 0 : 1;
@@ -193,7 +192,7 @@ public final class CallScheduler {
         timestampOrder
             .next(partitions, state -> state.admission.isDue(maxRecords, now), maxSize, now)
             .orElse(null);
-    var call = turn == null ? null : turn.partition().admission.next(intake, 1, turn.size(), now);
+    var call = turn == null ? null : turn.partition().admission.next(1, turn.size(), now);
     return call == null ? null : new Turn(turn.partition(), call);
   }
 
@@ -203,7 +202,8 @@ public final class CallScheduler {
         .anyMatch(
             state ->
                 hasTurn(state)
-                    && state.admission.next(Intake.GAPS, Integer.MAX_VALUE, 1, now) != null);
+                    && state.lanes.hasGaps()
+                    && state.admission.next(Integer.MAX_VALUE, 1, now) != null);
   }
 
   /** How long until the next incomplete batch has to start. */

@@ -98,6 +98,13 @@ public final class Lanes {
     return calls.isEmpty() ? 0 : (int) Math.max(0, lastStarted - calls.getFirst().number + 1);
   }
 
+  /** Whether a call waits in front of one that has started. */
+  boolean hasGaps() {
+    return calls.stream()
+        .takeWhile(call -> call.number < lastStarted)
+        .anyMatch(call -> call.status == Call.Status.WAITING);
+  }
+
   /**
    * The oldest call that can start now, or null.
    *

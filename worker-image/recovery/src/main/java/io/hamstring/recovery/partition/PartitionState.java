@@ -49,10 +49,10 @@ public final class PartitionState {
   private Object stageState;
   private boolean paused;
 
-  /** Whether the worker starts no more calls, in any partition. */
-  private boolean isClosed;
+  /** Which records the worker still starts in any partition, and in this one. */
+  private Intake workerIntake = Intake.ALL;
 
-  private boolean isRevoked;
+  private Intake ownIntake = Intake.ALL;
 
   PartitionState(
       Partition partition,
@@ -193,13 +193,28 @@ public final class PartitionState {
   }
 
   void setIntake(Intake intake) {
-    isClosed = intake == Intake.NONE || (intake == Intake.GAPS && !settings.hasKeyLanes());
+    workerIntake = intake;
     updateDraining();
+  }
+
+  Intake intake() {
+    return workerIntake.compareTo(ownIntake) > 0 ? workerIntake : ownIntake;
+  }
+
+  /**
+   * Prepares a handover: starts only calls in front of those that have started, so that their
+   * results can be committed. Returns whether it needs more time for that.
+   */
+  public boolean fillGaps(long now) {
+    ownIntake = Intake.GAPS;
+    updateDraining();
+    return lanes.hasGaps()
+        && (lanes.running() > 0 || admission.next(Integer.MAX_VALUE, 1, now) != null);
   }
 
   /** Starts no more calls. The results of the running ones can still be committed. */
   public void revoke() {
-    isRevoked = true;
+    ownIntake = Intake.NONE;
     updateDraining();
   }
 
@@ -225,7 +240,9 @@ public final class PartitionState {
   }
 
   private void updateDraining() {
-    boolean isDraining = isClosed || isRevoked || lanes.hasDroppedCalls();
+    boolean isClosed =
+        intake() == Intake.NONE || (intake() == Intake.GAPS && !settings.hasKeyLanes());
+    boolean isDraining = isClosed || lanes.hasDroppedCalls();
     lifecycle.setDraining(isDraining);
     if (isDraining) {
       lanes.askToStop();

@@ -172,6 +172,26 @@ class CallOrderTest {
     assertThat(started).hasSizeLessThan(600).hasSameSizeAs(scenario.outputs());
   }
 
+  @ParameterizedTest
+  @EnumSource
+  void aRevocationFinishesTheRecordsInFrontOfFinishedWork(RebalanceProtocol protocol) {
+    duration = record -> Duration.ofMillis(record.offset() % 10 == 0 ? 2_000 : 0);
+    var first = start(protocol, 2, 8);
+    scenario.kafka.maxFetchRecords(1_000);
+    for (int i = 0; i < 120; i++) {
+      scenario.write(i % 2, "key-" + (i / 2 % 10 == 0 ? "frequent" : i) + "=" + i);
+    }
+    scenario.runUntil(() -> started.size() > 100);
+
+    var second = scenario.start("second");
+    scenario.runUntilNoLag();
+    scenario.runFor(Duration.ofSeconds(1));
+
+    assertThat(second.processingLoop.report().partitions()).hasSize(1);
+    assertThat(started).hasSize(120).doesNotHaveDuplicates();
+    assertThat(first.interrupts).isZero();
+  }
+
   @Test
   void aStopThatCannotFinishAllOfThemLeavesNoCallRunning() {
     var worker = startWithFrequentKey(Duration.ofSeconds(3));

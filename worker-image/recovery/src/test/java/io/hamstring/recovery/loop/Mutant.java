@@ -58,10 +58,7 @@ enum Mutant {
   A_BATCH_WITHOUT_OUTPUTS_IS_COMMITTED(
       new Edit("commit/PendingBatches", "if (!batch.hasOutputs()) {", "if (i < 0) {")),
   TWO_BATCHES_OF_A_PARTITION_RUN_AT_ONCE(
-      new Edit(
-          "partition/PartitionState",
-          "isClosed || isRevoked || lanes.hasDroppedCalls();",
-          "isClosed || isRevoked;")),
+      new Edit("partition/PartitionState", "isClosed || lanes.hasDroppedCalls();", "isClosed;")),
   A_REPLAYED_BATCH_IS_WRITTEN_AGAIN(
       new Edit(
           "commit/TransactionBuilder",
@@ -170,6 +167,10 @@ enum Mutant {
       CallOrderTest.class,
       "aStopFinishesTheRecordsInFrontOfFinishedWork",
       new Edit("partition/Intake", "? GAPS : NONE", "? NONE : NONE")),
+  A_REVOCATION_LEAVES_GAPS(
+      CallOrderTest.class,
+      "aRevocationFinishesTheRecordsInFrontOfFinishedWork",
+      new Edit("membership/Revocation", "      fillGaps(leaving);\n", "")),
   A_RETRYING_PARTITION_KEEPS_THE_MEMORY(
       BackpressureTest.class,
       "partitionsThatRetryLeaveMemoryToTheOthers",
