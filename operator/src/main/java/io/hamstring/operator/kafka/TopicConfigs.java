@@ -31,7 +31,11 @@ public final class TopicConfigs {
     return new ConfigResource(ConfigResource.Type.TOPIC, topic);
   }
 
+  /** How long the topic keeps records. One that is only compacted ignores its retention.ms. */
   public static Optional<Long> retentionMillis(Config config) {
+    if (text(config, "cleanup.policy").strip().equals("compact")) {
+      return Optional.of(UNLIMITED);
+    }
     return number(config, RETENTION).map(millis -> millis < 0 ? UNLIMITED : millis);
   }
 

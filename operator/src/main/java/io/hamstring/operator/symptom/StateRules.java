@@ -27,6 +27,12 @@ final class StateRules {
                     "StateMemoryFull",
                     "stage %s waits in %s: %s. To add memory, raise the stage's"
                         + " template.resources.limits.memory or its replicas"))
+        .or(
+            () ->
+                evidence.alertOfWait(
+                    WaitCause.STATE_RESTORE,
+                    "SlowRestore",
+                    "stage %s waits in %s for its state: %s"))
         .or(() -> unusableChangelog(evidence).map(alert -> withFailuresOfOperator(evidence, alert)))
         .or(() -> uncompactedChangelog(evidence))
         .or(() -> lostState(evidence))

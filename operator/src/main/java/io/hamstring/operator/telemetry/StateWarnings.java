@@ -19,12 +19,15 @@ public final class StateWarnings {
         .filter(warning -> warning.detail() != null && warning.at() != null);
   }
 
-  /** Warnings about the design of a stage. It may be intended, so they are no symptom. */
+  /** Warnings about the design of a stage, one of each kind. They are no symptom. */
   public static List<String> lasting(StageObservation observation) {
-    return in(observation.reports(), Warning.Kind.SEVERAL_INPUTS)
-        .map(warning -> ReportedText.shortened(warning.detail()))
-        .sorted()
-        .limit(1)
+    return Stream.of(Warning.Kind.LOSSY_KEYS, Warning.Kind.SEVERAL_INPUTS)
+        .flatMap(
+            kind ->
+                in(observation.reports(), kind)
+                    .map(warning -> ReportedText.shortened(warning.detail()))
+                    .sorted()
+                    .limit(1))
         .toList();
   }
 }

@@ -58,6 +58,14 @@ class StateSymptomsTest {
   }
 
   @Test
+  void slowRestoreNamesItsCause() {
+    worker.blocked(0, WaitCause.STATE_RESTORE, "because of a quota");
+
+    assertThat(verdictAt(0).reason()).isEqualTo("SlowRestore");
+    assertThat(verdictAt(0).message()).contains("in-0", "because of a quota");
+  }
+
+  @Test
   void mismatchComesFirstAndNamesThePartition() {
     worker.blocked(0, WaitCause.STATE_MISMATCH, "add a request with keepState");
     worker.blocked(1, WaitCause.STATE_MEMORY, "63 MB are used");
@@ -87,9 +95,10 @@ class StateSymptomsTest {
     assertThat(verdictAt(600)).isEqualTo(HEALTHY);
   }
 
-  @Test
-  void severalInputsAreAWarningAndNoSymptom() {
-    warn(Kind.SEVERAL_INPUTS);
+  @ParameterizedTest
+  @CsvSource({"SEVERAL_INPUTS", "LOSSY_KEYS"})
+  void designOfAStageIsAWarningAndNoSymptom(Kind kind) {
+    warn(kind);
 
     assertThat(verdictAt(0)).isEqualTo(HEALTHY);
     assertThat(StateWarnings.lasting(ObservedStage.caughtUp(3_600, worker).build()))

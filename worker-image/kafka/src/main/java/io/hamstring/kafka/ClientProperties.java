@@ -102,8 +102,6 @@ record ClientProperties(
     // The next partition waits until the last fetch of the previous one has ended.
     properties.put("fetch.max.wait.ms", 10);
     properties.put("retry.backoff.ms", 10);
-    // Also limits how long closing waits for a broker.
-    properties.put("request.timeout.ms", 5_000);
     properties.put("max.poll.records", 2_000);
     properties.put("fetch.max.bytes", memoryBudget.response());
     properties.put("max.partition.fetch.bytes", memoryBudget.response());

@@ -349,9 +349,9 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
     }
 
     /**
-     * Reads a backlog in the order of the records' timestamps, across the partitions of this
-     * instance. Use it before a stage whose state expires. It is refused with {@link
-     * #parallelRecords}.
+     * Reads a backlog roughly in the order of the records' timestamps, across the partitions of
+     * this instance; a batch may pass 50 older records of another partition. Use it before a stage
+     * whose state expires. It is refused with {@link #parallelRecords}.
      */
     public Builder oldestFirst() {
       oldestFirst = true;
@@ -360,8 +360,8 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
 
     /**
      * What to do if a changelog does not match the committed offset, for example after a tool has
-     * moved the offset. By default that partition waits and changes nothing. Set it for one start,
-     * then remove it.
+     * moved the offset. By default that partition waits and changes nothing. {@code KEEP} also
+     * carries the state over to a recreated input topic. Set it for one start, then remove it.
      */
     public Builder onStateMismatch(StateDecision decision) {
       onStateMismatch = decision;

@@ -5,7 +5,6 @@ import io.hamstring.recovery.client.ChangelogReader;
 import io.hamstring.recovery.client.KafkaCallException;
 import io.hamstring.recovery.partition.ChangelogUpdate;
 import io.hamstring.stage.Partition;
-import io.hamstring.stage.StateSnapshot;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +15,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
@@ -31,8 +31,8 @@ final class KafkaChangelogReader implements ChangelogReader {
   private static final Logger LOG = LoggerFactory.getLogger(KafkaChangelogReader.class);
   private static final Duration POLL = Duration.ofMillis(10);
 
-  /** After this time without progress, other partitions get their turn. */
-  private static final Duration MAX_STALL = Duration.ofSeconds(5);
+  /** One call reads for this long. */
+  private static final Duration TURN = Duration.ofSeconds(5);
 
   private final Supplier<ChangelogAdmin> newAdmin;
   private final Supplier<Map<String, Object>> consumerProperties;
@@ -45,10 +45,11 @@ final class KafkaChangelogReader implements ChangelogReader {
 
   private record Clients(ChangelogAdmin admin, KafkaConsumer<byte[], byte[]> consumer) {
 
+    @SuppressWarnings("deprecation") // CloseOptions is missing in older clients.
     void close() {
       admin.close();
       try {
-        consumer.close();
+        consumer.close(Duration.ZERO);
       } catch (KafkaException interrupted) {
         LOG.debug("closing the consumer of changelogs", interrupted);
       }
@@ -81,50 +82,74 @@ final class KafkaChangelogReader implements ChangelogReader {
   }
 
   @Override
-  public void read(Partition changelog, Predicate<StateSnapshot.Change> receiver) {
-    withClients(
+  public Progress read(Partition changelog, long from, Predicate<Entry> receiver) {
+    return withClients(
         clients -> {
           var partition = KafkaTypeConverter.toKafka(changelog);
           long end = clients.admin.highWatermark(partition);
-          if (end > 0) {
-            clients.consumer.assign(List.of(partition));
-            clients.consumer.seekToBeginning(List.of(partition));
-            readUntil(clients.consumer, partition, end, receiver);
+          if (from >= end) {
+            return new Progress(from, end, false);
+          }
+          moveTo(clients.consumer, partition, from);
+          long position = readUntil(clients.consumer, partition, end, receiver);
+          if (position >= end) {
             clients.consumer.unsubscribe();
           }
-          return end;
+          return new Progress(position, end, isThrottled(clients.consumer));
         });
   }
 
-  private void readUntil(
-      KafkaConsumer<byte[], byte[]> consumer,
-      TopicPartition partition,
-      long end,
-      Predicate<StateSnapshot.Change> receiver) {
-    long position = consumer.position(partition, MAX_STALL);
-    long advancedAt = System.nanoTime();
-    while (position < end) {
-      for (var record : consumer.poll(POLL)) {
-        if (record.key() != null && !receiver.test(changeOf(record))) {
-          return;
-        }
-      }
-      long next = consumer.position(partition, MAX_STALL);
-      if (next > position) {
-        position = next;
-        advancedAt = System.nanoTime();
-      } else if (closed || System.nanoTime() - advancedAt > MAX_STALL.toNanos()) {
-        throw new KafkaException(
-            "nothing arrives after offset %d of %s; a transaction is still open there, or the leader does not answer"
-                .formatted(position, partition));
-      }
+  /** A consumer that is there already keeps the fetch that is under way. */
+  private static void moveTo(
+      KafkaConsumer<byte[], byte[]> consumer, TopicPartition partition, long offset) {
+    boolean isAssigned = consumer.assignment().contains(partition);
+    consumer.assign(List.of(partition));
+    if (offset == 0) {
+      consumer.seekToBeginning(List.of(partition));
+    } else if (!isAssigned || consumer.position(partition, TURN) != offset) {
+      consumer.seek(partition, offset);
     }
   }
 
-  private static StateSnapshot.Change changeOf(ConsumerRecord<byte[], byte[]> record) {
-    var writtenAt = record.headers().lastHeader(ChangelogUpdate.WRITTEN_AT);
-    return ChangelogUpdate.change(
-        record.key(), record.value(), writtenAt == null ? null : writtenAt.value());
+  /** Returns the position at which it has stopped. */
+  private long readUntil(
+      KafkaConsumer<byte[], byte[]> consumer,
+      TopicPartition partition,
+      long end,
+      Predicate<Entry> receiver) {
+    long endOfTurn = System.nanoTime() + TURN.toNanos();
+    long position = consumer.position(partition, TURN);
+    while (position < end && !closed && System.nanoTime() - endOfTurn < 0) {
+      try {
+        for (var record : consumer.poll(POLL)) {
+          if (record.key() != null && !receiver.test(entryOf(record))) {
+            return record.offset();
+          }
+        }
+      } catch (OffsetOutOfRangeException deleted) {
+        // The checksum shows whether something is missing.
+        consumer.seekToBeginning(List.of(partition));
+      }
+      position = consumer.position(partition, TURN);
+    }
+    return position;
+  }
+
+  private static boolean isThrottled(KafkaConsumer<byte[], byte[]> consumer) {
+    return consumer.metrics().values().stream()
+        .filter(metric -> metric.metricName().name().equals("fetch-throttle-time-max"))
+        .anyMatch(metric -> metric.metricValue() instanceof Double millis && millis > 0);
+  }
+
+  private static Entry entryOf(ConsumerRecord<byte[], byte[]> record) {
+    return ChangelogUpdate.entry(
+        record.offset(),
+        record.key(),
+        record.value(),
+        name -> {
+          var header = record.headers().lastHeader(name);
+          return header == null ? null : header.value();
+        });
   }
 
   private <T> T withClients(Function<Clients, T> action) {

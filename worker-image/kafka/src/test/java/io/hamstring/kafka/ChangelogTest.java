@@ -12,10 +12,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -82,6 +86,59 @@ class ChangelogTest {
         open.abortTransaction();
         awaitOutputs(3);
       }
+    }
+
+    assertThat(kafka.values(output)).containsExactly("a=1", "a=2", "a=3");
+  }
+
+  @Test
+  @Tag("nightly")
+  void stateIsRestoredUnderAReadQuota() throws Exception {
+    var values = IntStream.range(0, 200).mapToObj(key -> "+" + (100_000 + key)).toList();
+    kafka.write(input, 0, values.toArray(String[]::new));
+    kafka.write(input, 0, "a");
+    countUntil(201);
+    kafka.write(input, 0, "a");
+    var anyClient =
+        new ClientQuotaEntity(Collections.singletonMap(ClientQuotaEntity.CLIENT_ID, null));
+
+    try (var admin = Admin.create(Map.of("bootstrap.servers", kafka.broker().bootstrapServers()))) {
+      setReadQuota(admin, anyClient, 1_000_000.0);
+      try (var counter = start()) {
+        await()
+            .atMost(TIMEOUT)
+            .untilAsserted(
+                () ->
+                    assertThat(counter.report().diagnostics().state().changelogProblem())
+                        .contains("because of a quota"));
+        awaitOutputs(202);
+      } finally {
+        setReadQuota(admin, anyClient, null);
+      }
+    }
+
+    assertThat(kafka.values(output)).endsWith("a=1", "a=2");
+  }
+
+  private static void setReadQuota(Admin admin, ClientQuotaEntity clients, Double bytesPerSecond)
+      throws Exception {
+    var quota = new ClientQuotaAlteration.Op("consumer_byte_rate", bytesPerSecond);
+    admin
+        .alterClientQuotas(List.of(new ClientQuotaAlteration(clients, List.of(quota))))
+        .all()
+        .get();
+  }
+
+  @Test
+  void stateIsKeptForARecreatedInput() throws IOException {
+    kafka.write(input, 0, "a", "a");
+    countUntil(2);
+    kafka.recreateTopic(input, 2, Map.of());
+    kafka.write(input, 0, "a");
+
+    var keeping = start(builder().onStateMismatch(StateDecision.KEEP));
+    try (keeping) {
+      awaitOutputs(3);
     }
 
     assertThat(kafka.values(output)).containsExactly("a=1", "a=2", "a=3");
@@ -173,7 +230,7 @@ class ChangelogTest {
             () -> servers,
             false);
     try {
-      reader.read(new Partition(changelog(), 0), changes::add);
+      reader.read(new Partition(changelog(), 0), 0, entry -> changes.add(entry.change()));
     } finally {
       reader.close();
     }

@@ -33,7 +33,11 @@ public interface InputRecord {
     return key();
   }
 
-  /** {@link #decodedKey()} as UTF-8 text, or null. */
+  /**
+   * {@link #decodedKey()} as UTF-8 text, or null. Keys that are not text, such as numbers in
+   * binary, lose bytes, and different keys can give the same text. So use {@link #key()} as the key
+   * of a store.
+   */
   default String keyText() {
     var key = decodedKey();
     return key == null ? null : new String(key, StandardCharsets.UTF_8);

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  *   <li>A state store refuses values that do not fit into a record with Kafka's default settings.
  *   <li>It fails if a worker would refuse an output. If the test passes a {@link StageContext},
  *       these are outputs above 1 MB, and those for other {@link Destinations} than the context's.
+ *   <li>It fails if a key of the store has lost bytes in {@link InputRecord#keyText()}.
  *   <li>Each {@link #input(String) input} has its own offsets and its own state.
  * </ul>
  *
@@ -39,6 +40,10 @@ public final class StageTestDriver<S> {
   private final Partition partition;
   private final List<InputRecord> processed = new ArrayList<>();
   private long nextOffset;
+
+  /** The newest processed timestamp, less the time of the clock at that moment. */
+  private long recordTimeAhead = Long.MIN_VALUE;
+
   private S state;
 
   /** What the drivers of all input partitions share. */
@@ -174,9 +179,17 @@ public final class StageTestDriver<S> {
   }
 
   /**
+   * Creates the next record from bytes, for keys and values that are not text. Both may be null.
+   */
+  public InputRecord binaryRecord(byte[] key, byte[] value) {
+    long timestamp = nextOffset + worker.clock.toMillis();
+    return new Record(partition, nextOffset++, timestamp, key, value, List.of());
+  }
+
+  /**
    * Lets time pass, for the worker and for records that are created without a timestamp. The clock
-   * stands still otherwise. A store removes an expired entry only after the worker has held it for
-   * its time to live, and looks for such entries after every 65 records.
+   * stands still otherwise. As in a worker, expired values become invisible, but are removed only
+   * later; see {@link #removeExpired}.
    */
   public void advanceClock(Duration time) {
     if (time.isNegative()) {
@@ -184,6 +197,17 @@ public final class StageTestDriver<S> {
     }
     worker.inputs.values().forEach(input -> input.state = forBatch(input.state));
     worker.clock = worker.clock.plus(time);
+  }
+
+  /**
+   * Removes the expired values from this partition's store, as a worker does sooner or later. The
+   * time is that of the newest processed record, plus what {@link #advanceClock} has added since.
+   */
+  @SuppressWarnings("unchecked")
+  public void removeExpired() {
+    var snapshot = store().snapshot();
+    long now = recordTimeAhead + worker.clock.toMillis();
+    state = (S) snapshot.expiry().removeExpiredAt(snapshot, now);
   }
 
   /** A copy of the stage's state store, to look at its content. Changing it has no effect. */
@@ -218,8 +242,12 @@ public final class StageTestDriver<S> {
     }
     var result = processPart(records, forBatch(state));
     var outputs = worker.outputCheck.routed(result.outputs());
+    requireWholeKeys(state, result.state());
     state = result.state();
     processed.addAll(records);
+    for (var record : records) {
+      recordTimeAhead = Math.max(recordTimeAhead, record.timestamp() - worker.clock.toMillis());
+    }
     return new Result<>(outputs, result.recordsWithoutOutput(), result.rejectedRecords(), state);
   }
 
@@ -329,6 +357,16 @@ public final class StageTestDriver<S> {
 
   private static <T> List<T> joined(List<T> first, List<T> second) {
     return Stream.concat(first.stream(), second.stream()).toList();
+  }
+
+  private static void requireWholeKeys(Object before, Object after) {
+    if (before instanceof StateSnapshot earlier
+        && after instanceof StateSnapshot later
+        && later.lossyKeys() > earlier.lossyKeys()) {
+      throw new AssertionError(
+          "a record's key is not UTF-8, and the stage uses its text as a key of the store, so"
+              + " different keys can share one entry; use key() instead of keyText()");
+    }
   }
 
   private static void requireAllRecords(List<InputRecord> records, Result<?> result) {

@@ -133,6 +133,28 @@ record StateExpiry(
     return free(store, bytes, new Search(Math.max(agreed, timestamp), agreed));
   }
 
+  /**
+   * The entries that a restore may drop so that {@code bytes} are free while it keeps their keys.
+   * They are those that a running store gives up for a partition that waits.
+   */
+  List<StateEntry> oldestExpired(StateSnapshot store, long bytes) {
+    long agreed = Math.max(recordTime, recentTime);
+    var search = new Search(agreed, agreed);
+    if (bytes > 0) {
+      store
+          .byExpiry()
+          .visit(entry -> search.offer(entry) && search.bytes - search.packedBytes < bytes);
+    }
+    return search.found;
+  }
+
+  /**
+   * Removes the entries that have expired at {@code time}, however long the worker has held them.
+   */
+  StateSnapshot removeExpiredAt(StateSnapshot store, long time) {
+    return free(store, Long.MAX_VALUE / 2, new Search(time, time));
+  }
+
   private StateSnapshot free(StateSnapshot store, long bytes, Search search) {
     long needed = bytes + (store.find(TIMES_KEY) == null ? timesEntry().bytes() : 0);
     store.byExpiry().visit(entry -> search.offer(entry) && search.bytes < needed);
@@ -142,16 +164,18 @@ record StateExpiry(
   /** Removes entries, given in the order of their expiry, and stores the times. */
   private StateSnapshot remove(StateSnapshot store, List<StateEntry> entries) {
     var rest = store;
-    long until = removedUntil;
     for (var entry : entries) {
       rest = rest.without(entry.key());
-      until = Math.max(until, entry.expiresAt());
     }
-    return new StateExpiry(recordTime, recentTime, until, block, clock, tooLateRecords)
-        .storeIn(rest);
+    return afterRemoving(entries).storeIn(rest);
   }
 
-  private StateSnapshot storeIn(StateSnapshot store) {
+  StateExpiry afterRemoving(List<StateEntry> entries) {
+    long until = entries.stream().mapToLong(StateEntry::expiresAt).reduce(removedUntil, Math::max);
+    return new StateExpiry(recordTime, recentTime, until, block, clock, tooLateRecords);
+  }
+
+  StateSnapshot storeIn(StateSnapshot store) {
     return store.with(timesEntry()).with(this);
   }
 
@@ -171,6 +195,7 @@ record StateExpiry(
     private final long regardlessOfClockUntil;
     private final List<StateEntry> found = new ArrayList<>();
     private long bytes;
+    private long packedBytes;
     private int passed;
 
     Search(long until, long regardlessOfClockUntil) {
@@ -187,6 +212,7 @@ record StateExpiry(
       if (expiresAt <= regardlessOfClockUntil || clock.hasHeld(entry)) {
         found.add(entry);
         bytes += entry.bytes();
+        packedBytes += PendingTombstones.bytesOf(entry);
       } else {
         passed++;
       }

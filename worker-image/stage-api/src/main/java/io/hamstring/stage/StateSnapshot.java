@@ -25,7 +25,12 @@ public final class StateSnapshot {
   private final Totals totals;
   private final Limits limits;
   private final StateExpiry expiry;
-  private final long lateEvents;
+  private final Notes notes;
+
+  /** Null if there are none. The totals include their entries. */
+  private final PendingTombstones pending;
+
+  private record Notes(long lateEvents, long lossyKeys) {}
 
   private record Limits(long storeBytes, int recordBytes) {}
 
@@ -47,6 +52,19 @@ public final class StateSnapshot {
           checksum + sign * entry.checksum(),
           changedBytes + entry.bytes(),
           evictions);
+    }
+
+    private Totals minus(PendingTombstones part) {
+      return new Totals(
+          entries - part.count(),
+          bytes - part.keys().length,
+          checksum - part.checksum(),
+          changedBytes,
+          evictions);
+    }
+
+    private Totals withBytes(long other) {
+      return new Totals(entries, other, checksum, changedBytes, evictions);
     }
 
     private Totals plusEviction() {
@@ -74,13 +92,15 @@ public final class StateSnapshot {
       Totals totals,
       Limits limits,
       StateExpiry expiry,
-      long lateEvents) {
+      Notes notes,
+      PendingTombstones pending) {
     this.byKey = byKey;
     this.byExpiry = byExpiry;
     this.totals = totals;
     this.limits = limits;
     this.expiry = expiry;
-    this.lateEvents = lateEvents;
+    this.notes = notes;
+    this.pending = pending;
   }
 
   /** Restores a snapshot from the last change of each key that was not deleted. */
@@ -100,11 +120,71 @@ public final class StateSnapshot {
         totals,
         new Limits(Long.MAX_VALUE, Integer.MAX_VALUE),
         StateExpiry.restored(byKey.find(StateEntry.probe(StateExpiry.TIMES_KEY))),
-        0);
+        new Notes(0, 0),
+        null);
+  }
+
+  /** This content and further keys of the same changelog. */
+  public StateSnapshot plus(Collection<Change> changes) {
+    var sum = this;
+    for (var change : changes) {
+      sum = sum.with(StateEntry.restored(change));
+    }
+    return sum;
+  }
+
+  /**
+   * Makes a restored content smaller by about {@code bytes}, if so much has expired. Of these
+   * entries, only the keys stay until their tombstones are written. The checksum does not change.
+   */
+  public StateSnapshot packExpired(long bytes) {
+    var expired = expiry.oldestExpired(this, bytes);
+    if (expired.isEmpty()) {
+      return this;
+    }
+    var rest = this;
+    long packedBytes = 0;
+    for (var entry : expired) {
+      rest = rest.without(entry.key());
+      packedBytes += PendingTombstones.bytesOf(entry);
+    }
+    return new StateSnapshot(
+        rest.byKey,
+        rest.byExpiry,
+        totals.withBytes(rest.totals.bytes + packedBytes),
+        limits,
+        expiry.afterRemoving(expired),
+        notes,
+        PendingTombstones.of(expired, pending));
+  }
+
+  /** Whether {@link #packExpired} has dropped entries that the changelog still has. */
+  public boolean hasPackedEntries() {
+    return pending != null;
+  }
+
+  /**
+   * This content when the tombstones of all packed entries are written. A stage can use only that.
+   */
+  public StateSnapshot withoutPackedEntries() {
+    var rest = this;
+    while (rest.hasPackedEntries()) {
+      rest = rest.withoutFirstPackedPart();
+    }
+    return rest;
+  }
+
+  private StateSnapshot withoutFirstPackedPart() {
+    return expiry.storeIn(
+        new StateSnapshot(
+            byKey, byExpiry, totals.minus(pending), limits, expiry, notes, pending.rest()));
   }
 
   /** Reports the records that turn a changelog with the content {@code earlier} into this one. */
   public void changesSince(StateSnapshot earlier, Consumer<Change> changes) {
+    for (var part = earlier.pending; part != null && part != pending; part = part.rest()) {
+      part.forEachKey(key -> changes.accept(new Change(key, null)));
+    }
     byKey.changesSince(
         earlier.byKey,
         written -> changes.accept(written.asChange()),
@@ -116,6 +196,12 @@ public final class StateSnapshot {
    * itself if that needs no more.
    */
   public StateSnapshot towards(StateSnapshot target, long bytes) {
+    if (hasPackedEntries() && pending.rest() != null) {
+      return withoutFirstPackedPart();
+    }
+    if (hasPackedEntries()) {
+      return withoutFirstPackedPart().towards(target, bytes);
+    }
     var changes = new ArrayList<StateEntry>();
     target.byKey.changesSince(
         byKey, changes::add, removed -> changes.add(StateEntry.probe(removed.key())));
@@ -132,7 +218,11 @@ public final class StateSnapshot {
 
   /** A store that starts with this content. Writing to it does not change this snapshot. */
   public StateStore open() {
-    return new StateStore(this);
+    return open(List.of());
+  }
+
+  StateStore open(List<? extends InputRecord> batch) {
+    return new StateStore(this, new LossyKeys(batch));
   }
 
   public Totals totals() {
@@ -141,7 +231,15 @@ public final class StateSnapshot {
 
   /** The number of late events that the stage has counted since the store was restored. */
   public long lateEvents() {
-    return lateEvents;
+    return notes.lateEvents;
+  }
+
+  /**
+   * How often the stage has used {@link InputRecord#keyText()} of a key that is not UTF-8 in a key
+   * of the store, since the store was restored. Different keys can then share one entry.
+   */
+  public long lossyKeys() {
+    return notes.lossyKeys;
   }
 
   /**
@@ -223,15 +321,16 @@ public final class StateSnapshot {
         rest.plus(entry, 1),
         limits,
         expiry,
-        lateEvents);
+        notes,
+        pending);
   }
 
   StateSnapshot with(StateExpiry other) {
-    return new StateSnapshot(byKey, byExpiry, totals, limits, other, lateEvents);
+    return new StateSnapshot(byKey, byExpiry, totals, limits, other, notes, pending);
   }
 
   private StateSnapshot with(Limits other) {
-    return new StateSnapshot(byKey, byExpiry, totals, other, expiry, lateEvents);
+    return new StateSnapshot(byKey, byExpiry, totals, other, expiry, notes, pending);
   }
 
   StateSnapshot without(byte[] key) {
@@ -245,14 +344,24 @@ public final class StateSnapshot {
         totals.plus(old, -1),
         limits,
         expiry,
-        lateEvents);
+        notes,
+        pending);
   }
 
   StateSnapshot withLate(int events) {
-    return new StateSnapshot(byKey, byExpiry, totals, limits, expiry, lateEvents + events);
+    return with(new Notes(notes.lateEvents + events, notes.lossyKeys));
+  }
+
+  StateSnapshot withLossyKey() {
+    return with(new Notes(notes.lateEvents, notes.lossyKeys + 1));
+  }
+
+  private StateSnapshot with(Notes other) {
+    return new StateSnapshot(byKey, byExpiry, totals, limits, expiry, other, pending);
   }
 
   StateSnapshot withEviction() {
-    return new StateSnapshot(byKey, byExpiry, totals.plusEviction(), limits, expiry, lateEvents);
+    return new StateSnapshot(
+        byKey, byExpiry, totals.plusEviction(), limits, expiry, notes, pending);
   }
 }

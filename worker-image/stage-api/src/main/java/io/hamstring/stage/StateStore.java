@@ -15,12 +15,14 @@ import java.util.function.BiConsumer;
  */
 public final class StateStore {
 
+  private final LossyKeys lossyKeys;
   private StateSnapshot content;
   private InputRecord current;
   private boolean currentIsTooLate;
   private boolean full;
 
-  StateStore(StateSnapshot content) {
+  StateStore(StateSnapshot content, LossyKeys lossyKeys) {
+    this.lossyKeys = lossyKeys;
     this.content = content;
   }
 
@@ -34,7 +36,8 @@ public final class StateStore {
    * for a stage that reads the values for several records before it changes them.
    */
   public byte[] getFor(InputRecord record, byte[] key) {
-    var entry = content.find(StateEntry.keyOfStage(key));
+    var stored = storedKey(key);
+    var entry = content.find(stored);
     return entry != null && isVisible(entry, record) ? entry.content() : null;
   }
 
@@ -42,8 +45,12 @@ public final class StateStore {
     return get(utf8(key));
   }
 
-  /** The value of a key as a text, or null. */
   public String getText(String key) {
+    return getText(utf8(key));
+  }
+
+  /** The value of a key as a text, or null. */
+  public String getText(byte[] key) {
     var value = get(key);
     return value == null ? null : new String(value, StandardCharsets.UTF_8);
   }
@@ -112,6 +119,16 @@ public final class StateStore {
     put(utf8(key), value, timeToLive);
   }
 
+  /** Sets a value that is a text; see {@link #put(byte[], byte[])}. */
+  public void putText(byte[] key, String value) {
+    put(key, utf8(value));
+  }
+
+  /** Sets a value that is a text and expires; see {@link #put(byte[], byte[], Duration)}. */
+  public void putText(byte[] key, String value, Duration timeToLive) {
+    put(key, utf8(value), timeToLive);
+  }
+
   public void putText(String key, String value) {
     put(key, utf8(value));
   }
@@ -121,7 +138,8 @@ public final class StateStore {
   }
 
   public void delete(byte[] key) {
-    content = content.without(StateEntry.keyOfStage(key));
+    var stored = storedKey(key);
+    content = content.without(stored);
   }
 
   public void delete(String key) {
@@ -209,8 +227,16 @@ public final class StateStore {
     }
   }
 
-  private byte[] checkedKey(byte[] key, byte[] value) {
+  private byte[] storedKey(byte[] key) {
     var stored = StateEntry.keyOfStage(key);
+    if (lossyKeys.isLossy(key)) {
+      content = content.withLossyKey();
+    }
+    return stored;
+  }
+
+  private byte[] checkedKey(byte[] key, byte[] value) {
+    var stored = storedKey(key);
     long bytes = (long) key.length + value.length;
     if (bytes > content.maxEntryBytes()) {
       throw new StateValueTooLargeException(key, bytes, content.maxEntryBytes());

@@ -35,7 +35,7 @@ final class StatefulRecordAdapter implements StatefulStageProcessor {
   @Override
   public PartialResult<StateSnapshot> processUntilStopped(
       Batch batch, StateSnapshot state, BooleanSupplier shouldStop) {
-    var store = state.open();
+    var store = state.open(batch.records());
     var partial = processEach(batch, store, shouldStop);
     var done = partial.result();
     return new PartialResult<>(

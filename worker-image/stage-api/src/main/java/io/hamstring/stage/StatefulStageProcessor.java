@@ -21,7 +21,7 @@ public interface StatefulStageProcessor extends StageProcessor<StateSnapshot> {
 
   @Override
   default Result<StateSnapshot> process(Batch batch, StateSnapshot state) throws Exception {
-    var store = state.open();
+    var store = state.open(batch.records());
     Result<Void> result;
     try {
       result = process(batch, store);

@@ -29,6 +29,21 @@ class StateExpiryTest {
     output.send(record.key(), store.getText(record.keyText()));
   }
 
+  @Test
+  void driverRemovesWhatHasExpiredWithoutFurtherRecords() throws Exception {
+    driver.removeExpired();
+    countAt("short", MINUTE, START);
+    countAt("long", DAY, START);
+    driver.removeExpired();
+    assertThat(driver.store().size()).isEqualTo(2);
+
+    driver.advanceClock(HOUR);
+    driver.removeExpired();
+
+    assertThat(driver.store().size()).isOne();
+    assertThat(driver.store().getText("long")).isEqualTo("1");
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void backlogThatIsHoursOutOfOrderFindsItsEntries(boolean restarts) throws Exception {

@@ -86,9 +86,9 @@ final class RetentionPoller {
   }
 
   private void update(String topic, Config config) {
-    var policy = TopicConfigs.text(config, "cleanup.policy");
+
     long millis = TopicConfigs.retentionMillis(config).orElse(TopicConfigs.UNLIMITED);
-    if (millis == TopicConfigs.UNLIMITED || !policy.contains("delete")) {
+    if (millis == TopicConfigs.UNLIMITED) {
       retentions.remove(topic);
     } else {
       retentions.put(

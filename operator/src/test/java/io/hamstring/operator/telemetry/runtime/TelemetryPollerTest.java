@@ -468,6 +468,8 @@ class TelemetryPollerTest {
     create("hour", Map.of("retention.ms", "3600000"));
     create("month", Map.of("retention.ms", "2592000000"));
     create("ever", Map.of("retention.ms", "-1"));
+    create("table", Map.of("cleanup.policy", "compact"));
+    create("aging-table", Map.of("cleanup.policy", "compact,delete"));
 
     telemetryPoller.watch(
         managing(
@@ -484,6 +486,10 @@ class TelemetryPollerTest {
             new RequiredTopic(
                 "after-ever", 1, (short) 3, Map.of(), Growth.ALLOWED, List.of("ever", "month")),
             new RequiredTopic(
+                "after-table", 1, (short) 3, Map.of(), Growth.ALLOWED, List.of("table")),
+            new RequiredTopic(
+                "after-aging", 1, (short) 3, Map.of(), Growth.ALLOWED, List.of("aging-table")),
+            new RequiredTopic(
                 "stated",
                 1,
                 (short) 3,
@@ -491,7 +497,9 @@ class TelemetryPollerTest {
                 Growth.ALLOWED,
                 List.of("month"))));
 
-    seen("heir", window -> window.latest().partitions().size() == 4);
+    seen("heir", window -> window.latest().partitions().size() == 6);
+    assertThat(setting("after-table", "retention.ms")).isEqualTo("-1");
+    assertThat(setting("after-aging", "retention.ms")).isEqualTo("604800000");
     assertThat(setting("after-month", "retention.ms")).isEqualTo("2592000000");
     assertThat(setting("after-hour", "retention.ms"))
         .as("the broker's default")

@@ -76,7 +76,10 @@ public record StateReport(
       /** An input topic has got more partitions, so keys have moved away from their state. */
       PARTITIONS_ADDED,
       /** Records were older than expired entries that a store had already removed. */
-      RECORDS_TOO_LATE
+      RECORDS_TOO_LATE,
+
+      /** The stage has lost bytes of keys by using them as text. It lasts. */
+      LOSSY_KEYS
     }
   }
 

@@ -12,6 +12,9 @@ public enum WaitCause {
   UNDECIDED(WaitReason.POISON_RECORD),
   /** The changelog of the partition's state cannot be read or written. */
   STATE_CHANGELOG(WaitReason.LEADER),
+  /** The restore of the partition's state advances, but takes long. */
+  STATE_RESTORE(WaitReason.LEADER),
+
   /** The partition's state does not fit into the worker's memory. */
   STATE_MEMORY(WaitReason.POISON_RECORD),
   /**

@@ -1,5 +1,6 @@
 package io.hamstring.recovery.partition;
 
+import io.hamstring.recovery.client.ChangelogReader;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.OutputRecord;
 import io.hamstring.stage.Partition;
@@ -8,14 +9,17 @@ import io.hamstring.stage.StateSnapshot;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * What a transaction writes to the changelog of a partition.
  *
+ * @param inputTag see {@link #INPUT_TAG}; null if the input topic has no known ID
  * @param from the content of the changelog before the transaction
  * @param to its content afterwards
  */
-public record ChangelogUpdate(Partition input, String topic, StateSnapshot from, StateSnapshot to) {
+public record ChangelogUpdate(
+    Partition input, byte[] inputTag, String topic, StateSnapshot from, StateSnapshot to) {
 
   /**
    * The header with {@link StateSnapshot.Change#writtenAt}, in eight bytes. Earlier releases ignore
@@ -23,29 +27,50 @@ public record ChangelogUpdate(Partition input, String topic, StateSnapshot from,
    */
   public static final String WRITTEN_AT = "at";
 
-  /** Reads a record of a changelog; {@code writtenAt} is the value of that header, or null. */
-  public static StateSnapshot.Change change(byte[] key, byte[] value, byte[] writtenAt) {
-    boolean isKnown = writtenAt != null && writtenAt.length == Long.BYTES;
-    return new StateSnapshot.Change(
-        key, value, isKnown ? ByteBuffer.wrap(writtenAt).getLong() : -1);
+  /**
+   * The header with a hash of the input topic's ID, in four bytes. Brokers delete the offsets with
+   * a topic, so only this tells a recreated input from a deleted group. Earlier releases ignore it.
+   */
+  public static final String INPUT_TAG = "in";
+
+  /** The value of {@link #INPUT_TAG}, or null if the ID is empty. */
+  static byte[] tagOf(String topicId) {
+    return topicId.isEmpty()
+        ? null
+        : ByteBuffer.allocate(Integer.BYTES).putInt(topicId.hashCode()).array();
   }
 
-  private static List<RecordHeader> headersOf(StateSnapshot.Change change) {
+  /** Reads a record of a changelog; {@code headers} gives the value of a header, or null. */
+  public static ChangelogReader.Entry entry(
+      long offset, byte[] key, byte[] value, Function<String, byte[]> headers) {
+    var time = headers.apply(WRITTEN_AT);
+    long writtenAt =
+        time != null && time.length == Long.BYTES ? ByteBuffer.wrap(time).getLong() : -1;
+    return new ChangelogReader.Entry(
+        offset, new StateSnapshot.Change(key, value, writtenAt), headers.apply(INPUT_TAG));
+  }
+
+  private static List<RecordHeader> headersOf(
+      StateSnapshot.Change change, List<RecordHeader> ofAll) {
     if (change.writtenAt() < 0) {
-      return List.of();
+      return ofAll;
     }
     var time = ByteBuffer.allocate(Long.BYTES).putLong(change.writtenAt());
-    return List.of(new RecordHeader(WRITTEN_AT, time.array()));
+    var header = new RecordHeader(WRITTEN_AT, time.array());
+    return ofAll.isEmpty() ? List.of(header) : List.of(header, ofAll.get(0));
   }
 
   /** Creates one record for each key that differs. */
   public void forEachRecord(Consumer<OutputRecord> receiver) {
     var source = new WholePartition(input);
+    var ofAll =
+        inputTag == null ? List.<RecordHeader>of() : List.of(new RecordHeader(INPUT_TAG, inputTag));
     to.changesSince(
         from,
         change ->
             receiver.accept(
-                new OutputRecord(topic, change.key(), change.value(), headersOf(change), source, 0)
+                new OutputRecord(
+                        topic, change.key(), change.value(), headersOf(change, ofAll), source, 0)
                     .withPartition(input.number())));
   }
 

@@ -17,9 +17,15 @@ public record FoundState(long offset, StateMark anyMark, StateDecision requested
 
   static final FoundState NOTHING = new FoundState(-1, null, null);
 
+  private static final String UNDECIDED = " state=none";
+
   static FoundState of(CommittedOffset committed) {
     long offset = committed.position().offset();
     var metadata = committed.metadata();
+    if (offset == 0 && metadata.contains(UNDECIDED)) {
+      // An owner that found no offset has committed its start, but has not restored the state.
+      return new FoundState(-1, null, ReplayMetadata.decisionIn(metadata, offset).orElse(null));
+    }
     var ofOlderOperator =
         ReplayMetadata.isMovedByOlderOperator(metadata) ? StateDecision.DISCARD : null;
     return new FoundState(
@@ -40,10 +46,11 @@ public record FoundState(long offset, StateMark anyMark, StateDecision requested
    *     like one that an older operator has rewound
    */
   String encoded(boolean isInDoubt) {
-    var withoutMark = isInDoubt ? " state=none" : "";
+    var withoutMark = isInDoubt ? UNDECIDED : "";
     var text = anyMark == null ? withoutMark : anyMark.encoded();
     return requested == null
         ? text
-        : "%s decision=%s:%d".formatted(text, requested.name().toLowerCase(Locale.ROOT), offset);
+        : "%s decision=%s:%d"
+            .formatted(text, requested.name().toLowerCase(Locale.ROOT), Math.max(0, offset));
   }
 }

@@ -609,8 +609,7 @@ public final class PartitionState {
     if (!hasState()) {
       return checkpoint.describe(offset, null, -1);
     }
-    var state =
-        isStoppedByState() ? checkpoint.withoutUpdate(committedStageState) : committedStageState;
+    var state = checkpoint.described(committedStageState, !isStoppedByState());
     return checkpoint.describe(offset, state, -1);
   }
 

@@ -4,6 +4,7 @@ import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.OffsetSnapshot;
 import io.hamstring.stage.Partition;
 import io.hamstring.stage.StateSnapshot;
+import java.util.Arrays;
 import java.util.Optional;
 
 /**
@@ -17,6 +18,7 @@ public final class StateCheckpoint {
 
   private final Partition partition;
   private FoundState found = FoundState.NOTHING;
+  private byte[] inputTag;
   private boolean isInDoubt;
   private boolean isAddedPartition;
   private long logStart;
@@ -40,11 +42,12 @@ public final class StateCheckpoint {
   /** Takes over what the previous owner has committed; {@code committed} is null without one. */
   void found(CommittedOffset committed, OffsetSnapshot snapshot) {
     logStart = snapshot.ranges().get(partition).start();
+    var topic = snapshot.topic(partition.topic());
+    inputTag = ChangelogUpdate.tagOf(topic.id());
     if (committed == null) {
       isAddedPartition = partition.number() >= initialPartitionCount(snapshot);
       return;
     }
-    var topic = snapshot.topic(partition.topic());
     var metadata = OffsetMetadata.parse(committed.metadata());
     if (!metadata.isOfAnotherTopic(snapshot.clusterId(), topic.id())) {
       found = FoundState.of(committed);
@@ -80,7 +83,19 @@ public final class StateCheckpoint {
     return found;
   }
 
-  /** Notes that the partition waits for a decision about its state. */
+  /**
+   * Whether a changelog was written for an earlier topic with the input's name.
+   *
+   * @param loggedTag the {@link ChangelogUpdate#INPUT_TAG} of its last record. Earlier releases
+   *     write none; a missing offset is then the only sign.
+   */
+  public boolean isInputRecreated(byte[] loggedTag) {
+    return loggedTag == null || inputTag == null
+        ? found.offset() < 0
+        : !Arrays.equals(loggedTag, inputTag);
+  }
+
+  /** Notes that a decision about the state is open, so that the next owner finds the same. */
   public void doubt() {
     isInDoubt = true;
   }
@@ -144,23 +159,35 @@ public final class StateCheckpoint {
   ChangelogUpdate stepTo(Object committedState) {
     return mustCatchUp(committedState) && committedState instanceof StateSnapshot target
         ? new ChangelogUpdate(
-            partition, changelogTopic, logged, logged.towards(target, CATCH_UP_BYTES))
+            partition, inputTag, changelogTopic, logged, logged.towards(target, CATCH_UP_BYTES))
         : updateTo(committedState);
   }
 
   /** What brings the changelog to {@code state}, or null if there is nothing to write. */
   public ChangelogUpdate updateTo(Object state) {
     return caughtUp && logged != null && logged != state && state instanceof StateSnapshot snapshot
-        ? new ChangelogUpdate(partition, changelogTopic, logged, snapshot)
+        ? new ChangelogUpdate(partition, inputTag, changelogTopic, logged, snapshot)
         : null;
   }
 
   /**
-   * The state that a commit describes if it cannot update the changelog. The changelog may still
-   * have expired entries that were removed from the committed state.
+   * The state that a commit without a batch describes. The changelog may still have expired entries
+   * that were removed from the committed state; the mark then follows their tombstones.
+   *
+   * @param isUpdated whether the commit has the update of {@link #stepTo}
    */
-  Object withoutUpdate(Object committedState) {
-    return caughtUp && logged != null ? logged : committedState;
+  Object described(Object committedState, boolean isUpdated) {
+    if (isTrimmedTo(committedState)) {
+      return isUpdated ? stepTo(committedState).to() : logged;
+    }
+    return !isUpdated && caughtUp && logged != null ? logged : committedState;
+  }
+
+  private boolean isTrimmedTo(Object state) {
+    return logged != null
+        && logged.hasPackedEntries()
+        && state instanceof StateSnapshot target
+        && logged.withoutPackedEntries().totals().checksum() == target.totals().checksum();
   }
 
   /**

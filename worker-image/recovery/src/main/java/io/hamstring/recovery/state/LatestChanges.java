@@ -2,22 +2,24 @@ package io.hamstring.recovery.state;
 
 import io.hamstring.stage.StateSnapshot;
 import java.nio.charset.StandardCharsets;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
  * Collects the last value of each key of a changelog within a limited memory. A store may once have
  * been much larger than it is at the end. So when the memory is full, a pass continues with fewer
- * keys, and the changelog is read again for the others.
+ * keys, and the changelog is read again for the others. After a pass, expired entries make room as
+ * in a running store.
  */
 final class LatestChanges {
 
   private static final int BUCKET_BITS = 6;
   private static final int BUCKETS = 1 << BUCKET_BITS;
 
-  private final long maxBytes;
-  private final long spareBytes;
+  private Room room;
+
+  /** What the earlier passes have found. */
+  private StateSnapshot content = StateSnapshot.EMPTY;
 
   /** Each transaction writes its keys in order, and keeping this order makes sorting fast. */
   private final Map<String, StateSnapshot.Change> byKey = new LinkedHashMap<>();
@@ -31,12 +33,17 @@ final class LatestChanges {
   private int endBucket = BUCKETS;
 
   /**
-   * @param maxBytes for the content at the end
+   * The memory of a restore.
+   *
+   * @param bytes for the content at the end
    * @param spareBytes more memory for the time before
+   * @param dropsExpired whether expired entries may make room
    */
-  LatestChanges(long maxBytes, long spareBytes) {
-    this.maxBytes = maxBytes;
-    this.spareBytes = spareBytes;
+  record Room(long bytes, long spareBytes, boolean dropsExpired) {}
+
+  /** Sets the memory. It can change while the changelog is read. */
+  void limitTo(Room present) {
+    room = present;
   }
 
   /** Takes the next record of a pass. Returns false if the content cannot fit. */
@@ -53,8 +60,8 @@ final class LatestChanges {
     return !isFull();
   }
 
-  private boolean isFull() {
-    return bytes > maxBytes + spareBytes;
+  boolean isFull() {
+    return bytes > room.bytes + room.spareBytes;
   }
 
   private void leaveOutHalfOfTheKeys() {
@@ -71,6 +78,18 @@ final class LatestChanges {
 
   /** Ends a pass. Returns whether it has left out keys that may fit. */
   boolean needsAnotherPass() {
+    if (isFull()) {
+      return false;
+    }
+    content =
+        firstBucket == 0
+            ? StateSnapshot.fromChangelog(byKey.values())
+            : content.plus(byKey.values());
+    byKey.clear();
+    if (room.dropsExpired) {
+      content = content.packExpired(content.totals().bytes() - room.bytes * endBucket / BUCKETS);
+    }
+    bytes = content.totals().bytes();
     if (!fit() || endBucket == BUCKETS) {
       return false;
     }
@@ -80,7 +99,12 @@ final class LatestChanges {
   }
 
   boolean fit() {
-    return bytes <= maxBytes;
+    return bytes <= room.bytes;
+  }
+
+  /** The memory that it uses now. */
+  long bytes() {
+    return bytes;
   }
 
   /** The size of all keys' entries, if those that were left out are like the others. */
@@ -88,13 +112,16 @@ final class LatestChanges {
     return bytes * BUCKETS / endBucket;
   }
 
-  Collection<StateSnapshot.Change> all() {
-    return byKey.values();
+  StateSnapshot content() {
+    return content;
   }
 
-  /** The multiplication spreads keys that differ only in their last bytes. */
+  /**
+   * The multiplication spreads keys that differ only in their last bytes. The first pass has the
+   * store's own entries, whose keys have one byte, because they say what has expired.
+   */
   private static int bucketOf(String key) {
-    return key.hashCode() * 0x9e3779b9 >>> Integer.SIZE - BUCKET_BITS;
+    return key.length() == 1 ? 0 : key.hashCode() * 0x9e3779b9 >>> Integer.SIZE - BUCKET_BITS;
   }
 
   private static long size(StateSnapshot.Change change) {

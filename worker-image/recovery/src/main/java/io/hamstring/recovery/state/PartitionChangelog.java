@@ -41,6 +41,12 @@ final class PartitionChangelog {
   /** Null until the topic was checked. */
   private ChangelogReader.Topic checked;
 
+  /** A read that is not finished, or null. */
+  private ChangelogScan scan;
+
+  /** Its memory at the end of its last turn. */
+  private long scanBytes;
+
   private String topicId;
   private long nextRequestAt;
   private Duration retryDelay = FIRST_RETRY_DELAY;
@@ -77,26 +83,70 @@ final class PartitionChangelog {
     return nextRequestAt;
   }
 
-  /**
-   * @param maxBytes the memory that the content may use
-   * @param spareBytes more memory, for entries that later records delete
-   */
-  ChangelogRequest request(long maxBytes, long spareBytes) {
+  /** The read that was begun earlier, or a new one. */
+  ChangelogScan scan() {
     // Only the mark proves that no other owner has written to the changelog meanwhile.
     var unchanged = checkpoint.foundState().mark().flatMap(mark -> restorer.kept());
     var knownId =
         checkpoint.logged().isPresent()
             ? topicId
             : unchanged.map(KeptState::changelogId).orElse(null);
-    return new ChangelogRequest(
-        new Partition(topic, partition.partition.number()),
-        knownId,
-        restorer.mayUseChangelog(),
-        maxBytes,
-        spareBytes);
+    var request =
+        new ChangelogScan.Request(
+            new Partition(topic, partition.partition.number()),
+            knownId,
+            restorer.mayUseChangelog());
+    if (scan == null || !scan.request.equals(request)) {
+      scan = new ChangelogScan(request);
+      scanBytes = 0;
+    }
+    return scan;
   }
 
-  void received(ChangelogRequest request, ChangelogRequest.Response response, long now) {
+  /** The memory of an unfinished read, or of keys whose tombstones are still to be written. */
+  long heldBytes() {
+    long packed =
+        checkpoint
+            .logged()
+            .filter(StateSnapshot::hasPackedEntries)
+            .map(all -> all.totals().bytes() - all.withoutPackedEntries().totals().bytes())
+            .orElse(0L);
+    return packed + scanBytes;
+  }
+
+  /** Frees the memory of a read that is over. */
+  void endScan() {
+    scan = null;
+    scanBytes = 0;
+  }
+
+  /** A read that advances keeps its turn, because a quota delays all partitions alike. */
+  void unfinished(ChangelogScan.Unfinished turn, long now) {
+    scanBytes = scan.bytes();
+    if (turn.isThrottled()) {
+      waitsForRead(
+          WaitCause.STATE_RESTORE,
+          ("the brokers delay reading the changelog %s because of a quota; the restore continues,"
+                  + " and is faster with a higher consumer_byte_rate for the worker's user or client")
+              .formatted(topic));
+    } else if (turn.hasAdvanced()) {
+      waitsForRead(
+          WaitCause.STATE_RESTORE,
+          "the changelog %s is long; the restore continues. If this happens often, check that the brokers compact the topic"
+              .formatted(topic));
+    } else {
+      retryLater(now);
+      waitsForRead(
+          WaitCause.STATE_CHANGELOG,
+          ("cannot read the changelog %s: nothing arrives after offset %d; a transaction is still"
+                  + " open there, or the leader does not answer")
+              .formatted(topic, turn.position()));
+    }
+  }
+
+  void received(ChangelogScan.Finished response, long now) {
+    var request = scan.request;
+    endScan();
     checked = response.topic();
     boolean wasLogging = request.knownId() != null && !restorer.needsSource();
     if (wasLogging && response.content() != null) {
@@ -116,14 +166,16 @@ final class PartitionChangelog {
   }
 
   /** Restores the store if necessary. After a mismatch, nothing is written. */
-  private Optional<StateMismatch> startLogging(ChangelogRequest.Response response) {
+  private Optional<StateMismatch> startLogging(ChangelogScan.Finished response) {
     var read =
         response.content() == null
             ? (StateSnapshot) restorer.kept().orElseThrow().state()
             : response.content();
     var content = read.totals().bytes() == 0 ? StateSnapshot.EMPTY : read;
     var mismatch =
-        restorer.needsSource() ? restorer.restore(content) : Optional.<StateMismatch>empty();
+        restorer.needsSource()
+            ? restorer.restore(content, response.inputTag())
+            : Optional.<StateMismatch>empty();
     if (mismatch.isEmpty()) {
       topicId = response.topic().id();
       checkpoint.startLogging(topic, content);
@@ -132,8 +184,7 @@ final class PartitionChangelog {
   }
 
   void failed(KafkaCallException failure, long now) {
-    nextRequestAt = now + retryDelay.toNanos();
-    retryDelay = Collections.min(List.of(retryDelay.multipliedBy(2), MAX_RETRY_DELAY));
+    retryLater(now);
     if (failure.kind() == FailureKind.TOPIC_MISSING
         || failure.kind() == FailureKind.NOT_AUTHORIZED) {
       boolean mayBeCreated =
@@ -141,13 +192,26 @@ final class PartitionChangelog {
               && checked == null
               && checkpoint.foundState().anyMark() == null
               && now - assignedAt < CREATION_TIME.toNanos();
+      endScan();
       refused(failure.getMessage(), !mayBeCreated);
-    } else if (restorer.needsSource()) {
-      // Nothing proves that the state is gone.
-      stopsPartition = true;
-      report(
+    } else {
+      scanBytes = scan.bytes();
+      waitsForRead(
           WaitCause.STATE_CHANGELOG,
           "cannot read the changelog " + topic + ": " + failure.getMessage());
+    }
+  }
+
+  private void retryLater(long now) {
+    nextRequestAt = now + retryDelay.toNanos();
+    retryDelay = Collections.min(List.of(retryDelay.multipliedBy(2), MAX_RETRY_DELAY));
+  }
+
+  /** Nothing proves that the state is gone. */
+  private void waitsForRead(WaitCause cause, String detail) {
+    if (restorer.needsSource()) {
+      stopsPartition = true;
+      report(cause, detail);
     }
   }
 
@@ -171,7 +235,7 @@ final class PartitionChangelog {
     if (isOptional) {
       checkpoint.stopLogging();
       if (restorer.needsSource()) {
-        restorer.restore(StateSnapshot.EMPTY);
+        restorer.restore(StateSnapshot.EMPTY, null);
       }
     }
   }

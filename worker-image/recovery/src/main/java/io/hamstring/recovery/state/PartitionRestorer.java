@@ -28,6 +28,7 @@ final class PartitionRestorer {
   private long countedEvictions;
   private long countedLateEvents;
   private long countedTooLateRecords;
+  private long countedLossyKeys;
 
   PartitionRestorer(
       PartitionState partition,
@@ -73,6 +74,13 @@ final class PartitionRestorer {
             || decision() == StateDecision.KEEP);
   }
 
+  /** Lets the next owner see that there was no offset, if the state may have to be kept then. */
+  void beforeRead() {
+    if (onMismatch == StateDecision.KEEP && partition.checkpoint.foundState().offset() < 0) {
+      partition.checkpoint.doubt();
+    }
+  }
+
   private StateDecision decision() {
     var requested = partition.checkpoint.foundState().requested();
     return requested == null ? onMismatch : requested;
@@ -83,14 +91,20 @@ final class PartitionRestorer {
    * So each source needs a proof or a person's decision.
    *
    * @param logged the content of the changelog; empty if that cannot be used
+   * @param inputTag names the input topic that the changelog was last written for; null if unknown
    * @return why a person has to decide; nothing is restored then
    */
-  Optional<StateMismatch> restore(StateSnapshot logged) {
+  Optional<StateMismatch> restore(StateSnapshot logged, byte[] inputTag) {
     var found = partition.checkpoint.foundState();
     var proven =
         kept()
             .map(KeptState::state)
-            .or(() -> found.mark().filter(mark -> mark.matches(logged)).map(mark -> logged))
+            .or(
+                () ->
+                    found
+                        .mark()
+                        .filter(mark -> mark.matches(logged))
+                        .map(mark -> logged.withoutPackedEntries()))
             .or(
                 () ->
                     found
@@ -102,11 +116,16 @@ final class PartitionRestorer {
       return Optional.empty();
     }
     var mismatch = new StateMismatch(partition.stateOffset(), found, logged);
-    if (lookBack > 0 || mismatch.isHarmless() || decision() == StateDecision.DISCARD) {
-      discard(mismatch);
-    } else if (decision() == StateDecision.KEEP) {
-      use(logged);
+    boolean isOfEarlierInput =
+        mismatch.offset() == 0
+            && logged.totals().entries() > 0
+            && partition.checkpoint.isInputRecreated(inputTag);
+    boolean needsDecision = lookBack == 0 && !mismatch.isHarmless();
+    if (decision() == StateDecision.KEEP && (needsDecision || isOfEarlierInput)) {
+      use(logged.withoutPackedEntries());
       reporter.kept(partition.partition, mismatch);
+    } else if (!needsDecision || decision() == StateDecision.DISCARD) {
+      discard(mismatch);
     } else {
       partition.checkpoint.doubt();
       return Optional.of(mismatch);
@@ -165,6 +184,9 @@ final class PartitionRestorer {
         reporter.count(
             store.totals().evictions() - countedEvictions, store.lateEvents() - countedLateEvents);
         reporter.countTooLate(partition.partition, store.tooLateRecords() - countedTooLateRecords);
+        if (store.lossyKeys() > countedLossyKeys) {
+          reporter.lossyKeys(partition.partition.topic());
+        }
       } else {
         reporter.restored(assignedAt);
       }
@@ -172,6 +194,7 @@ final class PartitionRestorer {
       countedEvictions = store.totals().evictions();
       countedLateEvents = store.lateEvents();
       countedTooLateRecords = store.tooLateRecords();
+      countedLossyKeys = store.lossyKeys();
     }
   }
 }

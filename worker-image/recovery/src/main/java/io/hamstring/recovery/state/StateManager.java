@@ -210,37 +210,52 @@ public final class StateManager {
   }
 
   private void readChangelog(Assigned one) {
+    one.restorer.beforeRead();
     if (!one.wasRequested && hasStoreOfUser() && one.partition.checkpoint.isAddedPartition()) {
       reporter.partitionAdded(one.partition.partition);
     }
     one.wasRequested = true;
     reading = true;
-    long free = freeBytes();
+    var scan = one.changelog.scan();
     long budget = context.memoryBudget().state();
-    var request =
-        one.changelog.request(
-            one.restorer.mayUseChangelog() ? free : budget, budget / SPARE_PART_OF_RESTORE);
+    long free = Math.max(0, budget - usedBytes() + one.changelog.heldBytes());
+    var room =
+        new LatestChanges.Room(
+            scan.request.needsValues() ? free : budget,
+            budget / SPARE_PART_OF_RESTORE,
+            kept.isEmpty());
     context.restore(
-        () -> request.send(reader),
-        (response, failure) -> {
+        () -> scan.advance(reader, room),
+        (outcome, failure) -> {
           reading = false;
           if (!isCurrent(one)) {
             return;
           }
-          if (failure != null) {
-            one.changelog.failed(failure, context.nanos());
-          } else if (response.isTooLarge()) {
-            waitForMemory(one, free, response.neededBytes());
+          if (failure == null) {
+            turnEnded(one, outcome, free);
           } else {
-            one.neededBytes = one.restorer.needsSource() ? 0 : one.neededBytes;
-            one.changelog.received(request, response, context.nanos());
-            reporter.changelogSettings(
-                assigned.values().stream()
-                    .flatMap(each -> each.changelog.settingsProblem().stream())
-                    .findFirst());
+            one.changelog.failed(failure, context.nanos());
           }
           one.updateWait();
         });
+  }
+
+  private void turnEnded(Assigned one, ChangelogScan.Outcome outcome, long freeBytes) {
+    if (outcome instanceof ChangelogScan.TooLarge tooLarge) {
+      one.changelog.endScan();
+      waitForMemory(one, freeBytes, tooLarge.neededBytes());
+      return;
+    }
+    one.neededBytes = one.restorer.needsSource() ? 0 : one.neededBytes;
+    if (outcome instanceof ChangelogScan.Unfinished unfinished) {
+      one.changelog.unfinished(unfinished, context.nanos());
+    } else if (outcome instanceof ChangelogScan.Finished finished) {
+      one.changelog.received(finished, context.nanos());
+      reporter.changelogSettings(
+          assigned.values().stream()
+              .flatMap(each -> each.changelog.settingsProblem().stream())
+              .findFirst());
+    }
   }
 
   /** The state for the partition's next batch. A store may grow by a share of the free memory. */
@@ -308,6 +323,7 @@ public final class StateManager {
       used +=
           totals(one.restorer.kept().map(KeptState::state).orElse(one.partition.stageState()))
               .bytes();
+      used += one.changelog.heldBytes();
     }
     for (var state : kept.values()) {
       used += totals(state.state()).bytes();

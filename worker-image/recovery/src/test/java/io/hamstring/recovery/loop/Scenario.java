@@ -3,6 +3,7 @@ package io.hamstring.recovery.loop;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.names.Incarnation;
+import io.hamstring.contract.records.StateDecision;
 import io.hamstring.contract.report.WorkerReport.RecoveryReport;
 import io.hamstring.contract.settings.BatchSettings;
 import io.hamstring.contract.settings.BatchSettings.BatchLimits;
@@ -58,6 +59,7 @@ final class Scenario {
   MemoryBudget memoryBudget = new MemoryBudget(256 << 20);
 
   RecordLimits recordLimits = RecordLimits.NONE;
+  StateDecision onStateMismatch;
   OnPoison onPoison = new OnPoison(2, DEAD, OnPoison.Then.STOP);
   BatchSettings batch =
       new BatchSettings(
@@ -209,7 +211,9 @@ final class Scenario {
             onPoison,
             Map.of(),
             startsAsStandby,
-            recordLimits),
+            recordLimits,
+            false,
+            onStateMismatch),
         new Kafka(
             "simulated", GroupProtocol.CONSUMER, reset, KafkaSecurity.NONE, Map.of(), Map.of()),
         new Timeouts(

@@ -2,6 +2,7 @@ package io.hamstring.recovery.loop;
 
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.names.Incarnation;
+import io.hamstring.contract.records.StateDecision;
 import io.hamstring.contract.report.WorkerRole;
 import io.hamstring.contract.settings.BatchSettings;
 import io.hamstring.contract.settings.BatchSettings.BatchLimits;
@@ -74,6 +75,11 @@ final class SimulatedStage {
     /** The processor for the next start of a worker. */
     StageProcessor<?> next();
 
+    /** What the workers do about state that does not match; null to wait. */
+    default StateDecision onStateMismatch() {
+      return null;
+    }
+
     /** That worker has started. */
     default void started(SimulatedWorker worker) {}
   }
@@ -140,7 +146,9 @@ final class SimulatedStage {
                     Duration.ofMillis(10), Duration.ofMillis(200), Duration.ofSeconds(1))),
             Map.of(),
             setup.startsAsStandby(),
-            setup.recordLimits()),
+            setup.recordLimits(),
+            false,
+            programs.onStateMismatch()),
         new Kafka(
             "simulated",
             GroupProtocol.CONSUMER,

@@ -3,6 +3,7 @@ package io.hamstring.recovery.loop;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.names.ChangelogTopics;
 import io.hamstring.contract.records.ReplayMetadata;
+import io.hamstring.contract.records.StateDecision;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.contract.report.WorkerRole;
 import io.hamstring.contract.settings.BatchSettings;
@@ -276,6 +277,11 @@ public final class StageSimulation implements SimulatedStage.Programs {
   public StageProcessor<?> next() {
     nextProgram = new SimulatedProgram<>(this, workload.processor());
     return nextProgram;
+  }
+
+  @Override
+  public StateDecision onStateMismatch() {
+    return workload.onStateMismatch();
   }
 
   @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hamstring.contract.report.StateReport.Warning;
 import io.hamstring.contract.report.WaitCause;
 import io.hamstring.stage.InputRecord;
+import io.hamstring.stage.Partition;
 import io.hamstring.stage.RecordOutput;
 import io.hamstring.stage.StateStore;
 import io.hamstring.stage.StatefulStageProcessor;
@@ -99,6 +100,59 @@ class StateExpiryInWorkerTest extends StateScenario {
     restart();
     assertThat(processIn(0, oneKeyPerMinute(599, 600))).containsExactly("2");
     assertThat(processIn(1, keysAtOnce(500))).containsOnly("2");
+  }
+
+  /** Two stores that have each filled the memory of a worker, and mostly have expired. */
+  private void fillTwoStoresAndShareOneWorker() {
+    addSecondPartition();
+    for (var store : List.of(0, 1)) {
+      processIn(store, oneKeyPerMinute(100, 600));
+      processIn(
+          store, IntStream.range(0, 150).mapToObj(key -> "n" + key + "@" + 600 * MINUTE).toList());
+    }
+    stop();
+    restartWithHeap(SMALL_HEAP);
+  }
+
+  @Test
+  void restoreDropsExpiredEntriesThatDoNotFit() {
+    fillTwoStoresAndShareOneWorker();
+    for (var store : List.of(0, 1)) {
+      scenario.write(store, "599@" + 599 * MINUTE);
+    }
+    scenario.runFor(Duration.ofSeconds(20));
+
+    assertThat(scenario.outputs().stream().skip(1_300)).containsExactly("2", "2");
+    assertThat(report().bytes()).isLessThanOrEqualTo(report().limit());
+    restartWithHeap(10 * SMALL_HEAP);
+    assertThat(processIn(0, oneKeyPerMinute(599, 600))).containsExactly("3");
+    assertThat(processIn(1, oneKeyPerMinute(599, 600))).containsExactly("3");
+    assertThat(report().entries()).isLessThan(750);
+  }
+
+  @Test
+  void recordThatMissesAnEntryThatARestoreHasDroppedIsReported() {
+    processIn(0, oneKeyPerMinute(0, 1_200));
+    restartWithHeap(SMALL_HEAP);
+
+    assertThat(processIn(0, List.of("0@0", "1000@" + 1_000 * MINUTE))).containsExactly("1", "2");
+    assertThat(report().lateEvents()).isOne();
+  }
+
+  @Test
+  void changelogMatchesItsOffsetAfterEachPartOfTheTombstones() {
+    processIn(0, oneKeyPerMinute(0, 700).stream().map("x".repeat(1_500)::concat).toList());
+    var changelog = new Partition(CHANGELOG, 0);
+    int before = scenario.kafka.changelog(changelog).size();
+
+    restartWithHeap(4_400_000);
+    scenario.runUntil(() -> scenario.kafka.changelog(changelog).size() > before);
+    assertThat(scenario.kafka.changelog(changelog)).hasSizeLessThan(before + 200);
+
+    restartWithHeap(40_000_000);
+
+    assertThat(process("x".repeat(1_500) + "699@" + 699 * MINUTE)).containsExactly("2");
+    assertThat(report().entries()).isBetween(500L, 699L);
   }
 
   @Test

@@ -18,7 +18,9 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A changelog that does not match the committed offset stays untouched until a person decides. */
 class StateMismatchTest extends StateScenario {
@@ -169,6 +171,64 @@ class StateMismatchTest extends StateScenario {
     restart();
 
     assertThat(process()).containsExactly("a=1", "b=1", "a=2");
+  }
+
+  @Test
+  void keptStateContinuesInARecreatedInput() {
+    scenario.onStateMismatch = StateDecision.KEEP;
+    scenario.kafka.recreateTopic(Scenario.IN);
+    restart();
+
+    assertThat(process("a")).containsExactly("a=3");
+    restart();
+    assertThat(process("b")).containsExactly("b=2");
+  }
+
+  @Test
+  void runningWorkerKeepsItsStateInARecreatedInput() {
+    scenario.onStateMismatch = StateDecision.KEEP;
+    restart();
+    process("b");
+    scenario.kafka.recreateTopic(Scenario.IN);
+    scenario.runFor(Duration.ofMinutes(2));
+
+    assertThat(process("a", "b")).containsExactly("a=3", "b=3");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void sameTopicFromItsBeginningStartsEmptyAlthoughStateIsToBeKept(boolean deletesGroup) {
+    scenario.onStateMismatch = StateDecision.KEEP;
+    if (deletesGroup) {
+      scenario.kafka.expireOffsets(Duration.ZERO);
+    } else {
+      setOffset(0, metadata -> "");
+    }
+    restart();
+
+    assertThat(process()).containsExactly("a=1", "b=1", "a=2");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, a=3", "false, a=1"})
+  void changelogOfAnEarlierReleaseIsKeptUnlessAToolHasSetTheOffset(
+      boolean recreates, String first) {
+    var written = changelog();
+    recreateChangelog();
+    written.forEach(record -> changelogWriter().write(record.key(), record.value()));
+    scenario.onStateMismatch = StateDecision.KEEP;
+    if (recreates) {
+      scenario.kafka.recreateTopic(Scenario.IN);
+    } else {
+      setOffset(0, metadata -> "");
+    }
+    // This owner commits offset 0, but does not get to restore.
+    restartWithHeap(400);
+    awaitWait(0, WaitCause.STATE_MEMORY);
+    stop();
+    restartWithHeap(800_000);
+
+    assertThat(process("a")).startsWith(first);
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.hamstring.recovery.client.Position;
 import io.hamstring.recovery.simulation.RebalanceProtocol;
 import io.hamstring.stage.Partition;
 import io.hamstring.stage.StatefulStageProcessor;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -74,6 +75,42 @@ class StateRestoreTest extends StateScenario {
 
     worker.resumeRestores();
     assertThat(process()).containsExactly("b=1");
+  }
+
+  @Test
+  void restoreUnderAQuotaNamesItAndReadsEachRecordOnce() {
+    start(0);
+    process(numbered("key", 300).toArray(String[]::new));
+    stop();
+    long before = scenario.kafka.changelogRecordsRead();
+    scenario.kafka.changelogRecordsPerTurn(5);
+    restart();
+
+    scenario.runUntil(() -> scenario.kafka.changelogRecordsRead() > before + 100);
+    assertThat(worker.loggedStateProblems).singleElement().asString().contains("a quota");
+    scenario.kafka.changelogRecordsPerTurn(0);
+    assertThat(awaitWait(0, WaitCause.STATE_CHANGELOG)).contains("nothing arrives");
+    scenario.kafka.changelogRecordsPerTurn(5);
+    scenario.runUntil(() -> scenario.kafka.changelogRecordsRead() > before + 200);
+    int stored = scenario.kafka.changelog(new Partition(CHANGELOG, 0)).size();
+
+    assertThat(process("key298", "key299")).containsExactly("key298=2", "key299=2");
+    assertThat(scenario.kafka.changelogRecordsRead() - before).isEqualTo(stored);
+    assertThat(report().changelogProblem()).isNull();
+  }
+
+  @Test
+  void changelogThatIsRecreatedDuringARestoreIsReadFromItsBeginning() {
+    start(0);
+    process(numbered("key", 300).toArray(String[]::new));
+    stop();
+    scenario.kafka.changelogRecordsPerTurn(5);
+    restart();
+    scenario.runUntil(() -> scenario.kafka.changelogRecordsRead() > 100);
+
+    recreateChangelog();
+
+    assertThat(awaitWait(0, WaitCause.STATE_MISMATCH)).contains("the changelog is empty");
   }
 
   @Test
@@ -269,6 +306,21 @@ class StateRestoreTest extends StateScenario {
     assertThat(process("a", "+2000000", "a")).containsExactly("a=1", "a=2");
     assertThat(scenario.texts(Scenario.DEAD)).containsExactly("+2000000");
     assertThat(worker.loggedFailures.get(0).reason()).contains("key 'in-0-1'", "at most 1048448");
+  }
+
+  @Test
+  void stageThatLosesBytesOfKeysIsReported() {
+    start(
+        StatefulStageProcessor.of((record, store, output) -> store.putText(record.keyText(), "")));
+    process("key-é=1");
+    assertThat(report().warnings()).isEmpty();
+
+    scenario.kafka.writeBytes(FIRST, "key-é=1".getBytes(StandardCharsets.ISO_8859_1));
+    scenario.runUntilNoLag();
+
+    assertThat(report().warnings())
+        .extracting(StateReport.Warning::kind)
+        .containsExactly(StateReport.Warning.Kind.LOSSY_KEYS);
   }
 
   @Test

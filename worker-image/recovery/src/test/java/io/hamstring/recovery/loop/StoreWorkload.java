@@ -5,12 +5,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.hamstring.contract.records.StateDecision;
 import io.hamstring.contract.report.StateReport;
 import io.hamstring.contract.report.WaitCause;
+import io.hamstring.recovery.partition.ChangelogUpdate;
 import io.hamstring.recovery.simulation.ChangelogWriter;
 import io.hamstring.recovery.simulation.SimulatedKafka;
+import io.hamstring.recovery.simulation.SimulatedRecord;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.OutputRecord;
 import io.hamstring.stage.Partition;
+import io.hamstring.stage.RecordHeader;
 import io.hamstring.stage.StageProcessor;
+import io.hamstring.stage.StateSnapshot;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
@@ -18,8 +23,9 @@ import java.util.Set;
 
 /**
  * A stage that counts in a state store, with records out of order, wrong clocks, values that are
- * too large, and changelogs that were once large or do not match. A count may differ from that of
- * an undisturbed run only after a record of its key was too late, or after a decision to discard.
+ * too large, and changelogs that were once large, are read under a quota, belong to an earlier
+ * input topic or do not match. A count may differ from that of an undisturbed run only after a
+ * record of its key was too late, or after a decision to discard.
  */
 final class StoreWorkload implements Workload {
 
@@ -29,6 +35,9 @@ final class StoreWorkload implements Workload {
     ENTRY_REMOVED_FOR_ROOM,
     LATE_RECORD_REPORTED,
     LARGE_HISTORY_IN_SMALL_MEMORY,
+    RESTORE_UNDER_A_QUOTA,
+    RESTORE_DROPS_EXPIRED_ENTRIES,
+    STATE_OF_A_RECREATED_INPUT_KEPT,
     STATE_KEPT,
     STATE_DISCARDED
   }
@@ -44,6 +53,9 @@ final class StoreWorkload implements Workload {
   /** From here on, a store has entries. */
   private static final int FILLED_FROM = 20;
 
+  /** The stage never touches this key. */
+  private static final String INHERITED = "inherited";
+
   private record Key(Partition partition, String name) {
 
     static Key of(InputRecord record) {
@@ -52,6 +64,11 @@ final class StoreWorkload implements Workload {
   }
 
   private final int lookBack;
+
+  /** Whether the input was recreated before the start, and its state is to be kept. */
+  private final boolean inheritsState;
+
+  private boolean hasStarted;
   private final Set<Key> wereTooLate = new HashSet<>();
   private int partitionOfValues = -1;
   private boolean hasSmallMemory;
@@ -60,6 +77,12 @@ final class StoreWorkload implements Workload {
 
   StoreWorkload(Random random) {
     this.lookBack = random.nextInt(4) == 0 ? 2 : 0;
+    this.inheritsState = random.nextInt(4) == 0;
+  }
+
+  @Override
+  public StateDecision onStateMismatch() {
+    return inheritsState ? StateDecision.KEEP : null;
   }
 
   @Override
@@ -100,6 +123,14 @@ final class StoreWorkload implements Workload {
   public void disturb(StageSimulation simulation) {
     hasSmallMemory = !simulation.traits.hasBacklog();
     var kafka = simulation.kafka;
+    if (inheritsState && !hasStarted) {
+      writeStateOfEarlierInput(kafka);
+    }
+    hasStarted = true;
+
+    if (kafka.random().nextInt(500) == 0) {
+      kafka.changelogRecordsPerTurn(kafka.random().nextBoolean() ? 25 : Integer.MAX_VALUE);
+    }
     var partition = new Partition(SimulatedKafka.TOPIC, kafka.random().nextInt(PARTITIONS));
     if (mismatch != null) {
       if (kafka.random().nextInt(200) == 0
@@ -114,8 +145,33 @@ final class StoreWorkload implements Workload {
     }
   }
 
+  /**
+   * Its expired entries need more than a small memory. Only some partitions get the tag, because
+   * earlier releases write none.
+   */
+  private static void writeStateOfEarlierInput(SimulatedKafka kafka) {
+    var store = StateSnapshot.EMPTY.open();
+    store.putText(INHERITED, "1");
+    for (int time = 0; time < 50; time++) {
+      store.advanceTo(new SimulatedRecord(new Partition(SimulatedKafka.TOPIC, 0), time, null));
+      store.put("old" + time, new byte[200], Duration.ofMillis(1));
+    }
+    var tag = new RecordHeader(ChangelogUpdate.INPUT_TAG, new byte[Integer.BYTES]);
+    for (int number = 0; number < PARTITIONS; number++) {
+      var writer =
+          new ChangelogWriter(
+              kafka, PlantedMismatch.changelogOf(new Partition(SimulatedKafka.TOPIC, number)));
+      var headers = number % 2 == 0 ? new RecordHeader[] {tag} : new RecordHeader[0];
+      store
+          .snapshot()
+          .changesSince(
+              StateSnapshot.EMPTY, change -> writer.write(change.key(), change.value(), headers));
+    }
+  }
+
   private boolean needsDecisionIfDamaged(SimulatedKafka kafka, Partition partition) {
     return lookBack == 0
+        && !inheritsState
         && kafka.committed(partition) > FILLED_FROM
         && !PlantedMismatch.isDecided(kafka, partition)
         && !(hasDiscarded && partition.number() == DISPOSABLE);
@@ -152,7 +208,11 @@ final class StoreWorkload implements Workload {
       mismatch.requireUntouched();
     }
     for (var worker : simulation.stage.workers()) {
+      checkStores(simulation, worker);
       var state = worker.processingLoop.report().diagnostics().state();
+      simulation.paths.countIf(
+          state.changelogProblem() != null && state.changelogProblem().contains("quota"),
+          Path.RESTORE_UNDER_A_QUOTA);
       simulation.paths.countIf(
           state.warnings().stream()
               .anyMatch(warning -> warning.kind() == StateReport.Warning.Kind.RECORDS_TOO_LATE),
@@ -169,6 +229,23 @@ final class StoreWorkload implements Workload {
           Path.ENTRY_REMOVED_AFTER_ITS_TIME);
       simulation.paths.countIf(
           hasRemovedEntries(simulation.kafka, LONG_LIVED), Path.ENTRY_REMOVED_FOR_ROOM);
+    }
+  }
+
+  private void checkStores(StageSimulation simulation, SimulatedWorker worker) {
+    for (var partition : worker.processingLoop.partitions().all()) {
+      simulation.paths.countIf(
+          partition.checkpoint.logged().filter(StateSnapshot::hasPackedEntries).isPresent(),
+          Path.RESTORE_DROPS_EXPIRED_ENTRIES);
+      if (inheritsState
+          && partition.hasState()
+          && partition.committedStageState() instanceof StateSnapshot store) {
+        if (store.open().get(INHERITED) == null) {
+          throw new SimulationError(
+              partition.partition + " has lost the state that it should keep");
+        }
+        simulation.paths.count(Path.STATE_OF_A_RECREATED_INPUT_KEPT);
+      }
     }
   }
 
@@ -192,6 +269,7 @@ final class StoreWorkload implements Workload {
   @Override
   public boolean mayWait(Partition partition, WaitCause cause) {
     return cause == WaitCause.STATE_CHANGELOG
+        || cause == WaitCause.STATE_RESTORE
         || (cause == WaitCause.STATE_MEMORY && hasSmallMemory)
         || (cause == WaitCause.STATE_MISMATCH
             && mismatch != null

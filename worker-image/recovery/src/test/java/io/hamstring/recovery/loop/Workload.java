@@ -1,5 +1,6 @@
 package io.hamstring.recovery.loop;
 
+import io.hamstring.contract.records.StateDecision;
 import io.hamstring.contract.report.WaitCause;
 import io.hamstring.stage.OutputRecord;
 import io.hamstring.stage.Partition;
@@ -25,6 +26,11 @@ interface Workload {
   /** Only such a stage gets parallel records and rewinds. */
   default boolean isStateless() {
     return false;
+  }
+
+  /** What the workers do about state that does not match; null to wait. */
+  default StateDecision onStateMismatch() {
+    return null;
   }
 
   /** Runs before each step while there are faults. */

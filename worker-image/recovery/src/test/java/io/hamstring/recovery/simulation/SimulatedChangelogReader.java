@@ -4,9 +4,9 @@ import io.hamstring.contract.FailureKind;
 import io.hamstring.recovery.client.ChangelogReader;
 import io.hamstring.recovery.client.KafkaCallException;
 import io.hamstring.recovery.partition.ChangelogUpdate;
+import io.hamstring.stage.OutputRecord;
 import io.hamstring.stage.Partition;
 import io.hamstring.stage.RecordHeader;
-import io.hamstring.stage.StateSnapshot;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -27,20 +27,32 @@ record SimulatedChangelogReader(SimulatedClientFactory client) implements Change
   }
 
   @Override
-  public void read(Partition changelog, Predicate<StateSnapshot.Change> receiver) {
+  public Progress read(Partition changelog, long from, Predicate<Entry> receiver) {
     client.call();
-    client.kafka.changelogReads++;
-    for (var record : client.kafka.changelog(changelog)) {
-      var writtenAt =
-          record.headers().stream()
-              .filter(header -> header.name().equals(ChangelogUpdate.WRITTEN_AT))
-              .map(RecordHeader::value)
-              .findFirst()
-              .orElse(null);
-      if (!receiver.test(ChangelogUpdate.change(record.key(), record.value(), writtenAt))) {
-        return;
-      }
+    var kafka = client.kafka;
+    kafka.changelogReads++;
+    var records = kafka.changelog(changelog);
+    long end = Math.min(records.size(), from + kafka.changelogRecordsPerTurn);
+    long position = from;
+    while (position < end && receiver.test(entryOf(position, records.get((int) position)))) {
+      position++;
     }
+    kafka.changelogRecordsRead += position - from;
+    boolean isThrottled = end < records.size() && kafka.changelogRecordsPerTurn > 0;
+    return new Progress(position, records.size(), isThrottled);
+  }
+
+  private static Entry entryOf(long offset, OutputRecord record) {
+    return ChangelogUpdate.entry(
+        offset,
+        record.key(),
+        record.value(),
+        name ->
+            record.headers().stream()
+                .filter(header -> header.name().equals(name))
+                .map(RecordHeader::value)
+                .findFirst()
+                .orElse(null));
   }
 
   @Override

@@ -56,6 +56,8 @@ public final class SimulatedKafka {
   long writeQuota;
   Duration commitLatency = Duration.ZERO;
   int changelogReads;
+  long changelogRecordsRead;
+  int changelogRecordsPerTurn = Integer.MAX_VALUE;
   private long now;
 
   private SimulatedKafka(
@@ -217,6 +219,10 @@ public final class SimulatedKafka {
     transactions.committed().keySet().removeIf(partition -> partition.topic().equals(topic));
   }
 
+  public void writeBytes(Partition partition, byte[] value) {
+    topics.log(partition).append(value);
+  }
+
   public void writeTombstone(Partition partition) {
     topics.log(partition).append(null);
   }
@@ -300,6 +306,16 @@ public final class SimulatedKafka {
     return transactions.changelogs.stream()
         .filter(each -> new Partition(each.topic(), each.partition()).equals(partition))
         .toList();
+  }
+
+  /** Limits what one turn reads of a changelog, as a quota does. With 0, nothing arrives. */
+  public void changelogRecordsPerTurn(int records) {
+    changelogRecordsPerTurn = records;
+  }
+
+  /** How many records of changelogs were read. */
+  public long changelogRecordsRead() {
+    return changelogRecordsRead;
   }
 
   /** How often a partition of a changelog was read. */

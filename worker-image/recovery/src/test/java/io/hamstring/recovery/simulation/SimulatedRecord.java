@@ -44,9 +44,9 @@ public final class SimulatedRecord implements InputRecord {
 
   @Override
   public byte[] key() {
-    var text = text();
+    var text = value == null ? null : new String(value, StandardCharsets.ISO_8859_1);
     return text != null && text.startsWith("key-")
-        ? text.split("=", 2)[0].getBytes(StandardCharsets.UTF_8)
+        ? text.split("=", 2)[0].getBytes(StandardCharsets.ISO_8859_1)
         : null;
   }
 

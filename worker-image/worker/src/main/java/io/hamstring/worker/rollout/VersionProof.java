@@ -117,7 +117,7 @@ final class VersionProof {
 
     var tolerated = toleratedFailures(busy, baseline);
     var judged = busy.stream().filter(partition -> !tolerated.contains(partition)).toList();
-    if (report.recovery() == null) {
+    if (report.recovery() == null && !isRestoring(report)) {
       countWaits(judged, elapsed);
     }
 
@@ -140,6 +140,12 @@ final class VersionProof {
     return longestWait().compareTo(limit) < 0
         ? Optional.empty()
         : Optional.of("has committed no record within " + DurationFormat.format(limit));
+  }
+
+  /** Any version would have to wait for that, and so do the restores of the other partitions. */
+  private static boolean isRestoring(WorkerReport report) {
+    return report.partitions().stream()
+        .anyMatch(one -> one.waiting() != null && one.waiting().cause() == WaitCause.STATE_RESTORE);
   }
 
   /** A person decides about state that does not match, whichever version runs. */

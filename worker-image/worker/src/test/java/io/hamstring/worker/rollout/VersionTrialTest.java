@@ -6,6 +6,7 @@ import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.RolloutState;
 import io.hamstring.contract.report.RolloutState.Baseline;
 import io.hamstring.contract.report.TrialReport;
+import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
@@ -67,6 +68,16 @@ class VersionTrialTest implements VersionTrial.Worker {
     run(33, HANGING);
 
     assertThat(trial.isPassed()).isFalse();
+    assertThat(failure()).hasValue("has committed no record within 32s");
+  }
+
+  @Test
+  void restoreThatAdvancesIsNotGivenUp() {
+    var wait = PartitionWait.of(WaitCause.STATE_RESTORE, 5, "a quota", Instant.EPOCH);
+    run(120, partition(5, Instant.EPOCH, wait));
+    assertThat(failure()).isEmpty();
+
+    run(33, HANGING);
     assertThat(failure()).hasValue("has committed no record within 32s");
   }
 

@@ -28,7 +28,7 @@ public final class OrderTotals implements StatefulRecordProcessor {
       output.reject("the value is not an order: " + invalid.getMessage());
       return;
     }
-    var customer = record.keyText();
+    var customer = record.key();
     if (customer == null || order == null || order.cents() <= 0) {
       output.reject("an order needs a customer as its key, and cents above 0");
       return;

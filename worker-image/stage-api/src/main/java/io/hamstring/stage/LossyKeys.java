@@ -1,0 +1,55 @@
+package io.hamstring.stage;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * Finds keys of a store that contain {@link InputRecord#keyText()} of a key that is not UTF-8. That
+ * text has U+FFFD for each invalid byte, so different keys give the same text.
+ */
+final class LossyKeys {
+
+  private static final byte[] REPLACEMENT = "\ufffd".getBytes(StandardCharsets.UTF_8);
+
+  private final List<? extends InputRecord> batch;
+
+  /** The lossy texts of the batch's keys. Null until a key has the replacement character. */
+  private List<byte[]> texts;
+
+  LossyKeys(List<? extends InputRecord> batch) {
+    this.batch = batch;
+  }
+
+  /** Whether a key of the store is made of the text of such a key of the batch. */
+  boolean isLossy(byte[] storeKey) {
+    if (!contains(storeKey, REPLACEMENT)) {
+      return false;
+    }
+    if (texts == null) {
+      texts =
+          batch.stream()
+              .filter(LossyKeys::losesBytes)
+              .map(InputRecord::keyText)
+              .distinct()
+              .map(text -> text.getBytes(StandardCharsets.UTF_8))
+              .toList();
+    }
+    return texts.stream().anyMatch(text -> contains(storeKey, text));
+  }
+
+  private static boolean losesBytes(InputRecord record) {
+    return record.decodedKey() != null
+        && !Arrays.equals(record.decodedKey(), record.keyText().getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static boolean contains(byte[] whole, byte[] part) {
+    for (int at = 0; at + part.length <= whole.length; at++) {
+      if (whole[at] == part[0]
+          && Arrays.equals(whole, at, at + part.length, part, 0, part.length)) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

@@ -1,0 +1,59 @@
+package io.hamstring.stage;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * The keys of expired entries that a restore has dropped, and that the changelog still has. They
+ * are packed into parts, each of which fits into one transaction.
+ *
+ * @param keys of this part, each after its length
+ * @param checksum the sum over the entries of this part
+ * @param rest the other parts, or null
+ */
+record PendingTombstones(byte[] keys, int count, long checksum, PendingTombstones rest) {
+
+  private static final int PART_BYTES = 256 << 10;
+
+  /** About what a record of the changelog needs besides its key. */
+  private static final int RECORD_BYTES = 32;
+
+  /** Adds entries to {@code earlier}, which may be null. */
+  static PendingTombstones of(List<StateEntry> entries, PendingTombstones earlier) {
+    var parts = earlier;
+    int from = 0;
+    long bytes = 0;
+    for (int to = 1; to <= entries.size(); to++) {
+      bytes += entries.get(to - 1).key().length + RECORD_BYTES;
+      if (bytes >= PART_BYTES || to == entries.size()) {
+        parts = part(entries.subList(from, to), parts);
+        from = to;
+        bytes = 0;
+      }
+    }
+    return parts;
+  }
+
+  private static PendingTombstones part(List<StateEntry> entries, PendingTombstones rest) {
+    var keys = ByteBuffer.allocate(entries.stream().mapToInt(PendingTombstones::bytesOf).sum());
+    entries.forEach(entry -> keys.putInt(entry.key().length).put(entry.key()));
+    long checksum = entries.stream().mapToLong(StateEntry::checksum).sum();
+    return new PendingTombstones(keys.array(), entries.size(), checksum, rest);
+  }
+
+  /** The memory that an entry needs here. */
+  static int bytesOf(StateEntry entry) {
+    return Integer.BYTES + entry.key().length;
+  }
+
+  /** Visits the keys of this part. */
+  void forEachKey(Consumer<byte[]> visitor) {
+    var packed = ByteBuffer.wrap(keys);
+    while (packed.hasRemaining()) {
+      var key = new byte[packed.getInt()];
+      packed.get(key);
+      visitor.accept(key);
+    }
+  }
+}
