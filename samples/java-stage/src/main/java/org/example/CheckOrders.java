@@ -7,6 +7,7 @@ import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.ProcessorUnavailableException;
 import io.hamstring.stage.RecordOutput;
 import io.hamstring.stage.RecordProcessor;
+import io.hamstring.stage.RecordRejectedException;
 import io.hamstring.stage.StageContext;
 import java.io.IOException;
 import java.net.URI;
@@ -42,8 +43,7 @@ public final class CheckOrders implements RecordProcessor {
       order = Order.parse(record.text());
     } catch (JsonParseException invalid) {
       // Another attempt would not help, so the record goes to the dead-letter topic at once.
-      output.reject(invalid.getMessage());
-      return;
+      throw new RecordRejectedException(invalid.getMessage());
     }
     var topic = isRisky(order) ? REVIEW : ACCEPTED;
     // With this key, all orders of a customer reach the same partition of the next stage.

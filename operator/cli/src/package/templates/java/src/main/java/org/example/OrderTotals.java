@@ -4,6 +4,7 @@ import com.google.gson.Gson;
 import com.google.gson.JsonParseException;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.RecordOutput;
+import io.hamstring.stage.RecordRejectedException;
 import io.hamstring.stage.StateStore;
 import io.hamstring.stage.StatefulRecordProcessor;
 
@@ -25,13 +26,11 @@ public final class OrderTotals implements StatefulRecordProcessor {
     try {
       order = GSON.fromJson(record.text(), Order.class);
     } catch (JsonParseException invalid) {
-      output.reject("the value is not an order: " + invalid.getMessage());
-      return;
+      throw new RecordRejectedException("the value is not an order: " + invalid.getMessage());
     }
     var customer = record.key();
     if (customer == null || order == null || order.cents() <= 0) {
-      output.reject("an order needs a customer as its key, and cents above 0");
-      return;
+      throw new RecordRejectedException("an order needs a customer as its key, and cents above 0");
     }
 
     var stored = store.getText(customer);
