@@ -134,6 +134,14 @@ spec:
                         default: true
                         description: "Whether a transaction can contain several batches. If false, each batch has its own transaction, as in HAMSTRING."
                         type: boolean
+                      interval:
+                        description: "Under steady traffic, a worker commits one transaction in this time, so records wait about half of it in each stage. A shorter time loads the brokers more. It is 100ms if not set, and at most maxDelay."
+                        maxLength: 24
+                        minLength: 2
+                        type: string
+                        x-kubernetes-validations:
+                        - message: "use a number and a unit from 0s to 1s, for example 30s"
+                          rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('0s') && duration(self) <= duration('1s')"
                       maxBytes:
                         default: 16Mi
                         description: "Maximum size of the output records in a transaction, such as 16Mi."
@@ -143,7 +151,7 @@ spec:
                         type: string
                       maxDelay:
                         default: 100ms
-                        description: "How long a transaction may wait for more batches. Workers usually commit much earlier: as soon as no finished batch is waiting."
+                        description: How long a transaction may stay open for more batches. It also limits interval.
                         maxLength: 24
                         minLength: 2
                         type: string
@@ -1365,7 +1373,7 @@ spec:
                       pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
                       type: string
                     oldestFirst:
-                      description: "Whether a worker reads a backlog in the order of the records' timestamps, across its partitions. Set it before a stage whose state expires. A logserver always does."
+                      description: "Whether a worker reads a backlog roughly in the order of the records' timestamps, across its partitions. Set it before a stage whose state expires. A logserver always does."
                       type: boolean
                     onPoison:
                       default: {}

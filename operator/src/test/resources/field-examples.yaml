@@ -48,6 +48,7 @@ values:
   /replays/0/offsets/0/topic: [in, in-too]
   /replays/0/action: [fromOffsets, skip]
   .*/maxBytes: [1Mi, 2Mi]
+  /batch/groupCommit/interval: [10ms, 20ms]
   .*/(url|tokenEndpointUrl): ["https://a", "https://b"]
   /stages/0/type: [logserver, collector, prefilter, inspector, detector, alerter, custom]
   .*/container: [{image: a}, {image: b}]

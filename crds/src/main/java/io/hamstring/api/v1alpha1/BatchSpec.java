@@ -81,8 +81,14 @@ public class BatchSpec extends ApiObject {
     public String maxBytes;
 
     @JsonPropertyDescription(
-        "How long a transaction may wait for more batches. Workers usually commit much "
-            + "earlier: as soon as no finished batch is waiting.")
+        "Under steady traffic, a worker commits one transaction in this time, so records wait about "
+            + "half of it in each stage. A shorter time loads the brokers more. It is 100ms if "
+            + "not set, and at most maxDelay.")
+    @ValidationRule("duration from 0s to 1s")
+    public String interval;
+
+    @JsonPropertyDescription(
+        "How long a transaction may stay open for more batches. It also limits interval.")
     @ValidationRule("duration from 0s to 1m")
     @Default("100ms")
     public String maxDelay;

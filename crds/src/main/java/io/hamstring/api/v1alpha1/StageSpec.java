@@ -128,7 +128,7 @@ public class StageSpec extends ApiObject {
   public Integer maxRecordsPerSecond;
 
   @JsonPropertyDescription(
-      "Whether a worker reads a backlog in the order of the records' timestamps, across its "
+      "Whether a worker reads a backlog roughly in the order of the records' timestamps, across its "
           + "partitions. Set it before a stage whose state expires. A logserver always does.")
   public Boolean oldestFirst;
 

@@ -106,6 +106,7 @@ public final class SpecResolver {
     StageValidator.validate(spec, identity, graph, problems);
     TopicValidator.validate(graph, spec.audit.topic, problems);
     warnOfUnknownBatchKeys();
+    warnOfLimitedInterval();
     var pipeline = assemble(identity);
     if (pipeline != null) {
       warnOfIdleWorkers();
@@ -125,6 +126,16 @@ public final class SpecResolver {
             "is %d, but the input topics of the stage will have %d partitions; unless they already have more, the additional workers are idle"
                 .formatted(most, partitions));
       }
+    }
+  }
+
+  private void warnOfLimitedInterval() {
+    var commit = spec.batch.groupCommit;
+    if (commit.interval != null && parse(commit.interval).compareTo(parse(commit.maxDelay)) > 0) {
+      problems.warn(
+          "spec.batch.groupCommit.interval",
+          "is %s, but maxDelay limits it to %s; raise maxDelay too"
+              .formatted(commit.interval, commit.maxDelay));
     }
   }
 
@@ -303,7 +314,8 @@ public final class SpecResolver {
             commit.enabled,
             commit.maxRecords,
             ByteSizeFormat.parse(commit.maxBytes),
-            parse(commit.maxDelay)));
+            parse(commit.maxDelay),
+            commit.interval == null ? GroupCommit.DEFAULT.interval() : parse(commit.interval)));
   }
 
   private static Map<String, BatchLimits> bounds(Map<String, BatchBounds> written) {

@@ -39,7 +39,7 @@ class RandomSpecTest {
         timeout: 50ms
         stages: {detector: {size: 10}}
         topics: {hamstring_input-dns: {size: 3, timeout: 25ms}}
-        groupCommit: {enabled: true, maxRecords: 10, maxBytes: 16Mi, maxDelay: 100ms}
+        groupCommit: {enabled: true, maxRecords: 10, maxBytes: 16Mi, maxDelay: 100ms, interval: 50ms}
       stages:
         - {name: in, type: logserver, config: {keyBy: subnet}}
         - {name: collect, type: collector, inputs: {stages: [in]}, replicas: 2}

@@ -130,6 +130,15 @@ class SpecResolverTest {
   }
 
   @Test
+  void intervalAboveTheLongestDelayIsLimitedWithAWarning() {
+    var resolution = TestSpecs.with("/batch/groupCommit/interval", "500ms");
+
+    var settings = resolution.pipeline().orElseThrow().stages().get(0).settings();
+    assertThat(settings.effectiveGroupCommit().limitedInterval()).hasMillis(100);
+    assertThat(resolution.warnings()).anyMatch(warning -> warning.contains("raise maxDelay too"));
+  }
+
+  @Test
   void logserverAndAlerterHaveDefaultTopics() {
     var stages = TestSpecs.resolve(TestSpecs.GOOD).pipeline().orElseThrow().stages();
 

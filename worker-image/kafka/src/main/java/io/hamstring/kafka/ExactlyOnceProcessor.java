@@ -6,6 +6,7 @@ import io.hamstring.contract.records.StateDecision;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.settings.BatchSettings;
 import io.hamstring.contract.settings.BatchSettings.BatchLimits;
+import io.hamstring.contract.settings.BatchSettings.GroupCommit;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.contract.settings.WorkerSettings.Audit;
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
@@ -213,6 +214,7 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
     private OnPoison onPoison = OnPoison.DEFAULT;
     private int threads = 1;
     private RecordLimits recordLimits = RecordLimits.NONE;
+    private GroupCommit groupCommit = GroupCommit.DEFAULT;
     private boolean oldestFirst;
     private StateDecision onStateMismatch;
     private Duration shutdownTimeout = Timeouts.DEFAULT.shutdown();
@@ -345,6 +347,15 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
             "maxRecordsPerSecond(...) needs 1 or more, was " + limit);
       }
       recordLimits = new RecordLimits(recordLimits.parallelRecords(), limit);
+      return this;
+    }
+
+    /**
+     * Under steady traffic, one transaction is committed in this time, so records wait about half
+     * of it. A shorter time loads the brokers more. It is 100 ms by default, and at most 1 s.
+     */
+    public Builder commitInterval(Duration interval) {
+      groupCommit = GroupCommit.DEFAULT.withInterval(interval);
       return this;
     }
 
@@ -518,7 +529,7 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
               onStateMismatch),
           clients.kafka(),
           clients.timeouts(),
-          BatchSettings.defaults(),
+          BatchSettings.defaults().with(groupCommit),
           BatchLimits.NONE,
           Audit.OFF,
           null);

@@ -38,6 +38,10 @@ public record BatchSettings(
     return new BatchSettings(DEFAULT_LIMITS, DEFAULT_STAGES, Map.of(), GroupCommit.DEFAULT);
   }
 
+  public BatchSettings with(GroupCommit other) {
+    return new BatchSettings(global, stages, topics, other);
+  }
+
   /**
    * Removes entries of other stages and topics, so that a change for another stage does not restart
    * this one.
@@ -101,10 +105,16 @@ public record BatchSettings(
    *
    * @param maxRecords input records per transaction, at least 1
    * @param maxBytes output bytes per transaction, at least 1
-   * @param maxDelay how long a transaction can stay open for more batches, and how long a few
-   *     records can wait after a commit
+   * @param maxDelay how long a transaction can stay open for more batches
+   * @param interval the time from one commit to the next under steady traffic; see {@link
+   *     #limitedInterval}
    */
-  public record GroupCommit(boolean enabled, int maxRecords, long maxBytes, Duration maxDelay) {
+  public record GroupCommit(
+      boolean enabled, int maxRecords, long maxBytes, Duration maxDelay, Duration interval) {
+
+    public static final Duration MAX_INTERVAL = Duration.ofSeconds(1);
+
+    private static final Duration DEFAULT_INTERVAL = Duration.ofMillis(100);
 
     /** 150,000 records, 16 MiB, 100 ms; see the benchmark. */
     public static final GroupCommit DEFAULT =
@@ -119,6 +129,26 @@ public record BatchSettings(
             "group commit needs maxRecords >= 1, maxBytes >= 1 and maxDelay >= 0, was %d, %d, %s"
                 .formatted(maxRecords, maxBytes, maxDelay));
       }
+      if (interval.isNegative() || interval.compareTo(MAX_INTERVAL) > 0) {
+        throw new IllegalArgumentException(
+            "the commit interval must be from 0 to 1 s, was " + interval.toMillis() + " ms");
+      }
+    }
+
+    /** With the default interval. */
+    public GroupCommit(boolean enabled, int maxRecords, long maxBytes, Duration maxDelay) {
+      this(enabled, maxRecords, maxBytes, maxDelay, DEFAULT_INTERVAL);
+    }
+
+    /** The interval that applies, which is at most {@code maxDelay}. */
+    public Duration limitedInterval() {
+      return interval.compareTo(maxDelay) < 0 ? interval : maxDelay;
+    }
+
+    /** With another interval, and a {@code maxDelay} that does not limit it. */
+    public GroupCommit withInterval(Duration other) {
+      var delay = other.compareTo(maxDelay) > 0 ? other : maxDelay;
+      return new GroupCommit(enabled, maxRecords, maxBytes, delay, other);
     }
   }
 }

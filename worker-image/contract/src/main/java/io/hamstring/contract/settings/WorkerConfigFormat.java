@@ -324,7 +324,13 @@ public final class WorkerConfigFormat {
             commit.flag("enabled", defaults.enabled()),
             commit.integer("max_records", defaults.maxRecords(), 1, Integer.MAX_VALUE),
             commit.number("max_bytes", defaults.maxBytes(), 1, Long.MAX_VALUE),
-            commit.amount("max_delay_ms", MILLI, defaults.maxDelay(), 0)));
+            commit.amount("max_delay_ms", MILLI, defaults.maxDelay(), 0),
+            Duration.ofMillis(
+                commit.number(
+                    "interval_ms",
+                    defaults.interval().toMillis(),
+                    0,
+                    GroupCommit.MAX_INTERVAL.toMillis()))));
   }
 
   private static Map<String, BatchLimits> limitsByKey(ConfigSection config) {
@@ -344,13 +350,17 @@ public final class WorkerConfigFormat {
     var map = limits(batch.global());
     map.put("stages", limitsByKey(batch.stages()));
     map.put("topics", limitsByKey(batch.topics()));
-    map.put(
-        "group_commit",
+    var limits =
         ordered(
             "enabled", commit.enabled(),
             "max_records", commit.maxRecords(),
             "max_bytes", commit.maxBytes(),
-            "max_delay_ms", commit.maxDelay().toMillis()));
+            "max_delay_ms", commit.maxDelay().toMillis());
+    // Only if it is set, so that an upgrade of the operator does not change the workers' version.
+    if (!commit.interval().equals(GroupCommit.DEFAULT.interval())) {
+      limits.put("interval_ms", commit.interval().toMillis());
+    }
+    map.put("group_commit", limits);
     return map;
   }
 

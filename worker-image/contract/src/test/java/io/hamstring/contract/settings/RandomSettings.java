@@ -115,7 +115,8 @@ final class RandomSettings {
             random.nextBoolean(),
             random.nextInt(1, Integer.MAX_VALUE),
             random.nextLong(1, Long.MAX_VALUE),
-            millis(0)));
+            millis(0),
+            Duration.ofMillis(random.nextInt(11) * 100L)));
   }
 
   private Timeouts timeouts() {

@@ -2,98 +2,95 @@ package io.hamstring.recovery.commit;
 
 import io.hamstring.contract.settings.BatchSettings.GroupCommit;
 import io.hamstring.recovery.partition.AssignedPartitions;
-import io.hamstring.recovery.partition.PartitionPhase;
-import io.hamstring.recovery.partition.PartitionState;
+import io.hamstring.recovery.partition.Intake;
+import io.hamstring.stage.Partition;
 import java.time.Duration;
+import java.util.function.Predicate;
 
 /**
- * Decides when a transaction starts, and how long it waits for more batches. Fewer transactions
- * cost the brokers less, but the first output of a new partition and the last one of a partition
- * that drains never wait. Used by the loop thread only.
+ * Decides when a transaction starts, and how long it waits for more batches. Under steady traffic,
+ * there is one commit in each {@link GroupCommit#interval}, because a transaction costs a broker
+ * about 5 ms of one core whatever its size. Used by the loop thread only.
+ *
+ * <p>Batches wait outside a transaction for most of that time. An open transaction would hold back
+ * the outputs of other workers in the same partitions, and the next owner after a crash.
  */
 final class CommitSchedule {
 
-  /** How long a position that advanced without records may wait for a transaction with records. */
-  private static final Duration POSITION_COMMIT_DELAY = Duration.ofMillis(100);
+  /** The least time that a position which advanced without records waits for a batch. */
+  private static final long POSITION_COMMIT_DELAY = Duration.ofMillis(100).toNanos();
 
-  /** A transaction with fewer records is small. */
-  private static final int SMALL_TRANSACTION = 20;
+  /** A transaction starts this long before its commit, because its first requests are slowest. */
+  private static final long PREPARATION = Duration.ofMillis(10).toNanos();
 
-  /**
-   * Average time between small transactions. A transaction costs a broker about 5 ms of one core,
-   * whatever its size.
-   */
-  private static final Duration SMALL_TRANSACTION_INTERVAL = Duration.ofMillis(50);
-
-  /** How many small transactions may follow each other without delay after a quiet time. */
-  private static final int SMALL_TRANSACTION_BURST = 5;
-
-  /** A quick batch of this size comes from a backlog, so more will follow. */
-  private static final long BACKLOG_BATCH_BYTES = 128 << 10;
-
-  private static final Duration BACKLOG_LINGER = Duration.ofMillis(20);
-
-  /** Under steady input, a transaction takes records until this long after the previous one. */
-  private static final Duration TRANSACTION_PACE = Duration.ofMillis(11);
+  /** With this much data it starts at once, so that processing and sending overlap. */
+  private static final long BACKLOG_BYTES = 128 << 10;
 
   private final GroupCommit groupCommit;
+  private final long interval;
   private final AssignedPartitions partitions;
   private final PendingBatches pending;
+  private final Predicate<Partition> isOnTrial;
 
   private long lastEndedAt;
-  private long lastRecords;
+  private boolean isMemoryFull;
 
-  /** When the next small transaction is due if they come at regular intervals. */
-  private long nextSmallTransactionAt;
+  /** The earliest time of the next commit with batches. */
+  private long dueAt;
 
-  CommitSchedule(GroupCommit groupCommit, AssignedPartitions partitions, PendingBatches pending) {
+  CommitSchedule(
+      GroupCommit groupCommit,
+      AssignedPartitions partitions,
+      PendingBatches pending,
+      Predicate<Partition> isOnTrial) {
     this.groupCommit = groupCommit;
+    this.interval = groupCommit.enabled() ? groupCommit.limitedInterval().toNanos() : 0;
     this.partitions = partitions;
     this.pending = pending;
+    this.isOnTrial = isOnTrial;
+  }
+
+  void setMemoryFull(boolean isFull) {
+    isMemoryFull = isFull;
   }
 
   /** Whether the batches that wait have to wait for more. */
   boolean delaysBatches(long now) {
-    boolean isEarly =
-        isSmall(pending.records())
-            ? now - nextSmallTransactionAt < 0
-            : now - lastEndedAt < groupCommit.maxDelay().toNanos() && areAllDelivered();
-    return groupCommit.enabled() && isEarly && !pending.isFull(groupCommit) && allMayWait();
+    return nanosUntilStart(now) > 0 && !hasBacklog() && mayWait();
   }
 
-  /** A stage that stores its own offsets has delivered its results, so nobody waits for Kafka. */
-  private boolean areAllDelivered() {
-    return partitions.settings.storesDeliveries()
-        && pending.records() > 0
-        && pending.waiting().stream().noneMatch(ProcessedBatch::hasPoisonRecord);
+  /**
+   * How long until the transaction for the waiting batches starts; 0 if none waits or it is due.
+   */
+  long nanosUntilStart(long now) {
+    return pending.first() == null ? 0 : Math.max(0, nanosUntilDue(now) - PREPARATION);
+  }
+
+  /** A time that is further away than the interval was never set. */
+  private long nanosUntilDue(long now) {
+    return dueAt - now > interval ? 0 : Math.max(0, dueAt - now);
+  }
+
+  private boolean hasBacklog() {
+    return pending.isFull(groupCommit)
+        || Math.max(pending.quickBytes(), pending.outputBytes()) >= BACKLOG_BYTES;
   }
 
   /** Whether positions that advanced without records get a transaction of their own. */
   boolean arePositionsDue(long now) {
-    return now - lastEndedAt >= POSITION_COMMIT_DELAY.toNanos();
+    return now - lastEndedAt >= Math.max(POSITION_COMMIT_DELAY, interval);
   }
 
   /** Notes a transaction that is about to take the waiting batches. */
   void transactionStarts(Transaction next, long now) {
-    if (isSmall(pending.records())) {
-      long interval =
-          Math.min(SMALL_TRANSACTION_INTERVAL.toNanos(), groupCommit.maxDelay().toNanos());
-      long earliest = now - (SMALL_TRANSACTION_BURST - 1) * interval;
-      nextSmallTransactionAt = Math.min(now, Math.max(earliest, nextSmallTransactionAt)) + interval;
+    if (pending.first() == null) {
+      return;
     }
-    // Single records and a backlog are not paced.
-    long pace = Math.min(TRANSACTION_PACE.toNanos(), groupCommit.maxDelay().toNanos());
-    boolean isSteady =
-        pending.records() > 0 && Math.max(pending.records(), lastRecords) >= SMALL_TRANSACTION;
-    if (isSteady && now - lastEndedAt < pace && pending.quickBytes() == 0 && allMayWait()) {
-      next.linger.pace(lastEndedAt + pace);
+    long wait = mayWait() ? nanosUntilDue(now) : 0;
+    if (wait > 0) {
+      next.linger.until(now + wait, !hasBacklog());
     }
-  }
-
-  void batchAdded(Transaction transaction, ProcessedBatch batch) {
-    if (batch.quickBytes() >= BACKLOG_BATCH_BYTES) {
-      transaction.linger.extendTo(batch.inFlight().createdAt() + BACKLOG_LINGER.toNanos());
-    }
+    dueAt = now + wait + interval;
   }
 
   /**
@@ -109,7 +106,7 @@ final class CommitSchedule {
   }
 
   void updateLinger(Transaction transaction, long now) {
-    if (transaction.isOpen()) {
+    if (transaction.isOpen() && !isAwaited()) {
       transaction.linger.update(
           !partitions.settings.hasKeyLanes()
               && partitions.all().stream().anyMatch(state -> state.lanes.running() > 0),
@@ -119,22 +116,29 @@ final class CommitSchedule {
     }
   }
 
-  void transactionEnded(long records, long now) {
+  /** After an early commit, the interval counts from now. After a slow one, half of it is left. */
+  void transactionEnded(boolean hasCommittedBatches, long now) {
     lastEndedAt = now;
-    lastRecords = records;
+    long left = Math.min(interval, Math.max(0, dueAt - now));
+    dueAt = now + (hasCommittedBatches ? Math.max(interval / 2, left) : left);
   }
 
-  private static boolean isSmall(long records) {
-    return records > 0 && records < SMALL_TRANSACTION;
+  private boolean mayWait() {
+    return !isAwaited() && !pending.hasPoisonRecord();
   }
 
-  private boolean allMayWait() {
-    return pending.waiting().stream()
-        .allMatch(
-            batch -> partitions.find(batch.inFlight()).filter(CommitSchedule::mayWait).isPresent());
-  }
-
-  private static boolean mayWait(PartitionState partition) {
-    return partition.commits.hasCommittedBatch() && partition.phase() != PartitionPhase.DRAINING;
+  /** Whether more than the latency of some records depends on the next commit. */
+  private boolean isAwaited() {
+    if (isMemoryFull || partitions.scheduler.intake() != Intake.ALL) {
+      return true;
+    }
+    for (var partition : partitions.all()) {
+      if (partition.commits.awaitsOwnCommit()
+          || partition.commits.awaitsCommitOfBatches()
+          || (partition.hasUncommittedBatches() && isOnTrial.test(partition.partition))) {
+        return true;
+      }
+    }
+    return false;
   }
 }

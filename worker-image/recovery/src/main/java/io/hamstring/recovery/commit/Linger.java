@@ -16,22 +16,22 @@ final class Linger {
   /** The producer thread commits after this time without a signal, as when the loop is blocked. */
   private static final Duration MAX_WAIT = Duration.ofMillis(25);
 
+  private static final long SIGNAL_INTERVAL_NANOS = 5_000_000;
+
   private final Semaphore signal = new Semaphore(0);
   private volatile boolean isActive;
   private volatile boolean isPaced;
-  private boolean hasDeadline;
   private long deadline;
+  private long signalledAt;
 
-  /** Waits for more records at least until {@code time}, from the next {@link #update} on. */
-  void extendTo(long time) {
-    deadline = hasDeadline && deadline - time > 0 ? deadline : time;
-    hasDeadline = true;
-  }
-
-  /** Waits until {@code time} because the previous transaction has only just ended. */
-  void pace(long time) {
-    extendTo(time);
-    isPaced = true;
+  /**
+   * Waits for more records until {@code time}.
+   *
+   * @param paced whether few are expected, so that the producer thread has time to spare
+   */
+  void until(long time, boolean paced) {
+    deadline = time;
+    isPaced = paced;
     isActive = true;
   }
 
@@ -40,15 +40,15 @@ final class Linger {
   }
 
   void update(boolean isProcessing, long now) {
-    if (hasDeadline && now - deadline < (isProcessing && isActive ? GRACE_NANOS : 0)) {
-      isActive = true;
-    } else {
+    if (now - deadline >= (isProcessing ? GRACE_NANOS : 0)) {
       end();
+    } else if (isActive && Math.abs(now - signalledAt) >= SIGNAL_INTERVAL_NANOS) {
+      signalledAt = now;
+      signal.release();
     }
   }
 
   void end() {
-    hasDeadline = false;
     if (isActive) {
       isActive = false;
       signal.release();

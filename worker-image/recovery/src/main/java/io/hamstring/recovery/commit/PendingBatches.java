@@ -37,6 +37,7 @@ public final class PendingBatches {
   private long records;
   private long outputBytes;
   private long quickBytes;
+  private int poisonBatches;
 
   /**
    * @param seek moves the consumer back to records that an aborted transaction had freed
@@ -51,6 +52,10 @@ public final class PendingBatches {
     return waiting.isEmpty() && aborted == null;
   }
 
+  boolean hasPoisonRecord() {
+    return poisonBatches > 0;
+  }
+
   /** The batches for the next transaction, in order. */
   Collection<ProcessedBatch> waiting() {
     return Collections.unmodifiableCollection(waiting);
@@ -59,11 +64,6 @@ public final class PendingBatches {
   /** Null if none waits. */
   ProcessedBatch first() {
     return waiting.peekFirst();
-  }
-
-  /** The number of input records that wait for a transaction. */
-  long records() {
-    return records;
   }
 
   long quickBytes() {
@@ -100,6 +100,7 @@ public final class PendingBatches {
     records += sign * batch.inFlight().batch().size();
     outputBytes += sign * batch.outputBytes();
     quickBytes += sign * batch.quickBytes();
+    poisonBatches += batch.hasPoisonRecord() ? sign : 0;
   }
 
   void hold(ProcessedBatch batch) {

@@ -9,6 +9,7 @@ import io.hamstring.stage.Partition;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -39,18 +40,20 @@ public final class TransactionBuilder {
   /**
    * @param keepsOutputs whether a transaction keeps its output records until it is committed; if
    *     not, aborted batches are processed again
+   * @param isOnTrial whether the worker's version has yet to prove itself with a partition
    */
   public TransactionBuilder(
       GroupCommit groupCommit,
       boolean keepsOutputs,
       AssignedPartitions partitions,
-      PendingBatches pending) {
+      PendingBatches pending,
+      Predicate<Partition> isOnTrial) {
     this.groupCommit = groupCommit;
     this.keepsOutputs = keepsOutputs;
     this.partitions = partitions;
     this.pending = pending;
     this.sizeLimit = new TransactionSizeLimit(groupCommit);
-    this.schedule = new CommitSchedule(groupCommit, partitions, pending);
+    this.schedule = new CommitSchedule(groupCommit, partitions, pending, isOnTrial);
     this.offsets = new BatchOffsets(partitions);
   }
 
@@ -85,9 +88,21 @@ public final class TransactionBuilder {
     return pending.isFull(groupCommit) || (groupCommit.enabled() && unsent >= MAX_UNSENT_BYTES);
   }
 
-  /** How long until the open transaction stops waiting for more batches; forever if it does not. */
+  /**
+   * How long until a transaction starts, or stops waiting for more batches; forever if neither is
+   * due.
+   */
   public long lingerNanos(long now) {
-    return openTransaction == null ? Long.MAX_VALUE : openTransaction.linger.nanosLeft(now);
+    if (openTransaction != null) {
+      return openTransaction.linger.nanosLeft(now);
+    }
+    long untilStart = schedule.nanosUntilStart(now);
+    return untilStart > 0 ? untilStart : Long.MAX_VALUE;
+  }
+
+  /** While the memory is full, batches are committed at once, because that frees it. */
+  public void setMemoryFull(boolean isFull) {
+    schedule.setMemoryFull(isFull);
   }
 
   /** Lets the open transaction commit as soon as its batches are written. */
@@ -185,7 +200,6 @@ public final class TransactionBuilder {
       var batch = pending.first();
       if (offsets.add(transaction, batch)) {
         pending.removeFirst();
-        schedule.batchAdded(transaction, batch);
       }
     }
   }
@@ -246,7 +260,8 @@ public final class TransactionBuilder {
 
   /** There is no open transaction if the membership has ended meanwhile. */
   private void endTransaction(boolean isCommitted, long now) {
-    schedule.transactionEnded(openTransaction == null ? 0 : openTransaction.records(), now);
+    schedule.transactionEnded(
+        isCommitted && openTransaction != null && openTransaction.records() > 0, now);
     if (openTransaction != null) {
       offsets.transactionEnded(openTransaction, isCommitted);
       openTransaction = null;

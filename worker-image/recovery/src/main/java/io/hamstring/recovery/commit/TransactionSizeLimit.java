@@ -43,7 +43,11 @@ public final class TransactionSizeLimit {
     return maxBytes >= configured.maxBytes()
         ? configured
         : new GroupCommit(
-            configured.enabled(), configured.maxRecords(), maxBytes, configured.maxDelay());
+            configured.enabled(),
+            configured.maxRecords(),
+            maxBytes,
+            configured.maxDelay(),
+            configured.interval());
   }
 
   /** The largest batch, because a transaction cannot be smaller than one batch. */

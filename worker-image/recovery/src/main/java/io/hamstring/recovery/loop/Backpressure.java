@@ -87,6 +87,7 @@ final class Backpressure {
     countPauses();
     long used = used() + Math.min(limit, stateManager.usedBytes()) / 2;
     exhausted = used >= limit || (exhausted && used > limit - limit / 8);
+    transactionBuilder.setMemoryFull(exhausted);
     long maxQueueBytes = maxQueueBytes(used);
     var toPause = new TreeSet<Partition>();
     var toResume = new TreeSet<Partition>();

@@ -99,7 +99,8 @@ final class LoopParts {
             groupCommit,
             !processor.isNonBlocking(),
             partitions,
-            new PendingBatches(partitions, startOffsets::readAgain));
+            new PendingBatches(partitions, startOffsets::readAgain),
+            partition -> !context.mayGiveUpRecords(partition));
     var auditTrail = new AuditTrail(stage.name(), settings.audit());
     var failureLog = new FailureLog(context, events);
     var poisonRecords =

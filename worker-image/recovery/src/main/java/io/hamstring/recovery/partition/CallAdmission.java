@@ -170,7 +170,7 @@ public final class CallAdmission {
     return !partition.isReplaying() && (isAtLimit() || !partition.crashTracker.mayProcess());
   }
 
-  private boolean isAtLimit() {
+  boolean isAtLimit() {
     return (partition.isRecordByRecord() && partition.hasUncommittedBatches())
         || uncommittedLimit() <= 0;
   }

@@ -548,7 +548,7 @@ public final class PartitionState {
     return committed;
   }
 
-  boolean hasUncommittedBatches() {
+  public boolean hasUncommittedBatches() {
     return !uncommitted.isEmpty();
   }
 

@@ -123,6 +123,17 @@ public final class PositionCommits {
             && crashTracker.metadataToCommit().isPresent());
   }
 
+  /**
+   * Whether its processed batches must be committed at once: it is new, it drains, or it cannot
+   * process more before that.
+   */
+  public boolean awaitsCommitOfBatches() {
+    return partition.hasUncommittedBatches()
+        && (!hasCommittedBatch
+            || partition.phase() == PartitionPhase.DRAINING
+            || partition.admission.isAtLimit());
+  }
+
   private boolean hasRecords() {
     return !partition.queue().isEmpty() || startNotCommitted;
   }

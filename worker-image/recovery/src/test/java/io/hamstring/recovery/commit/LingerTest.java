@@ -70,7 +70,7 @@ class LingerTest {
   }
 
   private void write() {
-    transaction.linger.pace(DEADLINE);
+    transaction.linger.until(DEADLINE, true);
     add(0);
     var writer = new TransactionalWriter(new AuditTrail("stage", Audit.OFF));
     writer.openProducer(new WaitingClient());

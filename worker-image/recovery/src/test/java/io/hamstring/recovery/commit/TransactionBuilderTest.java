@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests when processed batches are committed. */
 class TransactionBuilderTest {
@@ -30,18 +32,73 @@ class TransactionBuilderTest {
   private AssignedPartitions assignedPartitions = TestPartitions.create(100, false);
   private TransactionBuilder transactionBuilder = builder(GroupCommit.DEFAULT, true);
   private long nextOffset;
+  private boolean isOnTrial;
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2_000})
+  void steadyTrafficHasOneCommitInEachInterval(int records) {
+    assign(FIRST);
+    committed(FIRST, records, 1_000);
+
+    for (long due = 1_100; due < 2_000; due += 100) {
+      addProcessedBatch(FIRST, records);
+      assertThat(next(due - 11)).isEmpty();
+      assertThat(transactionBuilder.lingerNanos(nanos(due - 11))).isEqualTo(nanos(1));
+      assertThat(next(due - 10).orElseThrow().linger.isPaced()).isTrue();
+      assertThat(transactionBuilder.lingerNanos(nanos(due - 10))).isEqualTo(nanos(10));
+      transactionBuilder.transactionCommitted(nanos(due + 5));
+    }
+  }
 
   @Test
-  void onlyTheFirstSmallTransactionsFollowEachOtherWithoutDelay() {
+  void theFirstRecordAfterAPauseIsCommittedAtOnce() {
     assign(FIRST);
-
-    for (int i = 0; i < 5; i++) {
-      committed(FIRST, 1, 1_000);
-    }
-
+    committed(FIRST, 1, 1_000);
     addProcessedBatch(FIRST, 1);
-    assertThat(next(1_049)).isEmpty();
-    assertThat(next(1_050)).isPresent();
+
+    assertCommittedAtOnce(1_100);
+  }
+
+  @Test
+  void aVersionOnTrialCommitsAtOnce() {
+    assign(FIRST);
+    committed(FIRST, 1, 1_000);
+    addProcessedBatch(FIRST, 1);
+    isOnTrial = true;
+
+    assertCommittedAtOnce(1_001);
+  }
+
+  @Test
+  void aFullMemoryIsFreedAtOnce() {
+    assign(FIRST);
+    committed(FIRST, 1, 1_000);
+    addProcessedBatch(FIRST, 1);
+    transactionBuilder.setMemoryFull(true);
+
+    assertCommittedAtOnce(1_001);
+  }
+
+  @Test
+  void aBacklogIsSentAtOnceAndCommittedWithTheInterval() {
+    assign(FIRST);
+    committed(FIRST, 1, 1_000);
+    transactionBuilder.add(
+        assignedPartitions.find(FIRST).orElseThrow(), processed(cut(FIRST, 1), new byte[200_000]));
+
+    assertThat(next(1_001).orElseThrow().linger.isPaced()).isFalse();
+    assertThat(transactionBuilder.lingerNanos(nanos(1_001))).isEqualTo(nanos(99));
+
+    // It becomes full, which does not put off the next one.
+    transactionBuilder.transactionCommitted(nanos(1_020));
+    addProcessedBatch(FIRST, 1);
+    assertThat(next(1_109)).isEmpty();
+    assertThat(next(1_110)).isPresent();
+  }
+
+  private void assertCommittedAtOnce(long atMillis) {
+    assertThat(next(atMillis)).isPresent();
+    assertThat(transactionBuilder.lingerNanos(nanos(atMillis))).isEqualTo(Long.MAX_VALUE);
   }
 
   @Test
@@ -61,18 +118,6 @@ class TransactionBuilderTest {
   }
 
   @Test
-  void twentyRecordsAreCommittedWithoutDelay() {
-    assign(FIRST);
-    committed(FIRST, 1, 0);
-
-    addProcessedBatch(FIRST, 19);
-    assertThat(next(0)).isEmpty();
-    addProcessedBatch(FIRST, 1);
-
-    assertThat(next(0).orElseThrow().batches()).hasSize(2);
-  }
-
-  @Test
   void asManyRecordsAsATransactionMayHaveAreCommittedWithoutDelay() {
     transactionBuilder = builder(new GroupCommit(true, 10, 1 << 20, Duration.ofMillis(100)), true);
     assign(FIRST);
@@ -84,52 +129,15 @@ class TransactionBuilderTest {
   }
 
   @Test
-  void aTransactionRightAfterALargeOneWaitsForMoreRecords() {
-    assign(FIRST);
-    committed(FIRST, 20, 1_000);
-    addProcessedBatch(FIRST, 1);
-
-    assertThat(next(1_004).orElseThrow().linger.isPaced()).isTrue();
-    assertThat(transactionBuilder.lingerNanos(1_004_000_000)).isEqualTo(7_000_000);
-  }
-
-  @Test
-  void deliveredRecordsWaitForTheLongestDelayButADeadLetterDoesNot() {
-    assignedPartitions = TestPartitions.storingDeliveries(100);
-    transactionBuilder = builder(GroupCommit.DEFAULT, true);
+  void aDeadLetterDoesNotWait() {
     assign(FIRST);
     committed(FIRST, 100, 1_000);
-
-    addProcessedBatch(FIRST, 100);
-    assertThat(next(1_099)).isEmpty();
-    assertThat(next(1_100)).isPresent();
-    transactionBuilder.transactionCommitted(nanos(1_100));
 
     transactionBuilder.add(
         assignedPartitions.find(FIRST).orElseThrow(),
         new ProcessedBatch(cut(FIRST, 100), new Result.Builder().build(), List.of(), true));
-    assertThat(next(1_101)).isPresent();
-  }
 
-  @Test
-  void aTransactionAfterASmallOneDoesNotWait() {
-    assign(FIRST);
-    committed(FIRST, 19, 1_000);
-    addProcessedBatch(FIRST, 1);
-
-    assertThat(next(1_004).orElseThrow().linger.isPaced()).isFalse();
-  }
-
-  @Test
-  void largeTransactionsDelayNothing() {
-    assign(FIRST);
-    for (int i = 0; i < 100; i++) {
-      committed(FIRST, 20, 0);
-    }
-
-    addProcessedBatch(FIRST, 1);
-
-    assertThat(next(0)).isPresent();
+    assertCommittedAtOnce(1_001);
   }
 
   @Test
@@ -177,8 +185,8 @@ class TransactionBuilderTest {
 
     addProcessedBatch(FIRST, 1);
 
-    assertThat(next(4)).isEmpty();
-    assertThat(next(5)).isPresent();
+    assertThat(next(1)).isPresent();
+    assertThat(transactionBuilder.lingerNanos(nanos(1))).isEqualTo(nanos(4));
   }
 
   @Test
@@ -218,8 +226,8 @@ class TransactionBuilderTest {
     addProcessedBatch(FIRST, 20);
 
     assertThat(open.batches()).hasSize(1);
-    transactionBuilder.transactionCommitted(0);
-    assertThat(next(0).orElseThrow().batches()).hasSize(1);
+    transactionBuilder.transactionCommitted(nanos(100));
+    assertThat(next(200).orElseThrow().batches()).hasSize(1);
   }
 
   @Test
@@ -343,9 +351,9 @@ class TransactionBuilderTest {
   @Test
   void aTransactionGrowsUpToItsMaximumDelay() {
     var open = openTransaction(FIRST, 10);
-    next(99);
+    next(199);
     assertThat(open.isOpen()).isTrue();
-    next(100);
+    next(200);
 
     addProcessedBatch(FIRST, 1);
 
@@ -507,14 +515,15 @@ class TransactionBuilderTest {
         groupCommit,
         keepsOutputs,
         assignedPartitions,
-        new PendingBatches(assignedPartitions, (partition, position) -> {}));
+        new PendingBatches(assignedPartitions, (partition, position) -> {}),
+        partition -> isOnTrial);
   }
 
   private Transaction openTransaction(Partition partition, int records) {
     assign(partition);
     committed(partition, 20, 0);
     addProcessedBatch(partition, records);
-    return next(0).orElseThrow();
+    return next(100).orElseThrow();
   }
 
   private void assign(Partition partition) {

@@ -10,16 +10,7 @@ public final class TestPartitions {
   private TestPartitions() {}
 
   public static AssignedPartitions create(int batchSize, boolean oldestFirst) {
-    return create(batchSize, oldestFirst, false);
-  }
 
-  /** The partitions of a stage that stores its own offsets. */
-  public static AssignedPartitions storingDeliveries(int batchSize) {
-    return create(batchSize, false, true);
-  }
-
-  private static AssignedPartitions create(
-      int batchSize, boolean oldestFirst, boolean storesDeliveries) {
     var settings =
         new PartitionSettings(
             "group",
@@ -30,7 +21,7 @@ public final class TestPartitions {
             false,
             false,
             oldestFirst,
-            storesDeliveries,
+            false,
             1);
     return new AssignedPartitions(
         settings,
