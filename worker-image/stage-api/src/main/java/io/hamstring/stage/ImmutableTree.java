@@ -3,10 +3,8 @@ package io.hamstring.stage;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.ToLongFunction;
 
 /**
  * A sorted set that never changes. A changed copy shares all nodes with the original, except those
@@ -20,34 +18,26 @@ final class ImmutableTree<E> {
   /** Only the root can have fewer. */
   private static final int MIN_SLOTS = MAX_SLOTS / 4;
 
-  private final Order<E> order;
+  private final TreeOrder<E> order;
   private final TreeNode<E> root;
 
-  /**
-   * The order of the elements. Nodes keep the ranks of their elements, so that a search reads only
-   * the elements that have the same rank.
-   *
-   * @param rank never decreases from one element to the next
-   */
-  record Order<E>(Comparator<E> comparator, ToLongFunction<E> rank) {}
-
-  private ImmutableTree(Order<E> order, TreeNode<E> root) {
+  private ImmutableTree(TreeOrder<E> order, TreeNode<E> root) {
     this.order = order;
     this.root = root;
   }
 
   /** A tree of elements that all differ in {@code order}. */
-  static <E> ImmutableTree<E> of(Order<E> order, Collection<E> elements) {
+  static <E> ImmutableTree<E> of(TreeOrder<E> order, Collection<E> elements) {
     var sorted = new ArrayList<>(elements);
-    sorted.sort(order.comparator);
-    return withRoot(order, TreeNode.leaf(sorted, order.rank));
+    sorted.sort(order.comparator());
+    return withRoot(order, TreeNode.leaf(sorted, order));
   }
 
   /** Adds or removes levels until the root has an allowed size. */
-  private static <E> ImmutableTree<E> withRoot(Order<E> order, TreeNode<E> node) {
+  private static <E> ImmutableTree<E> withRoot(TreeOrder<E> order, TreeNode<E> node) {
     var root = node;
     while (root.size() > MAX_SLOTS) {
-      root = root.split(MAX_SLOTS);
+      root = root.split(MAX_SLOTS, order);
     }
     return new ImmutableTree<>(order, root.size() == 1 && !root.isLeaf() ? root.child(0) : root);
   }
@@ -63,17 +53,16 @@ final class ImmutableTree<E> {
 
   /** The element that has the place of {@code probe}, or null. */
   E find(E probe) {
-    long rank = order.rank.applyAsLong(probe);
     var node = root;
     while (!node.isLeaf()) {
-      node = node.child(childFor(node, probe, rank));
+      node = node.child(childFor(node, probe));
     }
-    int index = node.search(probe, rank, order.comparator);
+    int index = node.search(probe, order);
     return index < 0 ? null : node.firstOf(index);
   }
 
-  private int childFor(TreeNode<E> parent, E probe, long rank) {
-    int index = parent.search(probe, rank, order.comparator);
+  private int childFor(TreeNode<E> parent, E probe) {
+    int index = parent.search(probe, order);
     return index >= 0 ? index : Math.max(0, ~index - 1);
   }
 
@@ -86,17 +75,14 @@ final class ImmutableTree<E> {
 
   /** Visits the elements from {@code probe} on, in order, until the visitor returns false. */
   void visitFrom(E probe, Predicate<E> visitor) {
-    visit(root, probe, order.rank.applyAsLong(probe), visitor);
+    visit(root, probe, visitor);
   }
 
-  private boolean visit(TreeNode<E> node, E probe, long rank, Predicate<E> visitor) {
-    int start =
-        node.isLeaf() ? node.search(probe, rank, order.comparator) : childFor(node, probe, rank);
+  private boolean visit(TreeNode<E> node, E probe, Predicate<E> visitor) {
+    int start = node.isLeaf() ? node.search(probe, order) : childFor(node, probe);
     for (int i = start < 0 ? ~start : start; i < node.size(); i++) {
       boolean continues =
-          node.isLeaf()
-              ? visitor.test(node.firstOf(i))
-              : visit(node.child(i), probe, rank, visitor);
+          node.isLeaf() ? visitor.test(node.firstOf(i)) : visit(node.child(i), probe, visitor);
       if (!continues) {
         return false;
       }
@@ -105,44 +91,44 @@ final class ImmutableTree<E> {
   }
 
   ImmutableTree<E> with(E element) {
-    return withRoot(order, insert(root, element, order.rank.applyAsLong(element)));
+    return withRoot(order, insert(root, element));
   }
 
-  private TreeNode<E> insert(TreeNode<E> node, E element, long rank) {
+  private TreeNode<E> insert(TreeNode<E> node, E element) {
     if (!node.isLeaf()) {
-      int index = childFor(node, element, rank);
-      return balanced(node, index, insert(node.child(index), element, rank));
+      int index = childFor(node, element);
+      return balanced(node, index, insert(node.child(index), element));
     }
-    int index = node.search(element, rank, order.comparator);
-    return index >= 0 ? node.withElement(index, element) : node.inserted(~index, element, rank);
+    int index = node.search(element, order);
+    return index >= 0 ? node.withElement(index, element) : node.inserted(~index, element, order);
   }
 
   /** A copy without an element that the tree contains. */
   ImmutableTree<E> without(E element) {
-    return withRoot(order, remove(root, element, order.rank.applyAsLong(element)));
+    return withRoot(order, remove(root, element));
   }
 
-  private TreeNode<E> remove(TreeNode<E> node, E element, long rank) {
-    int index = childFor(node, element, rank);
+  private TreeNode<E> remove(TreeNode<E> node, E element) {
+    int index = childFor(node, element);
     return node.isLeaf()
-        ? node.removed(index)
-        : balanced(node, index, remove(node.child(index), element, rank));
+        ? node.removed(index, order)
+        : balanced(node, index, remove(node.child(index), element));
   }
 
   /** A parent with a changed child, which is split or joined with its neighbour if necessary. */
-  private static <E> TreeNode<E> balanced(TreeNode<E> parent, int index, TreeNode<E> changed) {
+  private TreeNode<E> balanced(TreeNode<E> parent, int index, TreeNode<E> changed) {
     if (changed.size() > MAX_SLOTS) {
-      return parent.replaced(index, index + 1, changed.split(MAX_SLOTS));
+      return parent.replaced(index, index + 1, changed.split(MAX_SLOTS, order), order);
     }
     if (changed.size() >= MIN_SLOTS) {
-      return parent.withChild(index, changed);
+      return parent.withChild(index, changed, order);
     }
     var joined =
         index == 0
-            ? changed.followedBy(parent.child(1))
-            : parent.child(index - 1).followedBy(changed);
+            ? changed.followedBy(parent.child(1), order)
+            : parent.child(index - 1).followedBy(changed, order);
     int left = Math.max(0, index - 1);
-    return parent.replaced(left, left + 2, joined.split(MAX_SLOTS));
+    return parent.replaced(left, left + 2, joined.split(MAX_SLOTS, order), order);
   }
 
   /**
@@ -177,7 +163,7 @@ final class ImmutableTree<E> {
     if (one.index == other.index && one.node.hasPlacesOf(other.node)) {
       return 0;
     }
-    return order.comparator.compare(one.node.firstOf(one.index), other.node.firstOf(other.index));
+    return order.comparator().compare(one.node.firstOf(one.index), other.node.firstOf(other.index));
   }
 
   /** A walk in order. It stands at a slot, which it can skip as a whole. */

@@ -29,11 +29,9 @@ record StateEntry(byte[] key, byte[] value, Written written) {
   static final byte OF_STAGE = 'k';
 
   static final long NEVER = Long.MAX_VALUE;
-  static final ImmutableTree.Order<StateEntry> BY_KEY =
-      new ImmutableTree.Order<>(
-          (one, other) -> Arrays.compareUnsigned(one.key, other.key), StateEntry::keyPrefix);
-  static final ImmutableTree.Order<StateEntry> BY_EXPIRY =
-      new ImmutableTree.Order<>(
+  static final TreeOrder<StateEntry> BY_KEY = TreeOrder.byBytes(StateEntry::key);
+  static final TreeOrder<StateEntry> BY_EXPIRY =
+      TreeOrder.byRank(
           Comparator.comparingLong(StateEntry::expiresAt).thenComparing(BY_KEY.comparator()),
           StateEntry::expiresAt);
 
@@ -75,15 +73,6 @@ record StateEntry(byte[] key, byte[] value, Written written) {
     key[0] = OF_STAGE;
     System.arraycopy(stageKey, 0, key, 1, stageKey.length);
     return key;
-  }
-
-  /** The first bytes of the key, as a signed number that has the order of the keys. */
-  private long keyPrefix() {
-    long prefix = 0;
-    for (int i = 0; i < Long.BYTES; i++) {
-      prefix = prefix << Byte.SIZE | (i < key.length ? Byte.toUnsignedLong(key[i]) : 0);
-    }
-    return prefix ^ Long.MIN_VALUE;
   }
 
   boolean hasKnownFormat() {

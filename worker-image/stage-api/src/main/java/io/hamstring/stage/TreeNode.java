@@ -1,9 +1,7 @@
 package io.hamstring.stage;
 
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
-import java.util.function.ToLongFunction;
 
 /**
  * A node of an {@link ImmutableTree}. Its slots hold the elements of a leaf, or else its children.
@@ -13,7 +11,10 @@ final class TreeNode<E> {
 
   private final Object[] slots;
 
-  /** The rank of each slot's first element. */
+  /** What the keys of all slots' first elements begin with. */
+  private final byte[] prefix;
+
+  /** The rank of each slot's first element, which leaves out the prefix. */
   private final long[] ranks;
 
   private final int height;
@@ -21,7 +22,8 @@ final class TreeNode<E> {
   /** Null in an empty leaf. */
   private final E first;
 
-  private TreeNode(Object[] slots, long[] ranks, int height) {
+  private TreeNode(Object[] slots, byte[] prefix, long[] ranks, int height) {
+    this.prefix = prefix;
     this.slots = slots;
     this.ranks = ranks;
     this.height = height;
@@ -32,13 +34,33 @@ final class TreeNode<E> {
   private TreeNode(TreeNode<E> original, int index, Object slot, long[] ranks) {
     this.slots = original.slots.clone();
     this.slots[index] = slot;
+    this.prefix = original.prefix;
     this.ranks = ranks;
     this.height = original.height;
     this.first = index == 0 ? firstOf(0) : original.first;
   }
 
-  static <E> TreeNode<E> leaf(List<E> sorted, ToLongFunction<E> rank) {
-    return new TreeNode<>(sorted.toArray(), sorted.stream().mapToLong(rank).toArray(), 0);
+  static <E> TreeNode<E> leaf(List<E> sorted, TreeOrder<E> order) {
+    return ranked(sorted.toArray(), 0, order);
+  }
+
+  /** A node with the longest prefix. It reads all its slots. */
+  private static <E> TreeNode<E> ranked(Object[] slots, int height, TreeOrder<E> order) {
+    var prefix =
+        slots.length == 0
+            ? TreeOrder.NO_BYTES
+            : order.commonPrefix(
+                firstIn(slots[0], height), firstIn(slots[slots.length - 1], height));
+    var ranks = new long[slots.length];
+    for (int i = 0; i < slots.length; i++) {
+      ranks[i] = order.rank().of(firstIn(slots[i], height), prefix.length);
+    }
+    return new TreeNode<>(slots, prefix, ranks, height);
+  }
+
+  @SuppressWarnings("unchecked")
+  private static <E> E firstIn(Object slot, int height) {
+    return height == 0 ? (E) slot : ((TreeNode<E>) slot).first;
   }
 
   int size() {
@@ -64,9 +86,8 @@ final class TreeNode<E> {
   }
 
   /** The element of a slot, or the smallest one below it. */
-  @SuppressWarnings("unchecked")
   E firstOf(int index) {
-    return isLeaf() ? (E) slots[index] : child(index).first;
+    return firstIn(slots[index], height);
   }
 
   /**
@@ -81,13 +102,18 @@ final class TreeNode<E> {
    * The slot whose first element has the place of {@code probe}. If there is none, the complement
    * of the index that such a slot would get.
    */
-  int search(E probe, long rank, Comparator<E> comparator) {
+  int search(E probe, TreeOrder<E> order) {
+    int outside = order.compareToPrefix(probe, prefix);
+    if (outside != 0) {
+      return outside < 0 ? ~0 : ~size();
+    }
+    long rank = order.rank().of(probe, prefix.length);
     int low = 0;
     int high = ranks.length - 1;
     while (low <= high) {
       int middle = (low + high) >>> 1;
       int side = Long.compare(rank, ranks[middle]);
-      side = side != 0 ? side : comparator.compare(probe, firstOf(middle));
+      side = side != 0 ? side : order.comparator().compare(probe, firstOf(middle));
       if (side == 0) {
         return middle;
       }
@@ -102,54 +128,57 @@ final class TreeNode<E> {
     return new TreeNode<>(this, index, element, ranks);
   }
 
-  TreeNode<E> withChild(int index, TreeNode<E> child) {
-    var changedRanks = ranks;
-    if (ranks[index] != child.ranks[0]) {
-      changedRanks = ranks.clone();
-      changedRanks[index] = child.ranks[0];
-    }
-    return new TreeNode<>(this, index, child, changedRanks);
+  TreeNode<E> withChild(int index, TreeNode<E> child, TreeOrder<E> order) {
+    return child.first == firstOf(index)
+        ? new TreeNode<>(this, index, child, ranks)
+        : replaced(index, index + 1, new Object[] {child}, order);
   }
 
-  TreeNode<E> inserted(int index, E element, long rank) {
-    return replaced(index, index, new TreeNode<>(new Object[] {element}, new long[] {rank}, 0));
+  TreeNode<E> inserted(int index, E element, TreeOrder<E> order) {
+    return replaced(index, index, new Object[] {element}, order);
   }
 
-  TreeNode<E> removed(int index) {
-    return replaced(index, index + 1, part(0, 0));
+  TreeNode<E> removed(int index, TreeOrder<E> order) {
+    return replaced(index, index + 1, new Object[0], order);
   }
 
-  TreeNode<E> followedBy(TreeNode<E> neighbour) {
-    return replaced(size(), size(), neighbour);
+  TreeNode<E> followedBy(TreeNode<E> neighbour, TreeOrder<E> order) {
+    return replaced(size(), size(), neighbour, order);
   }
 
   /** A copy in which the slots of {@code other} stand for those in a range. */
-  TreeNode<E> replaced(int from, int to, TreeNode<E> other) {
+  TreeNode<E> replaced(int from, int to, TreeNode<E> other, TreeOrder<E> order) {
+    return replaced(from, to, other.slots, order);
+  }
+
+  /** It reads only the added slots, unless one of them lacks the prefix. */
+  private TreeNode<E> replaced(int from, int to, Object[] added, TreeOrder<E> order) {
     int rest = size() - to;
-    var newSlots = Arrays.copyOf(slots, from + other.size() + rest);
-    System.arraycopy(other.slots, 0, newSlots, from, other.size());
-    System.arraycopy(slots, to, newSlots, from + other.size(), rest);
+    var newSlots = Arrays.copyOf(slots, from + added.length + rest);
+    System.arraycopy(added, 0, newSlots, from, added.length);
+    System.arraycopy(slots, to, newSlots, from + added.length, rest);
+
     var newRanks = Arrays.copyOf(ranks, newSlots.length);
-    System.arraycopy(other.ranks, 0, newRanks, from, other.size());
-    System.arraycopy(ranks, to, newRanks, from + other.size(), rest);
-    return new TreeNode<>(newSlots, newRanks, height);
+    System.arraycopy(ranks, to, newRanks, from + added.length, rest);
+    for (int i = 0; i < added.length; i++) {
+      E element = firstIn(added[i], height);
+      if (order.compareToPrefix(element, prefix) != 0) {
+        return ranked(newSlots, height, order);
+      }
+      newRanks[from + i] = order.rank().of(element, prefix.length);
+    }
+    return new TreeNode<>(newSlots, prefix, newRanks, height);
   }
 
   /** A parent of as few children as possible, which share this node's slots evenly. */
-  TreeNode<E> split(int maxSlots) {
+  TreeNode<E> split(int maxSlots, TreeOrder<E> order) {
     int count = (size() + maxSlots - 1) / maxSlots;
     var children = new Object[count];
-    var childRanks = new long[count];
     for (int i = 0; i < count; i++) {
       int from = (int) ((long) size() * i / count);
-      children[i] = part(from, (int) ((long) size() * (i + 1) / count));
-      childRanks[i] = ranks[from];
+      int to = (int) ((long) size() * (i + 1) / count);
+      children[i] = ranked(Arrays.copyOfRange(slots, from, to), height, order);
     }
-    return new TreeNode<>(children, childRanks, height + 1);
-  }
-
-  private TreeNode<E> part(int from, int to) {
-    return new TreeNode<>(
-        Arrays.copyOfRange(slots, from, to), Arrays.copyOfRange(ranks, from, to), height);
+    return ranked(children, height + 1, order);
   }
 }

@@ -2,6 +2,7 @@ package io.hamstring.stage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -16,16 +17,30 @@ class ImmutableTreeTest {
   private static final int KEYS = 6_000;
   private static final int ROUNDS = 60;
 
-  private record Item(int key, int version) {}
+  private record Item(int key, int version) {
 
-  /** The tree grows to three levels, loses all elements and grows again. */
+    /** Keys with long common parts at several places, in the order of the numbers. */
+    byte[] bytes() {
+      var digits = Integer.toString(10_000 + key);
+      var padding = "-".repeat(key / 1_000 * 15);
+      return ("customer" + digits.substring(0, 2) + padding + digits.substring(2))
+          .getBytes(StandardCharsets.US_ASCII);
+    }
+  }
+
+  /**
+   * The tree grows to three levels, loses all elements and grows again. Without keys per rank,
+   * bytes give the order.
+   */
   @ParameterizedTest
-  @CsvSource({"1, 1, 0", "2, 50, 33", "3, 1000000, 1025", "4, 7, 6000"})
+  @CsvSource({"1, 1, 0", "2, 50, 33", "3, 1000000, 1025", "4, 7, 6000", "5, 0, 0", "6, 0, 3000"})
   void behavesLikeASortedMapAndKeepsItsEarlierVersions(long seed, int keysPerRank, int firstSize) {
     var random = new Random(seed);
     var order =
-        new ImmutableTree.Order<Item>(
-            Comparator.comparingInt(Item::key), item -> item.key() / keysPerRank);
+        keysPerRank == 0
+            ? TreeOrder.byBytes(Item::bytes)
+            : TreeOrder.byRank(
+                Comparator.comparingInt(Item::key), item -> item.key() / keysPerRank);
     var expected = new TreeMap<Integer, Item>();
     IntStream.range(0, firstSize).forEach(key -> expected.put(key, new Item(key, -1)));
     var tree = ImmutableTree.of(order, expected.descendingMap().values());

@@ -1,0 +1,72 @@
+package io.hamstring.stage;
+
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+
+/**
+ * The order of an {@link ImmutableTree}. Nodes keep a rank for each element, so that a search reads
+ * only the elements that have the same rank.
+ *
+ * @param key the bytes by which elements are ordered; empty if they are ordered otherwise
+ */
+record TreeOrder<E>(Comparator<E> comparator, Function<E, byte[]> key, Rank<E> rank) {
+
+  static final byte[] NO_BYTES = {};
+
+  /** The memory of the prefixes is part of {@link StateSnapshot#ENTRY_OVERHEAD}. */
+  private static final int MAX_PREFIX = 64;
+
+  /** A number that never decreases from one element to the next. */
+  interface Rank<E> {
+
+    /**
+     * @param skipped how many first bytes of their keys all elements of the node have in common
+     */
+    long of(E element, int skipped);
+  }
+
+  static <E> TreeOrder<E> byRank(Comparator<E> comparator, ToLongFunction<E> rank) {
+    return new TreeOrder<>(
+        comparator, element -> NO_BYTES, (element, skipped) -> rank.applyAsLong(element));
+  }
+
+  static <E> TreeOrder<E> byBytes(Function<E, byte[]> key) {
+    return new TreeOrder<>(
+        (one, other) -> Arrays.compareUnsigned(key.apply(one), key.apply(other)),
+        key,
+        (element, skipped) -> eightBytes(key.apply(element), skipped));
+  }
+
+  /** As a signed number that has the order of the bytes. */
+  private static long eightBytes(byte[] key, int from) {
+    long bytes = 0;
+    for (int i = from; i < from + Long.BYTES; i++) {
+      bytes = bytes << Byte.SIZE | (i < key.length ? Byte.toUnsignedLong(key[i]) : 0);
+    }
+    return bytes ^ Long.MIN_VALUE;
+  }
+
+  /** The bytes that the ranks of two elements, and of all between them, should skip. */
+  byte[] commonPrefix(E first, E last) {
+    var from = key.apply(first);
+    var to = key.apply(last);
+    int common = Math.min(Arrays.mismatch(from, to), MAX_PREFIX);
+    return common <= 0 || Math.max(from.length, to.length) <= Long.BYTES
+        ? NO_BYTES
+        : Arrays.copyOf(from, common);
+  }
+
+  /**
+   * Zero if the element's key begins with the prefix; otherwise on which side of such keys it is.
+   */
+  int compareToPrefix(E element, byte[] prefix) {
+    if (prefix.length == 0) {
+      return 0;
+    }
+    var bytes = key.apply(element);
+    return Arrays.compareUnsigned(
+        bytes, 0, Math.min(bytes.length, prefix.length), prefix, 0, prefix.length);
+  }
+}
