@@ -117,7 +117,8 @@ class RandomSpecTest {
             pipeline ->
                 assertThat(DesiredResources.of(pipeline, WorkerImage.of("a"), Optional.empty()))
                     .isNotEmpty());
-    assertThat(SpecResolver.resolve(stored(spec)).problems()).isEqualTo(specResolution.problems());
+    assertThat(SpecResolver.resolve(stored(spec)).problems())
+        .isEqualTo(BuiltInStageSettings.check(specResolution).problems());
   }
 
   /** The same spec as a client reads it. */
