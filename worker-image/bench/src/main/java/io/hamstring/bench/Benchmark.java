@@ -36,6 +36,7 @@ record Benchmark(BenchBroker broker, Path folder, int size, PrintStream out) {
   static final String SIDECAR_LIMIT = "python-alone";
 
   private static final int COUNTED_KEYS = 100_000;
+  private static final int FEW_KEYS = 10;
   private static final int KEYS_OF_CALLS = 10_000;
 
   // More than any candidate has processed, so that the input is always long enough.
@@ -43,6 +44,7 @@ record Benchmark(BenchBroker broker, Path folder, int size, PrintStream out) {
   private static final double MOST_RECORDS_PER_SECOND = 1_500_000;
   private static final double MOST_COUNTS_PER_SECOND = 800_000;
   private static final double MOST_SIDECAR_RECORDS_PER_SECOND = 200_000;
+  private static final double MOST_SIDECAR_COUNTS_PER_SECOND = 120_000;
 
   /** A candidate with parallel calls also reads ahead. */
   private static final double MOST_CALLS_PER_SECOND = 1.5 * SlowService.even().limit();
@@ -50,13 +52,18 @@ record Benchmark(BenchBroker broker, Path folder, int size, PrintStream out) {
   WorkloadResult throughput(Workload workload, List<Candidate> candidates, Schedule schedule)
       throws IOException {
     var input = input(workload);
-    double maxRate = Math.min(maxRate(workload), MOST_BYTES_PER_SECOND / input.valueSize());
-    try (var measurement =
-        new ThroughputMeasurement(
-            broker, folder, input, maxRate, schedule.warmUp(), schedule.window())) {
+    var fewKeys = new Input(size, FEW_KEYS);
+    try (var measurement = measurement(workload, input, schedule);
+        var ofFewKeys =
+            workload == Workload.KEYS ? measurement(workload, fewKeys, schedule) : null) {
       var entries =
           new ArrayList<>(
-              entries(candidates, one -> measurement.measure(one, newCheck(workload, input))));
+              entries(
+                  candidates,
+                  one ->
+                      one.name().equals(PythonSidecar.FEW_KEYS)
+                          ? ofFewKeys.measure(one, newCheck(workload, fewKeys))
+                          : measurement.measure(one, newCheck(workload, input))));
       if (workload == Workload.SIDECAR) {
         entries.add(new RoundRunner.Entry<>(SIDECAR_LIMIT, () -> sidecarLimit(input, schedule)));
       }
@@ -69,6 +76,12 @@ record Benchmark(BenchBroker broker, Path folder, int size, PrintStream out) {
               .run(entries, schedule);
       return new WorkloadResult(workload, input.valueSize(), rounds);
     }
+  }
+
+  private ThroughputMeasurement measurement(Workload workload, Input input, Schedule schedule) {
+    double maxRate = Math.min(maxRate(workload), MOST_BYTES_PER_SECOND / input.valueSize());
+    return new ThroughputMeasurement(
+        broker, folder, input, maxRate, schedule.warmUp(), schedule.window());
   }
 
   private Throughput sidecarLimit(Input input, Schedule schedule) throws IOException {
@@ -93,7 +106,7 @@ record Benchmark(BenchBroker broker, Path folder, int size, PrintStream out) {
     return switch (workload) {
       case TRANSFORM, LATENCY, SIDECAR -> new Input(size, 0);
       case LARGE -> new Input(LARGE_SIZE, 0);
-      case STATEFUL -> new Input(size, COUNTED_KEYS);
+      case STATEFUL, KEYS -> new Input(size, COUNTED_KEYS);
       case SLOW, SKEWED -> new Input(size, KEYS_OF_CALLS);
     };
   }
@@ -103,12 +116,15 @@ record Benchmark(BenchBroker broker, Path folder, int size, PrintStream out) {
       case STATEFUL -> MOST_COUNTS_PER_SECOND;
       case SLOW, SKEWED -> MOST_CALLS_PER_SECOND;
       case SIDECAR -> MOST_SIDECAR_RECORDS_PER_SECOND;
+      case KEYS -> MOST_SIDECAR_COUNTS_PER_SECOND;
       default -> MOST_RECORDS_PER_SECOND;
     };
   }
 
   private static OutputCheck newCheck(Workload workload, Input input) {
-    return workload == Workload.STATEFUL ? new CountCheck(input) : new TransformCheck(input);
+    return workload == Workload.STATEFUL || workload == Workload.KEYS
+        ? new CountCheck(input)
+        : new TransformCheck(input);
   }
 
   private interface Measurement<R> {

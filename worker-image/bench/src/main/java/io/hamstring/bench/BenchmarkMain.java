@@ -205,7 +205,7 @@ public final class BenchmarkMain implements Callable<Integer> {
       return EnumSet.of(Workload.TRANSFORM, Workload.LATENCY);
     }
     return smoke
-        ? EnumSet.complementOf(EnumSet.of(Workload.LARGE, Workload.SIDECAR))
+        ? EnumSet.complementOf(EnumSet.of(Workload.LARGE, Workload.SIDECAR, Workload.KEYS))
         : EnumSet.allOf(Workload.class);
   }
 
@@ -237,7 +237,7 @@ public final class BenchmarkMain implements Callable<Integer> {
       var schedule = schedule(workload, results.isEmpty());
       if (candidates.isEmpty()) {
         print("skip: %s has none of the chosen candidates", workload);
-      } else if (workload == Workload.SIDECAR && !PythonSidecar.isPythonInstalled()) {
+      } else if (workload.needsPython() && !PythonSidecar.isPythonInstalled()) {
         print("skip: the sidecar needs python3");
       } else if (workload == Workload.LATENCY) {
         latencies = benchmark.latency(candidates, schedule);
@@ -256,7 +256,7 @@ public final class BenchmarkMain implements Callable<Integer> {
       case TRANSFORM -> List.of("default", "streams1", PlainLoop.SERIAL_100);
       case LARGE, STATEFUL, LATENCY -> List.of("default", "streams1");
       case SKEWED -> List.of("parallel");
-      case SLOW, SIDECAR -> List.of();
+      case SLOW, SIDECAR, KEYS -> List.of();
     };
   }
 

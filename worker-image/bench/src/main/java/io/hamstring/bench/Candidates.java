@@ -42,7 +42,14 @@ record Candidates(List<Candidate> standard, List<Candidate> optional) {
       case STATEFUL -> counting(clients);
       case SLOW -> calling(SlowService.even(), clients);
       case SKEWED -> calling(SlowService.skewed(), clients);
-      case SIDECAR -> new Candidates(List.of(new PythonSidecar()), List.of());
+      case SIDECAR ->
+          new Candidates(List.of(new PythonSidecar(PythonSidecar.NAME, false)), List.of());
+      case KEYS ->
+          new Candidates(
+              List.of(
+                  new PythonSidecar(PythonSidecar.FEW_KEYS, true),
+                  new PythonSidecar(PythonSidecar.MANY_KEYS, true)),
+              List.of());
     };
   }
 

@@ -91,6 +91,8 @@ record Ratio(String name, Estimate estimate, String reference, Goal goal) {
       case SKEWED -> toLimit("skewed/limit", result, SlowService.skewed(), 0.7);
       case SIDECAR ->
           toBest("sidecar/limit", result, PythonSidecar.NAME, Benchmark.SIDECAR_LIMIT, 0.6);
+      case KEYS ->
+          toBest("sidecar/keys", result, PythonSidecar.FEW_KEYS, PythonSidecar.MANY_KEYS, 0.7);
       case LATENCY -> Stream.empty();
     };
   }

@@ -30,7 +30,7 @@ record Schedule(WarmUp.Length warmUpRounds, int rounds, Duration warmUp, Duratio
       case TRANSFORM, LARGE -> new Schedule(steady, rounds, FIRST_COMMITS, window);
       case STATEFUL, LATENCY -> new Schedule(steady, rounds, STEADY_STATE, window);
       case SLOW, SKEWED -> new Schedule(steady, fewer, STEADY_STATE, window.multipliedBy(2));
-      case SIDECAR ->
+      case SIDECAR, KEYS ->
           new Schedule(WarmUp.Length.exactly(0), fewer, NEW_JVM, window.multipliedBy(2));
     };
   }

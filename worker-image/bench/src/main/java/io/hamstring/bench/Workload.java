@@ -10,7 +10,8 @@ enum Workload {
   LATENCY("end to end"),
   SLOW("calls of 20 ms"),
   SKEWED("calls of 20 ms, 1 % of 500 ms"),
-  SIDECAR("transform in Python");
+  SIDECAR("transform in Python"),
+  KEYS("count per key in Python");
 
   private final String description;
 
@@ -20,6 +21,10 @@ enum Workload {
 
   String description() {
     return description;
+  }
+
+  boolean needsPython() {
+    return this == SIDECAR || this == KEYS;
   }
 
   /** The name on the command line and in the report. */

@@ -24,7 +24,8 @@ record WorkloadResult(Workload workload, int size, List<List<Throughput>> rounds
             LibraryCandidate.PARALLEL,
             LibraryCandidate.DEFAULT,
             LibraryCandidate.CORE,
-            PythonSidecar.NAME)
+            PythonSidecar.NAME,
+            PythonSidecar.FEW_KEYS)
         .filter(statistics().candidates()::contains)
         .findFirst()
         .orElse(LibraryCandidate.DEFAULT);

@@ -139,6 +139,15 @@ class BenchmarkReportTest {
   }
 
   @Test
+  void aSidecarWithFewKeysIsComparedWithOneWithMany() {
+    var result =
+        oneRound(Workload.KEYS, run("python-few-keys", 800), run("python-many-keys", 1_000));
+
+    assertThat(report(List.of(result), List.of()).ratios())
+        .containsOnly(entry("sidecar/keys", 0.8));
+  }
+
+  @Test
   void aSidecarIsComparedWithItsCodeAlone() {
     var result = oneRound(Workload.SIDECAR, run("python", 700), run("python-alone", 1_000));
 

@@ -8,6 +8,8 @@ import io.hamstring.bench.support.WorkerProcess;
 import io.hamstring.bench.workload.Input;
 import io.hamstring.broker.ChildProcess;
 import io.hamstring.contract.StageType;
+import io.hamstring.contract.names.ChangelogSettings;
+import io.hamstring.contract.names.ChangelogTopics;
 import io.hamstring.contract.names.WorkerPodConstants;
 import io.hamstring.contract.settings.WorkerSettings.Audit;
 import io.hamstring.contract.settings.WorkerSettings.Output;
@@ -15,6 +17,7 @@ import io.hamstring.support.Json;
 import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
+import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -23,15 +26,29 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.Uuid;
 
-/** A real worker with the memory of a default pod, and the transform in a Python sidecar. */
-public final class PythonSidecar implements Candidate {
+/**
+ * A real worker with the memory of a default pod, and a stage in Python on the {@code sidecar.py}
+ * that {@code hamstring new} writes.
+ *
+ * @param counts whether it counts the records of each key in its state instead of transforming them
+ */
+public record PythonSidecar(String name, boolean counts) implements Candidate {
 
   public static final String NAME = "python";
+  public static final String MANY_KEYS = "python-many-keys";
+  public static final String FEW_KEYS = "python-few-keys";
+
+  /** From the folder of this module's classes. */
+  private static final String SERVER =
+      "../../../../operator/cli/src/package/templates/python/sidecar.py";
 
   private static final String PYTHON = "python3";
-  private static final String SCRIPT = "transform.py";
+  private static final String SCRIPT = "stages.py";
+  private static final String TRANSFORM = "transform";
   private static final int RECORDS_IN_MEMORY = 4_000;
 
   /** Python needs more time for each record of a smaller or a larger request. */
@@ -40,11 +57,6 @@ public final class PythonSidecar implements Candidate {
   public static boolean isPythonInstalled() {
     return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
         .anyMatch(folder -> Files.isExecutable(Path.of(folder, PYTHON)));
-  }
-
-  @Override
-  public String name() {
-    return NAME;
   }
 
   @Override
@@ -83,7 +95,8 @@ public final class PythonSidecar implements Candidate {
     var requests = Files.write(folder.resolve("requests.jsonl"), requests(input));
     var seconds = String.valueOf(time.toMillis() / 1e3);
     var python =
-        new ProcessBuilder(PYTHON, script(folder).toString(), requests.toString(), seconds)
+        new ProcessBuilder(
+                PYTHON, script(folder).toString(), TRANSFORM, requests.toString(), seconds)
             .redirectError(Redirect.INHERIT)
             .start();
     try (var out = python.inputReader()) {
@@ -127,23 +140,47 @@ public final class PythonSidecar implements Candidate {
     try (var source = PythonSidecar.class.getResourceAsStream(SCRIPT)) {
       Files.copy(source, script, StandardCopyOption.REPLACE_EXISTING);
     }
+    try {
+      var classes = PythonSidecar.class.getProtectionDomain().getCodeSource().getLocation().toURI();
+      Files.copy(
+          Path.of(classes).resolve(SERVER),
+          folder.resolve("sidecar.py"),
+          StandardCopyOption.REPLACE_EXISTING);
+    } catch (URISyntaxException invalid) {
+      throw new IOException(invalid);
+    }
     return script;
   }
 
-  private static ChildProcess startPython(Path folder, int port) throws IOException {
+  private ChildProcess startPython(Path folder, int port) throws IOException {
     var command =
-        new ProcessBuilder(PYTHON, script(folder).toString()).redirectError(Redirect.INHERIT);
+        new ProcessBuilder(PYTHON, script(folder).toString(), counts ? "count" : TRANSFORM)
+            .redirectError(Redirect.INHERIT);
     command.environment().put(WorkerPodConstants.SIDECAR_PORT_VARIABLE, String.valueOf(port));
     return ChildProcess.start(command);
   }
 
-  private static WorkerProcess startWorker(CopyTask task, int port) throws IOException {
+  /** In a pipeline, the operator does this. */
+  private static void createChangelog(CopyTask task) {
+    var name = ChangelogTopics.name(task.group(), task.inputTopic());
+    var topic =
+        new NewTopic(name, Input.PARTITIONS, (short) 1)
+            .configs(ChangelogSettings.PREFERRED.values());
+    try (var admin = Admin.create(Map.of("bootstrap.servers", task.bootstrapServers()))) {
+      admin.createTopics(List.of(topic)).all().toCompletionStage().toCompletableFuture().join();
+    }
+  }
+
+  private WorkerProcess startWorker(CopyTask task, int port) throws IOException {
+    if (counts) {
+      createChangelog(task);
+    }
     var stage =
         StageSettings.stage(
             StageType.CUSTOM,
             task.group(),
             task.inputTopic(),
-            Map.of("sidecar", Map.of("port", port, "values", "base64")),
+            Map.of("sidecar", Map.of("port", port, "state", counts)),
             List.of(new Output(task.outputTopic(), StageType.CUSTOM)));
     return WorkerProcess.start(
         WorkerJvm.DEFAULT_POD,

@@ -1,0 +1,41 @@
+"""The workloads as stages for the sidecar.py of a generated project. The first argument names one of them.
+
+With the further arguments FILE and SECONDS, it processes the requests in the lines of that file from memory
+instead of serving, and prints the records per second.
+"""
+import json
+import sys
+import time
+
+from sidecar import Output, Record, Stage, answer, serve
+
+XOR: bytes = bytes(byte ^ 0x5A for byte in range(256))
+
+
+def transform(record: Record, output: Output) -> None:
+    output.send(record.key, (record.value_bytes or b"").translate(XOR))
+
+
+def count(record: Record, output: Output) -> None:
+    number: int = (record.state or 0) + 1
+    output.set_state(number)
+    output.send(record.key, number.to_bytes(8, "big"))
+
+
+def records_per_second(stage: Stage, bodies: list[bytes], seconds: float) -> float:
+    records = 0
+    began = time.perf_counter()
+    while time.perf_counter() - began < seconds:
+        for body in bodies:
+            result = answer(json.loads(body), stage)
+            json.dumps(result, separators=(",", ":")).encode()
+            records += len(result["outputs"])
+    return records / (time.perf_counter() - began)
+
+
+chosen = {"transform": transform, "count": count}[sys.argv[1]]
+if len(sys.argv) > 2:
+    with open(sys.argv[2], "rb") as requests:
+        print(records_per_second(chosen, requests.read().splitlines(), float(sys.argv[3])))
+else:
+    serve(chosen)
