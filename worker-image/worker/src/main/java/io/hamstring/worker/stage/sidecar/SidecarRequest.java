@@ -8,7 +8,8 @@ import io.hamstring.stage.Result;
 import io.hamstring.stage.StateStore;
 import io.hamstring.stage.TraceHeaders;
 import java.nio.ByteBuffer;
-import java.util.HashSet;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,11 +71,18 @@ final class SidecarRequest {
    *     record needs the state that the answer will set
    */
   int fill(List<? extends InputRecord> records, boolean mayRepeatKeys) {
-    var keys = new HashSet<ByteBuffer>();
+    var storeKeys = new HashMap<ByteBuffer, byte[]>();
     for (var record : records) {
       boolean hasState = store != null && record.key() != null;
-      if (hasState && !mayRepeatKeys && !keys.add(ByteBuffer.wrap(record.key()))) {
-        break;
+      if (hasState) {
+        // The sidecar knows a key by its content, which several schemas can encode differently.
+        var content = record.decodedKey();
+        var earlier =
+            storeKeys.put(content == null ? null : ByteBuffer.wrap(content), record.key());
+        if (earlier != null
+            && !(mayRepeatKeys && content != null && Arrays.equals(earlier, record.key()))) {
+          break;
+        }
       }
       var recordId = record.id();
       if (!body.add(record, recordId, hasState ? store.getFor(record, record.key()) : null)) {

@@ -11,7 +11,9 @@ import io.hamstring.contract.settings.InvalidSettingsException;
 import io.hamstring.contract.settings.WorkerSettings.RecordLimits;
 import io.hamstring.stage.Batch;
 import io.hamstring.stage.InputRecord;
+import io.hamstring.stage.Partition;
 import io.hamstring.stage.ProcessorUnavailableException;
+import io.hamstring.stage.RecordHeader;
 import io.hamstring.stage.Result;
 import io.hamstring.stage.StateLimitException;
 import io.hamstring.stage.StateSnapshot;
@@ -26,6 +28,7 @@ import io.hamstring.worker.stage.sidecar.TestSidecar.Response;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -112,6 +115,24 @@ class StatefulSidecarProcessorTest {
     assertThat(sidecar.requests())
         .extracting(request -> parse(request).findValues("state").toString())
         .containsExactly("[null, null, null, null]", "[1, null]", "[2]", "[3]");
+  }
+
+  @Test
+  void repeatedKeysEndARequestOnlyIfTheirContentHasTwoEncodings() throws Exception {
+    sidecar.asksFor("repeated-keys");
+    sidecar.respondsBy(StatefulSidecarProcessorTest::count);
+    var records = new ArrayList<InputRecord>();
+    for (var key : List.of("1a", "1b", "1a", "2a", "2a")) {
+      records.add(new WithSchemaId(record(records.size(), key, "\"read\"")));
+    }
+    var processor = processor(Map.of());
+    processor.prepare();
+
+    processor.process(batch(records), StateSnapshot.EMPTY);
+
+    assertThat(sidecar.requests())
+        .extracting(request -> parse(request).findValuesAsText("key").toString())
+        .containsExactly("[a, b, a]", "[a, a]");
   }
 
   @Test
@@ -221,6 +242,33 @@ class StatefulSidecarProcessorTest {
     assertThatThrownBy(() -> factory.create(settings.withRecordLimits(new RecordLimits(8, 0))))
         .isInstanceOf(InvalidSettingsException.class)
         .hasMessageContaining("parallelRecords cannot be used for a stage with state");
+  }
+
+  /** The first byte of its key is not part of the content. */
+  @SuppressWarnings("ArrayRecordComponent")
+  private record WithSchemaId(
+      Partition partition,
+      long offset,
+      long timestamp,
+      byte[] key,
+      byte[] value,
+      List<RecordHeader> headers)
+      implements InputRecord {
+
+    WithSchemaId(InputRecord record) {
+      this(
+          record.partition(),
+          record.offset(),
+          record.timestamp(),
+          record.key(),
+          record.value(),
+          List.of());
+    }
+
+    @Override
+    public byte[] decodedKey() {
+      return Arrays.copyOfRange(key, 1, key.length);
+    }
   }
 
   /** Counts the records of each key. The value of a record says what else to do. */
