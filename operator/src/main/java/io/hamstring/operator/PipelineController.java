@@ -70,8 +70,7 @@ final class PipelineController
   private final ManagedPipelines pipelines = new ManagedPipelines(supervisors::close);
   private final OwnedResourceCache ownedResources = new OwnedResourceCache();
   private final TelemetryStore telemetry = new TelemetryStore();
-  private final ConflictDetector conflicts =
-      new ConflictDetector(pipelines::all, pipelines::reconcile, new ClusterIdLookup(telemetry));
+  private final ConflictDetector conflicts;
   private final RolloutSlots rolloutSlots = new RolloutSlots();
   private final KubernetesClient client;
   private final Clock clock;
@@ -101,6 +100,12 @@ final class PipelineController
     config = new TelemetryConfig(settings.pollInterval(), settings.timeScale());
     pods = new WorkerPodCache(client, ownedResources);
     secrets = new SecretWatcher(client, pipelines::reconcile);
+    conflicts =
+        new ConflictDetector(
+            pipelines::all,
+            pipelines::reconcile,
+            new ClusterIdLookup(telemetry),
+            pods::namesOfEarlierWorkers);
     roleTokens = new RoleTokenKeyStore(client, settings.namespace());
     applier = new ResourceApplier(client, ownedResources, pods::isRunning);
 
@@ -180,7 +185,8 @@ final class PipelineController
         key,
         evaluator,
         drain,
-        new PipelinePlanner(reader, client, rolloutSlots, pipelineReplays::demandOf, clock),
+        new PipelinePlanner(
+            reader, client, secrets, rolloutSlots, pipelineReplays::demandOf, clock),
         pipelineReplays,
         new TakeoverHistory(key, telemetry),
         this,

@@ -69,7 +69,7 @@ class ArchitectureTest {
           .allow("kafka", "runtime", "spec", "telemetry", "replay")
           .allow("telemetry.runtime", "runtime", "spec", "telemetry", "kafka")
           .allow("symptom", "spec", "telemetry")
-          .allow("condition", "symptom")
+          .allow("condition", "stage", "symptom")
           .allow("autoscaler", "spec", "telemetry", "symptom", "condition")
           .allow("webhook", "spec")
           .allow("webhook.runtime", "runtime", "spec", "webhook")

@@ -2,10 +2,12 @@ package io.hamstring.operator.condition;
 
 import io.hamstring.operator.symptom.ConditionStatus;
 import io.hamstring.operator.symptom.DatabaseRules;
+import io.hamstring.operator.symptom.ObservedCondition;
 import io.hamstring.operator.symptom.SymptomType;
 import io.hamstring.operator.symptom.TimeScale;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * How long a new status must last before it is reported.
@@ -15,6 +17,9 @@ import java.util.Optional;
  * @param unknownAfter before a healthy condition becomes unknown
  */
 public record DebounceTimes(Duration raiseAfter, Duration clearAfter, Duration unknownAfter) {
+
+  /** Reasons that never end by themselves, so there is nothing to wait for. */
+  private static final Set<String> NEED_A_DECISION = Set.of("StateMismatch", "UnprovenState");
 
   public static DebounceTimes of(SymptomType type, TimeScale timeScale) {
     return switch (type) {
@@ -47,6 +52,13 @@ public record DebounceTimes(Duration raiseAfter, Duration clearAfter, Duration u
     return reason.equals(DatabaseRules.DELIVERIES_LOST)
         ? ofSeconds(0, 10, timeScale)
         : of(type, timeScale);
+  }
+
+  /** The same times for this new observation. */
+  DebounceTimes before(ObservedCondition observed) {
+    return NEED_A_DECISION.contains(observed.reason())
+        ? new DebounceTimes(Duration.ZERO, clearAfter, unknownAfter)
+        : this;
   }
 
   private static DebounceTimes ofSeconds(long raise, long clear, TimeScale timeScale) {

@@ -85,7 +85,8 @@ public record PipelineConditions(
               symptoms.forEach(
                   (type, symptom) -> {
                     var was = before.getOrDefault(type, new ReportedCondition(NOT_OBSERVED, now));
-                    var times = DebounceTimes.of(type, was.observed().reason(), timeScale);
+                    var times =
+                        DebounceTimes.of(type, was.observed().reason(), timeScale).before(symptom);
                     after.put(type, was.afterObservation(symptom, times, now));
                   });
               observed.put(stage, after);
@@ -145,6 +146,9 @@ public record PipelineConditions(
                 Comparator.comparing(ObservedCondition::status)
                     .thenComparing(condition -> !condition.stopsStage()))
             .orElseThrow();
+    if (type == SymptomType.WORKERS_NOT_READY && worst.status() == ConditionStatus.FALSE) {
+      return missingWorkers(look).orElse(worst);
+    }
     var active = new LinkedHashMap<String, ObservedCondition>();
     observed.forEach(
         (stage, symptoms) -> {
@@ -170,6 +174,19 @@ public record PipelineConditions(
                 String.join(", ", others.subList(0, Math.min(others.size(), MAX_NAMED_STAGES))));
     return ObservedCondition.alert(worst.reason(), worst.magnitude(), message)
         .stoppingStage(worst.stopsStage());
+  }
+
+  /** Workers may be missing for a while before that is a problem. */
+  private static Optional<ObservedCondition> missingWorkers(PipelineObservation look) {
+    return look.workers().stream()
+        .filter(stage -> stage.ready() < stage.wanted())
+        .findFirst()
+        .map(
+            stage ->
+                ObservedCondition.of(
+                    ConditionStatus.FALSE,
+                    "WorkersStarting",
+                    "the operator waits for the workers of stage " + stage.stage()));
   }
 
   /**

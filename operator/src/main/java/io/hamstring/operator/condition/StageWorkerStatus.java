@@ -1,6 +1,7 @@
 package io.hamstring.operator.condition;
 
 import io.hamstring.operator.spec.PipelineAnnotations;
+import io.hamstring.operator.stage.StagePhase;
 import io.hamstring.operator.symptom.ObservedCondition;
 import io.hamstring.operator.symptom.SymptomType;
 import java.time.Duration;
@@ -18,25 +19,12 @@ public record StageWorkerStatus(
     int wanted,
     int ready,
     int standby,
-    Rollout rollout,
+    StagePhase phase,
     Instant progressedAt,
     String detail) {
 
   /** A pod has this long to start without an error, such as to pull its image. */
   private static final Duration MAX_START_TIME = Duration.ofMinutes(3);
-
-  public enum Rollout {
-    COMPLETE,
-    IN_PROGRESS,
-    /** The operator has halted the rollout until the latest new worker processes records. */
-    HALTED,
-    /** The new version does not work, or there is no room for it. */
-    FAILED,
-    /** The workers are stopped, so that the operator can move their offsets. */
-    REPLAYING,
-    /** The stage was removed from the spec and runs until no record waits for it. */
-    DRAINING
-  }
 
   public int wantedActive() {
     return wanted - standby;
@@ -49,7 +37,7 @@ public record StageWorkerStatus(
    */
   public StageWorkerStatus withDraining(String lag) {
     return with(
-        Rollout.DRAINING,
+        StagePhase.DRAINING,
         "removed from the spec; its workers stop when the "
             + lag
             + " records that wait for it are processed; to give them up, set the annotation "
@@ -69,47 +57,49 @@ public record StageWorkerStatus(
             all,
             Math.min(all, ready + readyPods),
             standby,
-            Rollout.IN_PROGRESS,
+            StagePhase.ROLLING_OUT,
             progressedAt,
             detail);
   }
 
   /** The same with a rollout that waits for this reason. */
   public StageWorkerStatus withRolloutWaiting(String reason) {
-    return with(Rollout.IN_PROGRESS, detail.isEmpty() ? reason : detail);
+    return with(StagePhase.ROLLING_OUT, detail.isEmpty() ? reason : detail);
   }
 
   /** The same with a halted rollout. */
   public StageWorkerStatus withRolloutHalted(String reason) {
     return with(
-        Rollout.HALTED,
+        StagePhase.ROLLOUT_HALTED,
         "rollout halted: %s; the old workers continue; correct the spec".formatted(reason));
   }
 
   /** The same with a rollout that has failed. */
   public StageWorkerStatus withRolloutFailed(String reason) {
-    return with(Rollout.FAILED, reason);
+    return with(StagePhase.ROLLOUT_FAILED, reason);
   }
 
   /** The same for a stage that a replay has stopped. */
   public StageWorkerStatus withReplay(String reason) {
-    return with(Rollout.REPLAYING, reason);
+    return with(StagePhase.STOPPED_FOR_REPLAY, reason);
   }
 
-  private StageWorkerStatus with(Rollout otherRollout, String otherDetail) {
+  private StageWorkerStatus with(StagePhase otherPhase, String otherDetail) {
     return new StageWorkerStatus(
-        stage, wanted, ready, standby, otherRollout, progressedAt, otherDetail);
+        stage, wanted, ready, standby, otherPhase, progressedAt, otherDetail);
   }
 
   /** Whether enough workers are ready: one of several, or a quarter of many, may be missing. */
   public boolean isWorking() {
-    return wanted == 0 && rollout != Rollout.REPLAYING
-        || rollout == Rollout.DRAINING
+    return wanted == 0 && phase != StagePhase.STOPPED_FOR_REPLAY
+        || phase == StagePhase.DRAINING
         || ready >= 1 && wantedActive() - ready <= Math.max(1, wantedActive() / 4);
   }
 
   public ObservedCondition symptom(Instant now) {
-    if (rollout != Rollout.HALTED && rollout != Rollout.FAILED && ready >= wanted) {
+    if (phase != StagePhase.ROLLOUT_HALTED
+        && phase != StagePhase.ROLLOUT_FAILED
+        && ready >= wanted) {
       return SymptomType.WORKERS_NOT_READY.healthy();
     }
     if (detail.isEmpty()
@@ -118,9 +108,9 @@ public record StageWorkerStatus(
       return SymptomType.WORKERS_NOT_READY.healthy().keepingEarlier();
     }
     return ObservedCondition.alert(
-            switch (rollout) {
-              case HALTED -> "RolloutHalted";
-              case FAILED -> SummaryConditions.ROLLOUT_FAILED;
+            switch (phase) {
+              case ROLLOUT_HALTED -> "RolloutHalted";
+              case ROLLOUT_FAILED -> SummaryConditions.ROLLOUT_FAILED;
               default -> "PodsNotReady";
             },
             Math.max(1, wanted - ready),
@@ -132,7 +122,7 @@ public record StageWorkerStatus(
 
   /** Whether all workers are ready and have the current template. */
   public boolean isComplete() {
-    return rollout == Rollout.DRAINING || rollout == Rollout.COMPLETE && ready >= wanted;
+    return phase == StagePhase.DRAINING || phase == StagePhase.RUNNING && ready >= wanted;
   }
 
   /** For example {@code name: 1/2 workers ready (reason)}. */

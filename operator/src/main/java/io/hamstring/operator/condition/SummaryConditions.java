@@ -5,7 +5,7 @@ import static io.hamstring.operator.symptom.ConditionStatus.TRUE;
 import static io.hamstring.operator.symptom.ConditionStatus.UNKNOWN;
 
 import io.hamstring.operator.condition.PipelineObservation.Activity;
-import io.hamstring.operator.condition.StageWorkerStatus.Rollout;
+import io.hamstring.operator.stage.StagePhase;
 import io.hamstring.operator.symptom.ConditionStatus;
 import io.hamstring.operator.symptom.ObservedCondition;
 import io.hamstring.operator.symptom.SymptomCauses;
@@ -106,25 +106,26 @@ record SummaryConditions(
     if (!isRolledOut && look.isApplyPending()) {
       return applyPending(TRUE);
     }
-    var failed = describe(workers -> workers.rollout() == Rollout.FAILED);
+    var failed = describe(workers -> workers.phase() == StagePhase.ROLLOUT_FAILED);
     if (!failed.isEmpty()) {
       return ObservedCondition.of(FALSE, ROLLOUT_FAILED, failed);
     }
-    var replaying = describe(workers -> workers.rollout() == Rollout.REPLAYING);
+    var replaying = describe(workers -> workers.phase() == StagePhase.STOPPED_FOR_REPLAY);
     if (!replaying.isEmpty()) {
       return ObservedCondition.of(TRUE, "Replaying", replaying);
     }
-    var draining = describe(workers -> workers.rollout() == Rollout.DRAINING);
+    var draining = describe(workers -> workers.phase() == StagePhase.DRAINING);
     if (!draining.isEmpty()) {
       return ObservedCondition.of(TRUE, DRAINING, draining);
     }
     var changing =
         describe(
-            workers -> isRolledOut ? workers.rollout() != Rollout.COMPLETE : !workers.isComplete());
+            workers -> isRolledOut ? workers.phase() != StagePhase.RUNNING : !workers.isComplete());
     if (changing.isEmpty()) {
       return ObservedCondition.of(FALSE, "Settled", "all workers have the current spec");
     }
-    var isHalted = look.workers().stream().anyMatch(stage -> stage.rollout() == Rollout.HALTED);
+    var isHalted =
+        look.workers().stream().anyMatch(stage -> stage.phase() == StagePhase.ROLLOUT_HALTED);
     return ObservedCondition.of(TRUE, isHalted ? "RolloutHalted" : "RolloutInProgress", changing);
   }
 
@@ -177,7 +178,8 @@ record SummaryConditions(
     }
     var incomplete = describe(workers -> !workers.isComplete());
     if (!isRolledOut && !incomplete.isEmpty()) {
-      var hasFailed = look.workers().stream().anyMatch(stage -> stage.rollout() == Rollout.FAILED);
+      var hasFailed =
+          look.workers().stream().anyMatch(stage -> stage.phase() == StagePhase.ROLLOUT_FAILED);
       return ObservedCondition.of(
           FALSE,
           hasFailed ? ROLLOUT_FAILED : "RolloutInProgress",

@@ -170,7 +170,8 @@ public final class HamstringPipelineReconciler implements Reconciler<HamstringPi
       var blocker = new ReconcileBlocker(ReconcileBlocker.Kind.CONFLICT, conflict.get());
       return new Attempt(resolution, blocker, null, ApplyResult.SUCCESS);
     }
-    var isEdit = !supervisor.appliedSpec(resource).equals(Optional.of(AppliedSpec.of(resource)));
+    var isEdit =
+        supervisor.appliedSpec(resource).filter(applied -> applied.isCurrentIn(resource)).isEmpty();
     var scaled = supervisor.withScaling(resource, pipeline);
     var desired = applier.desired(scaled, supervisor.drain());
     var stages =
@@ -197,7 +198,7 @@ public final class HamstringPipelineReconciler implements Reconciler<HamstringPi
     if (attempt.sent() != null
         && (result.isSuccess()
             || result.hasChangedWorkers()
-            || applied.orElse(latest).equals(latest))) {
+            || applied.orElse(latest).isCurrentIn(resource))) {
       running = attempt.sent();
       applied = Optional.of(latest);
       resolver.onApplied(supervisor.key());

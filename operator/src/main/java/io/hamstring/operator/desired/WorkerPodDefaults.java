@@ -177,7 +177,7 @@ record WorkerPodDefaults(
             .build());
     if (!secretFiles().isEmpty()) {
       volumes.add(
-          volume("kafka-secrets")
+          volume(ReservedPodNames.SECRETS_VOLUME)
               .withNewProjected()
               .withDefaultMode(SECRET_FILE_MODE)
               .withSources(projections())
@@ -212,7 +212,9 @@ record WorkerPodDefaults(
     mounts.add(mount(ROLLOUT_VOLUME, WorkerPodConstants.ROLLOUT_PATH).withReadOnly(true).build());
     if (!secretFiles().isEmpty()) {
       mounts.add(
-          mount("kafka-secrets", WorkerPodConstants.SECRETS_PATH).withReadOnly(true).build());
+          mount(ReservedPodNames.SECRETS_VOLUME, WorkerPodConstants.SECRETS_PATH)
+              .withReadOnly(true)
+              .build());
     }
     if (roleSecret != null) {
       mounts.add(mount("role-token", WorkerPodConstants.ROLE_PATH).withReadOnly(true).build());

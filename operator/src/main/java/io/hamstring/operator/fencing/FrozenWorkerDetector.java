@@ -19,7 +19,8 @@ import java.util.stream.Collectors;
  * worker that reports the loss of Kafka is the first witness itself.
  *
  * <p>Fencing a healthy worker loses no record but costs time. So at most half of a stage's workers
- * are fenced within one session timeout, and never the only worker.
+ * are fenced within one session timeout, never the only worker, and none twice without an answer in
+ * between.
  */
 public final class FrozenWorkerDetector {
 
@@ -29,7 +30,7 @@ public final class FrozenWorkerDetector {
 
   /** Takes over the result of a poll, and returns the pods that give a reason for suspicion. */
   public List<String> onPolled(StageSnapshot snapshot) {
-    patience.forgetOldAbsences(snapshot.at());
+    patience.onPolled(snapshot);
     return snapshot.runningPods().stream()
         .filter(snapshot::wasPolled)
         .filter(pod -> snapshot.reportOf(pod).map(Suspicion::missesKafka).orElse(true))
@@ -43,7 +44,7 @@ public final class FrozenWorkerDetector {
     var others =
         witnesses(snapshot).stream()
             .filter(other -> !other.equals(pod) && !(hasLostKafka && missesKafka(snapshot, other)));
-    if (suspicions.containsKey(pod) || others.findAny().isEmpty()) {
+    if (suspicions.containsKey(pod) || patience.isLeftToKafka(pod) || others.findAny().isEmpty()) {
       return Optional.empty();
     }
     var suspicion =
@@ -124,13 +125,18 @@ public final class FrozenWorkerDetector {
                 cause ->
                     new DeadWorker(
                         snapshot.stage().key(), suspicion.pod(), suspicion.restart(), cause));
-    worker.ifPresent(fenced -> fencedAt.put(fenced, snapshot.at()));
+    worker.ifPresent(
+        fenced -> {
+          fencedAt.put(fenced, snapshot.at());
+          patience.onFenced(fenced.pod());
+        });
     return worker;
   }
 
   /** The worker was not fenced after all. If it is still frozen, the next check finds it again. */
   public void onFencingFailed(DeadWorker worker) {
     fencedAt.remove(worker);
+    patience.onFencingFailed(worker.pod());
   }
 
   /** A worker that is still a member after a session timeout sends heartbeats to Kafka. */
@@ -180,7 +186,9 @@ public final class FrozenWorkerDetector {
 
   private boolean mayFence(StageSnapshot snapshot, String pod) {
     var fenced = recentlyFenced(snapshot);
-    return !fenced.contains(pod) && fenced.size() < snapshot.runningPods().size() / 2;
+    return !patience.isLeftToKafka(pod)
+        && !fenced.contains(pod)
+        && fenced.size() < snapshot.runningPods().size() / 2;
   }
 
   /**

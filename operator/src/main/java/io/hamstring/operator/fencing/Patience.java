@@ -5,9 +5,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * How long each worker of a stage may be unresponsive. That is {@code unresponsiveAfter}, but twice
@@ -29,15 +31,37 @@ final class Patience {
 
   private final Map<String, Absence> longestAbsences = new HashMap<>();
 
+  /** Pods whose silence proves nothing until they have answered again. */
+  private final Set<String> leftToKafka = new HashSet<>();
+
   /** A worker that commits without answering is cut off only from the operator. */
   void remember(Suspicion ended) {
+    if (ended.hasCommitted()) {
+      leftToKafka.add(ended.pod());
+    }
     var absence = new Absence(ended.hasCommitted() ? ENDLESS : ended.silence(), ended.checkedAt());
     longestAbsences.merge(
         ended.pod(), absence, (old, now) -> old.length().compareTo(now.length()) > 0 ? old : now);
   }
 
-  void forgetOldAbsences(Instant now) {
-    longestAbsences.values().removeIf(absence -> absence.at().plus(MEMORY).isBefore(now));
+  /** If the worker is a member again without having answered, it was not frozen. */
+  void onFenced(String pod) {
+    leftToKafka.add(pod);
+  }
+
+  void onFencingFailed(String pod) {
+    leftToKafka.remove(pod);
+  }
+
+  void onPolled(StageSnapshot snapshot) {
+    longestAbsences.values().removeIf(absence -> absence.at().plus(MEMORY).isBefore(snapshot.at()));
+    leftToKafka.removeIf(
+        pod -> !snapshot.pods().containsKey(pod) || snapshot.reportOf(pod).isPresent());
+  }
+
+  /** Whether only Kafka's session timeout may remove the worker. */
+  boolean isLeftToKafka(String pod) {
+    return leftToKafka.contains(pod);
   }
 
   /** How long the worker may give no answer. */
@@ -57,9 +81,17 @@ final class Patience {
     return Collections.min(List.of(wanted, usual.multipliedBy(MAX_FACTOR)));
   }
 
-  /** How long its records may wait without a commit, which includes the time for long batches. */
+  /**
+   * How long its records may wait without a commit, which includes the time for long batches. Its
+   * own report may be older than those, so the batches of all workers count.
+   */
   Duration forCommit(StageSnapshot snapshot, Suspicion suspicion) {
-    var batch = snapshot.lastReportOf(suspicion.pod()).map(report -> report.latencies().batchP99());
+    var batch =
+        snapshot
+            .observation()
+            .reports()
+            .map(report -> report.latencies().batchP99())
+            .max(Duration::compareTo);
     return Collections.max(
         List.of(
             forAnswer(snapshot, suspicion).dividedBy(2),

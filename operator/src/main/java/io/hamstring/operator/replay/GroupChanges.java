@@ -1,6 +1,7 @@
 package io.hamstring.operator.replay;
 
 import io.hamstring.contract.names.Incarnation;
+import io.hamstring.operator.spec.ExclusiveResources;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineAnnotations;
 import io.hamstring.operator.spec.PipelineStage;
@@ -8,16 +9,22 @@ import io.hamstring.operator.telemetry.Partition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
- * Refuses an edit that gives a stage another consumer group, unless that group continues where the
- * former one stopped or the user confirms it. Only such an edit asks Kafka. One thread at a time
- * uses it.
+ * Refuses an edit that gives a stage another consumer group or Kafka address, unless it continues
+ * there where it stopped or the user confirms it. Only such an edit asks Kafka. One thread at a
+ * time uses it.
  */
 public final class GroupChanges {
 
@@ -32,7 +39,14 @@ public final class GroupChanges {
     this.environment = environment;
   }
 
-  private record Change(String formerGroup, String group, List<String> topics) {}
+  /**
+   * What is known about a running stage without asking Kafka.
+   *
+   * @param withOffsets the partitions in which the last poll has found offsets of its group
+   */
+  public record Past(boolean hasHadWorkers, Set<Partition> withOffsets) {}
+
+  private record Change(String formerGroup, String group, List<String> topics, String servers) {}
 
   private record Verdict(Optional<String> refusal, Instant at) {}
 
@@ -44,41 +58,83 @@ public final class GroupChanges {
   public List<String> problemsOf(
       Pipeline pipeline,
       Map<String, List<PipelineStage>> predecessors,
+      Function<PipelineStage, Past> pasts,
       PipelineAnnotations annotations) {
     var problems = new ArrayList<String>();
     var current = new HashMap<Change, Verdict>();
+    var moved = new LinkedHashMap<PipelineStage, PipelineStage>();
     for (int i = 0; i < pipeline.stages().size(); i++) {
       var stage = pipeline.stages().get(i);
-      var formers = predecessors.getOrDefault(stage.name(), List.of());
-      if (annotations.confirmsGroup(stage.group())
-          || formers.stream().anyMatch(former -> former.group().equals(stage.group()))) {
+      if (annotations.confirmsGroup(stage.group())) {
         continue;
       }
+      var formers = predecessors.getOrDefault(stage.name(), List.of());
+      var keepsGroup = formers.stream().anyMatch(former -> former.group().equals(stage.group()));
       for (var former : formers) {
-        if (isRenamedWithoutGroup(pipeline, former, stage)) {
+        if (!keepsGroup && isRenamedWithoutGroup(pipeline, former, stage)) {
           problems.add(missingGroup(i, pipeline, former, stage));
-          continue;
+        } else if (hasOtherAddress(pipeline, former)) {
+          moved.put(stage, former);
+        } else if (!keepsGroup) {
+          int index = i;
+          cached(
+                  changeOf(pipeline, former, stage),
+                  current,
+                  () -> refusalOf(pipeline, former, stage))
+              .ifPresent(refusal -> problems.add(otherGroup(index, refusal, former, stage)));
         }
-        var change = new Change(former.group(), stage.group(), stage.inputTopics());
-        var verdict = verdicts.get(change);
-        if (verdict == null || isOutdated(verdict)) {
-          verdict = new Verdict(refusalOf(pipeline, former, stage), environment.now());
-        }
-        current.put(change, verdict);
-        if (verdict.refusal().isPresent()) {
-          problems.add(
-              "spec.stages[%d].group: %s; set it to %s, or suspend the pipeline and copy that group's offsets, or confirm the new group with the annotation %s=%s"
-                  .formatted(
-                      i,
-                      verdict.refusal().get(),
-                      former.group(),
-                      PipelineAnnotations.NEW_GROUP,
-                      stage.group()));
-        }
+      }
+    }
+    // Each question may wait for a cluster that does not answer, so the first refusal ends them.
+    for (var move : moved.entrySet()) {
+      var stage = move.getKey();
+      var refusal =
+          cached(
+              changeOf(pipeline, move.getValue(), stage),
+              current,
+              () -> refusalOfAddress(pipeline, pasts.apply(move.getValue()), stage));
+      if (refusal.isPresent()) {
+        problems.add(otherAddress(refusal.get(), moved.keySet()));
+        break;
       }
     }
     verdicts = current;
     return problems;
+  }
+
+  private static Change changeOf(Pipeline pipeline, PipelineStage former, PipelineStage stage) {
+    return new Change(
+        former.group(), stage.group(), stage.inputTopics(), pipeline.kafka().bootstrapServers());
+  }
+
+  private Optional<String> cached(
+      Change change, Map<Change, Verdict> current, Supplier<Optional<String>> refusal) {
+    var verdict = verdicts.get(change);
+    if (verdict == null || isOutdated(verdict)) {
+      verdict = new Verdict(refusal.get(), environment.now());
+    }
+    current.put(change, verdict);
+    return verdict.refusal();
+  }
+
+  private static boolean hasOtherAddress(Pipeline pipeline, PipelineStage former) {
+    return Collections.disjoint(
+        ExclusiveResources.brokersOf(pipeline.kafka(), pipeline.namespace()),
+        ExclusiveResources.brokersOf(former.settings().kafka(), pipeline.namespace()));
+  }
+
+  private static String otherGroup(
+      int index, String refusal, PipelineStage former, PipelineStage stage) {
+    return "spec.stages[%d].group: %s; set it to %s, or suspend the pipeline and copy that group's offsets, or confirm the new group with the annotation %s=%s"
+        .formatted(index, refusal, former.group(), PipelineAnnotations.NEW_GROUP, stage.group());
+  }
+
+  private static String otherAddress(String refusal, Set<PipelineStage> stages) {
+    return "spec.kafka.bootstrapServers: at the new address, %s; correct the address, or set the offsets there, or confirm that the stages start without them with the annotation %s=%s"
+        .formatted(
+            refusal,
+            PipelineAnnotations.NEW_GROUP,
+            stages.stream().map(PipelineStage::group).collect(Collectors.joining(",")));
   }
 
   private static boolean isRenamedWithoutGroup(
@@ -127,10 +183,39 @@ public final class GroupChanges {
           ? Optional.empty()
           : gapBetween(before, offsetsOf(pipeline, stage), stage.group(), resetOf(pipeline));
     } catch (ReplayException unknown) {
-      return Optional.of(
-          "it is unknown whether %s continues where the stage stopped (%s)"
-              .formatted(stage.group(), unknown.getMessage()));
+      return Optional.of(unknown(stage, unknown));
     }
+  }
+
+  /** Offsets have other numbers in another cluster, so they only have to exist. */
+  private Optional<String> refusalOfAddress(Pipeline pipeline, Past past, PipelineStage stage) {
+    if (!past.hasHadWorkers() && past.withOffsets().isEmpty()) {
+      return Optional.empty();
+    }
+    try {
+      var found = offsetsOf(pipeline, stage).keySet();
+      var lacking =
+          past.withOffsets().stream()
+              .filter(one -> stage.inputTopics().contains(one.topic()) && !found.contains(one))
+              .sorted()
+              .map(Partition::toString)
+              .findFirst();
+      var hasNone = found.stream().noneMatch(one -> stage.inputTopics().contains(one.topic()));
+      return (hasNone ? Optional.of(String.join(", ", stage.inputTopics())) : lacking)
+          .map(where -> noOffset(stage.group(), where, resetOf(pipeline)));
+    } catch (ReplayException unknown) {
+      return Optional.of(unknown(stage, unknown));
+    }
+  }
+
+  private static String unknown(PipelineStage stage, ReplayException cause) {
+    return "it is unknown whether %s continues where the stage stopped (%s)"
+        .formatted(stage.group(), cause.getMessage());
+  }
+
+  private static String noOffset(String group, String where, String reset) {
+    return "%s has no offset in %s, so the stage would start where spec.kafka.autoOffsetReset says (%s), and not where it stopped"
+        .formatted(group, where, reset);
   }
 
   private static Optional<String> gapBetween(
@@ -138,9 +223,7 @@ public final class GroupChanges {
     var missing =
         before.keySet().stream().filter(one -> !after.containsKey(one)).sorted().findFirst();
     if (missing.isPresent()) {
-      return Optional.of(
-          "%s has no offset in %s, so the stage would start where spec.kafka.autoOffsetReset says (%s), and not where it stopped"
-              .formatted(group, missing.get(), reset));
+      return Optional.of(noOffset(group, missing.get().toString(), reset));
     }
     return before.keySet().stream().anyMatch(one -> after.get(one) < before.get(one))
         ? Optional.of(group + " is behind the stage's group, so records would be processed again")

@@ -1,5 +1,8 @@
 package io.hamstring.operator.resources;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -12,6 +15,9 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.cache.ItemStore;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.contract.names.WorkerPodConstants;
+import io.hamstring.contract.settings.InvalidSettingsException;
+import io.hamstring.contract.settings.WorkerConfigFormat;
+import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.operator.spec.ReservedPodNames;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
@@ -35,6 +41,8 @@ import java.util.function.Consumer;
  * not.
  */
 public final class OwnedResourceCache {
+
+  private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
 
   /** Changed by the Deployment controller with each rollout. */
   private static final String REVISION = "deployment.kubernetes.io/revision";
@@ -134,6 +142,18 @@ public final class OwnedResourceCache {
         .flatMap(name -> find(ConfigMap.class, namespace, name))
         .map(ConfigMap::getData)
         .map(data -> data.get(WorkerPodConstants.CONFIG_FILE));
+  }
+
+  /** The settings of such a pod's worker; empty if its configuration is gone or unreadable. */
+  public Optional<WorkerSettings> settingsOf(String namespace, PodSpec pod) {
+    var text = configOf(namespace, pod);
+    try {
+      return text.isEmpty()
+          ? Optional.empty()
+          : Optional.of(WorkerConfigFormat.parse(YAML.readValue(text.get(), Map.class), Map.of()));
+    } catch (JsonProcessingException | InvalidSettingsException notOurs) {
+      return Optional.empty();
+    }
   }
 
   /** The Deployments of a pipeline, including those of removed stages. */

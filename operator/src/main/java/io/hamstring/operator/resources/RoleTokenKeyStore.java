@@ -99,7 +99,12 @@ public final class RoleTokenKeyStore {
           ("spec.stages[].standby: the operator starts no standby workers, because it can neither"
                   + " read nor create Secret %s/%s with the key for role assignments (the chart's"
                   + " value rbac.standby=true grants this permission): %s")
-              .formatted(namespace, SECRET, refused.getMessage());
+              .formatted(
+                  namespace,
+                  SECRET,
+                  refused instanceof KubernetesClientException answer
+                      ? ApiErrors.messageOf(answer)
+                      : refused.getMessage());
       LOG.warn("{}", problem);
       var pipeline = specResolution.pipeline().orElseThrow();
       var warnings = new ArrayList<>(specResolution.warnings());

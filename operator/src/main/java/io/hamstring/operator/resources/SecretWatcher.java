@@ -2,6 +2,7 @@ package io.hamstring.operator.resources;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -17,6 +18,7 @@ import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -46,10 +48,12 @@ public final class SecretWatcher {
     this.onChanged = onChanged;
   }
 
-  /** While an edit is not applied, a pipeline has two specs that may refer to different Secrets. */
+  /** The specs of a pipeline that matter at the same time. They may refer to different Secrets. */
   public enum SpecVersion {
     LATEST,
-    APPLIED
+    APPLIED,
+    /** What the proven versions of its stages come from, while others are on trial. */
+    PROVEN
   }
 
   private record User(PipelineKey pipeline, SpecVersion version) {}
@@ -75,6 +79,26 @@ public final class SecretWatcher {
     var found = new HashMap<SecretKeyReference.Source, SecretContent>();
     names.forEach(name -> found.put(name.source(), contentOf(name)));
     return SecretResolver.resolve(specResolution, found);
+  }
+
+  /**
+   * The hash of the values with which a pod of a proven version would start now; empty if it could
+   * not start. They are watched until {@link SpecVersion#PROVEN} is forgotten.
+   *
+   * @throws KubernetesClientException if the API server fails
+   */
+  public Optional<String> hashOfProven(PipelineKey key, PodSpec pod) {
+    var user = new User(key, SpecVersion.PROVEN);
+    var sources = SecretResolver.sourcesOf(pod);
+    var names = new HashSet<>(used.getOrDefault(user, Set.of()));
+    if (names.addAll(
+        sources.stream().map(source -> new SecretName(key.namespace(), source)).toList())) {
+      use(user, names);
+    }
+    var found = new HashMap<SecretKeyReference.Source, SecretContent>();
+    sources.forEach(
+        source -> found.put(source, contentOf(new SecretName(key.namespace(), source))));
+    return SecretResolver.hashOf(key.namespace(), pod, found);
   }
 
   private SecretContent contentOf(SecretName name) {

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStatus;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStrategy;
+import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.operator.spec.ReservedPodNames;
 import io.hamstring.operator.stage.LiveStage;
 import io.hamstring.operator.stage.StagePlan.Strategy;
@@ -17,6 +18,7 @@ import io.hamstring.operator.stage.Wiring;
 import io.hamstring.operator.telemetry.WorkerPod;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,6 +26,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The live Deployment of a stage and its pods, as far as a rollout is concerned. */
 public final class StageDeployment {
@@ -66,6 +69,14 @@ public final class StageDeployment {
   /** The pods that run or are about to. */
   public List<WorkerPod> pods() {
     return pods.stream().map(WorkerPodReader::read).toList();
+  }
+
+  /** The settings of the pods that have another version than the Deployment. */
+  Stream<WorkerSettings> earlierSettings() {
+    var versions = new HashSet<>(Set.of(version()));
+    return pods.stream()
+        .filter(pod -> versions.add(ReservedPodNames.templateOf(pod.getMetadata())))
+        .flatMap(pod -> cache.settingsOf(pod.getMetadata().getNamespace(), pod.getSpec()).stream());
   }
 
   /**

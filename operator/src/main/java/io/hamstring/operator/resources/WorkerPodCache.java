@@ -10,12 +10,13 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.contract.names.KubernetesNames;
 import io.hamstring.operator.condition.StageWorkerStatus;
-import io.hamstring.operator.condition.StageWorkerStatus.Rollout;
 import io.hamstring.operator.fencing.WorkerPodListener;
 import io.hamstring.operator.fencing.runtime.FencingController.PodLookup;
+import io.hamstring.operator.spec.ExclusiveResources;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.spec.ReservedPodNames;
+import io.hamstring.operator.stage.StagePhase;
 import io.hamstring.operator.standby.StagePods;
 import io.hamstring.operator.standby.StageStandbyConfig;
 import io.hamstring.operator.standby.runtime.StandbyController.StagePodSource;
@@ -34,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -223,6 +225,38 @@ public final class WorkerPodCache implements PodLookup, StagePodSource {
         .map(deployment -> new StageDeployment(deployment, of(stage), ownedResourceCache));
   }
 
+  /**
+   * The exclusive names of the pipeline's workers that a rollout has yet to replace. A version with
+   * other names than the spec cannot return, so its names are free when these workers have ended.
+   */
+  public Set<String> namesOfEarlierWorkers(HamstringPipeline owner) {
+    var key = ManagedPipelines.keyOf(owner);
+    var deployments = ownedResourceCache.deploymentsOf(owner);
+    var earlier =
+        deployments.stream()
+            .map(one -> key.stage(one.getMetadata().getLabels().get(ReservedPodNames.COMPONENT)))
+            .flatMap(stage -> stageDeploymentOf(stage).stream())
+            .flatMap(StageDeployment::earlierSettings)
+            .toList();
+    if (earlier.isEmpty()) {
+      return Set.of();
+    }
+    var current =
+        deployments.stream()
+            .flatMap(
+                one ->
+                    ownedResourceCache
+                        .settingsOf(key.namespace(), one.getSpec().getTemplate().getSpec())
+                        .stream());
+    var read =
+        Stream.concat(earlier.stream(), current)
+            .flatMap(one -> one.stage().inputs().stream())
+            .toList();
+    return earlier.stream()
+        .flatMap(worker -> ExclusiveResources.ofWorker(worker, read::contains).stream())
+        .collect(Collectors.toSet());
+  }
+
   private static int replicasOf(Deployment deployment) {
     return Optional.ofNullable(deployment.getSpec().getReplicas()).orElse(1);
   }
@@ -245,7 +279,7 @@ public final class WorkerPodCache implements PodLookup, StagePodSource {
                         : stage.podsFor(stage.replicaPolicy().wanted().orElse(1)),
                     0,
                     pipeline.suspend() ? 0 : stage.standby(),
-                    stage.isDraining() ? Rollout.DRAINING : Rollout.IN_PROGRESS,
+                    stage.isDraining() ? StagePhase.DRAINING : StagePhase.ROLLING_OUT,
                     null,
                     "its Deployment does not exist yet"));
   }
@@ -291,7 +325,9 @@ public final class WorkerPodCache implements PodLookup, StagePodSource {
         wanted,
         ready,
         wanted - stage.activeOf(wanted),
-        stage.isDraining() ? Rollout.DRAINING : settled ? Rollout.COMPLETE : Rollout.IN_PROGRESS,
+        stage.isDraining()
+            ? StagePhase.DRAINING
+            : settled ? StagePhase.RUNNING : StagePhase.ROLLING_OUT,
         status.map(WorkerPodCache::progressedAt).orElse(null),
         ready >= wanted ? "" : refused.orElse(podTrouble));
   }

@@ -1,13 +1,8 @@
 package io.hamstring.operator.rollout;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
-import io.hamstring.contract.settings.InvalidSettingsException;
-import io.hamstring.contract.settings.WorkerConfigFormat;
 import io.hamstring.operator.replay.GroupChanges;
 import io.hamstring.operator.resources.OwnedResourceCache;
 import io.hamstring.operator.resources.WorkerPodCache;
@@ -46,7 +41,6 @@ public final class DrainPlanner {
   public static final String TOPICS = "hamstring.io/topics-between-stages";
 
   private static final Logger LOG = LoggerFactory.getLogger(DrainPlanner.class);
-  private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
 
   private final OwnedResourceCache ownedResourceCache;
   private final WorkerPodCache workerPodCache;
@@ -86,7 +80,7 @@ public final class DrainPlanner {
 
   /**
    * Adds removed stages and former topics that still have records. A stage that would read records
-   * again in another consumer group is a problem of the spec.
+   * again in another consumer group or Kafka cluster is a problem of the spec.
    */
   public SpecResolution complete(HamstringPipeline resource, SpecResolution resolved) {
     if (resolved.pipeline().isEmpty()) {
@@ -95,7 +89,11 @@ public final class DrainPlanner {
     var pipeline = resolved.pipeline().get();
     var running = runningOf(resource, pipeline);
     var problems =
-        groupChanges.problemsOf(pipeline, predecessors(pipeline, running), annotationsOf(resource));
+        groupChanges.problemsOf(
+            pipeline,
+            predecessors(pipeline, running),
+            former -> pastOf(pipeline, former),
+            annotationsOf(resource));
     var warnings = new ArrayList<>(resolved.warnings());
     return problems.isEmpty()
         ? SpecResolution.of(withFormerTopics(resource, pipeline, running, warnings::add), warnings)
@@ -152,20 +150,10 @@ public final class DrainPlanner {
   }
 
   private Optional<PipelineStage> stageOf(Deployment deployment) {
-    var metadata = deployment.getMetadata();
-    var settings =
-        ownedResourceCache.configOf(
-            metadata.getNamespace(), deployment.getSpec().getTemplate().getSpec());
-    if (settings.isEmpty()) {
-      return Optional.empty();
-    }
-    try {
-      return Optional.of(
-          PipelineStage.removed(
-              WorkerConfigFormat.parse(YAML.readValue(settings.get(), Map.class), Map.of())));
-    } catch (JsonProcessingException | InvalidSettingsException notOurs) {
-      return Optional.empty();
-    }
+    return ownedResourceCache
+        .settingsOf(
+            deployment.getMetadata().getNamespace(), deployment.getSpec().getTemplate().getSpec())
+        .map(PipelineStage::removed);
   }
 
   /** By name, the stage as it runs; or for a new one, the removed stages that read its inputs. */
@@ -181,6 +169,27 @@ public final class DrainPlanner {
               .toList());
     }
     return predecessors;
+  }
+
+  /** The cluster that a stage leaves may be gone, so only what the operator has seen counts. */
+  private GroupChanges.Past pastOf(Pipeline pipeline, PipelineStage former) {
+    var key = PipelineKey.of(pipeline).stage(former.name());
+    var withOffsets = new HashSet<Partition>();
+    telemetryStore
+        .of(key)
+        .ifPresent(
+            window ->
+                window
+                    .latest()
+                    .partitions()
+                    .forEach(
+                        (partition, offsets) -> {
+                          if (offsets.committed().toOptional().orElse(-1) >= 0) {
+                            withOffsets.add(partition);
+                          }
+                        }));
+    return new GroupChanges.Past(
+        new RolloutConfigMap(workerPodCache.rolloutEntriesOf(key)).hasHadWorkers(), withOffsets);
   }
 
   /** The topics between the stages that were read before and that no stage continues to read. */

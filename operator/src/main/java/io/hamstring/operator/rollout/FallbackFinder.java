@@ -6,6 +6,8 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.hamstring.operator.resources.SecretWatcher;
+import io.hamstring.operator.telemetry.PipelineKey;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +15,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Asks the API server for what a proven version needs to run again. */
-record FallbackFinder(KubernetesClient client) {
+record FallbackFinder(KubernetesClient client, SecretWatcher watcher) {
 
   private static final List<String> SECRET_FIELDS = List.of("secret", "secretRef", "secretKeyRef");
   private static final List<String> CONFIG_MAP_FIELDS =
@@ -34,7 +36,23 @@ record FallbackFinder(KubernetesClient client) {
         .findFirst();
   }
 
-  /** A Secret or ConfigMap without which the pods cannot start, and that is known not to exist. */
+  /** Whether a new pod would start with other values from Secrets than its version names. */
+  boolean hasOtherSecrets(PipelineKey pipeline, PodTemplateSpec template) {
+    return watcher
+        .hashOfProven(pipeline, template.getSpec())
+        .filter(hash -> !hash.equals(SecretsStamp.of(template).hash()))
+        .isPresent();
+  }
+
+  /** No stage of the pipeline has a version on trial. */
+  void release(PipelineKey pipeline) {
+    watcher.forget(pipeline, SecretWatcher.SpecVersion.PROVEN);
+  }
+
+  /**
+   * A Secret or ConfigMap without which the pods cannot start, and that is known not to exist. If
+   * the operator may not read one, only the new pod can show that it is missing.
+   */
   Optional<String> missingObject(String namespace, PodTemplateSpec template) {
     var pod = PodTemplates.toTree(template).path("spec");
     var secrets = client.secrets().inNamespace(namespace);

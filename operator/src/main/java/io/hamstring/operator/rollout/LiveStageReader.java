@@ -1,12 +1,7 @@
 package io.hamstring.operator.rollout;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
-import io.hamstring.contract.settings.InvalidSettingsException;
-import io.hamstring.contract.settings.WorkerConfigFormat;
 import io.hamstring.operator.resources.OwnedResourceCache;
 import io.hamstring.operator.resources.StageDeployment;
 import io.hamstring.operator.resources.WorkerPodCache;
@@ -27,7 +22,6 @@ import io.hamstring.operator.telemetry.StageObservation;
 import io.hamstring.operator.telemetry.TelemetryStore;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -37,8 +31,6 @@ public record LiveStageReader(
     WorkerPodCache pods,
     TelemetryStore telemetry,
     TelemetryConfig config) {
-
-  private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
 
   /** How often a stage gives up records is counted over this time. */
   private static final Duration FAILURE_WINDOW = Duration.ofMinutes(5);
@@ -58,17 +50,7 @@ public record LiveStageReader(
 
   /** Empty if the configuration of the template is gone. */
   Optional<Wiring> wiringOf(String namespace, PodTemplateSpec template) {
-    try {
-      var text = objects.configOf(namespace, template.getSpec());
-      return text.isEmpty()
-          ? Optional.empty()
-          : Optional.of(
-              Wiring.of(
-                  WorkerConfigFormat.parse(YAML.readValue(text.get(), Map.class), Map.of())
-                      .stage()));
-    } catch (JsonProcessingException | InvalidSettingsException notOurs) {
-      return Optional.empty();
-    }
+    return objects.settingsOf(namespace, template.getSpec()).map(Wiring::of);
   }
 
   /** The name under which a stage had its group before, while that has the proven version. */
@@ -131,7 +113,7 @@ public record LiveStageReader(
                     memoryOf(pipeline, predecessor.get(), now)
                         .map(StageMemory::proven)
                         .orElse(live.version()),
-                    live.replicas())),
+                    live.describe(Optional.empty(), Optional.empty()))),
         proven.map(ProvenTemplate::fallback),
         window.map(LiveStageReader::kafka));
   }

@@ -104,8 +104,8 @@ public record PipelineApplier(
     var metadata = deployment.getMetadata();
     var replicas = planned.plan().replicas();
     deployment.getSpec().setTemplate(planned.template().orElseThrow());
-    deployment.getSpec().setStrategy(strategy(planned.plan().strategy()));
-    if (replicas.isOwn()) {
+    deployment.getSpec().setStrategy(strategy(planned.plan()));
+    if (replicas.isOwn() || planned.live().isEmpty() && replicas.count() != 1) {
       deployment.getSpec().setReplicas(replicas.count());
     } else {
       planned
@@ -130,9 +130,10 @@ public record PipelineApplier(
     return deployment;
   }
 
-  private static DeploymentStrategy strategy(StagePlan.Strategy strategy) {
-    return switch (strategy) {
+  private static DeploymentStrategy strategy(StagePlan plan) {
+    return switch (plan.strategy()) {
       case START_FIRST -> rollingUpdate(1, new IntOrString(0));
+      case START_ALL -> rollingUpdate(Math.max(1, plan.replicas().count()), new IntOrString(0));
       case STOP_FIRST -> rollingUpdate(0, new IntOrString(1));
       case REPLACE_ALL -> rollingUpdate(0, new IntOrString("100%"));
       case RECREATE -> new DeploymentStrategy(null, "Recreate");

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.operator.replay.ReplayDemand;
+import io.hamstring.operator.resources.SecretWatcher;
 import io.hamstring.operator.resources.StageDeployment;
 import io.hamstring.operator.rollout.runtime.RolloutSlots;
 import io.hamstring.operator.spec.Pipeline;
@@ -14,8 +15,8 @@ import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.stage.LiveStage;
 import io.hamstring.operator.stage.StageLimits;
 import io.hamstring.operator.stage.StageMemory;
+import io.hamstring.operator.stage.StagePhase;
 import io.hamstring.operator.stage.StagePlan;
-import io.hamstring.operator.stage.StagePlan.Rollout;
 import io.hamstring.operator.stage.StagePlanner;
 import io.hamstring.operator.stage.StageRequest;
 import io.hamstring.operator.stage.StageRequest.Source;
@@ -77,11 +78,12 @@ public final class PipelinePlanner {
   public PipelinePlanner(
       LiveStageReader reader,
       KubernetesClient client,
+      SecretWatcher secrets,
       RolloutSlots slots,
       Function<String, ReplayDemand> replays,
       Clock clock) {
     this.reader = reader;
-    this.fallbacks = new FallbackFinder(client);
+    this.fallbacks = new FallbackFinder(client, secrets);
     this.slots = slots;
     this.replays = replays;
     this.clock = clock;
@@ -105,7 +107,8 @@ public final class PipelinePlanner {
     var plans = new HashMap<String, StagePlan>();
     for (var stage : pipeline.stages()) {
       var live = reader.deploymentOf(pipeline, stage.name());
-      var wanted = wantedTemplate(stage, desired, live).filter(any -> source.hasTemplate());
+      var wanted =
+          wantedTemplate(pipeline, stage, desired, live).filter(any -> source.hasTemplate());
       var inputs =
           new Inputs(
               pipeline,
@@ -126,6 +129,9 @@ public final class PipelinePlanner {
       planned.add(withObjects(inputs, plan, wanted, live));
       reconciled.put(stage.name(), new Reconciled(inputs, plan));
       plans.put(stage.name(), plan);
+    }
+    if (plans.values().stream().allMatch(plan -> plan.memory().trial() == null)) {
+      fallbacks.release(PipelineKey.of(pipeline));
     }
     latest.set(new Latest(Map.copyOf(reconciled), Map.copyOf(plans)));
     return planned;
@@ -181,8 +187,9 @@ public final class PipelinePlanner {
         new StageRequest(
             stage.name(),
             inputs.version(),
-            Wiring.of(stage.settings().stage()),
+            Wiring.of(stage.settings()),
             stage.wantedPods(),
+            stage.standby(),
             inputs.pipeline().suspend(),
             demandOf(stage).stoppedFor(),
             inputs.annotations(),
@@ -195,15 +202,14 @@ public final class PipelinePlanner {
             : reader.memoryOf(inputs.pipeline(), stage.name(), now);
     var key = PipelineKey.of(inputs.pipeline()).stage(stage.name());
     var plan = StagePlanner.plan(request, live, memory, false, StageLimits.DEFAULT, now);
-    if (plan.rollout() == Rollout.QUEUED
+    if (plan.rollout() == StagePhase.QUEUED
         && inputs.source().hasTemplate()
         && slots.tryAcquire(key, now)) {
       plan = StagePlanner.plan(request, live, memory, true, StageLimits.DEFAULT, now);
     }
     long ready = live.readyPodsOf(plan.version());
-    if (plan.rollout() == Rollout.IN_PROGRESS
-        && !plan.isHalted()
-        && ready < plan.replicas().count()) {
+    if (plan.rollout() == StagePhase.ROLLING_OUT && ready < plan.replicas().count()) {
+
       slots.occupy(key, ready, now);
     } else {
       slots.release(key);
@@ -215,9 +221,16 @@ public final class PipelinePlanner {
     return stage.isDraining() ? ReplayDemand.NONE : replays.apply(stage.name());
   }
 
-  private static Optional<PodTemplateSpec> wantedTemplate(
-      PipelineStage stage, List<HasMetadata> desired, Optional<StageDeployment> live) {
-    var lastRestart = live.flatMap(one -> PodTemplates.lastRestartOf(one.template()));
+  private Optional<PodTemplateSpec> wantedTemplate(
+      Pipeline pipeline,
+      PipelineStage stage,
+      List<HasMetadata> desired,
+      Optional<StageDeployment> live) {
+    var outdated =
+        reader
+            .memoryOf(pipeline, stage.name(), clock.instant())
+            .filter(StageMemory::hasOutdatedProof)
+            .map(StageMemory::proven);
     return desired.stream()
         .filter(
             object ->
@@ -226,7 +239,9 @@ public final class PipelinePlanner {
         .map(
             object ->
                 PodTemplates.withVersion(
-                    ((Deployment) object).getSpec().getTemplate(), lastRestart))
+                    ((Deployment) object).getSpec().getTemplate(),
+                    live.map(StageDeployment::template),
+                    outdated))
         .findFirst();
   }
 
@@ -236,14 +251,17 @@ public final class PipelinePlanner {
         .flatMap(
             template -> {
               var missing =
-                  plan.rollout() == Rollout.FAILED
+                  plan.rollout() == StagePhase.ROLLOUT_FAILED
                       ? fallbacks.missingObject(namespace, template)
                       : Optional.<String>empty();
+              var hasOtherSecrets =
+                  fallbacks.hasOtherSecrets(PipelineKey.of(inputs.pipeline()), template);
               return reader
                   .wiringOf(namespace, template)
                   .map(
                       wiring ->
-                          new ProvenTemplate(template, new LiveStage.Fallback(wiring, missing)));
+                          new ProvenTemplate(
+                              template, new LiveStage.Fallback(wiring, missing, hasOtherSecrets)));
             });
   }
 

@@ -29,20 +29,45 @@ final class PodTemplates {
   }
 
   /**
-   * Adds the hash by which a pod tells its version. The last restart request stays when its
-   * annotation is removed, because that must not restart the pods again.
+   * Adds the hash by which a pod tells its version.
+   *
+   * @param live the template of the stage's Deployment
+   * @param outdated the proven version, if the values of its Secrets have changed
    */
-  static PodTemplateSpec withVersion(PodTemplateSpec desired, Optional<String> lastRestart) {
+  static PodTemplateSpec withVersion(
+      PodTemplateSpec desired, Optional<PodTemplateSpec> live, Optional<String> outdated) {
+    var lastRestart = live.flatMap(PodTemplates::lastRestartOf);
+    var before = SecretsStamp.of(live.orElse(desired));
+    var template = withVersion(desired, lastRestart, before.revision());
+    var hasNewValues = !before.hash().equals(SecretsStamp.of(desired).hash());
+    return outdated
+            .filter(version -> hasNewValues || version.equals(versionOf(template)))
+            .isPresent()
+        ? withVersion(desired, lastRestart, before.revision() + 1)
+        : template;
+  }
+
+  /**
+   * The last restart request stays when its annotation is removed, because that must not restart
+   * the pods again.
+   */
+  private static PodTemplateSpec withVersion(
+      PodTemplateSpec desired, Optional<String> lastRestart, int revision) {
     var template = JSON.clone(desired);
     var annotations = template.getMetadata().getAnnotations();
     lastRestart.ifPresent(token -> annotations.putIfAbsent(PipelineAnnotations.RESTARTED, token));
+    if (revision > 0) {
+      annotations.put(
+          ReservedPodNames.SECRETS_HASH,
+          new SecretsStamp(SecretsStamp.of(desired).hash(), revision).encoded());
+    }
     annotations.put(
         ReservedPodNames.TEMPLATE_HASH,
         ContentHash.of(JSON.convertValue(template, JsonNode.class)));
     return template;
   }
 
-  static Optional<String> lastRestartOf(PodTemplateSpec template) {
+  private static Optional<String> lastRestartOf(PodTemplateSpec template) {
     return Optional.ofNullable(
         template.getMetadata().getAnnotations().get(PipelineAnnotations.RESTARTED));
   }

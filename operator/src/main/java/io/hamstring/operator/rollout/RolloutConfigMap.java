@@ -78,8 +78,13 @@ record RolloutConfigMap(Map<String, String> entries) {
     return state.accepted().isEmpty()
         ? Optional.empty()
         : written()
-            .filter(memory -> state.accepted().equals(memory.proven()))
+            .filter(memory -> state.proven().equals(memory.proven()))
             .or(() -> Optional.of(derived(state, liveVersion, now)));
+  }
+
+  /** Whether a worker of the stage may ever have been ready. */
+  boolean hasHadWorkers() {
+    return written().filter(memory -> memory.state() == VersionState.FIRST).isEmpty();
   }
 
   private Optional<StageMemory> written() {
@@ -95,7 +100,7 @@ record RolloutConfigMap(Map<String, String> entries) {
 
   /** Earlier releases store only what the workers must know, also in the middle of a rollout. */
   private StageMemory derived(RolloutState state, String liveVersion, Instant now) {
-    var memory = StageMemory.proven(state.accepted());
+    var memory = StageMemory.proven(state.proven());
     if (entries.containsKey(STOP_FIRST)) {
       memory = memory.with(new StageMemory.Room(entries.get(STOP_FIRST), false, now));
     }

@@ -1,6 +1,7 @@
 package io.hamstring.operator.runtime;
 
 import io.fabric8.kubernetes.client.http.AsyncBody.Consumer;
+import io.fabric8.kubernetes.client.http.BasicBuilder;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.HttpResponse;
 import io.fabric8.kubernetes.client.http.Interceptor;
@@ -9,6 +10,9 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
 
 /**
  * Reports when a client has written a Lease, and then has not renewed it in time. The leader
@@ -22,10 +26,37 @@ public final class LeaseWatchdog implements Interceptor, AutoCloseable {
 
   private final TaskThread thread = new TaskThread("lease-watchdog");
   private final AtomicLong renewals = new AtomicLong();
+  private final AtomicReference<Write> latestWrite = new AtomicReference<>();
   private final Runnable onExpiry;
+  private final LongSupplier nanoTime;
+  private final BiConsumer<Runnable, Duration> timer;
+
+  private record Write(String body, long sentAt) {
+
+    boolean repeats(Write earlier) {
+      return earlier != null && body != null && body.equals(earlier.body);
+    }
+  }
 
   public LeaseWatchdog(Runnable onExpiry) {
     this.onExpiry = onExpiry;
+    this.nanoTime = System::nanoTime;
+    this.timer = thread::schedule;
+  }
+
+  LeaseWatchdog(Runnable onExpiry, LongSupplier nanoTime, BiConsumer<Runnable, Duration> timer) {
+    this.onExpiry = onExpiry;
+    this.nanoTime = nanoTime;
+    this.timer = timer;
+  }
+
+  /** The others count from the time in the request, and a repeated request has the same one. */
+  @Override
+  public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
+    if (writesLease(request)) {
+      var write = new Write(request.bodyString(), nanoTime.getAsLong());
+      latestWrite.updateAndGet(known -> write.repeats(known) ? known : write);
+    }
   }
 
   @Override
@@ -33,7 +64,9 @@ public final class LeaseWatchdog implements Interceptor, AutoCloseable {
       HttpRequest request, HttpResponse<?> response, Consumer<List<ByteBuffer>> consumer) {
     if (response.isSuccessful() && writesLease(request)) {
       long renewal = renewals.incrementAndGet();
-      thread.schedule(() -> expireUnlessRenewedAfter(renewal), LIMIT);
+      var left = LIMIT.minusNanos(nanoTime.getAsLong() - latestWrite.get().sentAt());
+      timer.accept(
+          () -> expireUnlessRenewedAfter(renewal), left.isNegative() ? Duration.ZERO : left);
     }
   }
 

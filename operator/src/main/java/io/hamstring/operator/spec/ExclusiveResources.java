@@ -1,11 +1,13 @@
 package io.hamstring.operator.spec;
 
+import io.hamstring.contract.settings.WorkerSettings;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,10 +25,7 @@ public final class ExclusiveResources {
 
   public static SortedSet<String> of(Pipeline pipeline) {
     var claims = new TreeSet<String>();
-    var brokers =
-        Stream.of(pipeline.kafka().bootstrapServers().split("\\s*,\\s*"))
-            .map(server -> inCluster(server, pipeline.namespace()))
-            .toList();
+    var brokers = brokersOf(pipeline.kafka(), pipeline.namespace());
     for (var stage : pipeline.stages()) {
       claims.add("Deployment " + pipeline.namespace() + "/" + stage.objectName());
       for (var name : inKafka(pipeline, stage)) {
@@ -36,12 +35,40 @@ public final class ExclusiveResources {
     return claims;
   }
 
+  /**
+   * The group and the topics of a worker that runs with the settings of an earlier spec.
+   *
+   * @param isBetweenStages whether a stage of its pipeline reads this topic
+   */
+  public static Set<String> ofWorker(WorkerSettings worker, Predicate<String> isBetweenStages) {
+    var claims = new HashSet<String>();
+    for (var name : inKafka(worker.stage(), isBetweenStages)) {
+      brokersOf(worker.kafka(), worker.namespace())
+          .forEach(broker -> claims.add(name + AT + broker));
+    }
+    return claims;
+  }
+
+  /** The bootstrap servers, with one spelling for each Service. */
+  public static Set<String> brokersOf(WorkerSettings.Kafka kafka, String namespace) {
+    return Stream.of(kafka.bootstrapServers().strip().split("\\s*,\\s*"))
+        .map(server -> inCluster(server, namespace))
+        .collect(Collectors.toUnmodifiableSet());
+  }
+
   /** The group of a stage and the topics that it writes for other stages, without an address. */
   public static Set<String> inKafka(Pipeline pipeline, PipelineStage stage) {
     var read = pipeline.stages().stream().flatMap(one -> one.inputTopics().stream()).toList();
+    return inKafka(stage.settings().stage(), read::contains);
+  }
+
+  private static Set<String> inKafka(WorkerSettings.Stage stage, Predicate<String> isRead) {
     return Stream.concat(
             Stream.of(GROUP + stage.group()),
-            stage.outputTopics().stream().filter(read::contains).map(TOPIC::concat))
+            stage.outputs().stream()
+                .map(WorkerSettings.Output::topic)
+                .filter(isRead)
+                .map(TOPIC::concat))
         .collect(Collectors.toUnmodifiableSet());
   }
 

@@ -74,6 +74,9 @@ public final class ReservedPodNames {
   /** The volume with the worker's configuration. */
   public static final String CONFIG_VOLUME = "config";
 
+  /** The volume with the entries of Secrets that the operator mounts. */
+  public static final String SECRETS_VOLUME = "kafka-secrets";
+
   private ReservedPodNames() {}
 
   /** The names of the ConfigMaps that a pod mounts as volumes. */

@@ -1,16 +1,20 @@
 package io.hamstring.operator.spec;
 
 import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.VolumeProjection;
 import io.hamstring.operator.spec.SecretKeyReference.Content;
 import io.hamstring.operator.spec.SecretKeyReference.Source;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -40,7 +44,7 @@ public final class SecretResolver {
   /**
    * The spec with the content of its Secrets; unchanged if it refers to none or has problems.
    *
-   * @param contents the content of all Secrets in {@link #sourcesOf}
+   * @param contents the content of all Secrets in {@link #sourcesOf(Pipeline)}
    */
   public static SpecResolution resolve(
       SpecResolution specResolution, Map<Source, SecretContent> contents) {
@@ -64,17 +68,43 @@ public final class SecretResolver {
     settings.putAll(access.operator().security().clientSettings(file -> textOf(files.get(file))));
     var stages =
         pipeline.stages().stream()
-            .map(stage -> stage.withSecrets(hashOf(referencesOf(pipeline, stage))))
+            .map(
+                stage ->
+                    stage.withSecrets(
+                        hashOf(pipeline.namespace(), referencesOf(pipeline, stage), contents)))
             .toList();
     return SpecResolution.of(pipeline.with(access.with(settings), stages), warnings);
   }
 
+  /** The Secrets and ConfigMaps whose values are part of the version of this pod. */
+  public static Set<Source> sourcesOf(PodSpec pod) {
+    return referencesOf(pod).stream().map(SecretKeyReference::source).collect(Collectors.toSet());
+  }
+
+  /**
+   * The hash of the values with which such a pod would start now; empty if it could not start.
+   *
+   * @param contents the content of its {@link #sourcesOf(PodSpec) sources}
+   */
+  public static Optional<String> hashOf(
+      String namespace, PodSpec pod, Map<Source, SecretContent> contents) {
+    var references = referencesOf(pod);
+    var lacksOne =
+        references.stream()
+            .anyMatch(
+                key ->
+                    key.content() != Content.OPTIONAL
+                        && contents.get(key.source()).state == SecretContent.State.ABSENT);
+    return lacksOne ? Optional.empty() : Optional.of(hashOf(namespace, references, contents));
+  }
+
   /** Changes if one of the values changes; empty if there are none. */
-  private String hashOf(Set<SecretKeyReference> references) {
+  private static String hashOf(
+      String namespace, Set<SecretKeyReference> references, Map<Source, SecretContent> contents) {
     var hashes = new TreeMap<String, String>();
     for (var reference : references) {
       var content = contents.getOrDefault(reference.source(), SecretContent.ABSENT);
-      var owner = pipeline.namespace() + "/" + reference.source();
+      var owner = namespace + "/" + reference.source();
       if (reference.key() == null
           ? !content.data.isEmpty()
           : content.data.containsKey(reference.key())) {
@@ -107,6 +137,33 @@ public final class SecretResolver {
         .flatMap(List::stream)
         .forEach(one -> addEnvironment(one, field + " of container " + one.getName(), keys));
     return keys;
+  }
+
+  /** The same keys, from the pod that was built for a stage. */
+  private static Set<SecretKeyReference> referencesOf(PodSpec pod) {
+    var keys = new LinkedHashSet<SecretKeyReference>();
+    Stream.concat(pod.getInitContainers().stream(), pod.getContainers().stream())
+        .forEach(one -> addEnvironment(one, one.getName(), keys));
+    pod.getVolumes().stream()
+        .filter(
+            volume ->
+                volume.getName().equals(ReservedPodNames.SECRETS_VOLUME)
+                    && volume.getProjected() != null)
+        .flatMap(volume -> volume.getProjected().getSources().stream())
+        .forEach(projection -> addFiles(projection, keys));
+    return keys;
+  }
+
+  private static void addFiles(VolumeProjection projection, Set<SecretKeyReference> keys) {
+    var secret = projection.getSecret();
+    var configMap = projection.getConfigMap();
+    var source =
+        secret != null
+            ? Source.secret(secret.getName())
+            : new Source(SecretKeyReference.Kind.CONFIG_MAP, configMap.getName());
+    for (var item : secret != null ? secret.getItems() : configMap.getItems()) {
+      keys.add(new SecretKeyReference(source, item.getKey(), item.getPath(), Content.ANY));
+    }
   }
 
   private static void addEnvironment(

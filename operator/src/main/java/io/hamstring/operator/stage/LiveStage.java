@@ -43,14 +43,15 @@ public record LiveStage(
   /**
    * @param version its proven version
    */
-  public record Predecessor(String name, String version, int replicas) {}
+  public record Predecessor(String name, String version, Deployment deployment) {}
 
   /**
    * What the proven version needs to run again.
    *
-   * @param missing a Secret or ConfigMap that its pods need and that does not exist
+   * @param missing a Secret or ConfigMap that its pods need and that is known not to exist
+   * @param hasOtherSecrets whether a new pod would read other values than those that were proven
    */
-  public record Fallback(Wiring wiring, Optional<String> missing) {}
+  public record Fallback(Wiring wiring, Optional<String> missing, boolean hasOtherSecrets) {}
 
   /**
    * @param recordsIn committed lately by all workers

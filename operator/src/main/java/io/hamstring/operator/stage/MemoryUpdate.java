@@ -79,6 +79,12 @@ final class MemoryUpdate {
             trial.hasStarted() || situation.live().readyPodsOf(trial.version()) > 0,
             (trial.hasWrittenState() || proven.haveOthersWrittenState())
                 && !proven.servesAllPartitions(),
+            trial.isOutdated()
+                || situation
+                    .live()
+                    .fallback()
+                    .filter(LiveStage.Fallback::hasOtherSecrets)
+                    .isPresent(),
             proven.extend(trial.baseline()),
             brokenSince(situation),
             trial.rolledBackAt()));
@@ -114,7 +120,7 @@ final class MemoryUpdate {
     if (room != null && room.version().equals(wanted) && (isRequested || !room.isRequested())) {
       return memory;
     }
-    if (!isRequested && !mustMakeRoom(situation)) {
+    if (!isRequested && !mustMakeRoom(situation) && !situation.hasReturnWaitedForRoom()) {
       return memory.with((Room) null);
     }
     var hadNoRoom =

@@ -6,16 +6,13 @@ import java.util.OptionalInt;
 /** Decides how many pods a stage has. */
 final class ReplicaPlanner {
 
-  /** What Kubernetes gives a Deployment that names no number. */
-  private static final int DEFAULT = 1;
-
   private ReplicaPlanner() {}
 
   static Replicas plan(StageRequest request, LiveStage live) {
-    int setByOthers = setByOthers(live);
+    int setByOthers = setByOthers(request, live);
     var isStopped = request.isSuspended() || request.stoppedFor().isPresent();
     if (isStopped || request.replicas().equals(OptionalInt.of(0))) {
-      return stop(live);
+      return stop(request, live);
     }
     if (request.source() == StageRequest.Source.REMOVED) {
       // Nobody else starts its workers, and the records would wait for ever.
@@ -27,12 +24,24 @@ final class ReplicaPlanner {
         OptionalInt.empty());
   }
 
-  static Replicas stop(LiveStage live) {
-    return new Replicas(0, true, OptionalInt.of(setByOthers(live)));
+  static Replicas stop(StageRequest request, LiveStage live) {
+    return new Replicas(0, true, OptionalInt.of(setByOthers(request, live)));
   }
 
-  private static int setByOthers(LiveStage live) {
-    return live.deployment().map(ReplicaPlanner::withoutStop).orElse(DEFAULT);
+  /**
+   * A renamed stage takes over its former number. A new stage, and an edit that may have added
+   * standby workers, get the pods for one active worker and for those.
+   */
+  private static int setByOthers(StageRequest request, LiveStage live) {
+    int least = 1 + request.standby();
+    if (live.deployment().isEmpty()) {
+      return Math.max(
+          least, live.predecessor().map(other -> withoutStop(other.deployment())).orElse(0));
+    }
+    int count = withoutStop(live.deployment().get());
+    var isEdited =
+        request.source() == StageRequest.Source.EDIT && !live.version().equals(request.version());
+    return isEdited && count > 0 ? Math.max(least, count) : count;
   }
 
   private static int withoutStop(LiveStage.Deployment deployment) {

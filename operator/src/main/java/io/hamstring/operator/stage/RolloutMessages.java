@@ -38,11 +38,12 @@ final class RolloutMessages {
   private static String outcome(Situation situation) {
     var live = situation.live();
     if (situation.memory().state() == VersionState.ROLLED_BACK) {
-      return "the operator has brought the last proven version back";
+      return ofReturn(situation);
     }
     var hasOldWorkers = live.podsOtherThan(situation.wanted()).anyMatch(StagePod::isReady);
     if (situation.memory().state() == VersionState.FAILED
-        && (situation.lacksProvenWorkers() || situation.isProvenBroken())) {
+        && situation.obstacle().isPresent()
+        && (situation.lacksProvenWorkers() || situation.isProvenBroken() || !hasOldWorkers)) {
       return "%s, and the last proven version cannot return, because %s"
           .formatted(
               hasOldWorkers ? "only some old workers are left" : "the records wait",
@@ -51,6 +52,23 @@ final class RolloutMessages {
     return situation.failure().filter(one -> one.kind() == Failure.Kind.RECORDS).isPresent()
         ? "the old workers continue, but some records wait briefly whenever a new worker tries again"
         : "the old workers continue";
+  }
+
+  private static String ofReturn(Situation situation) {
+    if (situation.replicas() == 0
+        || situation.live().readyPodsOf(situation.memory().proven()) > 0) {
+      return "the operator has brought the last proven version back";
+    }
+    return "the last proven version is returning, but is not ready yet%s; %s"
+        .formatted(
+            situation
+                .returnProblems()
+                .findFirst()
+                .map(problem -> " (" + problem.reason() + ")")
+                .orElse(""),
+            situation.returnsBesideWorkers()
+                ? "the new workers continue where they can"
+                : "the records wait");
   }
 
   static String waiting(Situation situation, StartProblem problem) {

@@ -59,7 +59,7 @@ record Situation(
     var isRewired =
         live.deployment()
             .flatMap(LiveStage.Deployment::wiring)
-            .filter(request.wiring()::equals)
+            .filter(wiring -> wiring.differenceFrom(request.wiring()).isEmpty())
             .isEmpty();
     var mayBeFailing =
         !live.version().equals(memory.proven())
@@ -93,6 +93,7 @@ record Situation(
     return request.source().hasTemplate()
         && !lacksProvenWorkers()
         && live.readyPodsOf(memory.proven()) >= replicas
+        && !isReplacingFor(memory.proven())
         && hasLasted(memory.trial().rolledBackAt(), limits.retry());
   }
 
@@ -106,8 +107,12 @@ record Situation(
       return Optional.of("its pod template or its configuration no longer exists");
     }
     var fallback = live.fallback().get();
-    if (!fallback.wiring().equals(request.wiring())) {
-      return Optional.of("it has another group, other inputs or other outputs");
+    var difference = fallback.wiring().differenceFrom(request.wiring());
+    if (difference.isPresent()) {
+      return difference;
+    }
+    if (memory.hasOutdatedProof()) {
+      return Optional.of("the values of its Secrets have changed");
     }
     if (memory.trial().hasWrittenState()) {
       return Optional.of("the new version has committed state, which it may not understand");
@@ -128,6 +133,36 @@ record Situation(
 
   boolean isRollbackUseless() {
     return request.source().hasTemplate() && (isProvenBroken() || live.fallback().isEmpty());
+  }
+
+  /** Whether the proven version returns, and replaces a worker that must not stop before that. */
+  boolean returnsBesideWorkers() {
+    return memory.state() == VersionState.ROLLED_BACK
+        && live.podsOtherThan(memory.proven()).anyMatch(StagePod::mayCommit);
+  }
+
+  /** Why pods of the proven version do not run. */
+  Stream<StartProblem> returnProblems() {
+    var refusal =
+        live.predecessor()
+            .map(LiveStage.Predecessor::deployment)
+            .or(live::deployment)
+            .filter(holder -> holder.version().equals(memory.proven()))
+            .flatMap(LiveStage.Deployment::refusal);
+    return Stream.concat(
+        refusal.stream(), live.podsOf(memory.proven()).flatMap(pod -> pod.problem().stream()));
+  }
+
+  /** Workers that have committed nothing lately do not keep the proven version waiting for room. */
+  boolean hasReturnWaitedForRoom() {
+    var isIdle =
+        live.podsOtherThan(memory.proven())
+            .noneMatch(pod -> pod.mayHaveCommittedSince(now.minus(limits.broken())));
+    return returnsBesideWorkers()
+        && returnProblems()
+            .anyMatch(
+                problem ->
+                    problem.kind() == StartProblem.Kind.NO_ROOM && (isIdle || isOverdue(problem)));
   }
 
   /** Whether Kubernetes has to replace pods to reach this version. */

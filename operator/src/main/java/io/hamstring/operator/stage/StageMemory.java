@@ -39,6 +39,8 @@ public record StageMemory(
    * @param version the one that the spec has
    * @param hasStarted whether one of its pods has been ready
    * @param hasWrittenState whether the stage's state comes from a version that is not proven
+   * @param isOutdated whether the values of the proven version's Secrets have changed, even if they
+   *     are the same again
    * @param brokenSince since when no pod of the proven version is ready although Kafka answers
    * @param rolledBackAt null unless the proven version was brought back
    */
@@ -46,6 +48,7 @@ public record StageMemory(
       String version,
       boolean hasStarted,
       boolean hasWrittenState,
+      boolean isOutdated,
       Baseline baseline,
       Instant brokenSince,
       Instant rolledBackAt) {
@@ -57,16 +60,17 @@ public record StageMemory(
 
     /** The trial of a version of which nothing is known yet. */
     public static Trial of(String version, Baseline baseline) {
-      return new Trial(version, false, false, baseline, null, null);
+      return new Trial(version, false, false, false, baseline, null, null);
     }
 
     /** What is known about the proven version and the state stays true. */
     Trial forVersion(String other) {
-      return new Trial(other, false, hasWrittenState, baseline, brokenSince, null);
+      return new Trial(other, false, hasWrittenState, isOutdated, baseline, brokenSince, null);
     }
 
     Trial rolledBack(Instant now) {
-      return new Trial(version, hasStarted, hasWrittenState, baseline, brokenSince, now);
+      return new Trial(
+          version, hasStarted, hasWrittenState, isOutdated, baseline, brokenSince, now);
     }
   }
 
@@ -104,6 +108,11 @@ public record StageMemory(
   /** The memory of a stage that takes over from one with another name. */
   static StageMemory succeeding(LiveStage.Predecessor other) {
     return new StageMemory(VersionState.PROVEN, other.version(), null, null, null, other.name());
+  }
+
+  /** Whether a pod of the proven version may have started with other values from Secrets. */
+  public boolean hasOutdatedProof() {
+    return trial != null && trial.isOutdated();
   }
 
   Optional<Failure> failureOf(String version) {

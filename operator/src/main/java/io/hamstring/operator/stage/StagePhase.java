@@ -1,16 +1,20 @@
 package io.hamstring.operator.stage;
 
-/** What a stage is doing, as users see it. */
+/** What a stage is doing. Its plan decides that, and its conditions print it. */
 public enum StagePhase {
-  /** It has the version of the spec, and that is proven. */
+  /** Its workers have the version of the spec. */
   RUNNING,
   /** Its rollout waits until those of other stages have ended. */
   QUEUED,
-  /** The version of the spec is being rolled out, or runs and has had no records yet. */
+  /** Kubernetes replaces its pods. */
+  ROLLING_OUT,
+  /** All workers have the version of the spec, but no records have proven it yet. */
   ON_TRIAL,
   /** A new worker that runs no trial of its own is ready, but does not process records. */
   ROLLOUT_HALTED,
+  /** The new version does not work, or there is no room for it. */
   ROLLOUT_FAILED,
+  /** The workers are stopped, so that the operator can move their offsets. */
   STOPPED_FOR_REPLAY,
   SUSPENDED,
   /** It was removed from the spec, and runs until no record waits for it. */

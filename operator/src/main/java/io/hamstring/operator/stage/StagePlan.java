@@ -8,13 +8,14 @@ import java.util.OptionalInt;
  * What a stage should be now. The applier writes it, and the status prints it.
  *
  * @param message why it is in this phase, and what a user can do; may be empty
+ * @param rollout the phase that it would have if nothing else had stopped or removed it
  * @param version the one that its Deployment gets
  * @param predecessorReplicas for the stage that it replaces under another name
  */
 public record StagePlan(
     StagePhase phase,
     String message,
-    Rollout rollout,
+    StagePhase rollout,
     String version,
     Replicas replicas,
     Strategy strategy,
@@ -22,18 +23,12 @@ public record StagePlan(
     StageMemory memory,
     RolloutState forWorkers) {
 
-  /** Whether the version of the spec has replaced all others. That does not prove it. */
-  public enum Rollout {
-    ENDED,
-    QUEUED,
-    IN_PROGRESS,
-    FAILED
-  }
-
   /** How Kubernetes replaces pods. */
   public enum Strategy {
     /** A new pod must be ready before an old one ends. */
     START_FIRST,
+    /** All new pods start at once, and each replaces an old one when it is ready. */
+    START_ALL,
     /** One old pod ends first, because there is no room for both. */
     STOP_FIRST,
     /** All old pods end at once, because they do not work. */
@@ -56,9 +51,9 @@ public record StagePlan(
   /** Why a rewind or a replay of dead letters has to wait; empty if it need not. */
   public Optional<String> unfinishedRollout() {
     return switch (rollout) {
-      case ENDED -> Optional.empty();
-      case QUEUED, IN_PROGRESS -> Optional.of("the rollout is in progress");
-      case FAILED -> Optional.of("the rollout has failed");
+      case QUEUED, ROLLING_OUT, ROLLOUT_HALTED -> Optional.of("the rollout is in progress");
+      case ROLLOUT_FAILED -> Optional.of("the rollout has failed");
+      case RUNNING, ON_TRIAL, STOPPED_FOR_REPLAY, SUSPENDED, DRAINING -> Optional.empty();
     };
   }
 

@@ -3,7 +3,6 @@ package io.hamstring.operator.stage;
 import io.hamstring.contract.report.RolloutState;
 import io.hamstring.contract.report.RolloutState.Baseline;
 import io.hamstring.operator.stage.StageMemory.Failure;
-import io.hamstring.operator.stage.StagePlan.Rollout;
 import io.hamstring.operator.stage.StagePlan.Strategy;
 import java.time.Instant;
 import java.util.Optional;
@@ -56,14 +55,14 @@ public final class StagePlanner {
   }
 
   private StagePlan planWith(StagePlan.Replicas replicas) {
-    var failure = failure();
-    var status = status(failure);
+    var rollout = rollout();
+    var status = stop().orElse(rollout);
     return new StagePlan(
         status.phase(),
         status.message(),
-        rollout(failure.isPresent()),
+        rollout.phase(),
         situation.target(),
-        isStoppedForPredecessor() ? ReplicaPlanner.stop(live) : replicas,
+        isStoppedForPredecessor() ? ReplicaPlanner.stop(request, live) : replicas,
         strategy(),
         predecessorReplicas(),
         memory,
@@ -94,16 +93,21 @@ public final class StagePlanner {
     return live.version().equals(situation.target()) && situation.isReplacingFor(live.version());
   }
 
-  private Status status(Optional<Failure> failure) {
+  /** What overrides the rollout in the status. */
+  private Optional<Status> stop() {
     if (request.source() == StageRequest.Source.REMOVED) {
-      return new Status(StagePhase.DRAINING, "");
+      return Optional.of(new Status(StagePhase.DRAINING, ""));
     }
     if (request.stoppedFor().isPresent()) {
-      return new Status(StagePhase.STOPPED_FOR_REPLAY, request.stoppedFor().get());
+      return Optional.of(new Status(StagePhase.STOPPED_FOR_REPLAY, request.stoppedFor().get()));
     }
-    if (request.isSuspended()) {
-      return new Status(StagePhase.SUSPENDED, "");
-    }
+    return request.isSuspended()
+        ? Optional.of(new Status(StagePhase.SUSPENDED, ""))
+        : Optional.empty();
+  }
+
+  private Status rollout() {
+    var failure = failure();
     if (failure.isPresent()) {
       return new Status(
           StagePhase.ROLLOUT_FAILED, RolloutMessages.failed(situation, failure.get()));
@@ -111,17 +115,21 @@ public final class StagePlanner {
     if (memory.state() == VersionState.QUEUED) {
       return new Status(StagePhase.QUEUED, RolloutMessages.QUEUED);
     }
+    var isOnTrial = memory.state() == VersionState.ON_TRIAL;
+    var halt = haltReason().filter(any -> isOnTrial);
+    if (halt.isPresent()) {
+      return new Status(StagePhase.ROLLOUT_HALTED, halt.get());
+    }
     var waiting =
         situation
             .startProblem()
             .filter(problem -> isReplacingPods() && problem.kind() != StartProblem.Kind.SLOW)
             .map(problem -> RolloutMessages.waiting(situation, problem))
             .orElse("");
-    return memory.state() == VersionState.ON_TRIAL
-        ? haltReason()
-            .map(reason -> new Status(StagePhase.ROLLOUT_HALTED, reason))
-            .orElse(new Status(StagePhase.ON_TRIAL, waiting))
-        : new Status(StagePhase.RUNNING, waiting);
+    if (situation.replicas() > 0 && live.podsOtherThan(situation.target()).findAny().isPresent()) {
+      return new Status(StagePhase.ROLLING_OUT, waiting);
+    }
+    return new Status(isOnTrial ? StagePhase.ON_TRIAL : StagePhase.RUNNING, waiting);
   }
 
   /** A halt ends only with evidence, and without Kafka there is none. */
@@ -134,27 +142,21 @@ public final class StagePlanner {
         : live.deployment().filter(LiveStage.Deployment::isHalted).map(halted -> NOT_CHECKED);
   }
 
-  private Rollout rollout(boolean hasFailed) {
-    if (hasFailed) {
-      return Rollout.FAILED;
-    }
-    if (memory.state() == VersionState.QUEUED) {
-      return Rollout.QUEUED;
-    }
-    var hasOtherPods = live.podsOtherThan(situation.target()).findAny().isPresent();
-    return hasOtherPods && situation.replicas() > 0 ? Rollout.IN_PROGRESS : Rollout.ENDED;
-  }
-
   private Strategy strategy() {
     if (isChangingGroup()) {
       return Strategy.RECREATE;
     }
-    if (memory.state() == VersionState.ROLLED_BACK
-        && memory.predecessor() == null
-        && situation.isReplacingFor(memory.proven())) {
+    var isReturning =
+        memory.state() == VersionState.ROLLED_BACK
+            && memory.predecessor() == null
+            && situation.isReplacingFor(memory.proven());
+    if (isReturning && !situation.returnsBesideWorkers()) {
       return Strategy.REPLACE_ALL;
     }
-    return situation.stopsFirst() ? Strategy.STOP_FIRST : Strategy.START_FIRST;
+    if (situation.stopsFirst()) {
+      return Strategy.STOP_FIRST;
+    }
+    return isReturning ? Strategy.START_ALL : Strategy.START_FIRST;
   }
 
   /** It lasts until Kubernetes has created a pod for the new group. */
@@ -173,19 +175,26 @@ public final class StagePlanner {
             .isPresent();
   }
 
+  private boolean returnsToPredecessor() {
+    return memory.state() == VersionState.ROLLED_BACK && memory.predecessor() != null;
+  }
+
   /** The failed pods would take partitions and room from it. */
   private boolean isStoppedForPredecessor() {
-    return memory.state() == VersionState.ROLLED_BACK && memory.predecessor() != null;
+    return returnsToPredecessor()
+        && (live.readyPodsOf(memory.proven()) > 0
+            || !situation.returnsBesideWorkers()
+            || situation.stopsFirst());
   }
 
   /** A predecessor has its own Deployment, so the operator ends its pods instead of Kubernetes. */
   private int predecessorReplicas() {
     int wanted = situation.replicas();
-    if (isStoppedForPredecessor()) {
+    if (returnsToPredecessor()) {
       return wanted;
     }
     if (memory.predecessor() == null
-        || live.predecessor().filter(other -> other.replicas() > 0).isEmpty()) {
+        || live.predecessor().filter(other -> other.deployment().replicas() > 0).isEmpty()) {
       return 0;
     }
     int missing = wanted - (int) live.readyPodsOf(situation.wanted());
@@ -210,16 +219,20 @@ public final class StagePlanner {
               baseline.blocked(), RECORDS_PER_FAILURE_WITHOUT_FALLBACK, baseline.batchTime());
     }
     return new RolloutState(
-        memory.proven(),
+        memory.hasOutdatedProof() ? RolloutState.outdated(memory.proven()) : memory.proven(),
         hasFailed ? trial.version() : "",
         isAlone ? trial.version() : "",
         baseline);
   }
 
+  /** Whether the version on trial has nobody to leave its partitions to. */
   private boolean isAlone() {
     var version = memory.trial().version();
+    if (memory.state() == VersionState.ROLLED_BACK) {
+      return situation.returnsBesideWorkers()
+          && live.podsOtherThan(version).noneMatch(StagePod::isReady);
+    }
     return situation.target().equals(version)
-        && !isStoppedForPredecessor()
         && live.podsOtherThan(version)
             .allMatch(pod -> situation.isProvenBroken() && !pod.isReady());
   }

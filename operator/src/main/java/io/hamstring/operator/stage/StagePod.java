@@ -31,6 +31,18 @@ public record StagePod(
     return readySince.isPresent();
   }
 
+  /**
+   * Whether stopping it may leave records waiting. A worker that does not answer may be working.
+   */
+  boolean mayCommit() {
+    return isReady()
+        || problem.isEmpty() && report().map(one -> one.counters().recordsIn() > 0).orElse(true);
+  }
+
+  boolean mayHaveCommittedSince(Instant time) {
+    return mayCommit() && report().map(WorkerReport::lastCommitAt).filter(time::isAfter).isEmpty();
+  }
+
   Optional<WorkerReport> report() {
     return poll.flatMap(Poll::report);
   }

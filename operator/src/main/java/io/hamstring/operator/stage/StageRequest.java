@@ -9,6 +9,7 @@ import java.util.OptionalInt;
  *
  * @param version hash of the pod template
  * @param replicas number of pods; empty if somebody else sets it
+ * @param standby how many of the pods are standby workers
  * @param stoppedFor why a replay needs the stage without workers
  */
 public record StageRequest(
@@ -16,6 +17,7 @@ public record StageRequest(
     String version,
     Wiring wiring,
     OptionalInt replicas,
+    int standby,
     boolean isSuspended,
     Optional<String> stoppedFor,
     PipelineAnnotations annotations,

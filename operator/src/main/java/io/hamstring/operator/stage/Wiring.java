@@ -1,18 +1,31 @@
 package io.hamstring.operator.stage;
 
 import io.hamstring.contract.settings.WorkerSettings;
+import io.hamstring.operator.spec.ExclusiveResources;
+import java.util.Collections;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * What connects a version to Kafka. Only versions with equal wiring can stand in for each other.
- */
-public record Wiring(String group, Set<String> inputs, Set<String> outputs) {
+/** What connects a version to Kafka. */
+public record Wiring(Set<String> brokers, String group, Set<String> inputs, Set<String> outputs) {
 
-  public static Wiring of(WorkerSettings.Stage stage) {
+  public static Wiring of(WorkerSettings settings) {
+    var stage = settings.stage();
     return new Wiring(
+        ExclusiveResources.brokersOf(settings.kafka(), settings.namespace()),
         stage.group(),
         Set.copyOf(stage.inputs()),
         stage.outputs().stream().map(WorkerSettings.Output::topic).collect(Collectors.toSet()));
+  }
+
+  /** Why a version with this wiring cannot stand in for one with the other; empty if it can. */
+  Optional<String> differenceFrom(Wiring other) {
+    if (Collections.disjoint(brokers, other.brokers)) {
+      return Optional.of("it uses other bootstrap servers");
+    }
+    return group.equals(other.group) && inputs.equals(other.inputs) && outputs.equals(other.outputs)
+        ? Optional.empty()
+        : Optional.of("it has another group, other inputs or other outputs");
   }
 }

@@ -112,10 +112,12 @@ record WorkerEvidence(LiveStage live, String version) {
 
   /**
    * An old worker no longer reports a partition that a new one has taken, so nothing is dropped.
+   * One that has started with other Secrets is on trial itself, and says nothing about a record.
    */
   Baseline extend(Baseline before) {
     var blocked = new TreeSet<>(before.blocked());
     reports()
+        .filter(report -> !report.diagnostics().awaitsProof())
         .flatMap(report -> report.partitions().stream())
         .flatMap(partition -> RolloutState.recordId(partition).stream())
         .filter(id -> !before.blocked().contains(id))
@@ -148,7 +150,7 @@ record WorkerEvidence(LiveStage live, String version) {
 
   /**
    * Why a ready worker must not replace an old one. Workers that run a trial decide that by their
-   * readiness, so this concerns only those of releases without trials.
+   * readiness, so this concerns only those whose report shows a release without trials.
    */
   Optional<String> haltReason() {
     return live.podsOf(version)
@@ -168,7 +170,7 @@ record WorkerEvidence(LiveStage live, String version) {
 
   private static Optional<String> haltReason(StagePod.Poll poll) {
     if (poll.report().isEmpty()) {
-      return Optional.of("has not sent a report yet");
+      return Optional.empty();
     }
     var report = poll.report().get();
     if (report.diagnostics().trial() != null

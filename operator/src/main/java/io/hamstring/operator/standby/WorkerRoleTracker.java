@@ -6,6 +6,8 @@ import io.hamstring.contract.report.WorkerRole;
 import io.hamstring.operator.standby.RolePlanner.AssignableWorker;
 import io.hamstring.operator.standby.RolePlanner.RoleAssignment;
 import io.hamstring.operator.telemetry.GroupMembers;
+import io.hamstring.operator.telemetry.StageObservation;
+import io.hamstring.operator.telemetry.WorkerObservation;
 import io.hamstring.operator.telemetry.WorkerPod;
 import java.time.Duration;
 import java.time.Instant;
@@ -84,6 +86,14 @@ public final class WorkerRoleTracker {
     }
   }
 
+  /** Takes over the group, and the reports of the workers that have answered this poll. */
+  public void onPolled(StageObservation seen, Instant now) {
+    onGroupPolled(seen.group(), now);
+    seen.workers().stream()
+        .filter(WorkerObservation::hasNewReport)
+        .forEach(worker -> onReport(worker.pod(), worker.report(), worker.reportedAt()));
+  }
+
   /** Takes over a worker's report unless a newer one is known. */
   public void onReport(String pod, WorkerReport report, Instant at) {
     var id = new GroupInstanceId(report.namespace(), pod, report.restart());
@@ -130,7 +140,7 @@ public final class WorkerRoleTracker {
         id.pod(), (pod, worker) -> worker.id().equals(id) ? worker.removed(at) : worker);
   }
 
-  public void onGroupPolled(GroupMembers group, Instant at) {
+  void onGroupPolled(GroupMembers group, Instant at) {
     removedMembers.values().removeIf(since -> !at.isBefore(since.plus(MAX_GROUP_DELAY)));
     if (group.isKnown()) {
       groupPolled = true;

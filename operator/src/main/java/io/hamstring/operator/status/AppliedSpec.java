@@ -53,6 +53,15 @@ public record AppliedSpec(String uid, long generation, String spec) {
         Base64.getEncoder().encodeToString(bytes.toByteArray()));
   }
 
+  /**
+   * Whether nobody has edited the pipeline since. Its spec may differ all the same, because the API
+   * server adds the defaults of a new CRD.
+   */
+  public boolean isCurrentIn(HamstringPipeline resource) {
+    return Objects.equals(uid, resource.getMetadata().getUid())
+        && generation == generationOf(resource);
+  }
+
   /** What was applied last according to the stored status; empty if nothing was. */
   public static Optional<AppliedSpec> in(HamstringPipeline resource) {
     return stored(resource)

@@ -8,7 +8,6 @@ import io.hamstring.operator.condition.PipelineConditions;
 import io.hamstring.operator.condition.PipelineObservation;
 import io.hamstring.operator.condition.PipelineObservation.Activity;
 import io.hamstring.operator.condition.StageWorkerStatus;
-import io.hamstring.operator.condition.StageWorkerStatus.Rollout;
 import io.hamstring.operator.resources.ManagedPipelines;
 import io.hamstring.operator.resources.WorkerPodCache;
 import io.hamstring.operator.runtime.ErrorBoundary;
@@ -175,7 +174,7 @@ public final class StateEvaluator {
     return counted.stream()
         .map(
             workers ->
-                workers.rollout() == Rollout.DRAINING
+                workers.phase() == StagePhase.DRAINING
                     ? draining(pipeline, workers)
                     : withPlan(workers, plans.get(workers.stage())))
         .toList();
@@ -190,7 +189,7 @@ public final class StateEvaluator {
       case ROLLOUT_FAILED -> workers.withRolloutFailed(plan.message());
       case ROLLOUT_HALTED -> workers.withRolloutHalted(plan.message());
       case STOPPED_FOR_REPLAY -> workers.withReplay(plan.message());
-      case RUNNING, QUEUED, ON_TRIAL -> workers.withRolloutWaiting(plan.message());
+      case RUNNING, QUEUED, ROLLING_OUT, ON_TRIAL -> workers.withRolloutWaiting(plan.message());
       case SUSPENDED, DRAINING -> workers;
     };
   }
@@ -203,7 +202,8 @@ public final class StateEvaluator {
     }
     var hasNoWorkers =
         workers.stream()
-            .allMatch(stage -> stage.wanted() == 0 && stage.rollout() != Rollout.REPLAYING);
+            .allMatch(
+                stage -> stage.wanted() == 0 && stage.phase() != StagePhase.STOPPED_FOR_REPLAY);
     if (pipeline.suspend() || hasNoWorkers && phases.contains(StagePhase.SUSPENDED)) {
       return Activity.SUSPENDED;
     }

@@ -34,6 +34,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 public record StatusBuilder(TelemetryStore telemetryStore) {
 
@@ -140,6 +141,7 @@ public record StatusBuilder(TelemetryStore telemetryStore) {
           .ifPresentOrElse(
               window -> addObservations(status, window, now),
               () -> keepObservations(status, stored));
+      addStandbyWarning(status, stage, state.workers().get(i));
       stages.add(status);
     }
     return stages;
@@ -158,6 +160,20 @@ public record StatusBuilder(TelemetryStore telemetryStore) {
       status.roles = List.of();
     }
     return status;
+  }
+
+  /** Whoever scales the Deployment counts pods, and the first one is always active. */
+  private static void addStandbyWarning(
+      StageStatus status, PipelineStage stage, StageWorkerStatus workers) {
+    if (workers.wanted() > 0 && workers.standby() < stage.standby()) {
+      var warning =
+          "the stage has %d of %d standby workers; scale its Deployment to at least %d pods, or set replicas"
+              .formatted(workers.standby(), stage.standby(), stage.podsFor(1));
+      status.warnings =
+          Stream.concat(
+                  Stream.ofNullable(status.warnings).flatMap(List::stream), Stream.of(warning))
+              .toList();
+    }
   }
 
   private static void addObservations(StageStatus status, ObservationWindow window, Instant now) {

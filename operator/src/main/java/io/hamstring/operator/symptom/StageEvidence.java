@@ -8,6 +8,7 @@ import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
+import io.hamstring.contract.report.WorkerRole;
 import io.hamstring.operator.symptom.SymptomEvaluator.MonitoredStage;
 import io.hamstring.operator.telemetry.ObservationWindow;
 import io.hamstring.operator.telemetry.ObservationWindow.StageCounters;
@@ -39,11 +40,32 @@ record StageEvidence(
     return window.latest();
   }
 
+  /**
+   * The recent reports. While a proven worker continues, the trouble of one on trial is a matter of
+   * its rollout, which reports it.
+   */
   List<WorkerReport> freshReports() {
-    return latest().workers().stream()
-        .filter(worker -> worker.hasFreshReport(now, thresholds.maxReportAge()))
-        .map(WorkerObservation::report)
-        .toList();
+    var reports =
+        latest().workers().stream()
+            .filter(worker -> worker.hasFreshReport(now, thresholds.maxReportAge()))
+            .map(WorkerObservation::report)
+            .toList();
+    return reports.stream().anyMatch(StageEvidence::worksWithProof)
+        ? reports.stream().filter(report -> !failsOnTrial(report)).toList()
+        : reports;
+  }
+
+  private static boolean worksWithProof(WorkerReport report) {
+    return !report.diagnostics().awaitsProof()
+        && report.recovery() == null
+        && report.role() == WorkerRole.ACTIVE;
+  }
+
+  private static boolean failsOnTrial(WorkerReport report) {
+    var diagnostics = report.diagnostics();
+    return diagnostics.awaitsProof()
+        && (report.recovery() != null
+            || diagnostics.problem(WorkerProblem.Kind.TRIAL_FAILED).isPresent());
   }
 
   /** Recent reports of workers that are recovering from one of {@code causes}. */

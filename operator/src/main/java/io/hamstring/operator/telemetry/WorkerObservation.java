@@ -7,6 +7,7 @@ import java.time.Instant;
 /**
  * A pod of a stage and the last report of its worker.
  *
+ * @param lastDeadRestart the highest restart number that is known to have ended, or 0
  * @param report the latest report, or null
  * @param reportedAt end of the poll that brought the report, or null
  * @param noReportReason why the last request failed, or null
@@ -16,12 +17,25 @@ public record WorkerObservation(
     String phase,
     boolean ready,
     int restarts,
+    long lastDeadRestart,
     WorkerReport report,
     Instant reportedAt,
     String noReportReason) {
 
   /** The {@link #noReportReason} of a worker that the last poll had no time to ask. */
   public static final String NOT_POLLED_IN_TIME = "the worker was not polled in time";
+
+  /** Creates the observation of a pod in which no worker has ended. */
+  public WorkerObservation(
+      String pod,
+      String phase,
+      boolean ready,
+      int restarts,
+      WorkerReport report,
+      Instant reportedAt,
+      String noReportReason) {
+    this(pod, phase, ready, restarts, 0, report, reportedAt, noReportReason);
+  }
 
   public boolean wasPolled() {
     return !NOT_POLLED_IN_TIME.equals(noReportReason);
@@ -47,15 +61,18 @@ public record WorkerObservation(
 
   /** Adds the end of the poll. Kafka may have delayed it by some seconds after the report. */
   public WorkerObservation at(Instant now) {
-    return report == null
-        ? this
-        : new WorkerObservation(pod, phase, ready, restarts, report, now, noReportReason);
+    return report == null ? this : with(report, now);
   }
 
+  /** A report outlasts polls without an answer, but it ends with its process. */
   WorkerObservation withEarlierReport(WorkerObservation earlier) {
-    return report != null || earlier == null
-        ? this
-        : new WorkerObservation(
-            pod, phase, ready, restarts, earlier.report, earlier.reportedAt, noReportReason);
+    var isValid =
+        earlier != null && earlier.report != null && earlier.report.restart() > lastDeadRestart;
+    return report == null && isValid ? with(earlier.report, earlier.reportedAt) : this;
+  }
+
+  private WorkerObservation with(WorkerReport other, Instant at) {
+    return new WorkerObservation(
+        pod, phase, ready, restarts, lastDeadRestart, other, at, noReportReason);
   }
 }

@@ -24,15 +24,16 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Detects pipelines that use the same exclusive names, such as consumer groups. A pipeline that was
- * applied with a name keeps it. Among pipelines that wait for their first reconciliation, the older
- * one gets it. If two pipelines have a name at different addresses, the IDs of their Kafka clusters
- * decide.
+ * applied with a name keeps it, also while only workers of an earlier spec use it. Among pipelines
+ * that wait for their first reconciliation, the older one gets it. If two pipelines have a name at
+ * different addresses, the IDs of their Kafka clusters decide.
  */
 public final class ConflictDetector {
 
@@ -50,6 +51,7 @@ public final class ConflictDetector {
   private final Supplier<Stream<HamstringPipeline>> stored;
   private final Consumer<PipelineKey> requestReconcile;
   private final ClusterIds clusterIds;
+  private final Function<HamstringPipeline, Set<String>> ofEarlierWorkers;
   private final Map<PipelineKey, Names> names = new HashMap<>();
   private final Set<PipelineKey> refused = new HashSet<>();
 
@@ -65,10 +67,15 @@ public final class ConflictDetector {
   /** Names that another pipeline has before the claimant. */
   private record Rival(PipelineKey key, Set<String> names) {}
 
+  /**
+   * @param ofEarlierWorkers the names that workers of earlier specs still use
+   */
   public ConflictDetector(
       Supplier<Stream<HamstringPipeline>> stored,
       Consumer<PipelineKey> requestReconcile,
-      ClusterIds clusterIds) {
+      ClusterIds clusterIds,
+      Function<HamstringPipeline, Set<String>> ofEarlierWorkers) {
+    this.ofEarlierWorkers = ofEarlierWorkers;
     this.stored = stored;
     this.requestReconcile = requestReconcile;
     this.clusterIds = clusterIds;
@@ -141,7 +148,9 @@ public final class ConflictDetector {
       var key = ManagedPipelines.keyOf(other);
       if (existing.add(key)) {
         var theirs = namesOf(other);
-        holding.add(new Rival(key, theirs.held()));
+        var inUse = new HashSet<>(theirs.held());
+        ErrorBoundary.run(key, () -> inUse.addAll(ofEarlierWorkers.apply(other)));
+        holding.add(new Rival(key, inUse));
         if (!theirs.expected().isEmpty() && OLDEST_FIRST.compare(other, claimant) < 0) {
           expecting.add(new Rival(key, theirs.expected()));
         }

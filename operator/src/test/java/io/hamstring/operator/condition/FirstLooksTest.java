@@ -4,6 +4,7 @@ import static io.hamstring.operator.telemetry.StageObservations.T0;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.operator.spec.Pipeline.AlertSettings;
+import io.hamstring.operator.stage.StagePhase;
 import io.hamstring.operator.symptom.ConditionStatus;
 import io.hamstring.operator.symptom.SymptomEvaluator;
 import io.hamstring.operator.symptom.SymptomEvaluator.MonitoredStage;
@@ -42,7 +43,7 @@ class FirstLooksTest {
   private StageWorkerStatus workers = readyWorkers(2);
 
   private static StageWorkerStatus readyWorkers(int ready) {
-    return new StageWorkerStatus("a", 2, ready, 0, StageWorkerStatus.Rollout.COMPLETE, T0, "");
+    return new StageWorkerStatus("a", 2, ready, 0, StagePhase.RUNNING, T0, "");
   }
 
   private void see(long second, StageObservations look) {

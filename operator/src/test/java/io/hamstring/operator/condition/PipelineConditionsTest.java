@@ -7,6 +7,7 @@ import static io.hamstring.operator.symptom.SymptomType.INPUT_WITHOUT_OUTPUT;
 import static io.hamstring.operator.symptom.SymptomType.POISON_RECORDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.operator.stage.StagePhase;
 import io.hamstring.operator.symptom.ConditionStatus;
 import io.hamstring.operator.symptom.ObservedCondition;
 import io.hamstring.operator.symptom.SymptomEvaluator;
@@ -47,7 +48,7 @@ class PipelineConditionsTest {
   }
 
   private static StageWorkerStatus up(String stage) {
-    return new StageWorkerStatus(stage, 2, 2, 0, StageWorkerStatus.Rollout.COMPLETE, null, "");
+    return new StageWorkerStatus(stage, 2, 2, 0, StagePhase.RUNNING, null, "");
   }
 
   private PipelineObservation look() {
@@ -69,6 +70,32 @@ class PipelineConditionsTest {
 
   private static ConditionStatus status(PipelineConditions pipelineConditions, String type) {
     return pipelineConditions.conditions().get(type).observed().status();
+  }
+
+  @Test
+  void stageThatWaitsForADecisionIsNotReadyFromTheFirstPoll() {
+    var before = PipelineConditions.notObserved().afterObservation(look(), TimeScale.REAL_TIME, T0);
+    say(
+        "a",
+        SymptomType.STATE_DEGRADED,
+        ObservedCondition.alert("StateMismatch", 1, "decide").stoppingStage(true));
+
+    var after = before.afterObservation(look(), TimeScale.REAL_TIME, T0.plusSeconds(5));
+
+    assertThat(status(after, "Ready")).isEqualTo(FALSE);
+  }
+
+  @Test
+  void workersThatAreStillMissingAreNotCalledReady() {
+    workers = List.of(new StageWorkerStatus("a", 1, 0, 0, StagePhase.ROLLING_OUT, T0, ""));
+    say("a", SymptomType.WORKERS_NOT_READY, workers.get(0).symptom(T0));
+
+    var conditions =
+        PipelineConditions.notObserved().afterObservation(look(), TimeScale.REAL_TIME, T0);
+
+    assertThat(status(conditions, "WorkersNotReady")).isEqualTo(FALSE);
+    assertThat(conditions.conditions().get("WorkersNotReady").observed().message())
+        .isEqualTo("the operator waits for the workers of stage a");
   }
 
   @Test
@@ -232,25 +259,18 @@ class PipelineConditionsTest {
   }
 
   private static StageWorkerStatus missing(String stage, int wanted, int ready) {
-    return new StageWorkerStatus(
-        stage, wanted, ready, 0, StageWorkerStatus.Rollout.COMPLETE, null, "no node fits");
+    return new StageWorkerStatus(stage, wanted, ready, 0, StagePhase.RUNNING, null, "no node fits");
   }
 
   @Test
   void newGenerationIsNotReadyBeforeAllItsWorkersRan() {
     var first = PipelineConditions.notObserved().afterObservation(look(), TimeScale.REAL_TIME, T0);
     generation = 2;
-    workers =
-        List.of(
-            new StageWorkerStatus("a", 3, 2, 0, StageWorkerStatus.Rollout.IN_PROGRESS, T0, ""),
-            up("b"));
+    workers = List.of(new StageWorkerStatus("a", 3, 2, 0, StagePhase.ROLLING_OUT, T0, ""), up("b"));
     var rolling = first.afterObservation(look(), TimeScale.REAL_TIME, T0.plusSeconds(5));
     workers = List.of(up("a"), up("b"));
     var done = rolling.afterObservation(look(), TimeScale.REAL_TIME, T0.plusSeconds(10));
-    workers =
-        List.of(
-            new StageWorkerStatus("a", 4, 3, 0, StageWorkerStatus.Rollout.IN_PROGRESS, T0, ""),
-            up("b"));
+    workers = List.of(new StageWorkerStatus("a", 4, 3, 0, StagePhase.ROLLING_OUT, T0, ""), up("b"));
     var scaled = done.afterObservation(look(), TimeScale.REAL_TIME, T0.plusSeconds(15));
 
     assertThat(status(first, "Ready")).isEqualTo(TRUE);
@@ -274,8 +294,7 @@ class PipelineConditionsTest {
 
   @Test
   void workerMayTakeMinutesToStartButNotWithAnError() {
-    var starting =
-        new StageWorkerStatus("a", 2, 1, 0, StageWorkerStatus.Rollout.IN_PROGRESS, T0, "");
+    var starting = new StageWorkerStatus("a", 2, 1, 0, StagePhase.ROLLING_OUT, T0, "");
 
     assertThat(starting.symptom(T0.plusSeconds(179)).status()).isEqualTo(FALSE);
     assertThat(starting.symptom(T0.plusSeconds(180)).message())
@@ -354,8 +373,7 @@ class PipelineConditionsTest {
   }
 
   private static StageWorkerStatus rolling(Instant progressedAt) {
-    return new StageWorkerStatus(
-        "a", 20, 19, 0, StageWorkerStatus.Rollout.IN_PROGRESS, progressedAt, "");
+    return new StageWorkerStatus("a", 20, 19, 0, StagePhase.ROLLING_OUT, progressedAt, "");
   }
 
   @Test

@@ -4,6 +4,7 @@ import static io.hamstring.operator.telemetry.StageObservations.T0;
 
 import io.hamstring.contract.FailureKind;
 import io.hamstring.operator.spec.Pipeline.AlertSettings;
+import io.hamstring.operator.stage.StagePhase;
 import io.hamstring.operator.symptom.ConditionStatus;
 import io.hamstring.operator.symptom.SymptomEvaluator;
 import io.hamstring.operator.symptom.SymptomEvaluator.MonitoredStage;
@@ -171,7 +172,7 @@ final class StageTimeline {
   }
 
   private PipelineObservation observation(Instant now) {
-    var workers = new StageWorkerStatus("a", 1, 1, 0, StageWorkerStatus.Rollout.COMPLETE, T0, "");
+    var workers = new StageWorkerStatus("a", 1, 1, 0, StagePhase.RUNNING, T0, "");
     var symptoms =
         SymptomEvaluator.evaluate(
             new MonitoredStage("dns", "a", "p-a", null), window, THRESHOLDS, now);

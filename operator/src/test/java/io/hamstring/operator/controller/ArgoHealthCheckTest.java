@@ -9,7 +9,7 @@ import io.hamstring.operator.condition.PipelineObservation;
 import io.hamstring.operator.condition.PipelineObservation.Activity;
 import io.hamstring.operator.condition.ReconcileBlocker;
 import io.hamstring.operator.condition.StageWorkerStatus;
-import io.hamstring.operator.condition.StageWorkerStatus.Rollout;
+import io.hamstring.operator.stage.StagePhase;
 import io.hamstring.operator.symptom.ObservedCondition;
 import io.hamstring.operator.symptom.SymptomType;
 import io.hamstring.operator.symptom.TimeScale;
@@ -67,7 +67,7 @@ class ArgoHealthCheckTest {
 
   private static StageWorkerStatus workers(int ready) {
     return new StageWorkerStatus(
-        "a", 2, ready, 0, ready == 2 ? Rollout.COMPLETE : Rollout.IN_PROGRESS, null, "");
+        "a", 2, ready, 0, ready == 2 ? StagePhase.RUNNING : StagePhase.ROLLING_OUT, null, "");
   }
 
   private String health(long generation) throws Exception {

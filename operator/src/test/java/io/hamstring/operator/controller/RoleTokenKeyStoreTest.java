@@ -94,7 +94,8 @@ class RoleTokenKeyStoreTest {
 
     assertThat(keepsStandbys(without)).isFalse();
     assertThat(without.warnings().toString())
-        .contains("spec.stages[].standby", RoleTokenKeyStore.SECRET, "rbac.standby=true");
+        .contains("spec.stages[].standby", RoleTokenKeyStore.SECRET, "rbac.standby=true")
+        .doesNotContain("Status(", "Failure executing");
     assertThat(roleTokenKeyStore.isKeyMissing(resolution(1))).isTrue();
     assertThat(roleTokenKeyStore.isKeyMissing(resolution(0))).isFalse();
 

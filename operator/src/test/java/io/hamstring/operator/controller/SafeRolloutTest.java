@@ -1,5 +1,6 @@
 package io.hamstring.operator.controller;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -7,13 +8,17 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStatusBuilder;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSetBuilder;
+import io.fabric8.kubernetes.client.dsl.NonDeletingOperation;
+import io.hamstring.contract.report.RolloutState;
 import io.hamstring.contract.report.TrialReport;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.operator.HamstringOperator;
 import io.hamstring.operator.spec.ReservedPodNames;
+import io.hamstring.operator.status.AppliedSpec;
 import io.hamstring.operator.telemetry.StageObservations;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -183,7 +188,13 @@ class SafeRolloutTest {
       eventually(
           () ->
               assertThat(api.full(name, "Stalled").message)
-                  .contains("stage.concurrency", "has brought the last proven version back"));
+                  .contains("stage.concurrency", "the last proven version is returning"));
+      api.pod(stage, stage + "-back", 1);
+      api.ready(stage + "-back");
+      eventually(
+          () ->
+              assertThat(api.full(name, "Stalled").message)
+                  .contains("has brought the last proven version back"));
       assertThat(api.pipeline(name).getMetadata().getGeneration()).isEqualTo(2);
     }
   }
@@ -247,6 +258,122 @@ class SafeRolloutTest {
       api.client.resource(secret).create();
       eventually(() -> assertThat(template()).isEqualTo(old));
     }
+  }
+
+  @Test
+  void versionWhoseSecretWasOverwrittenNeverStartsAsProvenAgain() {
+    setSecret("right");
+    runOldWorkers(1, withSecret(1));
+    var old = template();
+    setSecret("wrong");
+    eventually(() -> assertThat(template()).isNotEqualTo(old));
+    var wrong = template();
+
+    assertThat(rolloutState().accepts(old)).as("a restarted old worker needs no trial").isFalse();
+    try (var worker = startNewWorker()) {
+      deletePod(stage + "-old0");
+      fail(worker);
+      eventually(
+          () ->
+              assertThat(api.full(name, "Stalled").message)
+                  .contains("cannot return", "Secrets have changed"));
+      assertThat(template()).isEqualTo(wrong);
+
+      setSecret("right");
+      eventually(() -> assertThat(template()).isNotIn(old, wrong));
+      var corrected = template();
+      restartOperator(() -> {});
+      apply(withSecret(2));
+      assertThat(template()).isEqualTo(corrected);
+    }
+  }
+
+  @Test
+  void changeOfASecretThatOnlyTheProvenVersionUsesIsNoticed() {
+    setSecret("right");
+    runOldWorkers(1, withSecret(1));
+    var old = template();
+    apply(1, 2);
+    assertThat(rolloutState().accepts(old)).isTrue();
+
+    setSecret("wrong");
+
+    eventually(() -> assertThat(rolloutState().accepts(old)).isFalse());
+  }
+
+  @Test
+  void workerThatCommitsStaysUntilTheProvenVersionIsReady() {
+    runOldWorkers(1);
+    var old = template();
+    try (var worker = replaceOldWorkerWithoutProof()) {
+      fail(worker, StageObservations.Report.of(stage + "-new", 1).recordsIn(2).report());
+
+      eventually(() -> assertThat(template()).isEqualTo(old));
+      var update = api.deployment(stage).getSpec().getStrategy().getRollingUpdate();
+      assertThat(update.getMaxUnavailable().getIntVal()).isZero();
+      eventually(() -> assertThat(api.full(name, "Stalled").message).contains("not ready yet"));
+    }
+  }
+
+  @Test
+  void renamedStageKeepsTheNumberOfWorkersThatOthersHaveSet() {
+    var spec = SPEC.formatted(1, 1).replace("replicas: 1", "group: " + name);
+    runOldWorkers(1, spec);
+    var scaled = api.deployment(stage);
+    scaled.getSpec().setReplicas(6);
+    api.client.resource(scaled).update();
+    eventually(() -> assertThat(api.workers(name)).isEqualTo("1/6"));
+
+    apply(spec.replace("name: a", "name: b"));
+
+    assertThat(api.deployment(name + "-b").getSpec().getReplicas()).isEqualTo(6);
+    assertThat(api.deployment(stage).getSpec().getReplicas()).isEqualTo(6);
+  }
+
+  @Test
+  void standbyWithoutReplicasGetsAPodOrAWarning() {
+    apply(
+        SPEC.formatted(1, 1)
+            .replace("replicas: 1", "standby: 1")
+            .replace("kafka: {", "kafka: {groupProtocol: consumer, "));
+    var scaled = api.deployment(stage);
+    assertThat(scaled.getSpec().getReplicas()).isEqualTo(2);
+
+    scaled.getSpec().setReplicas(1);
+    api.client.resource(scaled).update();
+
+    eventually(
+        () ->
+            assertThat(api.pipeline(name).getStatus().stages.get(0).warnings)
+                .anyMatch(warning -> warning.contains("standby") && warning.contains("2 pods")));
+  }
+
+  @Test
+  void deadWorkerHasNoRoleInTheStatus() {
+    apply(
+        SPEC.formatted(1, 1)
+            .replace("type:", "standby: 1, type:")
+            .replace("kafka: {", "kafka: {groupProtocol: consumer, "));
+    try (var worker = new FakeWorker(StageObservations.Report.of(stage + "-0", 1).report())) {
+      api.pod(stage, stage + "-0", worker.port());
+      eventually(() -> assertThat(api.pipeline(name).getStatus().stages.get(0).roles).hasSize(1));
+
+      worker.setReport(null);
+      api.restarted(stage + "-0", "{\"boot\": 1}");
+
+      eventually(() -> assertThat(api.pipeline(name).getStatus().stages.get(0).roles).isEmpty());
+    }
+  }
+
+  @Test
+  void addressAtWhichNoKafkaAnswersIsRefused() {
+    runOldWorkers(1);
+    var old = template();
+
+    apply(SPEC.formatted(1, 1).replace("127.0.0.1:1", "127.0.0.1:2"));
+
+    assertThat(api.full(name, "SpecValid").message).contains("spec.kafka.bootstrapServers");
+    assertThat(template()).isEqualTo(old);
   }
 
   @Test
@@ -323,7 +450,7 @@ class SafeRolloutTest {
   }
 
   @Test
-  void upgradeRollsOutAFewStagesAtATime() {
+  void upgradeThatAddsADefaultRollsOutAFewStagesAtATime() {
     try (var cluster = new MockApiServer()) {
       var stages = List.of("p-a", "q-a", "r-a", "s-a");
       var first = HamstringOperator.start(cluster.client, MockApiServer.settings());
@@ -339,6 +466,7 @@ class SafeRolloutTest {
                     .isEqualTo("False Settled"));
       }
       first.close();
+      stages.forEach(one -> forgetADefault(cluster, one.substring(0, 1)));
 
       var upgraded =
           HamstringOperator.start(
@@ -366,6 +494,62 @@ class SafeRolloutTest {
     }
   }
 
+  @Test
+  void namesStayClaimedWhileWorkersOfAnEarlierSpecUseThem() {
+    var spec = SPEC.formatted(1, 1).replace("type:", "group: " + name + ", type:");
+    var neighbour = name + "n";
+    runOldWorkers(1, spec);
+    var pods = api.client.pods().inNamespace(MockApiServer.NAMESPACE);
+    var volumes = api.deployment(stage).getSpec().getTemplate().getSpec().getVolumes();
+    pods.withName(stage + "-old0")
+        .edit(pod -> pod.edit().editSpec().withVolumes(volumes).endSpec().build());
+    api.edit(
+        name,
+        "{\"metadata\":{\"annotations\":{\"hamstring.io/new-group\":\"%s\"}}}".formatted(name));
+    apply(spec.replace("127.0.0.1:1", "127.0.0.1:2"));
+
+    api.apply(neighbour, spec);
+
+    eventually(
+        () -> assertThat(api.condition(neighbour, "Stalled")).isEqualTo("True IdentityConflict"));
+    assertThat(api.deployment(neighbour + "-a")).isNull();
+    api.client.resource(api.pipeline(neighbour)).delete();
+  }
+
+  /** The API server shows the default of a new CRD in the spec, and keeps the generation. */
+  private static void forgetADefault(MockApiServer cluster, String pipeline) {
+    var stored = cluster.pipeline(pipeline);
+    var withDefault = AppliedSpec.of(stored).spec();
+    var earlier = cluster.pipeline(pipeline);
+    earlier.getSpec().stages.get(0).concurrency = null;
+    var status = stored.getStatus();
+    assertThat(status.memory).contains(withDefault);
+    status.memory = status.memory.replace(withDefault, AppliedSpec.of(earlier).spec());
+    cluster.client.resource(stored).updateStatus();
+  }
+
+  private String withSecret(int replicas) {
+    return SPEC.formatted(replicas, 1)
+        + "template: {envFrom: [{secretRef: {name: %s}}]}".formatted(name);
+  }
+
+  private void setSecret(String value) {
+    var secret =
+        new SecretBuilder()
+            .withNewMetadata()
+            .withNamespace(MockApiServer.NAMESPACE)
+            .withName(name)
+            .endMetadata()
+            .addToData("KEY", Base64.getEncoder().encodeToString(value.getBytes(UTF_8)))
+            .build();
+    api.client.resource(secret).createOr(NonDeletingOperation::update);
+  }
+
+  private RolloutState rolloutState() {
+    var entries = rolloutConfigMap().getData();
+    return RolloutState.read(entry -> entries.getOrDefault(entry, ""));
+  }
+
   /** The worker had no records, so it is ready without proof. */
   private FakeWorker replaceOldWorkerWithoutProof() {
     apply(1, 2);
@@ -385,9 +569,13 @@ class SafeRolloutTest {
   }
 
   private void fail(FakeWorker worker) {
+    fail(worker, newWorkersReport());
+  }
+
+  private static void fail(FakeWorker worker, WorkerReport report) {
     var problem =
         new WorkerProblem(WorkerProblem.Kind.TRIAL_FAILED, "fails: HTTP 500", StageObservations.T0);
-    worker.setReport(onTrial(newWorkersReport(), false, List.of(problem)));
+    worker.setReport(onTrial(report, false, List.of(problem)));
   }
 
   private WorkerReport newWorkersReport() {

@@ -8,12 +8,14 @@ import io.fabric8.kubernetes.api.model.KeyToPath;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.hamstring.operator.spec.Pipeline;
+import io.hamstring.operator.spec.ReservedPodNames;
 import io.hamstring.operator.spec.SecretContent;
 import io.hamstring.operator.spec.SecretKeyReference.Kind;
 import io.hamstring.operator.spec.SecretKeyReference.Source;
 import io.hamstring.operator.spec.SecretResolver;
 import io.hamstring.operator.spec.TestSpecs;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,17 +40,18 @@ class SecretFileMountsTest {
         passwordSecret: {name: dns, key: password}
       """;
 
+  private static final Map<Source, SecretContent> CONTENTS =
+      Map.of(
+          Source.secret("cluster-ca"),
+          content("ca.crt", PEM),
+          new Source(Kind.CONFIG_MAP, "old-ca"),
+          content("ca.crt", PEM),
+          Source.secret("dns"),
+          content("password", "s3cret"));
+
   private static List<HasMetadata> objects() {
-    var contents =
-        Map.of(
-            Source.secret("cluster-ca"),
-            content("ca.crt", PEM),
-            new Source(Kind.CONFIG_MAP, "old-ca"),
-            content("ca.crt", PEM),
-            Source.secret("dns"),
-            content("password", "s3cret"));
     Pipeline pipeline =
-        SecretResolver.resolve(TestSpecs.with("/kafka", KAFKA), contents).pipeline().orElseThrow();
+        SecretResolver.resolve(TestSpecs.with("/kafka", KAFKA), CONTENTS).pipeline().orElseThrow();
     return DesiredResources.of(pipeline, WorkerImage.of("hamstring-worker:test"), Optional.empty());
   }
 
@@ -62,6 +65,24 @@ class SecretFileMountsTest {
         .map(Deployment.class::cast)
         .findFirst()
         .orElseThrow();
+  }
+
+  @Test
+  void hashOfTheValuesCanBeComputedAgainFromThePodAlone() {
+    var template = deployment().getSpec().getTemplate();
+    var namespace = deployment().getMetadata().getNamespace();
+    var noted = template.getMetadata().getAnnotations().get(ReservedPodNames.SECRETS_HASH);
+    var contents = new HashMap<>(CONTENTS);
+    assertThat(SecretResolver.sourcesOf(template.getSpec())).isEqualTo(contents.keySet());
+    assertThat(SecretResolver.hashOf(namespace, template.getSpec(), contents)).hasValue(noted);
+
+    contents.put(Source.secret("dns"), content("password", "other"));
+    assertThat(SecretResolver.hashOf(namespace, template.getSpec(), contents))
+        .get()
+        .isNotEqualTo(noted);
+
+    contents.put(Source.secret("dns"), SecretContent.ABSENT);
+    assertThat(SecretResolver.hashOf(namespace, template.getSpec(), contents)).isEmpty();
   }
 
   @Test

@@ -111,6 +111,29 @@ class FrozenWorkerDetectorTest {
   }
 
   @Test
+  void hiddenWorkerGetsTheTimeForTheLongBatchesOfTheOthers() {
+    var other = report(1).batchP99(Duration.ofSeconds(30)).report();
+
+    assertThat(
+            watch(
+                1,
+                140,
+                s -> at(s).frozen(0, 1).committed(0, s / 30).withoutReport(1).answers(1, other)))
+        .isEmpty();
+  }
+
+  @Test
+  void workerIsFencedOnlyOnceUntilItHasAnswered() {
+    assertThat(watch(1, 300, s -> oneFrozen(s).committed(0, s / 30)))
+        .containsExactly("5 dns-0 FROZEN");
+  }
+
+  @Test
+  void workerThatCommitsWithoutAnsweringIsLeftToKafka() {
+    assertThat(watch(1, 900, s -> oneFrozen(s).committed(0, s < 2 ? 0 : 1 + s / 30))).isEmpty();
+  }
+
+  @Test
   void partitionThatWaitsForAKnownReasonProvesNothing() {
     assertThat(watch(1, 120, frozenAfter(report(0).waiting(0, WaitReason.POISON_RECORD))))
         .isEmpty();

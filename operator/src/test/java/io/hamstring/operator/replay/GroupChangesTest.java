@@ -8,6 +8,7 @@ import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.spec.TestSpecs;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,6 +20,7 @@ class GroupChangesTest extends ReplayScenario {
   private final GroupChanges changes = new GroupChanges(this);
 
   private Map<String, String> annotations = Map.of();
+  private GroupChanges.Past past = new GroupChanges.Past(true, Set.of(FIRST, SECOND));
 
   @ParameterizedTest
   @ValueSource(strings = {"name: a, group: new", "name: renamed, group: new"})
@@ -76,11 +78,58 @@ class GroupChangesTest extends ReplayScenario {
     assertThat(problemsOf("name: a, group: new")).isEmpty();
   }
 
+  @Test
+  void otherAddressNeedsTheOffsetsOfTheGroupOrAConfirmation() {
+    assertThat(problemsAt("other:9092"))
+        .singleElement()
+        .asString()
+        .contains("spec.kafka.bootstrapServers", "old has no offset in in,", "new-group=old");
+
+    newGroup.offsets.put(FIRST, new StageGroup.Offset(1, ""));
+    now = now.plusSeconds(10);
+    assertThat(problemsAt("other:9092").toString()).contains("no offset in in-1");
+    annotations = Map.of(PipelineAnnotations.NEW_GROUP, "old");
+    assertThat(problemsAt("other:9092")).isEmpty();
+
+    annotations = Map.of();
+    newGroup.offsets.put(SECOND, new StageGroup.Offset(1, ""));
+    assertThat(problemsAt("other:9092")).as("its offsets have other numbers").isEmpty();
+  }
+
+  @Test
+  void addressThatDoesNotAnswerIsRefusedUnlessTheStageHasNeverRun() {
+    newGroup.failure = ReplayException.temporary("Kafka did not answer");
+
+    assertThat(problemsAt("typo:9092").toString()).contains("Kafka did not answer");
+    assertThat(problemsAt("kafka:9092,second:9092")).isEmpty();
+    past = new GroupChanges.Past(false, Set.of());
+    assertThat(problemsAt("corrected:9092")).isEmpty();
+  }
+
+  @Test
+  void stageCanLeaveAClusterThatIsGone() {
+    group.failure = ReplayException.temporary("Kafka did not answer");
+    past = new GroupChanges.Past(true, Set.of());
+    assertThat(problemsAt("empty:9092")).isNotEmpty();
+
+    newGroup.offsets.putAll(group.offsets);
+    assertThat(problemsAt("copy:9092")).isEmpty();
+  }
+
+  private List<String> problemsAt(String address) {
+    var spec = SPEC.replace("kafka:9092", address).replace("name: a", "name: a, group: old");
+    return problemsOf(TestSpecs.resolve(spec.formatted("")).pipeline().orElseThrow());
+  }
+
   private List<String> problemsOf(String stage) {
-    var edited = pipelineWith(stage);
+    return problemsOf(pipelineWith(stage));
+  }
+
+  private List<String> problemsOf(Pipeline edited) {
     return changes.problemsOf(
         edited,
         Map.of(edited.stages().get(0).name(), pipelineWith("name: a, group: old").stages()),
+        former -> past,
         PipelineAnnotations.of(annotations));
   }
 
@@ -90,6 +139,8 @@ class GroupChangesTest extends ReplayScenario {
 
   @Override
   public StageGroup groupOf(Pipeline running, PipelineStage stage) {
-    return stage.group().equals("old") ? group : newGroup;
+    return stage.group().equals("old") && running.kafka().bootstrapServers().equals("kafka:9092")
+        ? group
+        : newGroup;
   }
 }

@@ -38,13 +38,17 @@ class RandomStageLifeTest {
     UPGRADE,
     UNDO,
     OTHER_OUTPUTS,
+    OTHER_ADDRESS,
+    STANDBY,
     RENAME,
     INVALID_EDIT,
     STOP_FIRST,
     SUSPEND,
     SCALE,
+    SECRET,
     SKIP,
     TRAFFIC,
+    HIDDEN_WORKERS,
     KAFKA_OUTAGE,
     OPERATOR_OUTAGE,
     LOST_POD,
@@ -118,13 +122,16 @@ class RandomStageLifeTest {
           versions.add(stage.edit(anyBehaviour()));
           isRewindWaiting = true;
         }
-        case UPGRADE -> {
-          versions.add(stage.edit(anyBehaviour()));
-          stage.source = Source.SAME_SPEC;
-          stage.hasTurn = random.nextBoolean();
-        }
+        case UPGRADE -> upgrade();
         case UNDO -> stage.revertTo(any(versions));
         case OTHER_OUTPUTS -> stage.changeOutputs(anyBehaviour());
+        case OTHER_ADDRESS -> stage.changeAddress(anyBehaviour());
+        case STANDBY -> {
+          stage.standby = 1 - stage.standby;
+          versions.add(stage.edit(anyBehaviour()));
+        }
+        case SECRET -> changeSecret();
+        case HIDDEN_WORKERS -> stage.hasReports ^= true;
         case RENAME -> rename();
         case INVALID_EDIT -> stage.source = isApplied() ? Source.EARLIER_SPEC : Source.EDIT;
         case STOP_FIRST ->
@@ -150,7 +157,33 @@ class RandomStageLifeTest {
     private boolean isApplied() {
       return stage.hasOperator
           && stage.deployment != null
-          && stage.plan.rollout() != StagePlan.Rollout.QUEUED;
+          && stage.plan.rollout() != StagePhase.QUEUED;
+    }
+
+    /** A new image or a new default makes a version, and that waits for its turn. */
+    private void upgrade() {
+      var isAtRest =
+          stage.plan.phase() == StagePhase.RUNNING
+              && stage.plan.version().equals(stage.version)
+              && stage.hasOperator
+              && stage.readyPodsOf(stage.version) > 0
+              && stage.plan.replicas().count() > 0;
+      versions.add(stage.edit(anyBehaviour()));
+      stage.source = Source.SAME_SPEC;
+      stage.hasTurn = random.nextBoolean();
+      if (isAtRest && !stage.hasTurn) {
+        assertThat(stage.plan(Optional.of(stage.plan.memory())).rollout())
+            .isEqualTo(StagePhase.QUEUED);
+      }
+    }
+
+    /** Earlier versions have other values, so an undo cannot lead to them. */
+    private void changeSecret() {
+      if (stage.hasOperator && stage.predecessor == null && stage.deployment != null) {
+        stage.changeSecret();
+        versions.clear();
+        versions.add(stage.version);
+      }
     }
 
     /** Earlier versions have the former name. */
@@ -187,6 +220,7 @@ class RandomStageLifeTest {
       stage.hasKafka = true;
       stage.hasOperator = true;
       stage.hasTurn = true;
+      stage.hasReports = true;
       stage.isSuspended = false;
       stage.source = Source.SAME_SPEC;
       stage.traffic = Traffic.ALL_PARTITIONS;
@@ -217,12 +251,16 @@ class RandomStageLifeTest {
     private void checkMemory() {
       var memory = stage.plan.memory();
       assertThat(Behaviour.of(memory.proven()).works()).as("the proven version works").isTrue();
-      assertThat(stage.plan.forWorkers().accepted()).isEqualTo(memory.proven());
+      assertThat(stage.plan.forWorkers().proven()).isEqualTo(memory.proven());
+      assertThat(stage.pods())
+          .as("workers that give up good records")
+          .noneMatch(SimulatedPod::givesUpGoodRecords);
     }
 
     private void checkStatus() {
       var plan = stage.plan;
       var message = plan.message();
+      assertThat(plan.isHalted()).as("workers that run a trial are halted").isFalse();
       if (message.contains("brought the last proven version back")) {
         var holder = stage.predecessor == null ? stage.deployment : stage.predecessor;
         assertThat(holder.version()).isEqualTo(plan.memory().proven());
@@ -268,10 +306,13 @@ class RandomStageLifeTest {
     private void checkOutage() {
       var pods = stage.pods();
       if (!stage.hasOperator
+          || !stage.hasReports
           || !stage.hasKafka
           || stage.traffic == Traffic.NONE
           || wantedPods(stage.plan) == 0
           || pods.stream().anyMatch(SimulatedPod::works)
+          || stage.plan.message().contains("continue where they can")
+              && pods.stream().anyMatch(SimulatedPod::commitsPartly)
           || stage.plan.message().contains("cannot return")) {
         servedAt = stage.now;
       }

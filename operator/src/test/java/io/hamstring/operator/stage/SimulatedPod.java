@@ -21,6 +21,8 @@ final class SimulatedPod implements DeploymentModel.Pod {
     FILTERING,
     THROWING,
     HANGING,
+    /** Like HANGING in one partition, while it commits in the others. */
+    PARTLY_HANGING,
     CRASHING,
     WITHOUT_IMAGE,
     WITHOUT_NODE;
@@ -41,10 +43,12 @@ final class SimulatedPod implements DeploymentModel.Pod {
 
   private final String name;
   private final String version;
-  private final Behaviour behaviour;
+
   private final Instant createdAt;
   private final Instant scheduledAt;
 
+  private Behaviour behaviour;
+  private boolean isUnstartable;
   private Instant now;
   private Instant readySince;
   private boolean isRunning;
@@ -79,8 +83,26 @@ final class SimulatedPod implements DeploymentModel.Pod {
     return behaviour.works();
   }
 
+  boolean commitsPartly() {
+    return isRunning && behaviour == Behaviour.PARTLY_HANGING;
+  }
+
   boolean isReady() {
     return readySince != null;
+  }
+
+  /** Whether it would write dead letters for good records. */
+  boolean givesUpGoodRecords() {
+    return isRunning && !works() && (!isOnTrial || isProven);
+  }
+
+  /** Sets what the pod finds if it has not started yet. */
+  void prepare(boolean isSecretWrong, boolean lacksObject) {
+    if (!isRunning) {
+      var own = Behaviour.of(version);
+      behaviour = isSecretWrong && own.works() ? Behaviour.THROWING : own;
+      isUnstartable = lacksObject;
+    }
   }
 
   /**
@@ -130,7 +152,7 @@ final class SimulatedPod implements DeploymentModel.Pod {
   private int secondsToDecide() {
     return switch (behaviour) {
       case GOOD -> 15;
-      case FILTERING, HANGING -> 35;
+      case FILTERING, HANGING, PARTLY_HANGING -> 35;
       default -> 5;
     };
   }
@@ -143,6 +165,10 @@ final class SimulatedPod implements DeploymentModel.Pod {
       return Optional.of(
           new StartProblem(StartProblem.Kind.NO_ROOM, "Insufficient cpu", createdAt));
     }
+    if (isUnstartable) {
+      return Optional.of(
+          new StartProblem(StartProblem.Kind.SLOW, "ContainerCreating", scheduledAt));
+    }
     if (behaviour == Behaviour.WITHOUT_IMAGE) {
       return Optional.of(new StartProblem(StartProblem.Kind.ERROR, "ErrImagePull", scheduledAt));
     }
@@ -151,8 +177,9 @@ final class SimulatedPod implements DeploymentModel.Pod {
         : Optional.empty();
   }
 
-  StagePod observe(boolean hasState) {
-    var report = Optional.of(this).filter(pod -> isRunning).map(pod -> report(hasState));
+  StagePod observe(boolean hasState, boolean isReachable) {
+    var report =
+        Optional.of(this).filter(pod -> isRunning && isReachable).map(pod -> report(hasState));
     return new StagePod(
         name,
         version,
@@ -166,6 +193,9 @@ final class SimulatedPod implements DeploymentModel.Pod {
     var builder =
         StageObservations.Report.of(name, 1)
             .recordsIn(behaviour == Behaviour.THROWING ? 0 : Math.min(1, secondsWithRecords));
+    if (behaviour != Behaviour.HANGING) {
+      builder.lastCommitAt(now);
+    }
     if (hasState) {
       builder.state(null, null);
     }

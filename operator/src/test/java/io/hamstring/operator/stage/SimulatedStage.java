@@ -3,11 +3,11 @@ package io.hamstring.operator.stage;
 import io.hamstring.contract.report.RolloutState;
 import io.hamstring.operator.spec.PipelineAnnotations;
 import io.hamstring.operator.stage.SimulatedPod.Behaviour;
-import io.hamstring.operator.stage.StagePlan.Strategy;
 import io.hamstring.operator.stage.StageRequest.Source;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +34,7 @@ final class SimulatedStage {
   // What users ask for.
   String version;
   OptionalInt replicas;
+  int standby;
   boolean isSuspended;
   boolean isStoppedForReplay;
   Source source = Source.EDIT;
@@ -45,6 +46,11 @@ final class SimulatedStage {
   boolean hasOperator = true;
   boolean hasTurn = true;
   boolean hasState;
+  boolean hasReports = true;
+
+  /** Pods of these versions need something that is missing, and the operator cannot see that. */
+  final Set<String> unstartable = new HashSet<>();
+
   int quota = Integer.MAX_VALUE;
   Duration waitForNode = Duration.ZERO;
   Instant now = Instant.parse("2026-01-01T00:00:00Z");
@@ -55,13 +61,21 @@ final class SimulatedStage {
   StagePlan plan;
   private StageMemory memory;
   private String predecessorsVersion;
+  private OptionalInt predecessorsReplicas;
   private RolloutState rollout = RolloutState.accepting("");
   private OptionalInt replicasBeforeStop = OptionalInt.empty();
 
   private final Map<String, Wiring> wirings = new HashMap<>();
   private final Map<SimulatedPod, Instant> createdAt = new HashMap<>();
-  private Wiring wiring = new Wiring("group", Set.of("in"), Set.of("out"));
+  private Wiring wiring = new Wiring(Set.of("kafka"), "group", Set.of("in"), Set.of("out"));
   private Instant refusedSince;
+
+  // The Secret, and by version how often it had changed when the version was made.
+  private final Map<String, Integer> secretChangesAt = new HashMap<>();
+  private int secretChanges;
+  private boolean isSecretWrong;
+  private boolean podsReadWrongSecret;
+  private Behaviour edited;
 
   /** A stage whose first version works. */
   SimulatedStage(OptionalInt replicas) {
@@ -70,7 +84,12 @@ final class SimulatedStage {
   }
 
   String edit(Behaviour behaviour) {
-    version = behaviour + "-" + wirings.size();
+    edited = behaviour;
+    version =
+        (isSecretWrong && behaviour.works() ? Behaviour.THROWING : behaviour)
+            + "-"
+            + wirings.size();
+    secretChangesAt.put(version, secretChanges);
     wirings.put(version, wiring);
     return version;
   }
@@ -78,22 +97,41 @@ final class SimulatedStage {
   /** Applies an earlier version again. */
   void revertTo(String earlier) {
     version = earlier;
+    edited = Behaviour.of(earlier);
     wiring = wirings.get(earlier);
   }
 
   void changeOutputs(Behaviour behaviour) {
-    wiring = new Wiring(wiring.group(), wiring.inputs(), Set.of("out-" + wirings.size()));
+    wiring =
+        new Wiring(
+            wiring.brokers(), wiring.group(), wiring.inputs(), Set.of("out-" + wirings.size()));
+    edit(behaviour);
+  }
+
+  /** Overwrites the Secret with a wrong value, or corrects it. */
+  void changeSecret() {
+    isSecretWrong ^= true;
+    secretChanges++;
+    source = Source.SAME_SPEC;
+    edit(edited);
+  }
+
+  void changeAddress(Behaviour behaviour) {
+    wiring =
+        new Wiring(
+            Set.of("kafka-" + wirings.size()), wiring.group(), wiring.inputs(), wiring.outputs());
     edit(behaviour);
   }
 
   void changeGroup() {
-    wiring = new Wiring("other", wiring.inputs(), wiring.outputs());
+    wiring = new Wiring(wiring.brokers(), "other", wiring.inputs(), wiring.outputs());
     edit(Behaviour.GOOD);
   }
 
   void rename(Behaviour behaviour) {
     predecessor = deployment;
     predecessorsVersion = memory.proven();
+    predecessorsReplicas = replicasBeforeStop;
     deployment = null;
     memory = null;
     replicasBeforeStop = OptionalInt.empty();
@@ -130,6 +168,7 @@ final class SimulatedStage {
                 isOnlyVersion || !now.isBefore(createdAt.get(pod).plus(HANDOVER_TIME));
             case OUT_OF_REACH -> isOnlyVersion;
           };
+      pod.prepare(podsReadWrongSecret, unstartable.contains(pod.version()));
       pod.run(
           STEP_SECONDS,
           rollout,
@@ -137,13 +176,16 @@ final class SimulatedStage {
           hasRecords,
           !hasRecords && traffic != Traffic.ONE_PARTITION);
     }
+    // The operator notices a change of the Secret before a pod has started.
+    podsReadWrongSecret = isSecretWrong;
     if (hasOperator) {
       plan = plan(Optional.ofNullable(memory));
       write();
     }
     Stream.concat(Stream.ofNullable(predecessor), Stream.ofNullable(deployment))
         .forEach(DeploymentModel::reconcile);
-    var isRefused = deployment != null && deployment.lacksPods();
+    var isRefused =
+        Stream.of(predecessor, deployment).anyMatch(model -> model != null && model.lacksPods());
     refusedSince = !isRefused ? null : refusedSince == null ? now : refusedSince;
   }
 
@@ -154,6 +196,7 @@ final class SimulatedStage {
             version,
             wiring,
             replicas,
+            standby,
             isSuspended,
             Optional.of("a replay").filter(any -> isStoppedForReplay),
             PipelineAnnotations.of(annotations),
@@ -163,7 +206,9 @@ final class SimulatedStage {
                 request, live(Optional.empty()), stored, hasTurn, StageLimits.DEFAULT, now)
             .memory()
             .proven();
-    var fallback = new LiveStage.Fallback(wirings.get(proven), Optional.empty());
+    var fallback =
+        new LiveStage.Fallback(
+            wirings.get(proven), Optional.empty(), secretChangesAt.get(proven) != secretChanges);
     return StagePlanner.plan(
         request, live(Optional.of(fallback)), stored, hasTurn, StageLimits.DEFAULT, now);
   }
@@ -171,28 +216,31 @@ final class SimulatedStage {
   private LiveStage live(Optional<LiveStage.Fallback> fallback) {
     return new LiveStage(
         "namespace",
-        Optional.ofNullable(deployment).map(this::observe),
-        pods().stream().map(pod -> pod.observe(hasState)).toList(),
+        Optional.ofNullable(deployment).map(model -> observe(model, replicasBeforeStop)),
+        pods().stream().map(pod -> pod.observe(hasState, hasReports)).toList(),
         Optional.ofNullable(predecessor)
             .map(
                 model ->
-                    new LiveStage.Predecessor("former", predecessorsVersion, model.replicas())),
+                    new LiveStage.Predecessor(
+                        "former", predecessorsVersion, observe(model, predecessorsReplicas))),
         fallback,
         Optional.of(new LiveStage.Kafka(hasKafka, 0, 0)));
   }
 
-  private LiveStage.Deployment observe(DeploymentModel<SimulatedPod> model) {
+  private LiveStage.Deployment observe(
+      DeploymentModel<SimulatedPod> model, OptionalInt beforeStop) {
     return new LiveStage.Deployment(
         model.version(),
         Optional.of(wirings.get(model.version())),
         "a setting",
         model.replicas(),
-        replicasBeforeStop,
+        beforeStop,
         plan.strategy(),
         plan.isHalted(),
         model.pods.stream().anyMatch(pod -> !pod.version().equals(model.version())),
         model.pods.stream().anyMatch(SimulatedPod::isReady),
         Optional.ofNullable(refusedSince)
+            .filter(any -> model.lacksPods())
             .map(since -> new StartProblem(StartProblem.Kind.NO_ROOM, "exceeded quota", since)));
   }
 
@@ -207,9 +255,13 @@ final class SimulatedStage {
     var strategy = plan.strategy();
     deployment.update(
         plan.version(),
-        strategy == Strategy.START_FIRST ? 1 : 0,
         switch (strategy) {
-          case START_FIRST -> 0;
+          case START_FIRST -> 1;
+          case START_ALL -> Math.max(1, count);
+          case STOP_FIRST, REPLACE_ALL, RECREATE -> 0;
+        },
+        switch (strategy) {
+          case START_FIRST, START_ALL -> 0;
           case STOP_FIRST -> 1;
           case REPLACE_ALL, RECREATE -> count;
         });

@@ -12,6 +12,7 @@ import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plays single situations in a simulated cluster. */
 class StagePlannerTest {
@@ -30,6 +31,81 @@ class StagePlannerTest {
     assertThat(stage.readyPodsOf(good)).isEqualTo(3);
     assertThat(stage.plan.phase()).isEqualTo(StagePhase.ROLLOUT_FAILED);
     assertThat(stage.plan.message()).contains("has brought the last proven version back");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void returnThatDoesNotStartStopsNoWorkerThatCommits(boolean isRenamed) {
+    stage.traffic = Traffic.NONE;
+    if (isRenamed) {
+      stage.rename(Behaviour.PARTLY_HANGING);
+    } else {
+      stage.edit(Behaviour.PARTLY_HANGING);
+    }
+    stage.run(200).unstartable.add(good);
+    var working = stage.pods();
+    stage.traffic = Traffic.ALL_PARTITIONS;
+
+    assertThat(stage.run(3600).pods()).containsAll(working);
+    assertThat(stage.plan.message())
+        .contains("is not ready yet (ContainerCreating)", "the new workers continue");
+    assertThat(stage.plan.forWorkers().alone()).isEqualTo(stage.version);
+
+    stage.unstartable.clear();
+    assertThat(stage.run(60).pods()).doesNotContainAnyElementsOf(working);
+    assertThat(stage.readyPodsOf(good)).isEqualTo(3);
+  }
+
+  @Test
+  void returnUnderAFullQuotaStopsAWorkerThatCommitsAfterFiveMinutes() {
+    rollOutWithoutTraffic(Behaviour.PARTLY_HANGING);
+    stage.quota = 3;
+    stage.traffic = Traffic.ALL_PARTITIONS;
+
+    assertThat(stage.run(300).readyPodsOf(good)).isZero();
+    assertThat(stage.plan.message()).contains("exceeded quota");
+    assertThat(stage.run(150).readyPodsOf(good)).isEqualTo(3);
+  }
+
+  @Test
+  void podsThatCommitNothingMakeRoomAtOnce() {
+    rollOutWithoutTraffic(Behaviour.THROWING);
+    stage.quota = 3;
+    stage.traffic = Traffic.ALL_PARTITIONS;
+
+    assertThat(stage.run(40).readyPodsOf(good)).isEqualTo(3);
+  }
+
+  @Test
+  void oldWorkerThatStartsWithAnOverwrittenSecretIsOnTrial() {
+    stage.changeSecret();
+    stage.run(30).deployment.pods.remove(0);
+
+    assertThat(stage.run(60).pods()).noneMatch(SimulatedPod::givesUpGoodRecords);
+    assertThat(stage.readyPodsOf(good)).isEqualTo(2);
+
+    stage.changeSecret();
+    assertThat(stage.run(200).pods()).hasSize(3).allMatch(SimulatedPod::works);
+    assertThat(stage.plan.phase()).isEqualTo(StagePhase.RUNNING);
+  }
+
+  @Test
+  void versionAtAnotherAddressDoesNotReturn() {
+    stage.traffic = Traffic.NONE;
+    stage.changeAddress(Behaviour.THROWING);
+    stage.run(200).traffic = Traffic.ALL_PARTITIONS;
+
+    assertThat(stage.run(60).plan.version()).isEqualTo(stage.version);
+    assertThat(stage.plan.message()).contains("cannot return", "other bootstrap servers");
+  }
+
+  @Test
+  void editThatAddsAStandbyWorkerAddsItsPod() {
+    var single = new SimulatedStage(OptionalInt.empty()).run(60);
+    single.standby = 1;
+    single.edit(Behaviour.GOOD);
+
+    assertThat(single.run(200).readyPodsOf(single.version)).isEqualTo(2);
   }
 
   @Test
@@ -121,7 +197,7 @@ class StagePlannerTest {
   @EnumSource(names = {"WITHOUT_NODE", "WITHOUT_IMAGE"})
   void podThatCannotStartFailsLateAndStopsNoWorker(Behaviour bad) {
     stage.edit(bad);
-    assertThat(stage.run(280).plan.phase()).isEqualTo(StagePhase.ON_TRIAL);
+    assertThat(stage.run(280).plan.phase()).isEqualTo(StagePhase.ROLLING_OUT);
     assertThat(stage.plan.message()).startsWith("the rollout waits");
 
     assertThat(stage.run(40).plan.phase()).isEqualTo(StagePhase.ROLLOUT_FAILED);

@@ -3,6 +3,7 @@ package io.hamstring.operator.stage;
 import static io.hamstring.operator.telemetry.StageObservations.T0;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.contract.report.Diagnostics;
 import io.hamstring.contract.report.RolloutState.Baseline;
 import io.hamstring.contract.report.TrialReport;
 import io.hamstring.contract.report.WorkerReport;
@@ -31,11 +32,14 @@ class WorkerEvidenceTest {
   }
 
   @Test
-  void rolloutHaltsForAReadyWorkerOutsideTheGroupOrWithoutReport() {
+  void rolloutHaltsForAReadyWorkerOutsideTheGroup() {
     assertThat(of(fresh().outsideTheGroup().report(), LAG).haltReason().orElseThrow())
         .contains("is not in the group");
-    assertThat(of(new StagePod.Poll(true, Optional.empty(), LAG)).haltReason().orElseThrow())
-        .contains("has not sent a report yet");
+  }
+
+  @Test
+  void workerThatOnlyTheOperatorCannotReachHaltsNothing() {
+    assertThat(of(new StagePod.Poll(true, Optional.empty(), LAG)).haltReason()).isEmpty();
     assertThat(of(new StagePod.Poll(false, Optional.empty(), LAG)).haltReason()).isEmpty();
   }
 
@@ -72,6 +76,14 @@ class WorkerEvidenceTest {
     assertThat(blocked.blocked()).containsExactly("in-2@5");
     assertThat(blocked.recordsPerFailure()).isEqualTo(100);
     assertThat(of(fresh().report(), LAG).extend(blocked)).isEqualTo(blocked);
+  }
+
+  @Test
+  void recordThatBlocksAWorkerOnTrialIsNotKnownToBeBad() {
+    var trial = Diagnostics.NONE.withTrial(new TrialReport(false, true, List.of()), List.of());
+    var report = fresh().waiting(2, WaitReason.POISON_RECORD).diagnostics(trial).report();
+
+    assertThat(of(report, LAG).extend(Baseline.NONE).blocked()).isEmpty();
   }
 
   private static Report fresh() {

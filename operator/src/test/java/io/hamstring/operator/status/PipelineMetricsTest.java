@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hamstring.operator.autoscaler.ScalingPlan;
 import io.hamstring.operator.condition.PipelineConditions;
 import io.hamstring.operator.condition.StageWorkerStatus;
-import io.hamstring.operator.condition.StageWorkerStatus.Rollout;
+import io.hamstring.operator.stage.StagePhase;
 import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.telemetry.StageObservations;
 import io.hamstring.operator.telemetry.TelemetryStore;
@@ -37,7 +37,7 @@ class PipelineMetricsTest {
         DNS,
         new PipelineState(
             null,
-            List.of(new StageWorkerStatus("detector", 2, ready, 0, Rollout.COMPLETE, null, "")),
+            List.of(new StageWorkerStatus("detector", 2, ready, 0, StagePhase.RUNNING, null, "")),
             ScalingPlan.NONE,
             PipelineConditions.notObserved(),
             null));

@@ -10,7 +10,6 @@ import io.hamstring.api.v1alpha1.StageStatus;
 import io.hamstring.operator.condition.PipelineObservation.Activity;
 import io.hamstring.operator.condition.ReconcileBlocker;
 import io.hamstring.operator.condition.StageWorkerStatus;
-import io.hamstring.operator.condition.StageWorkerStatus.Rollout;
 import io.hamstring.operator.resources.ApplyResult;
 import io.hamstring.operator.spec.SpecResolution;
 import io.hamstring.operator.spec.SpecResolver;
@@ -138,7 +137,7 @@ class StateEvaluatorTest {
   void suspensionThatIsStillBeingAppliedIsNoScalingToZero() {
     var earlier =
         SpecResolver.resolve(TestSpecs.sample("minimal-pipeline")).pipeline().orElseThrow();
-    var stopped = List.of(new StageWorkerStatus("alerter", 0, 0, 0, Rollout.COMPLETE, T0, ""));
+    var stopped = List.of(new StageWorkerStatus("alerter", 0, 0, 0, StagePhase.RUNNING, T0, ""));
 
     assertThat(StateEvaluator.activity(earlier, stopped, List.of(StagePhase.SUSPENDED)))
         .isEqualTo(Activity.SUSPENDED);

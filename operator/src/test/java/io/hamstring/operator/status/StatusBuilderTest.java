@@ -12,12 +12,12 @@ import io.hamstring.operator.condition.PipelineObservation;
 import io.hamstring.operator.condition.PipelineObservation.Activity;
 import io.hamstring.operator.condition.ReconcileBlocker;
 import io.hamstring.operator.condition.StageWorkerStatus;
-import io.hamstring.operator.condition.StageWorkerStatus.Rollout;
 import io.hamstring.operator.resources.ApplyResult;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.SpecResolution;
 import io.hamstring.operator.spec.SpecResolver;
 import io.hamstring.operator.spec.TestSpecs;
+import io.hamstring.operator.stage.StagePhase;
 import io.hamstring.operator.status.PipelineState.ReconcileOutcome;
 import io.hamstring.operator.status.PipelineState.WrittenStatus;
 import io.hamstring.operator.symptom.ObservedCondition;
@@ -64,7 +64,8 @@ class StatusBuilderTest {
     var conditions = PipelineConditions.notObserved();
     var workers =
         pipeline.stages().stream()
-            .map(stage -> new StageWorkerStatus(stage.name(), 2, 2, 0, Rollout.COMPLETE, null, ""))
+            .map(
+                stage -> new StageWorkerStatus(stage.name(), 2, 2, 0, StagePhase.RUNNING, null, ""))
             .toList();
     for (int second = 0; second <= 60; second += 10) {
       var now = StageObservations.T0.plusSeconds(second);

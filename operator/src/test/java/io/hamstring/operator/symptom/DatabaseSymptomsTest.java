@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.DatabaseFailure;
 import io.hamstring.contract.report.Diagnostics;
+import io.hamstring.contract.report.TrialReport;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.operator.symptom.SymptomEvaluator.MonitoredStage;
 import io.hamstring.operator.telemetry.StageObservations.Report;
@@ -43,6 +44,24 @@ class DatabaseSymptomsTest {
     stage.see(10, caughtUp(10, Report.of("w-0", 1)));
     assertThat(stage.verdict(SymptomType.PROCESSOR_UNAVAILABLE).status())
         .isEqualTo(ConditionStatus.FALSE);
+  }
+
+  @Test
+  void workerOnTrialRaisesNoAlertWhileAnOldOneWrites() {
+    var trial = Diagnostics.NONE.withTrial(new TrialReport(false, false, List.of()), List.of());
+    var next =
+        Report.of("new", 1)
+            .diagnostics(trial)
+            .recovering(
+                FailureKind.PROCESSOR_UNAVAILABLE, 0, DatabaseFailure.REFUSED.describe("no"));
+
+    stage.see(0, caughtUp(0, Report.of("old", 1), next));
+    assertThat(stage.verdict(SymptomType.PROCESSOR_UNAVAILABLE).status())
+        .isEqualTo(ConditionStatus.FALSE);
+
+    stage.see(10, caughtUp(10, next));
+    assertThat(stage.verdict(SymptomType.PROCESSOR_UNAVAILABLE).reason())
+        .isEqualTo("DatabaseNotAuthorized");
   }
 
   @Test

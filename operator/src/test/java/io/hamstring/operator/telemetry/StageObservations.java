@@ -111,6 +111,11 @@ public final class StageObservations {
     return this;
   }
 
+  public StageObservations worker(WorkerObservation worker) {
+    workers.add(worker);
+    return this;
+  }
+
   public StageObservations unresponsiveWorker(String pod) {
     workers.add(new WorkerObservation(pod, "Running", false, 0, null, null, "timed out"));
     return this;
@@ -182,6 +187,7 @@ public final class StageObservations {
     private Duration pollIntervalMax = Duration.ofMillis(20);
     private Duration batchP99 = Duration.ofMillis(20);
     private long recordsIn = 1;
+    private Instant lastCommitAt = T0;
     private String memberId = "m";
 
     private Report(String pod, long restart) {
@@ -311,6 +317,11 @@ public final class StageObservations {
       return this;
     }
 
+    public Report lastCommitAt(Instant time) {
+      lastCommitAt = time;
+      return this;
+    }
+
     public Report recordsIn(long records) {
       recordsIn = records;
       return this;
@@ -366,7 +377,7 @@ public final class StageObservations {
               pollIntervalMax, Duration.ZERO, Duration.ZERO, Duration.ZERO, batchP99, batchP99),
           new Counters(
               recordsIn, 0, 0, commits, aborts, 0, 0, filtered, invalid, deadLettered, 0, Map.of()),
-          T0,
+          lastCommitAt,
           recoveries,
           role,
           null,

@@ -21,11 +21,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ConflictDetectorTest {
 
   private final Map<String, HamstringPipeline> stored = new HashMap<>();
+  private final Map<String, Set<String>> ofEarlierWorkers = new HashMap<>();
   private final List<String> retried = new ArrayList<>();
   private final Map<String, String> polledIds = new HashMap<>();
   private final Map<String, Answer> answers = new HashMap<>();
@@ -48,7 +50,11 @@ class ConflictDetectorTest {
       };
   private final ConflictDetector detector =
       new ConflictDetector(
-          () -> stored.values().stream(), key -> retried.add(key.namespace()), clusterIds);
+          () -> stored.values().stream(),
+          key -> retried.add(key.namespace()),
+          clusterIds,
+          resource ->
+              ofEarlierWorkers.getOrDefault(resource.getMetadata().getNamespace(), Set.of()));
 
   /** All pipelines use the same consumer groups. The uid is also the day of the creation. */
   private void store(String namespace, String uid) {

@@ -45,7 +45,7 @@ record DeploymentController(KubernetesClient client, Instant now) {
     var isPaused = Boolean.TRUE.equals(spec.getPaused());
     var minReady = Duration.ofSeconds(Objects.requireNonNullElse(spec.getMinReadySeconds(), 0));
     var isWaiting = pods.stream().anyMatch(pod -> isReady(pod) && !isReadyFor(pod, minReady));
-    int surge = old.isEmpty() ? 0 : surgeOf(deployment);
+    int surge = Math.min(old.size(), surgeOf(deployment));
     int current = pods.size() - old.size();
     int wanted =
         isPaused ? spec.getReplicas() : spec.getReplicas() == 0 ? 0 : spec.getReplicas() + surge;

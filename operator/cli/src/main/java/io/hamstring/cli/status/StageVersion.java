@@ -49,6 +49,6 @@ record StageVersion(String version, RolloutState rollout) {
     }
     return "%s (%s; proven: %s)"
         .formatted(
-            version, version.equals(rollout.failed()) ? "failed" : "on trial", rollout.accepted());
+            version, version.equals(rollout.failed()) ? "failed" : "on trial", rollout.proven());
   }
 }

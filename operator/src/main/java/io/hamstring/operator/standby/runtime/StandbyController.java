@@ -158,10 +158,7 @@ public final class StandbyController implements WorkerPodListener, AutoCloseable
       return;
     }
     var tracker = trackerOf(stage);
-    tracker.onGroupPolled(window.get().latest().group(), clock.instant());
-    window.get().latest().workers().stream()
-        .filter(worker -> worker.report() != null)
-        .forEach(worker -> tracker.onReport(worker.pod(), worker.report(), worker.reportedAt()));
+    tracker.onPolled(window.get().latest(), clock.instant());
     assignAndQuery(stage);
     for (var pod : assignablePodsOf(stage)) {
       var isActive = tracker.roleOf(pod).filter(role -> role != WorkerRole.ACTIVE).isEmpty();

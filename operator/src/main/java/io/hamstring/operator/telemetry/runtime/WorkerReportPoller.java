@@ -118,6 +118,13 @@ final class WorkerReportPoller {
 
   private WorkerObservation observation(WorkerPod pod, WorkerReport report, String noReportReason) {
     return new WorkerObservation(
-        pod.name(), pod.phase(), pod.ready(), pod.restarts(), report, null, noReportReason);
+        pod.name(),
+        pod.phase(),
+        pod.ready(),
+        pod.restarts(),
+        pod.lastDeadRestart(),
+        report,
+        null,
+        noReportReason);
   }
 }

@@ -69,6 +69,11 @@ public record Diagnostics(
     return new Diagnostics(all, offsetJumps, recordAgeMax, state, report, deliveries);
   }
 
+  /** Whether the worker still has to show that its version works. */
+  public boolean awaitsProof() {
+    return trial != null && !trial.proven();
+  }
+
   /** The current problem of this kind, if there is one. */
   public Optional<WorkerProblem> problem(WorkerProblem.Kind kind) {
     return problems.stream().filter(one -> one.kind() == kind).findFirst();

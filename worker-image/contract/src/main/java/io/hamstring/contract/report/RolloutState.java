@@ -15,12 +15,15 @@ import java.util.function.UnaryOperator;
  * What the workers of a stage must know during a rollout. The operator keeps it in a ConfigMap that
  * each pod mounts. A version is the hash of a pod template.
  *
- * @param accepted the proven version; workers with another one are on trial. Empty if no worker is
+ * @param accepted the proven version, or its {@link #outdated} form; a worker that starts with
+ *     another one is on trial. Empty if no worker is
  * @param failed a version that has failed at records, so that only records can prove it; or empty
  * @param alone a version beside which no other one works, so that it has nobody to leave its
  *     partitions to; or empty
  */
 public record RolloutState(String accepted, String failed, String alone, Baseline baseline) {
+
+  private static final String OUTDATED = ".outdated";
 
   private static final String ACCEPTED = "accepted";
   private static final String FAILED = "failed";
@@ -85,6 +88,21 @@ public record RolloutState(String accepted, String failed, String alone, Baselin
     entries.values().removeIf(String::isEmpty);
     entries.put(ACCEPTED, accepted);
     return entries;
+  }
+
+  /**
+   * Stands for a proven version whose Secrets have changed. Its running workers keep their proof,
+   * but one that starts reads the new values, so it needs a trial.
+   */
+  public static String outdated(String version) {
+    return version + OUTDATED;
+  }
+
+  /** The proven version, also if it is outdated. */
+  public String proven() {
+    return accepted.endsWith(OUTDATED)
+        ? accepted.substring(0, accepted.length() - OUTDATED.length())
+        : accepted;
   }
 
   /** Whether workers with this version need no trial. */
