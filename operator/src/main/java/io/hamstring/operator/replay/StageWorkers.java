@@ -24,9 +24,15 @@ public record StageWorkers(boolean isScaledToZero, boolean hasPods, List<WorkerR
         .filter(
             one -> one.waiting() != null && one.waiting().offset() >= Math.max(0, one.committed()))
         .forEach(
-            one ->
-                (one.waiting().cause() == WaitCause.STATE_MISMATCH ? forDecision : atRecord)
-                    .put(Partition.of(one), one.waiting().offset()));
+            one -> {
+              var cause = one.waiting().cause();
+              if (cause == WaitCause.STATE_MISMATCH || cause == WaitCause.UNPROVEN_STATE) {
+                forDecision.put(Partition.of(one), one.waiting().offset());
+              }
+              if (cause != WaitCause.STATE_MISMATCH) {
+                atRecord.put(Partition.of(one), one.waiting().offset());
+              }
+            });
     return new WaitingPartitions(atRecord, forDecision);
   }
 

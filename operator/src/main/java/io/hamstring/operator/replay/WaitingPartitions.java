@@ -9,7 +9,8 @@ import java.util.Map;
  * The partitions in which a stage cannot continue, with the offsets at which they wait.
  *
  * @param atRecord those that a record blocks
- * @param forDecision those whose state does not match their offset
+ * @param forDecision those whose state does not match their offset, or comes from an unproven
+ *     version
  */
 record WaitingPartitions(Map<Partition, Long> atRecord, Map<Partition, Long> forDecision) {
 

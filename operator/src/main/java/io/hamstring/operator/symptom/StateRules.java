@@ -3,6 +3,7 @@ package io.hamstring.operator.symptom;
 import io.hamstring.contract.report.StateReport;
 import io.hamstring.contract.report.StateReport.Warning.Kind;
 import io.hamstring.contract.report.WaitCause;
+import io.hamstring.operator.spec.PipelineAnnotations;
 import io.hamstring.operator.telemetry.StateWarnings;
 import java.util.Comparator;
 import java.util.Objects;
@@ -20,6 +21,14 @@ final class StateRules {
             WaitCause.STATE_MISMATCH,
             "StateMismatch",
             "stage %s waits in %s for your decision about its state: %s")
+        .or(
+            () ->
+                evidence.alertOfWait(
+                    WaitCause.UNPROVEN_STATE,
+                    "UnprovenState",
+                    "stage %s waits in %s: %s. Apply a version that can read this state, or apply that version and name it in the annotation "
+                        + PipelineAnnotations.TRUST_VERSION
+                        + ". Or add a request to spec.replays: discardState starts these partitions empty, and after keepState, onPoison applies to each record that fails"))
         .or(
             () ->
                 evidence.alertOfWait(

@@ -42,6 +42,21 @@ class WaitingPartitionsTest extends ReplayScenario {
         .isEqualTo(new StageGroup.Offset(20, "topic=id request=r"));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "keepState, topic=id state=1:50:ab decision=keep:50 request=r",
+    "discardState, topic=id decision=discard:50 request=r"
+  })
+  void decisionEndsTheWaitBehindUnprovenState(String action, String metadata) {
+    group.offsets.put(
+        FIRST, new StageGroup.Offset(50, "topic=id request-unproven=v2:v1 state=1:50:ab"));
+    reports = List.of(reportOf(FIRST, 50, PartitionWait.of(WaitCause.UNPROVEN_STATE, 51, "", now)));
+
+    run("id: r, action: " + action);
+
+    assertThat(offsetWithoutHistory(FIRST)).isEqualTo(new StageGroup.Offset(50, metadata));
+  }
+
   @Test
   void decisionWaitsForAReportAndFailsIfNobodyNeedsIt() {
     run("id: r, action: discardState");

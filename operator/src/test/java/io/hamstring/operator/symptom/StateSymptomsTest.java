@@ -75,6 +75,15 @@ class StateSymptomsTest {
   }
 
   @Test
+  void unprovenStateNamesAllWaysOut() {
+    worker.blocked(0, WaitCause.UNPROVEN_STATE, "version v2 has written state here");
+
+    assertThat(verdictAt(0).reason()).isEqualTo("UnprovenState");
+    assertThat(verdictAt(0).message())
+        .contains("in-0", "version v2", "trust-version", "keepState", "discardState");
+  }
+
+  @Test
   void unsafeSettingsAreReportedByTheOperatorOrAWorker() {
     warn(Kind.CHANGELOG_SETTINGS);
     assertThat(verdictAt(3_600).reason()).isEqualTo("UnsafeChangelogSettings");

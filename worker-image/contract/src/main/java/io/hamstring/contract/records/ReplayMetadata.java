@@ -21,6 +21,10 @@ public final class ReplayMetadata {
 
   private static final String HISTORY = "requests";
   private static final String REWIND = "request-rewind";
+
+  /** Workers write this one. With its name, those of earlier releases keep it. */
+  private static final String UNPROVEN_STATE = "request-unproven";
+
   private static final String DECISION = "decision";
   private static final String STATE = "state";
   private static final String DELIVERED = "delivered";
@@ -81,6 +85,24 @@ public final class ReplayMetadata {
         .map(found -> new Rewind(Long.parseLong(found.group(1)), Long.parseLong(found.group(2))));
   }
 
+  /** The latest worker that has changed the partition's state while it was on trial. */
+  public static Optional<WorkerVersion> unprovenWriterIn(String metadata) {
+    if (!metadata.contains(UNPROVEN_STATE)) {
+      return Optional.empty();
+    }
+    var versions = parse(metadata).getOrDefault(UNPROVEN_STATE, "").split(":");
+    return versions.length == 2
+        ? Optional.of(new WorkerVersion(versions[0], versions[1]))
+        : Optional.empty();
+  }
+
+  /** For an offset whose state this worker has changed during its trial. */
+  public static String withUnprovenWriter(String metadata, WorkerVersion writer) {
+    var values = parse(metadata);
+    values.put(UNPROVEN_STATE, writer.own() + ":" + writer.proven());
+    return encode(values);
+  }
+
   /** What a request has decided about the state of this offset. */
   public static Optional<StateDecision> decisionIn(String metadata, long offset) {
     var stored = parse(metadata).get(DECISION);
@@ -107,9 +129,15 @@ public final class ReplayMetadata {
     return encode(values, id);
   }
 
-  /** For an offset that stays, and whose state does not match the changelog. */
+  /**
+   * For an offset that stays, and whose state does not match the changelog or is unproven. Workers
+   * discard no state that matches its mark, so the mark of unproven state has to go.
+   */
   public static String decided(String metadata, String id, StateDecision decision, long offset) {
     var values = parse(metadata);
+    if (values.remove(UNPROVEN_STATE) != null && decision == StateDecision.DISCARD) {
+      values.remove(STATE);
+    }
     values.put(DECISION, encode(decision, offset));
     return encode(values, id);
   }
@@ -179,6 +207,7 @@ public final class ReplayMetadata {
 
   private static Map<String, String> withoutState(String metadata, long offset) {
     var values = ofPartition(metadata);
+    values.remove(UNPROVEN_STATE);
     values.put(DECISION, encode(StateDecision.DISCARD, offset));
     return values;
   }

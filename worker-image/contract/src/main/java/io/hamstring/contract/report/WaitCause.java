@@ -10,6 +10,11 @@ public enum WaitCause {
   STAGE_FAULT(WaitReason.POISON_RECORD),
   /** A record fails, and the stage cannot tell whether it is at fault. It is never given up. */
   UNDECIDED(WaitReason.POISON_RECORD),
+  /**
+   * A record fails, and a later version has written the partition's state during its trial. The
+   * record is not given up, because that state may be the cause.
+   */
+  UNPROVEN_STATE(WaitReason.POISON_RECORD),
   /** The changelog of the partition's state cannot be read or written. */
   STATE_CHANGELOG(WaitReason.LEADER),
   /** The restore of the partition's state advances, but takes long. */

@@ -1,5 +1,6 @@
 package io.hamstring.recovery.context;
 
+import io.hamstring.contract.records.WorkerVersion;
 import io.hamstring.recovery.client.KafkaCallException;
 import io.hamstring.recovery.client.MemoryBudget;
 import io.hamstring.recovery.plan.BackOffPolicy;
@@ -38,6 +39,11 @@ public interface LoopContext {
   /** False while the worker's version is on trial. A poison record then blocks its partition. */
   default boolean mayGiveUpRecords(Partition partition) {
     return true;
+  }
+
+  /** The version of the worker's pod, which may become the proven one at any time. */
+  default WorkerVersion workerVersion() {
+    return WorkerVersion.NONE;
   }
 
   /** A short text that changes with the program and with its resources. */

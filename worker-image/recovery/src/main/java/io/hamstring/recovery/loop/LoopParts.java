@@ -89,7 +89,8 @@ final class LoopParts {
             () -> new CallSize(partitionSettings, partitionSettings.firstBatchSize()),
             () ->
                 new CrashTracker(
-                    incarnation.instanceId(), context::version, onPoison.maxAttempts()));
+                    incarnation.instanceId(), context::version, onPoison.maxAttempts()),
+            context::workerVersion);
     startOffsets =
         new StartOffsetResolver(settings, context, partitions, recoveryTracker, consumerHolder);
     stateManager = new StateManager(stage, processor, context, clients, partitions, events);

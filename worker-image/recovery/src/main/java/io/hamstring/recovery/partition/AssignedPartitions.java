@@ -1,5 +1,6 @@
 package io.hamstring.recovery.partition;
 
+import io.hamstring.contract.records.WorkerVersion;
 import io.hamstring.recovery.client.FetchFailure;
 import io.hamstring.recovery.client.PollResult;
 import io.hamstring.stage.Partition;
@@ -25,6 +26,7 @@ public final class AssignedPartitions {
   private final Supplier<Object> initialState;
   private final Supplier<CallSize> newCallSize;
   private final Supplier<CrashTracker> newCrashTracker;
+  private final Supplier<WorkerVersion> version;
   private final TreeMap<Partition, PartitionState> partitions = new TreeMap<>();
   private final Map<Partition, PartitionState> unassigned = new HashMap<>();
   private final Map<Partition, KnownOffset> formerOffsets = new TreeMap<>();
@@ -41,11 +43,13 @@ public final class AssignedPartitions {
       PartitionSettings settings,
       Supplier<Object> initialState,
       Supplier<CallSize> newCallSize,
-      Supplier<CrashTracker> newCrashTracker) {
+      Supplier<CrashTracker> newCrashTracker,
+      Supplier<WorkerVersion> version) {
     this.settings = settings;
     this.initialState = initialState;
     this.newCallSize = newCallSize;
     this.newCrashTracker = newCrashTracker;
+    this.version = version;
     this.scheduler = new CallScheduler(partitions.values(), settings);
   }
 
@@ -88,7 +92,8 @@ public final class AssignedPartitions {
               initialState.get(),
               failures.computeIfAbsent(partition, first -> new FailureHistory()),
               callSizes.computeIfAbsent(partition, first -> newCallSize.get()),
-              newCrashTracker.get());
+              newCrashTracker.get(),
+              new StateCheckpoint(partition, version));
       state.setIntake(scheduler.intake());
       var earlier = unassigned.remove(partition);
       if (earlier != null) {

@@ -62,7 +62,8 @@ public final class PartitionState {
       Object initialState,
       FailureHistory failures,
       CallSize callSize,
-      CrashTracker crashTracker) {
+      CrashTracker crashTracker,
+      StateCheckpoint checkpoint) {
     this.partition = partition;
     this.epoch = epoch;
     this.assignedAt = assignedAt;
@@ -72,7 +73,7 @@ public final class PartitionState {
     this.failures = failures;
     this.callSize = callSize;
     this.crashTracker = crashTracker;
-    this.checkpoint = new StateCheckpoint(partition);
+    this.checkpoint = checkpoint;
     this.lifecycle = new PartitionLifecycle(partition);
     this.lanes = new Lanes(queue, failures, settings);
     this.admission = new CallAdmission(this, settings, lifecycle, callSize);

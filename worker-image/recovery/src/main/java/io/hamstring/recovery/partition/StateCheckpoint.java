@@ -1,11 +1,14 @@
 package io.hamstring.recovery.partition;
 
+import io.hamstring.contract.records.ReplayMetadata;
+import io.hamstring.contract.records.WorkerVersion;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.OffsetSnapshot;
 import io.hamstring.stage.Partition;
 import io.hamstring.stage.StateSnapshot;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * What Kafka holds of a partition's state, so that its next owner can restore it: the content of
@@ -17,8 +20,10 @@ public final class StateCheckpoint {
   private static final long CATCH_UP_BYTES = 512 << 10;
 
   private final Partition partition;
+  private final Supplier<WorkerVersion> version;
   private FoundState found = FoundState.NOTHING;
   private byte[] inputTag;
+  private Optional<WorkerVersion> unprovenWriter = Optional.empty();
   private boolean isInDoubt;
   private boolean isAddedPartition;
   private long logStart;
@@ -35,7 +40,8 @@ public final class StateCheckpoint {
   private boolean writing;
   private long committedWrites;
 
-  StateCheckpoint(Partition partition) {
+  StateCheckpoint(Partition partition, Supplier<WorkerVersion> version) {
+    this.version = version;
     this.partition = partition;
   }
 
@@ -51,6 +57,7 @@ public final class StateCheckpoint {
     var metadata = OffsetMetadata.parse(committed.metadata());
     if (!metadata.isOfAnotherTopic(snapshot.clusterId(), topic.id())) {
       found = FoundState.of(committed);
+      unprovenWriter = ReplayMetadata.unprovenWriterIn(committed.metadata());
       long afterPoison =
           metadata.inTopic(snapshot.clusterId(), topic.id(), topic.partitions()).lookBackFrom();
       replayLimits = ReplayLimits.parse(committed.metadata(), afterPoison);
@@ -98,6 +105,15 @@ public final class StateCheckpoint {
   /** Notes that a decision about the state is open, so that the next owner finds the same. */
   public void doubt() {
     isInDoubt = true;
+  }
+
+  /**
+   * The version that was to replace this worker's, if it has written state here during its trial.
+   */
+  public Optional<String> unprovenSuccessor() {
+    return unprovenWriter
+        .filter(writer -> writer.proven().equals(version.get().own()))
+        .map(WorkerVersion::own);
   }
 
   /** Which records exist and may be replayed. */
@@ -198,8 +214,10 @@ public final class StateCheckpoint {
    */
   CommittedOffset describe(CommittedOffset offset, Object state, long givenUp) {
     long at = offset.position().offset();
+    var metadata = offset.metadata();
     var text = "";
     if (state instanceof StateSnapshot snapshot) {
+      metadata = withWriter(metadata, snapshot);
       text = new StateMark(at, snapshot.totals().checksum()).encoded();
     } else if (at == found.offset() || isInDoubt) {
       text = found.encoded(isInDoubt);
@@ -209,10 +227,21 @@ public final class StateCheckpoint {
     }
     return text.isEmpty()
         ? offset
-        : new CommittedOffset(offset.position(), (offset.metadata() + text).strip());
+        : new CommittedOffset(offset.position(), (metadata + text).strip());
+  }
+
+  /** The note is committed with the state, so no crash can separate them. */
+  private String withWriter(String metadata, StateSnapshot state) {
+    var writer = version.get();
+    return writer.isOnTrial()
+            && state.totals().entries() > 0
+            && found.mark().filter(mark -> mark.matches(state)).isEmpty()
+        ? ReplayMetadata.withUnprovenWriter(metadata, writer)
+        : metadata;
   }
 
   public void offsetCommitted(CommittedOffset offset) {
+    unprovenWriter = ReplayMetadata.unprovenWriterIn(offset.metadata());
     if (storesReplayLimits) {
       var text = offset.metadata();
       replayLimits = ReplayLimits.parse(text, OffsetMetadata.parse(text).lookBackFrom());

@@ -1,6 +1,7 @@
 package io.hamstring.recovery.poison;
 
 import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.contract.settings.WorkerSettings;
@@ -87,6 +88,7 @@ public final class PoisonRecordHandler implements AbortHandler {
   /** Whether a poison record is passed now, and does not block its partition. */
   public boolean canGiveUp(PartitionState partition) {
     return (onPoison.deadLetterTopic() != null || onPoison.then() == OnPoison.Then.SKIP)
+        && partition.checkpoint.unprovenSuccessor().isEmpty()
         && context.mayGiveUpRecords(partition.partition);
   }
 
@@ -164,10 +166,22 @@ public final class PoisonRecordHandler implements AbortHandler {
 
   private void block(PartitionState partitionState, RecordFailure failure) {
     log.log(failure, "blocks its partition");
-    partitionState.block(
-        new PartitionWait(
-            WaitReason.POISON_RECORD, failure.record().offset(), failure.reason(), context.now()),
-        context.nanos());
+    long offset = failure.record().offset();
+    var wait =
+        partitionState
+            .checkpoint
+            .unprovenSuccessor()
+            .map(
+                writer ->
+                    "version %s has written state here during its trial, and the record at offset %d fails: %s"
+                        .formatted(writer, offset, failure.reason()))
+            .map(
+                detail -> PartitionWait.of(WaitCause.UNPROVEN_STATE, offset, detail, context.now()))
+            .orElseGet(
+                () ->
+                    new PartitionWait(
+                        WaitReason.POISON_RECORD, offset, failure.reason(), context.now()));
+    partitionState.block(wait, context.nanos());
   }
 
   private ProcessedBatch withDeadLetters(

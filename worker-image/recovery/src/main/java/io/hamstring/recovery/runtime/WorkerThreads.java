@@ -1,5 +1,6 @@
 package io.hamstring.recovery.runtime;
 
+import io.hamstring.contract.records.WorkerVersion;
 import io.hamstring.recovery.client.MemoryBudget;
 import io.hamstring.recovery.context.LoopContext;
 import io.hamstring.recovery.plan.BackOffPolicy;
@@ -35,6 +36,7 @@ public final class WorkerThreads implements LoopContext, AutoCloseable {
       Executors.newSingleThreadExecutor(named("transaction"));
   private final LinkedBlockingQueue<Runnable> events = new LinkedBlockingQueue<>();
   private volatile Runnable onPost;
+  private volatile WorkerVersion workerVersion = WorkerVersion.NONE;
   private volatile Predicate<Partition> mayGiveUpRecords = EVERYWHERE;
   private volatile Thread.UncaughtExceptionHandler uncaughtHandler;
 
@@ -129,6 +131,16 @@ public final class WorkerThreads implements LoopContext, AutoCloseable {
   /** Allows or forbids dead letters and skipped records. Safe to call from any thread. */
   public void allowGivingUpRecords(boolean isAllowed) {
     mayGiveUpRecords = isAllowed ? EVERYWHERE : partition -> false;
+  }
+
+  @Override
+  public WorkerVersion workerVersion() {
+    return workerVersion;
+  }
+
+  /** Safe to call from any thread. */
+  public void setWorkerVersion(WorkerVersion version) {
+    workerVersion = version;
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.hamstring.recovery.loop;
 
 import io.hamstring.contract.names.Incarnation;
+import io.hamstring.contract.records.WorkerVersion;
 import io.hamstring.contract.report.WorkerReport.RecoveryReport;
 import io.hamstring.contract.report.WorkerRole;
 import io.hamstring.contract.settings.WorkerSettings;
@@ -25,6 +26,7 @@ final class SimulatedWorker implements LoopContext {
 
   boolean isOnTrial;
   String version = "first";
+  WorkerVersion workerVersion = WorkerVersion.NONE;
 
   final Incarnation incarnation;
   final SimulatedClientFactory client;
@@ -349,6 +351,11 @@ final class SimulatedWorker implements LoopContext {
   @Override
   public boolean mayGiveUpRecords(Partition partition) {
     return !isOnTrial;
+  }
+
+  @Override
+  public WorkerVersion workerVersion() {
+    return workerVersion;
   }
 
   @Override

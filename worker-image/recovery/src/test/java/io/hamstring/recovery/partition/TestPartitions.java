@@ -1,5 +1,6 @@
 package io.hamstring.recovery.partition;
 
+import io.hamstring.contract.records.WorkerVersion;
 import io.hamstring.recovery.client.Position;
 import java.time.Duration;
 import java.util.List;
@@ -27,7 +28,8 @@ public final class TestPartitions {
         settings,
         () -> null,
         () -> new CallSize(settings, batchSize),
-        () -> new CrashTracker("pod_1", () -> "v1", 3));
+        () -> new CrashTracker("pod_1", () -> "v1", 3),
+        () -> WorkerVersion.NONE);
   }
 
   /** Lets a partition continue at an offset, with more records to fetch. */

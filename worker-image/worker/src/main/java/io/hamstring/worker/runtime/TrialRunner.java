@@ -1,5 +1,6 @@
 package io.hamstring.worker.runtime;
 
+import io.hamstring.contract.records.WorkerVersion;
 import io.hamstring.contract.report.RolloutState;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerRole;
@@ -54,12 +55,15 @@ final class TrialRunner implements AutoCloseable {
     this.pod = pod;
     this.loop = loop;
     this.threads = threads;
-    if (pod.rollout().accepts(pod.template())) {
+    var atStart = pod.rollout();
+    if (atStart.accepts(pod.template())) {
+      threads.setWorkerVersion(WorkerVersion.proven(pod.template()));
       trial = null;
       thread = null;
       return;
     }
     LOG.info("the worker's version is on trial until it has shown that it works");
+    threads.setWorkerVersion(new WorkerVersion(pod.template(), atStart.proven()));
     loop.assignRole(WorkerRole.ACTIVE);
     trial =
         new VersionTrial(
@@ -83,11 +87,15 @@ final class TrialRunner implements AutoCloseable {
     var now = Duration.ofNanos(System.nanoTime() - startedAt);
     try {
       trial.update(loop.report(), rollout(now), now);
+      if (!rollout.proven().isEmpty()) {
+        threads.setWorkerVersion(new WorkerVersion(pod.template(), rollout.proven()));
+      }
     } catch (RuntimeException bug) {
       // Otherwise the executor would end the trial's updates without a word.
       LOG.error("cannot update the trial of the worker's version", bug);
     }
     if (trial.isPassed()) {
+      threads.setWorkerVersion(WorkerVersion.proven(pod.template()));
       threads.allowGivingUpRecords(true);
       thread.shutdown();
     }
