@@ -349,23 +349,6 @@ class SafeRolloutTest {
   }
 
   @Test
-  void deadWorkerHasNoRoleInTheStatus() {
-    apply(
-        SPEC.formatted(1, 1)
-            .replace("type:", "standby: 1, type:")
-            .replace("kafka: {", "kafka: {groupProtocol: consumer, "));
-    try (var worker = new FakeWorker(StageObservations.Report.of(stage + "-0", 1).report())) {
-      api.pod(stage, stage + "-0", worker.port());
-      eventually(() -> assertThat(api.pipeline(name).getStatus().stages.get(0).roles).hasSize(1));
-
-      worker.setReport(null);
-      api.restarted(stage + "-0", "{\"boot\": 1}");
-
-      eventually(() -> assertThat(api.pipeline(name).getStatus().stages.get(0).roles).isEmpty());
-    }
-  }
-
-  @Test
   void addressAtWhichNoKafkaAnswersIsRefused() {
     runOldWorkers(1);
     var old = template();

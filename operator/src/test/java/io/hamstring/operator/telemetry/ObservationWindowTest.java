@@ -234,4 +234,19 @@ class ObservationWindowTest {
     assertThat(window.sampleAt(T0.plusSeconds(20_000 - 300)).at())
         .isBetween(T0.plusSeconds(20_000 - 311), T0.plusSeconds(20_000 - 300));
   }
+
+  @Test
+  void reportOutlastsAPollWithoutAnAnswerButNotItsProcess() {
+    var span = Duration.ofMinutes(10);
+    var report = StageObservations.Report.of("w-0", 2).report();
+    var window =
+        ObservationWindow.startingWith(
+            span, PersistedWindow.EMPTY, StageObservations.at(0).worker(report).build());
+
+    for (long dead = 1; dead <= 2; dead++) {
+      var silent = new WorkerObservation("w-0", "Running", false, 1, dead, null, null, "refused");
+      window = window.plus(span, StageObservations.at(5 * dead).worker(silent).build());
+      assertThat(window.latest().reports()).hasSize(dead < report.restart() ? 1 : 0);
+    }
+  }
 }
