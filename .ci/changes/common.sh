@@ -59,7 +59,7 @@ program() {
 sidecar() { echo "processor: {container: {$(program sidecar "$1"), restartPolicy: Always}}"; }
 
 # apply_pipeline NAME PARTITIONS FIELDS [PASSWORD]: one stage that copies records, with these further fields.
-# STAGE gives the stage another name, and SPEC adds a field to the spec.
+# STAGE gives the stage another name, TYPE another type, and SPEC adds a field to the spec.
 apply_pipeline() {
   kubectl apply -f - >/dev/null <<YAML
 apiVersion: hamstring.io/v1alpha1
@@ -74,7 +74,7 @@ spec:
   # The node has few cores.
   template: {resources: {requests: {cpu: 50m}}}
   stages:
-    - {name: ${STAGE:-work}, type: logserver, inputs: {topics: [$1-in]}, outputs: {topics: [$1-out]}, $3}
+    - {name: ${STAGE:-work}, type: ${TYPE:-logserver}, inputs: {topics: [$1-in]}, outputs: {topics: [$1-out]}, $3}
 YAML
 }
 

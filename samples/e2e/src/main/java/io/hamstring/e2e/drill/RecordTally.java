@@ -49,9 +49,10 @@ final class RecordTally {
     slowest = 0;
     return String.format(
         Locale.ROOT,
-        "sent=%d slowestMs=%d wait=%.0f firstWaiting=%d secondWait=%.0f dead=%d onlyDead=%d repeated=%d firstRepeated=%d lastRepeated=%d thrice=%d",
+        "sent=%d slowestMs=%d waiting=%d wait=%.0f firstWaiting=%d secondWait=%.0f dead=%d onlyDead=%d repeated=%d firstRepeated=%d lastRepeated=%d thrice=%d",
         sentAt.size(),
         slowestMs,
+        waiting.size(),
         waiting.isEmpty() ? 0 : now - sentAt.get(waiting.get(0)),
         waiting.isEmpty() ? -1 : waiting.get(0),
         waiting.size() < 2 ? 0 : now - sentAt.get(waiting.get(1)),

@@ -1,0 +1,37 @@
+package io.hamstring.e2e.drill;
+
+import io.hamstring.stage.InputRecord;
+import io.hamstring.stage.RecordOutput;
+import io.hamstring.stage.StageContext;
+import io.hamstring.stage.StateStore;
+import io.hamstring.stage.StatefulRecordProcessor;
+import java.util.Objects;
+
+/**
+ * Copies records and counts them. With {@code format: new}, it stores what the old format's code
+ * cannot read, and rejects all but its first records. It runs in the worker's image, and so uses
+ * only the stage API.
+ */
+public final class CountingStage implements StatefulRecordProcessor {
+
+  private static final String KEY = "count";
+  private static final String FULL = "#####";
+
+  private boolean hasNewFormat;
+
+  @Override
+  public void init(StageContext context) {
+    hasNewFormat = "new".equals(context.config().get("format"));
+  }
+
+  @Override
+  public void process(InputRecord record, StateStore store, RecordOutput output) {
+    var count = Objects.requireNonNullElse(store.getText(KEY), "0");
+    if (hasNewFormat && count.endsWith(FULL)) {
+      output.reject("the new version has a defect");
+      return;
+    }
+    store.putText(KEY, hasNewFormat ? count + "#" : Long.toString(Long.parseLong(count) + 1));
+    output.send(record.key(), record.value());
+  }
+}
