@@ -37,7 +37,7 @@ final class SqlMain implements Callable<Integer> {
   private int records = 300_000;
 
   @Option(names = "--batch-size", description = "Rows per transaction, for both candidates.")
-  private int batchSize = 500;
+  private int batchSize = 2_000;
 
   @Option(names = "--rounds", description = "Number of measured rounds. An interval needs five.")
   private int rounds = 9;

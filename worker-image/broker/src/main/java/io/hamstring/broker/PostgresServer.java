@@ -29,8 +29,8 @@ public final class PostgresServer extends ServerProcess {
   private static final boolean IS_ROOT = System.getProperty("user.name").equals("root");
   private static final Duration START_BOUND = Duration.ofSeconds(60);
 
-  private final String password;
-  private final int port = freePorts(1)[0];
+  final String password;
+  final int port = freePorts(1)[0];
   private final Map<String, String> settings = new TreeMap<>();
   private final Path folder;
 
@@ -180,7 +180,7 @@ public final class PostgresServer extends ServerProcess {
     }
   }
 
-  private ProcessBuilder command(String program, List<String> arguments) throws IOException {
+  ProcessBuilder command(String program, List<String> arguments) throws IOException {
     var words = new ArrayList<String>();
     if (IS_ROOT) {
       words.addAll(
@@ -204,7 +204,7 @@ public final class PostgresServer extends ServerProcess {
     return command;
   }
 
-  private Path write(String name, String content) throws IOException {
+  Path write(String name, String content) throws IOException {
     var file = Files.writeString(folder.resolve(name), content);
     return handOver(
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------")));
@@ -215,7 +215,7 @@ public final class PostgresServer extends ServerProcess {
     return IS_ROOT ? Files.setOwner(file, users.lookupPrincipalByName(UNPRIVILEGED_USER)) : file;
   }
 
-  private static String read(Path file) {
+  static String read(Path file) {
     try {
       return Files.readString(file);
     } catch (IOException e) {
@@ -227,7 +227,7 @@ public final class PostgresServer extends ServerProcess {
     return folder.resolve("data");
   }
 
-  private Path log() {
+  Path log() {
     return folder.resolve("log");
   }
 }

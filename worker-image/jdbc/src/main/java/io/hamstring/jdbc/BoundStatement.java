@@ -2,11 +2,18 @@ package io.hamstring.jdbc;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 
 /** A statement with the values of its parameters. */
 record BoundStatement(String sql, List<Object> values) {
+
+  /** Reads the current row of a result. */
+  interface RowReader<T> {
+    T read(ResultSet row) throws SQLException;
+  }
 
   /** Returns the number of changed rows. */
   int run(Connection connection) throws SQLException {
@@ -14,6 +21,20 @@ record BoundStatement(String sql, List<Object> values) {
       bind(statement, 1);
       return statement.executeUpdate();
     }
+  }
+
+  /** Returns all rows of a query. */
+  <T> List<T> query(Connection connection, RowReader<T> reader) throws SQLException {
+    var rows = new ArrayList<T>();
+    try (var statement = connection.prepareStatement(sql)) {
+      bind(statement, 1);
+      try (var result = statement.executeQuery()) {
+        while (result.next()) {
+          rows.add(reader.read(result));
+        }
+      }
+    }
+    return rows;
   }
 
   /** Sets the parameters of a statement that ends with this one. */

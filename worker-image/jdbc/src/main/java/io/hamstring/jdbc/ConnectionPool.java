@@ -38,6 +38,12 @@ record ConnectionPool(SqlStageSettings settings, Path secretsFolder) {
     // Options in the URL win over these.
     if (settings.url().startsWith(SqlStageSettings.POSTGRESQL_URL)) {
       config.addDataSourceProperty("ApplicationName", stage.group());
+      // A statement that stays prepared keeps the former type of a column, and fails behind a
+      // pooler.
+      config.addDataSourceProperty("prepareThreshold", "0");
+      if (settings.preparesForEachBatch()) {
+        config.addDataSourceProperty("preparedStatementCacheQueries", "0");
+      }
     }
     if (settings.certificateFile() != null) {
       config.addDataSourceProperty("sslmode", "verify-full");

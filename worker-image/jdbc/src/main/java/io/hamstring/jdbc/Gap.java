@@ -6,15 +6,18 @@ import io.hamstring.stage.Partition;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
 /**
  * Records that were delivered, and that the database no longer has.
  *
- * @param from the first offset to replay; empty if the partition has lost its whole row
+ * @param from the first offset that it lacks; empty if there is no row and no known start
  * @param to the offset after the last of them
  */
-record Gap(Partition partition, Optional<Long> from, long to) {
+record Gap(Partition partition, OptionalLong from, long to) {
+
+  private static final int MAX_LISTED = 5;
 
   /**
    * Compares a row with what is known to be delivered.
@@ -22,31 +25,45 @@ record Gap(Partition partition, Optional<Long> from, long to) {
    * @param delivered the offset after the last delivered record that will not be read again
    */
   static Optional<Gap> between(Optional<StoredOffset> row, InputPosition position, long delivered) {
-    var from = row.map(stored -> stored.after(position.rewind()).nextOffset());
-    return from.orElse(position.rewind().offset()) < delivered
-        ? Optional.of(new Gap(position.partition(), from, delivered))
-        : Optional.empty();
+    if (row.isEmpty()) {
+      var start = startWithoutRow(position, delivered);
+      return Optional.of(new Gap(position.partition(), start, delivered))
+          .filter(gap -> start.orElse(0) < delivered);
+    }
+    // A backup from before a rewind has the results of its own row, not those of the rewind.
+    var from = OptionalLong.of(row.get().nextOffset());
+    return Optional.of(new Gap(position.partition(), from, delivered))
+        .filter(gap -> row.get().after(position.rewind()).nextOffset() < delivered);
   }
 
-  /** One message for all, with the offsets in the form of a request in {@code spec.replays}. */
+  /** A rewind names the start only until the stage has delivered a record after it. */
+  static OptionalLong startWithoutRow(InputPosition position, long delivered) {
+    if (position.rewind().number() > 0 && delivered <= position.rewind().offset()) {
+      return OptionalLong.of(position.rewind().offset());
+    }
+    return position.firstOffset() < 0
+        ? OptionalLong.empty()
+        : OptionalLong.of(position.firstOffset());
+  }
+
   static String describe(List<Gap> gaps) {
-    var sorted = gaps.stream().sorted(Comparator.comparing(Gap::partition)).toList();
+    var listed =
+        gaps.stream()
+            .sorted(Comparator.comparing(Gap::partition))
+            .limit(MAX_LISTED)
+            .map(Gap::lostRecords)
+            .collect(Collectors.joining(", "));
+    int more = gaps.size() - MAX_LISTED;
     return DatabaseFailure.BEHIND.describe(
-        "replay from [%s]. It lacks %s"
-            .formatted(
-                sorted.stream().map(Gap::replayOffset).collect(Collectors.joining(", ")),
-                sorted.stream().map(Gap::lostRecords).collect(Collectors.joining(", "))));
+        "it lacks " + listed + (more > 0 ? ", and records of " + more + " more partitions" : ""));
   }
 
   private String lostRecords() {
-    return from.map(first -> "the offsets " + first + " to " + (to - 1))
-            .orElse("all offsets up to " + (to - 1))
-        + " of "
-        + partition;
-  }
-
-  private String replayOffset() {
-    return "{\"topic\": \"%s\", \"partition\": %s, \"offset\": %s}"
-        .formatted(partition.topic(), partition.number(), from.orElse(0L));
+    if (from.isEmpty()) {
+      return "all offsets up to " + (to - 1) + " of " + partition;
+    }
+    return from.getAsLong() < to
+        ? "the offsets " + from.getAsLong() + " to " + (to - 1) + " of " + partition
+        : "the latest replay of " + partition;
   }
 }

@@ -1,10 +1,12 @@
 package io.hamstring.jdbc;
 
+import io.hamstring.stage.RecordRejectedException;
+
 /**
  * A record can never be written, for example because a field is missing. It goes to the dead-letter
  * topic without further attempts, and its changes are rolled back.
  */
-public final class InvalidRecordException extends RuntimeException {
+public final class InvalidRecordException extends RecordRejectedException {
 
   private static final long serialVersionUID = 1L;
 

@@ -15,8 +15,8 @@ import java.util.List;
 public interface JdbcBatchWriter extends AutoCloseable {
 
   /**
-   * Writes consecutive records of one partition. If it fails because of a record, the sink rolls
-   * back and passes smaller parts until it has found that record.
+   * Writes records of one partition, in their order. If it fails because of a record, the sink
+   * rolls back, and the worker passes smaller parts until it has found that record.
    *
    * @param connection must not be committed or rolled back
    * @throws InvalidRecordException if a record can never be written

@@ -1,6 +1,7 @@
 package io.hamstring.jdbc;
 
 import io.hamstring.stage.Batch;
+import io.hamstring.stage.DeliveryGap;
 import io.hamstring.stage.InputPosition;
 import io.hamstring.stage.OffsetStoringProcessor;
 import io.hamstring.stage.PartialResult;
@@ -10,11 +11,14 @@ import io.hamstring.stage.StageContext;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Applies each record exactly once to a SQL database. It commits one transaction per batch, which
@@ -29,26 +33,26 @@ import javax.sql.DataSource;
  */
 public final class JdbcSink implements OffsetStoringProcessor {
 
-  static final int DEFAULT_BATCH_SIZE = 500;
+  static final int DEFAULT_BATCH_SIZE = 2_000;
   static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
   static final String DEFAULT_TABLE_PREFIX = "hamstring_";
 
   /** For the statements outside of batches. It is longer than {@link Dialect#LOCK_TIMEOUT}. */
   static final Duration CHECK_TIMEOUT = Duration.ofSeconds(5);
 
+  private static final Logger LOG = LoggerFactory.getLogger(JdbcSink.class);
+
   private final DataSource dataSource;
   private final JdbcBatchWriter writer;
-  private final OffsetTables tables;
+  private final SinkTables tables;
   private final int batchSize;
   private final Duration timeout;
-  private final Map<PartitionId, PartitionWriter> partitions = new ConcurrentHashMap<>();
-
-  private record PartitionId(String group, String topicId, int number) {}
+  private final Map<PartitionKey, PartitionWriter> partitions = new ConcurrentHashMap<>();
 
   private JdbcSink(
       DataSource dataSource,
       JdbcBatchWriter writer,
-      OffsetTables tables,
+      SinkTables tables,
       int batchSize,
       Duration timeout) {
     this.dataSource = dataSource;
@@ -76,12 +80,12 @@ public final class JdbcSink implements OffsetStoringProcessor {
     return new JdbcSink(
         dataSource,
         writer,
-        new OffsetTables(DEFAULT_TABLE_PREFIX),
+        SinkTables.named(DEFAULT_TABLE_PREFIX),
         DEFAULT_BATCH_SIZE,
         DEFAULT_TIMEOUT);
   }
 
-  /** A sink with at most this many records per transaction; 500 by default. */
+  /** A sink with at most this many records per transaction; 2,000 by default. */
   public JdbcSink withBatchSize(int records) {
     if (records < 1) {
       throw new IllegalArgumentException("withBatchSize(...) needs 1 or more, was " + records);
@@ -104,7 +108,7 @@ public final class JdbcSink implements OffsetStoringProcessor {
    */
   public JdbcSink withTablePrefix(String prefix) {
     try {
-      return new JdbcSink(dataSource, writer, new OffsetTables(prefix), batchSize, timeout);
+      return new JdbcSink(dataSource, writer, SinkTables.named(prefix), batchSize, timeout);
     } catch (IllegalArgumentException invalid) {
       throw new IllegalArgumentException("the prefix " + invalid.getMessage(), invalid);
     }
@@ -141,40 +145,76 @@ public final class JdbcSink implements OffsetStoringProcessor {
   @Override
   public PartialResult<Void> processUntilFailure(Batch batch, Void state)
       throws ProcessorUnavailableException, InterruptedException {
-    var position = batch.position();
-    if (position.topicId().isEmpty()) {
+    if (batch.position().topicId().isEmpty()) {
       throw new ProcessorUnavailableException(
           "the ID of the topic %s is not known, so its records cannot be told from those of an older topic"
               .formatted(batch.partition().topic()),
           null);
     }
-    var partition =
-        partitions.computeIfAbsent(
-            new PartitionId(position.group(), position.topicId(), position.partition().number()),
-            id -> new PartitionWriter(dataSource, tables, timeout));
-    return new BatchDelivery(batch, partition, writer).run();
+    try {
+      var delivery = writerOf(batch.position()).write(batch.position(), batch.records(), writer);
+      warnOfLeftOut(batch, delivery);
+      return new PartialResult<>(delivery.resultOf(batch.records()), batch.size(), null);
+    } catch (InterruptedException cancelled) {
+      throw cancelled;
+    } catch (Exception failure) {
+      return new PartialResult<>(new Result.Builder().build(), 0, failure, batch.size());
+    }
   }
 
+  private static void warnOfLeftOut(Batch batch, Delivery delivery) {
+    if (!delivery.leftOut().isEmpty()) {
+      LOG.warn(
+          "left out {} records of {} from offset {} on, because the database has passed them",
+          delivery.leftOut().size(),
+          batch.partition(),
+          Collections.min(delivery.leftOut()));
+    }
+  }
+
+  private PartitionWriter writerOf(InputPosition position) {
+    return partitions.computeIfAbsent(
+        PartitionKey.of(position), key -> new PartitionWriter(dataSource, tables, timeout, key));
+  }
+
+  /** It also lets the rows pass records that were given up after the last batch. */
   @Override
   public Optional<String> findLostDeliveries(List<InputPosition> positions)
       throws ProcessorUnavailableException {
+    var gaps = check(positions, true);
+    return gaps.isEmpty() ? Optional.empty() : Optional.of(Gap.describe(gaps));
+  }
+
+  @Override
+  public List<DeliveryGap> findGaps(List<InputPosition> positions)
+      throws ProcessorUnavailableException {
+    return check(positions, false).stream()
+        .map(gap -> new DeliveryGap(gap.partition(), gap.from()))
+        .toList();
+  }
+
+  private List<Gap> check(List<InputPosition> positions, boolean passesGivenUp)
+      throws ProcessorUnavailableException {
     try {
-      var gaps = Transaction.run(dataSource, CHECK_TIMEOUT, open -> findGaps(open, positions));
-      return gaps.isEmpty() ? Optional.empty() : Optional.of(Gap.describe(gaps));
+      return Transaction.run(
+          dataSource,
+          CHECK_TIMEOUT,
+          transaction -> {
+            var connection = transaction.connection();
+            transaction.dialect().limitLockWaits(connection);
+            tables.offsets().requireWritable(connection);
+            var gaps = new ArrayList<Gap>();
+            for (var position : positions) {
+              writerOf(position).findGap(connection, position).ifPresent(gaps::add);
+              if (passesGivenUp) {
+                writerOf(position).passGivenUp(connection, position);
+              }
+            }
+            return gaps;
+          });
     } catch (SQLException failure) {
       throw SqlFailures.unavailable(failure);
     }
-  }
-
-  private List<Gap> findGaps(Transaction transaction, List<InputPosition> positions)
-      throws SQLException {
-    var gaps = new ArrayList<Gap>();
-    for (var position : positions) {
-      long delivered = Math.min(position.deliveredOffset(), position.committedOffset());
-      Gap.between(tables.read(transaction.connection(), position), position, delivered)
-          .ifPresent(gaps::add);
-    }
-    return gaps;
   }
 
   /** False, because the row makes a repeated batch harmless. Batches may so share a transaction. */
@@ -190,6 +230,7 @@ public final class JdbcSink implements OffsetStoringProcessor {
 
   @Override
   public void close() {
+    partitions.clear();
     writer.close();
   }
 }

@@ -3,6 +3,9 @@ package io.hamstring.jdbc;
 import io.hamstring.contract.PrintableText;
 import io.hamstring.contract.report.DatabaseFailure;
 import io.hamstring.stage.ProcessorUnavailableException;
+import io.hamstring.stage.RecordConflictException;
+import io.hamstring.stage.RecordRejectedException;
+import io.hamstring.stage.UndecidedFailureException;
 import java.net.SocketTimeoutException;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
@@ -21,12 +24,29 @@ final class SqlFailures {
 
   /**
    * Cardinality, invalid values, constraints, check options, values that are too large, and errors
-   * that a trigger raises.
+   * that a trigger raises without a code of its own.
    */
-  private static final String RECORD_STATES = "(21|22|23|44|45)...|54000|P0001";
+  private static final String REJECTIONS = "(21|22|23|44|45)...|54000|P0001";
 
-  /** It is in the class of invalid values, but would fail each record. */
-  private static final String SEQUENCE_EXHAUSTED = "2200H";
+  /** Constraints that depend on other rows. H2 has 23506, and others have only 23000. */
+  private static final String CONFLICTS = "2350[356]|23P01|23000";
+
+  /** A prepared statement exists twice or is missing, as behind a pooler. */
+  private static final String PREPARED_STATEMENTS = "42P05|26000";
+
+  /**
+   * These fail each record: a missing table, column, function, type, key or database, types that do
+   * not fit, an exhausted sequence, a commit in a procedure, and errors of the server's system. A
+   * syntax error is not among them, because some types report an invalid value as one.
+   */
+  private static final String MISCONFIGURATIONS =
+      "42P01|42S0[24]|3F000|42S22|4270[234]|42725|42883|42804|42P1[08]|3D000|2200H|2D000|58...|"
+          + PREPARED_STATEMENTS;
+
+  /** Those of the standard, of PostgreSQL outside of a transaction, and of H2. */
+  private static final String MISSING_SAVEPOINT = "3B001|25P01|90063";
+
+  private static final int MISSING_SAVEPOINT_IN_MYSQL = 1305;
 
   private static final String CHECK_VIOLATION = "23514";
   private static final String QUERY_CANCELED = "57014";
@@ -36,24 +56,53 @@ final class SqlFailures {
 
   /** The innermost cause of this type, because frameworks, pools and batches wrap exceptions. */
   static <T extends Throwable> Optional<T> find(Class<T> type, Throwable thrown) {
-    return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
-        .limit(MAX_CAUSES)
+    return causesOf(thrown)
         .filter(type::isInstance)
         .map(type::cast)
         .reduce((outer, inner) -> inner);
   }
 
-  /** Why a record can never be written, if the failure proves that. */
-  static Optional<String> rejectionIn(Throwable thrown) {
-    return find(InvalidRecordException.class, thrown)
-        .map(invalid -> String.valueOf(invalid.getMessage()))
-        .or(
-            () ->
-                find(SQLException.class, thrown)
-                    .filter(failure -> stateOf(failure).matches(RECORD_STATES))
-                    .filter(failure -> !stateOf(failure).equals(SEQUENCE_EXHAUSTED))
-                    .filter(failure -> !isMissingPartition(failure))
-                    .map(SqlFailures::describe));
+  private static Stream<Throwable> causesOf(Throwable thrown) {
+    return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
+  }
+
+  /** Says in the terms of the stage API how a call of the writer, or its commit, has ended. */
+  static Exception outcomeOf(Exception thrown) {
+    var outcome = causesOf(thrown).filter(SqlFailures::isOutcome).findFirst();
+    if (outcome.isPresent()) {
+      return (Exception) outcome.get();
+    }
+    return find(SQLException.class, thrown).map(SqlFailures::classified).orElse(thrown);
+  }
+
+  private static boolean isOutcome(Throwable thrown) {
+    return thrown instanceof ProcessorUnavailableException
+        || thrown instanceof RecordRejectedException
+        || thrown instanceof RecordConflictException
+        || thrown instanceof UndecidedFailureException;
+  }
+
+  /** The reason that the dead letter of an {@link #outcomeOf} has. */
+  static String reasonOf(Exception outcome) {
+    return isOutcome(outcome) ? String.valueOf(outcome.getMessage()) : outcome.toString();
+  }
+
+  private static Exception classified(SQLException failure) {
+    var state = stateOf(failure);
+    if (isTooSlow(failure)) {
+      return new UndecidedFailureException(
+          "it takes longer than the stage's or the database's timeout: " + describe(failure),
+          failure);
+    }
+    if (state.matches(MISCONFIGURATIONS) || kindOf(failure) != DatabaseFailure.MISCONFIGURED) {
+      return unavailable(failure);
+    }
+    if (state.matches(CONFLICTS)) {
+      return new RecordConflictException(describe(failure), failure);
+    }
+    return state.matches(REJECTIONS) && !isMissingPartition(failure)
+        ? new RecordRejectedException(describe(failure), failure)
+        : new UndecidedFailureException(describe(failure), failure);
   }
 
   /**
@@ -74,13 +123,22 @@ final class SqlFailures {
   }
 
   /** Whether the driver or the server has ended a statement that took too long. */
-  static boolean isTooSlow(Throwable thrown) {
+  private static boolean isTooSlow(SQLException failure) {
+    return stateOf(failure).equals(QUERY_CANCELED)
+        || find(SocketTimeoutException.class, failure).isPresent();
+  }
+
+  /** Whether the database itself may have rolled back, as after a deadlock. */
+  static boolean mayEndTransaction(Exception thrown) {
     return find(SQLException.class, thrown)
-        .filter(
-            failure ->
-                stateOf(failure).equals(QUERY_CANCELED)
-                    || find(SocketTimeoutException.class, failure).isPresent())
+        .map(SqlFailures::kindOf)
+        .filter(kind -> kind == DatabaseFailure.BUSY || kind == DatabaseFailure.UNREACHABLE)
         .isPresent();
+  }
+
+  static boolean isMissingSavepoint(SQLException failure) {
+    return stateOf(failure).matches(MISSING_SAVEPOINT)
+        || stateOf(failure).equals("42000") && failure.getErrorCode() == MISSING_SAVEPOINT_IN_MYSQL;
   }
 
   static boolean isLockTimeout(SQLException failure) {
@@ -89,12 +147,25 @@ final class SqlFailures {
 
   /** Databases agree only on the class of this state, which also has missing permissions. */
   static boolean isMissingTable(SQLException failure) {
-    return stateOf(failure).startsWith("42") && kindOf(failure) == DatabaseFailure.MISCONFIGURED;
+    return stateOf(failure).startsWith("42")
+        && !stateOf(failure).matches(PREPARED_STATEMENTS)
+        && kindOf(failure) == DatabaseFailure.MISCONFIGURED;
   }
 
   /** The exception that lets a partition wait, and names the cause. */
-  static ProcessorUnavailableException unavailable(SQLException failure) {
-    return new ProcessorUnavailableException(kindOf(failure).describe(describe(failure)), failure);
+  static ProcessorUnavailableException unavailable(Exception thrown) {
+    if (thrown instanceof ProcessorUnavailableException unavailable) {
+      return unavailable;
+    }
+    var failure =
+        find(SQLException.class, thrown)
+            .orElseGet(() -> new SQLException(thrown.toString(), thrown));
+    var advice =
+        stateOf(failure).matches(PREPARED_STATEMENTS)
+            ? "; behind a pooler such as PgBouncer, the JDBC URL needs prepareThreshold=0"
+            : "";
+    return new ProcessorUnavailableException(
+        kindOf(failure).describe(describe(failure) + advice), thrown);
   }
 
   static DatabaseFailure kindOf(SQLException thrown) {
@@ -109,8 +180,14 @@ final class SqlFailures {
     if (state.matches("(40|53)...|55P03|57014")) {
       return DatabaseFailure.BUSY;
     }
-    if (state.matches("08...|57P0.|25P03")
-        || failure instanceof SQLTransientConnectionException
+    if (state.matches("08...|57P0.|25P03")) {
+      return DatabaseFailure.UNREACHABLE;
+    }
+    // MariaDB's driver reports a value that does not fit as a warning about the connection.
+    if (state.startsWith("01")) {
+      return DatabaseFailure.MISCONFIGURED;
+    }
+    if (failure instanceof SQLTransientConnectionException
         || failure instanceof SQLNonTransientConnectionException
         || failure instanceof SQLRecoverableException) {
       return DatabaseFailure.UNREACHABLE;

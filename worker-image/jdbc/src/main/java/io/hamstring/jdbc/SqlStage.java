@@ -2,6 +2,7 @@ package io.hamstring.jdbc;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.hamstring.stage.Batch;
+import io.hamstring.stage.DeliveryGap;
 import io.hamstring.stage.InputPosition;
 import io.hamstring.stage.OffsetStoringProcessor;
 import io.hamstring.stage.PartialResult;
@@ -62,6 +63,12 @@ final class SqlStage implements OffsetStoringProcessor {
   public Optional<String> findLostDeliveries(List<InputPosition> positions)
       throws ProcessorUnavailableException {
     return sink.findLostDeliveries(positions);
+  }
+
+  @Override
+  public List<DeliveryGap> findGaps(List<InputPosition> positions)
+      throws ProcessorUnavailableException {
+    return sink.findGaps(positions);
   }
 
   @Override

@@ -18,7 +18,9 @@ public final class SqlStageProvider implements ExtensibleStageProvider {
 
   @Override
   public StageProcessor<?> create(Stage stage, StageEnvironment environment) {
-    return create(stage, environment, new StatementWriter(SqlStageSettings.of(stage).statement()));
+    var settings = SqlStageSettings.of(stage);
+    var writer = new StatementWriter(settings.statement(), settings.preparesForEachBatch());
+    return create(stage, environment, writer);
   }
 
   @Override

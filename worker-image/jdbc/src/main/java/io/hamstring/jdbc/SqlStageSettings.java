@@ -51,6 +51,10 @@ record SqlStageSettings(
   private static final Pattern PASSWORD_IN_URL =
       Pattern.compile("(?i)[?&;](ssl)?(password|pwd)=|//[^/?;]*:[^/?;]*@");
 
+  private static final Pattern OWN_PREPARATION =
+      Pattern.compile(
+          "[?&](prepareThreshold=(?!0)|preparedStatementCacheQueries=|reWriteBatchedInserts=(?i:true))");
+
   /**
    * Reads the settings. A stage with a class may have more, which belong to that class.
    *
@@ -75,7 +79,7 @@ record SqlStageSettings(
             config.duration(
                 "timeout", JdbcSink.DEFAULT_TIMEOUT, JdbcSink.CHECK_TIMEOUT, Duration.ofHours(1)),
             config.converted(
-                "tablePrefix", OffsetTables::checkedPrefix, JdbcSink.DEFAULT_TABLE_PREFIX));
+                "tablePrefix", SinkTables::checkedPrefix, JdbcSink.DEFAULT_TABLE_PREFIX));
     // The operator has replaced these by files.
     for (var reference : List.of("password", "trustedCertificates")) {
       if (config.has(reference)) {
@@ -92,6 +96,16 @@ record SqlStageSettings(
       throw new InvalidSettingsException(problems);
     }
     return settings;
+  }
+
+  /**
+   * Whether the server keeps the statement prepared while a batch runs, and no longer. With one of
+   * these options, the driver would keep it after the transaction.
+   */
+  boolean preparesForEachBatch() {
+    return statement != null
+        && url.startsWith(POSTGRESQL_URL)
+        && !OWN_PREPARATION.matcher(url).find();
   }
 
   /** No message quotes it, because it may contain a password. */

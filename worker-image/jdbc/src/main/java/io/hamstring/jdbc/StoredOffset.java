@@ -9,20 +9,23 @@ import io.hamstring.stage.InputRecord;
  * @param nextOffset each record before it was applied or given up
  * @param leaderEpoch that of the last such record, or -1
  * @param rewindNumber the latest rewind that has reset the row
- * @param lastRejection no stored rejection has a higher offset; -1 if there is none
+ * @param lastRejection no rejection that Kafka may lack has a higher offset; -1 if there is none
  */
 record StoredOffset(long nextOffset, int leaderEpoch, long rewindNumber, long lastRejection) {
 
-  /** Stands for a missing row. Rejections may be left of a row that somebody has deleted. */
-  static StoredOffset missing(Rewind rewind) {
-    return new StoredOffset(rewind.offset(), -1, rewind.number(), Long.MAX_VALUE);
+  /** A row that is new or moved back. Rejections may be left of the offsets after it. */
+  static StoredOffset resetTo(long offset, Rewind rewind) {
+    return new StoredOffset(offset, -1, rewind.number(), Long.MAX_VALUE);
+  }
+
+  boolean isReset() {
+    return lastRejection == Long.MAX_VALUE;
   }
 
   /** Each rewind resets the row once. It never moves it forward, which would hide a gap. */
   StoredOffset after(Rewind rewind) {
     return rewind.number() > rewindNumber
-        ? new StoredOffset(
-            Math.min(nextOffset, rewind.offset()), -1, rewind.number(), lastRejection)
+        ? resetTo(Math.min(nextOffset, rewind.offset()), rewind)
         : this;
   }
 
@@ -37,5 +40,9 @@ record StoredOffset(long nextOffset, int leaderEpoch, long rewindNumber, long la
   StoredOffset passing(InputRecord record, long newLastRejection) {
     return new StoredOffset(
         record.offset() + 1, record.leaderEpoch(), rewindNumber, newLastRejection);
+  }
+
+  StoredOffset at(long offset, long newLastRejection) {
+    return new StoredOffset(offset, leaderEpoch, rewindNumber, newLastRejection);
   }
 }

@@ -1,7 +1,7 @@
 package io.hamstring.jdbc;
 
 import io.hamstring.contract.report.DatabaseFailure;
-import io.hamstring.jdbc.OffsetTables.Definition;
+import io.hamstring.jdbc.SinkTables.Definition;
 import io.hamstring.stage.ProcessorUnavailableException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -13,7 +13,7 @@ import javax.sql.DataSource;
  * Creates the sink's tables if they are missing. It looks first, so a user who may not create
  * tables can use existing ones. Several workers can do this at the same time.
  */
-record TableProvisioner(DataSource dataSource, OffsetTables tables, Duration timeout) {
+record TableProvisioner(DataSource dataSource, SinkTables tables, Duration timeout) {
 
   void createMissing() throws SQLException, ProcessorUnavailableException {
     for (var table : tables.definitions()) {

@@ -1,6 +1,7 @@
 package io.hamstring.jdbc;
 
 import io.hamstring.contract.report.DatabaseFailure;
+import io.hamstring.stage.InputRecord;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -8,6 +9,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.time.Duration;
+import java.util.List;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -89,8 +91,38 @@ final class Transaction {
     return dialect;
   }
 
-  /** The connection for the user's code, which cannot end the transaction. Ask for it once. */
-  Connection guardedConnection() {
+  /**
+   * Lets the writer work in this transaction. A savepoint shows whether it is still the same one
+   * afterwards. Call it at most once.
+   */
+  void callWriter(JdbcBatchWriter writer, List<? extends InputRecord> records) throws Exception {
+    useSavepoint("SAVEPOINT", null);
+    try {
+      writer.writeBatch(records, guardedConnection());
+    } catch (Exception failure) {
+      if (!SqlFailures.mayEndTransaction(failure)) {
+        useSavepoint("ROLLBACK TO SAVEPOINT", failure);
+      }
+      throw failure;
+    }
+    useSavepoint("RELEASE SAVEPOINT", null);
+  }
+
+  /** It is plain SQL, because some drivers send nothing if they see no open transaction. */
+  private void useSavepoint(String command, Exception failure) throws EndedTransactionException {
+    try (var statement = connection.createStatement()) {
+      statement.execute(command + " hamstring_writer");
+    } catch (SQLException refused) {
+      if (SqlFailures.isMissingSavepoint(refused)) {
+        throw new EndedTransactionException(failure);
+      }
+      // The database lacks this command, or the commit fails for the same cause.
+      LOG.debug("{} has failed", command, refused);
+    }
+  }
+
+  /** The connection for the user's code, whose methods cannot end the transaction. */
+  private Connection guardedConnection() {
     var guarded =
         (Connection)
             Proxy.newProxyInstance(

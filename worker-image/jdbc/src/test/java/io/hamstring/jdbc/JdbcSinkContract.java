@@ -1,6 +1,9 @@
 package io.hamstring.jdbc;
 
+import static io.hamstring.jdbc.Calls.deliver;
+import static io.hamstring.jdbc.Payment.afterDeadLetter;
 import static io.hamstring.jdbc.Payment.batch;
+import static io.hamstring.jdbc.Payment.begunAt;
 import static io.hamstring.jdbc.Payment.position;
 import static io.hamstring.jdbc.Payment.range;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -9,13 +12,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.hamstring.stage.Batch;
+import io.hamstring.stage.DeliveryGap;
 import io.hamstring.stage.InputPosition;
 import io.hamstring.stage.InputPosition.Rewind;
 import io.hamstring.stage.InputRecord;
+import io.hamstring.stage.Partition;
 import io.hamstring.stage.ProcessorUnavailableException;
+import io.hamstring.stage.RecordConflictException;
 import io.hamstring.stage.RecordOutcome;
 import io.hamstring.stage.RejectedRecord;
 import io.hamstring.stage.Result;
+import io.hamstring.stage.UndecidedFailureException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.net.SocketTimeoutException;
@@ -23,9 +30,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Random;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
@@ -38,7 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What holds in every database. Each sink stands for another worker process. */
 abstract class JdbcSinkContract {
 
-  private static final Rewind REWIND_TO_2 = new Rewind(1_000, 2);
+  static final Rewind REWIND_TO_2 = new Rewind(1_000, 2);
 
   @TempDir Path secrets;
 
@@ -93,6 +102,13 @@ abstract class JdbcSinkContract {
         .toList();
   }
 
+  static List<Long> leftOut(Result<?> result) {
+    return result.recordsWithoutOutput().stream()
+        .filter(each -> each.outcome() == RecordOutcome.FILTERED)
+        .map(each -> each.record().offset())
+        .toList();
+  }
+
   static List<Long> rejected(Result<?> result) {
     return result.rejectedRecords().stream().map(each -> each.record().offset()).toList();
   }
@@ -119,23 +135,35 @@ abstract class JdbcSinkContract {
   void theNextOwnerAppliesOnlyNewRecordsAndReportsAllAsDelivered() throws Exception {
     newSink().process(batch(position(0, 0), range(0, 3)), null);
 
-    var result = newSink().process(batch(position(0, 0), range(0, 5)), null);
+    var result = newSink().process(batch(position(1, 1), range(1, 5)), null);
 
     assertThat(booked()).containsExactly(0L, 1L, 2L, 3L, 4L);
-    assertThat(delivered(result)).containsExactly(0L, 1L, 2L, 3L, 4L);
+    assertThat(delivered(result)).containsExactly(1L, 2L, 3L, 4L);
+  }
+
+  @Test
+  void recordsThatAToolHasMovedBackToCountAsLeftOut() throws Exception {
+    newSink().process(batch(position(2, 0), range(2, 4)), null);
+
+    var result = newSink().process(batch(position(0, 0), range(0, 5)), null);
+
+    assertThat(booked()).containsExactly(2L, 3L, 4L);
+    assertThat(delivered(result)).containsExactly(4L);
+    assertThat(leftOut(result)).containsExactly(0L, 1L, 2L, 3L);
   }
 
   @ParameterizedTest(name = "the commit arrives: {0}")
   @ValueSource(booleans = {true, false})
   void aCommitWithoutAnAnswerIsAppliedOnce(boolean arrives) throws Exception {
     var sink = newSink();
-    var batch = batch(position(0, 0), range(0, 3));
+    sink.process(batch(position(0, 0), range(0, 1)), null);
+    var batch = batch(position(1, 1), range(1, 3));
     var unanswered = JdbcSink.ofRecords(losingCommits(arrives), JdbcSinkContract::book);
 
     assertWaits(unanswered, batch, "The database cannot be reached");
-    assertThat(booked()).hasSize(arrives ? 3 : 0);
+    assertThat(booked()).hasSize(arrives ? 3 : 1);
 
-    assertThat(delivered(sink.process(batch, null))).containsExactly(0L, 1L, 2L);
+    assertThat(delivered(sink.process(batch, null))).containsExactly(1L, 2L);
     assertThat(booked()).containsExactly(0L, 1L, 2L);
   }
 
@@ -169,21 +197,121 @@ abstract class JdbcSinkContract {
   }
 
   @Test
-  void aRejectionIsKeptUntilKafkaHasIt() throws Exception {
-    var batch = batch(position(0, 0), withThird("-1"));
-    var first = newSink().process(batch, null);
-    newSink().process(batch(position(0, 0), range(5, 6)), null);
+  void aRejectionIsRepeatedUntilKafkaHasIt() throws Exception {
+    newSink().process(batch(position(0, 0), range(0, 1)), null);
+    var batch = batch(position(1, 1), withThird("-1").subList(1, 5));
+    var first = deliver(newSink(), batch);
+    newSink().process(batch(position(1, 1), range(5, 6)), null);
 
     var repeated = newSink().process(batch, null);
 
     assertThat(rejected(first)).containsExactly(2L);
     assertThat(first.rejectedRecords().get(0).reason()).contains("SQL state 235");
-    assertThat(repeated).isEqualTo(first);
+    assertThat(rejected(repeated)).containsExactly(2L);
+    assertThat(repeated.rejectedRecords().get(0).reason()).contains("SQL state 235");
+    assertThat(delivered(repeated)).containsExactly(1L, 3L, 4L);
     assertThat(booked()).containsExactly(0L, 1L, 3L, 4L, 5L);
 
-    newSink().process(batch(position(6, 6), range(6, 7)), null);
-    assertThat(database.rows("SELECT * FROM hamstring_rejections")).isEmpty();
+    newSink().process(batch(afterDeadLetter(6, 6, 3), range(6, 7)), null);
+    assertThat(
+            database.rows("SELECT topic_id, first_offset, last_offset FROM hamstring_rejections"))
+        .containsExactly("first-id:dead|2|2");
     assertThat(database.rows("SELECT last_rejection FROM hamstring_offsets")).containsExactly("-1");
+  }
+
+  @Test
+  void markersOfTransactionsAreNotKept() throws Exception {
+    var sink = newSink();
+    for (long offset = 0; offset < 12; offset += 2) {
+      long committed = offset / 4 * 4;
+      sink.process(
+          batch(position(committed, Math.max(0, committed - 1)), range(offset, offset + 1)), null);
+    }
+    sink.process(batch(position(12, 11), range(12, 13)), null);
+
+    assertThat(database.rows("SELECT * FROM hamstring_rejections")).isEmpty();
+  }
+
+  private static Batch deadLetters(long committed, Payment... records) {
+    var topic = new Partition("dead", 0);
+    var position =
+        new InputPosition("balances", topic, "dead-id", committed, committed, Rewind.NONE);
+    return new Batch(topic, List.of(records), "dead-id", position, true);
+  }
+
+  @ParameterizedTest(name = "a later batch has followed: {0}")
+  @ValueSource(booleans = {true, false})
+  void twoDeadLettersOfOneRecordAreAppliedOnce(boolean isFollowed) throws Exception {
+    var sink = newSink();
+    deliver(
+        sink,
+        batch(
+            position(0, 0),
+            List.of(Payment.of(0, "-1"), Payment.of(1, "-1"), Payment.of(2, "-1"))));
+    if (isFollowed) {
+      sink.process(batch(position(0, 0), range(3, 4)), null);
+    } else {
+      assertThat(newSink().findLostDeliveries(List.of(afterDeadLetter(3, 0, 3)))).isEmpty();
+    }
+
+    var result =
+        deliver(
+            sink,
+            deadLetters(
+                0,
+                Payment.of(0, "101").standingFor(1),
+                Payment.of(1, "101").standingFor(1),
+                Payment.of(2, "-1").standingFor(2),
+                Payment.of(3, "100").standingFor(0),
+                Payment.of(4, "102").standingFor(2),
+                Payment.of(5, "102").standingFor(2)));
+
+    assertThat(booked()).filteredOn(amount -> amount >= 100).containsExactly(100L, 101L, 102L);
+    assertThat(leftOut(result)).containsExactly(1L, 5L);
+    assertThat(rejected(result)).containsExactly(2L);
+  }
+
+  @Test
+  void aDeadLetterWaitsForItsOriginalAndIsLeftOutIfThatWasApplied() throws Exception {
+    newSink().process(batch(position(0, 0), range(0, 2)), null);
+    var replay = deadLetters(0, Payment.of(0, "2").standingFor(2), Payment.of(1, "70"));
+    assertWaits(newSink(), replay, "waits until", "offset 2");
+
+    newSink().process(batch(position(2, 2), range(2, 3)), null);
+    newSink().process(replay, null);
+
+    assertThat(booked()).containsExactly(0L, 1L, 2L, 70L);
+  }
+
+  @Test
+  void aRewindThatAppliesARecordOutdatesItsDeadLetter() throws Exception {
+    var sink = newSink();
+    deliver(sink, batch(position(0, 0), withThird("-1")));
+    sink.process(batch(afterDeadLetter(5, 5, 3), range(5, 6)), null);
+    newSink().process(batch(position(2, 2, REWIND_TO_2), range(2, 3)), null);
+
+    var result = newSink().process(deadLetters(0, Payment.of(0, "2").standingFor(2)), null);
+
+    assertThat(leftOut(result)).containsExactly(0L);
+    assertThat(booked()).containsExactly(0L, 1L, 2L, 3L, 4L, 5L);
+  }
+
+  @Test
+  void aConstraintOnOtherRowsIsAConflict() throws Exception {
+    database.execute(
+        """
+        CREATE TABLE accounts (id BIGINT PRIMARY KEY);
+        ALTER TABLE booked ADD UNIQUE (amount);
+        ALTER TABLE booked ADD FOREIGN KEY (amount) REFERENCES accounts (id)""");
+    var sink = newSink();
+    var early = batch(position(0, 0), List.of(Payment.of(0, "7")));
+    assertThatThrownBy(() -> sink.process(early, null)).isInstanceOf(RecordConflictException.class);
+
+    database.execute("INSERT INTO accounts VALUES (7)");
+    assertThat(delivered(sink.process(early, null))).containsExactly(0L);
+
+    var twice = batch(position(1, 1), List.of(Payment.of(1, "7")));
+    assertThatThrownBy(() -> sink.process(twice, null)).isInstanceOf(RecordConflictException.class);
   }
 
   @Test
@@ -197,7 +325,7 @@ abstract class JdbcSinkContract {
           }
         };
 
-    var result = newSink(writer).process(batch(position(0, 0), range(0, 3)), null);
+    var result = deliver(newSink(writer), batch(position(0, 0), range(0, 3)));
 
     assertThat(result.rejectedRecords()).extracting(RejectedRecord::reason).containsExactly(reason);
     assertThat(booked()).containsExactly(0L, 2L);
@@ -207,9 +335,8 @@ abstract class JdbcSinkContract {
   void aRecordThatTheWorkerGaveUpIsNotTakenForApplied() throws Exception {
     var sink = newSink();
     var records = withThird("no number");
-    var partial = sink.processUntilFailure(batch(position(0, 0), records), null);
-    assertThat(partial.records()).isEqualTo(2);
-    assertThat(partial.failure()).isInstanceOf(NumberFormatException.class);
+    assertThatThrownBy(() -> deliver(sink, batch(position(0, 0), records)))
+        .isInstanceOf(NumberFormatException.class);
     sink.process(batch(position(0, 0), range(3, 5)), null);
 
     var repeated = newSink().process(batch(position(0, 0), records), null);
@@ -220,16 +347,14 @@ abstract class JdbcSinkContract {
   }
 
   @Test
-  void aVersionOnTrialLeavesABadRecordToTheNextVersion() throws Exception {
+  void aBadRecordThatIsNotGivenUpIsLeftToTheNextVersion() throws Exception {
     var records = withThird("-7");
-    var onTrial = new Batch(Payment.PARTITION, records, Payment.TOPIC_ID, position(0, 0), false);
-    var partial = newSink().processUntilFailure(onTrial, null);
-    assertThat(delivered(partial.result())).containsExactly(0L, 1L);
-    assertThat(partial.failure()).isInstanceOf(InvalidRecordException.class);
+    assertThat(rejected(deliver(newSink(), batch(position(0, 0), records.subList(0, 3)))))
+        .containsExactly(2L);
 
     var result =
         newSink((payment, connection) -> book(Payment.of(0, "" + payment.offset()), connection))
-            .process(batch(position(0, 0), records), null);
+            .process(batch(position(2, 2), records.subList(2, 5)), null);
 
     assertThat(rejected(result)).isEmpty();
     assertThat(booked()).containsExactly(0L, 1L, 2L, 3L, 4L);
@@ -240,9 +365,7 @@ abstract class JdbcSinkContract {
     newSink().process(batch(position(0, 0), range(0, 5)), null);
     restoreTo(2);
     var sink = newSink();
-    var expected =
-        "The database is behind Kafka: replay from [{\"topic\": \"payments\", \"partition\": 0,"
-            + " \"offset\": 2}]. It lacks the offsets 2 to 4 of payments-0";
+    var expected = "The database is behind Kafka: it lacks the offsets 2 to 4 of payments-0";
 
     assertWaits(sink, batch(position(5, 5), range(5, 6)), expected);
     assertThat(sink.findLostDeliveries(List.of(position(5, 5)))).contains(expected);
@@ -251,6 +374,30 @@ abstract class JdbcSinkContract {
     assertThat(sink.findLostDeliveries(List.of(position(2, 2, REWIND_TO_2)))).isEmpty();
     sink.process(batch(position(2, 2, REWIND_TO_2), range(2, 6)), null);
     assertThat(booked()).containsExactly(0L, 1L, 2L, 3L, 4L, 5L);
+  }
+
+  private static List<DeliveryGap> gapFrom(long offset) {
+    return List.of(new DeliveryGap(Payment.PARTITION, OptionalLong.of(offset)));
+  }
+
+  @Test
+  void aMissingRowContinuesAtTheFirstOffsetAndNotAtAnEarlierRewind() throws Exception {
+    var sink = newSink();
+    var replayed = begunAt(1, 5, 5, REWIND_TO_2);
+
+    assertThat(sink.findGaps(List.of(replayed))).isEqualTo(gapFrom(1));
+    assertThat(sink.findGaps(List.of(position(5, 5, REWIND_TO_2))))
+        .containsExactly(new DeliveryGap(Payment.PARTITION, OptionalLong.empty()));
+
+    sink.process(batch(begunAt(1, 1, 1, Rewind.NONE), range(1, 5)), null);
+    assertThat(booked()).containsExactly(1L, 2L, 3L, 4L);
+  }
+
+  @Test
+  void aBackupFromBeforeARewindContinuesAtItsOwnRow() throws Exception {
+    newSink().process(batch(position(0, 0), range(0, 4)), null);
+
+    assertThat(newSink().findGaps(List.of(position(6, 6, REWIND_TO_2)))).isEqualTo(gapFrom(4));
   }
 
   @Test
@@ -286,7 +433,7 @@ abstract class JdbcSinkContract {
   void aBackupFromBeforeAReplayLacksThatReplay() throws Exception {
     newSink().process(batch(position(0, 0), range(0, 9)), null);
 
-    assertWaits(newSink(), batch(position(5, 5, REWIND_TO_2), range(5, 6)), "the offsets 2 to 4");
+    assertWaits(newSink(), batch(position(5, 5, REWIND_TO_2), range(5, 6)), "the latest replay");
   }
 
   @Test
@@ -304,7 +451,7 @@ abstract class JdbcSinkContract {
 
   @Test
   void aRewindResetsTheRowOnce() throws Exception {
-    newSink().process(batch(position(0, 0), withThird("-1")), null);
+    deliver(newSink(), batch(position(0, 0), withThird("-1")));
     var rewound = position(2, 2, REWIND_TO_2);
 
     newSink().process(batch(rewound, range(2, 4)), null);
@@ -345,7 +492,7 @@ abstract class JdbcSinkContract {
 
   @Test
   void recordsThatReuseTheOffsetsOfATruncatedLogAreNew() throws Exception {
-    newSink().process(batch(position(0, 0), withThird("-1")), null);
+    deliver(newSink(), batch(position(0, 0), withThird("-1")));
     var log = List.of(Payment.of(1, "1"), Payment.of(2, "20").inEpoch(1));
 
     newSink().process(batch(position(1, 5), log), null);
@@ -375,7 +522,7 @@ abstract class JdbcSinkContract {
 
   @ParameterizedTest
   @ValueSource(strings = {"57014", "08006"})
-  void aBatchThatTakesTooLongIsWrittenInParts(String state) throws Exception {
+  void aCallThatTakesTooLongIsUndecided(String state) throws Exception {
     var cause = state.equals("08006") ? new SocketTimeoutException() : null;
     JdbcBatchWriter slow =
         (payments, connection) -> {
@@ -389,7 +536,9 @@ abstract class JdbcSinkContract {
     var sink = JdbcSink.ofBatches(pool, slow);
     sink.prepare();
 
-    assertWaits(sink, batch(position(0, 0), range(0, 6)), "The database is busy", "timeout");
+    assertThatThrownBy(() -> deliver(sink, batch(position(0, 0), range(0, 6))))
+        .isInstanceOf(UndecidedFailureException.class)
+        .hasMessageContaining("timeout");
 
     assertThat(booked()).containsExactly(0L, 1L, 2L, 3L, 4L);
   }
@@ -414,6 +563,41 @@ abstract class JdbcSinkContract {
         };
     newSink(closing).process(batch, null);
     assertThat(booked()).containsExactly(0L, 1L);
+  }
+
+  @Test
+  void aStatementThatCommitsStopsEachOwnerUntilAPersonDecides() throws Exception {
+    JdbcRecordWriter committing =
+        (payment, connection) -> {
+          book(payment, connection);
+          try (var statement = connection.createStatement()) {
+            statement.execute("COMMIT");
+          }
+        };
+    var batch = batch(position(0, 0), withThird("-1"));
+
+    assertThatThrownBy(() -> deliver(newSink(committing), batch))
+        .isInstanceOf(ProcessorUnavailableException.class)
+        .hasMessageContainingAll("has ended the transaction", "offsets 0 to 4 of payments-0");
+    assertWaits(newSink(), batch, "has ended the transaction");
+    assertThat(booked()).containsExactly(0L, 1L);
+
+    database.execute(
+        "UPDATE hamstring_offsets SET next_offset = 2; DELETE FROM hamstring_rejections");
+    assertThat(rejected(deliver(newSink(), batch))).containsExactly(2L);
+    assertThat(booked()).containsExactly(0L, 1L, 3L, 4L);
+  }
+
+  @Test
+  void aWarningAboutAValueIsNoOutage() throws Exception {
+    var sink =
+        newSink(
+            (payment, connection) -> {
+              throw new SQLTransientConnectionException("Data truncated for column", "01000", 1265);
+            });
+
+    assertThatThrownBy(() -> sink.process(batch(position(0, 0), range(0, 1)), null))
+        .isInstanceOf(UndecidedFailureException.class);
   }
 
   @Test
@@ -461,7 +645,7 @@ abstract class JdbcSinkContract {
 
     try (var stage = database.builtInStage(secrets, Map.of("statement", statement))) {
       stage.prepare();
-      var result = stage.process(batch(position(0, 0), records), null);
+      var result = deliver(stage, batch(position(0, 0), records));
 
       assertThat(rejected(result)).containsExactly(1L, 3L, 4L, 5L, 6L);
       assertThat(result.rejectedRecords().get(0).reason())

@@ -1,21 +1,36 @@
 package io.hamstring.jdbc;
 
+import static io.hamstring.jdbc.Calls.deliver;
 import static io.hamstring.jdbc.Payment.batch;
 import static io.hamstring.jdbc.Payment.position;
 import static io.hamstring.jdbc.Payment.range;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.hamstring.broker.PgBouncerServer;
 import io.hamstring.broker.PostgresServer;
+import io.hamstring.stage.Batch;
 import io.hamstring.stage.RecordHeader;
+import io.hamstring.stage.StageProcessor;
+import io.hamstring.stage.UndecidedFailureException;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.postgresql.ds.PGSimpleDataSource;
 
 @Tag("slow")
 class PostgresSinkTest extends JdbcSinkContract {
@@ -47,7 +62,7 @@ class PostgresSinkTest extends JdbcSinkContract {
     database.execute("ALTER TABLE booked ADD UNIQUE (amount) DEFERRABLE INITIALLY DEFERRED");
     var records = List.of(Payment.of(0, "7"), Payment.of(1, "7"), Payment.of(2, "8"));
 
-    var result = newSink().process(batch(position(0, 0), records), null);
+    var result = deliver(newSink(), batch(position(0, 0), records));
 
     assertThat(rejected(result)).containsExactly(1L);
     assertThat(booked()).containsExactly(7L, 8L);
@@ -59,7 +74,9 @@ class PostgresSinkTest extends JdbcSinkContract {
         "DROP TABLE booked; CREATE TABLE booked (amount bigint) PARTITION BY RANGE (amount)");
     var sink = newSink();
     var batch = batch(position(0, 0), range(0, 2));
-    assertWaits(sink, batch, "The database does not fit the stage", "no partition");
+    assertThatThrownBy(() -> sink.process(batch, null))
+        .isInstanceOf(UndecidedFailureException.class)
+        .hasMessageContaining("no partition");
 
     database.execute("CREATE TABLE all_booked PARTITION OF booked DEFAULT");
 
@@ -78,7 +95,7 @@ class PostgresSinkTest extends JdbcSinkContract {
           }
         };
 
-    var result = newSink(careless).process(batch(position(0, 0), range(0, 3)), null);
+    var result = deliver(newSink(careless), batch(position(0, 0), range(0, 3)));
 
     assertThat(rejected(result)).containsExactly(1L);
     assertThat(booked()).containsExactly(0L, 2L);
@@ -134,7 +151,7 @@ class PostgresSinkTest extends JdbcSinkContract {
 
     try (var stage = database.builtInStage(secrets, Map.of("statement", statement))) {
       stage.prepare();
-      assertThat(rejected(stage.process(batch(position(0, 0), records), null)))
+      assertThat(rejected(deliver(stage, batch(position(0, 0), records))))
           .containsExactly(0L, 1L, 2L);
     }
     assertThat(database.rows("SELECT * FROM notes")).containsExactly("d|4");
@@ -151,10 +168,244 @@ class PostgresSinkTest extends JdbcSinkContract {
 
     try (var stage = database.builtInStage(secrets, Map.of("statement", "CALL book(:value)"))) {
       stage.prepare();
-      var result = stage.process(batch(position(0, 0), range(0, 3)), null);
+      var result = deliver(stage, batch(position(0, 0), range(0, 3)));
 
       assertThat(result.rejectedRecords().get(0).reason()).contains("unknown account");
     }
     assertThat(booked()).containsExactly(0L, 2L);
+  }
+
+  private StageProcessor<?> stageWith(String statement, String url) throws Exception {
+    var stage = database.builtInStage(secrets, Map.of("statement", statement, "url", url));
+    stage.prepare();
+    return stage;
+  }
+
+  /** Twenty records with this value, which is enough for the driver to keep a statement. */
+  private static Batch twenty(long first, String value) {
+    var records = LongStream.range(first, first + 20).mapToObj(offset -> Payment.of(offset, value));
+    return batch(position(first, first), records.toList());
+  }
+
+  @Test
+  void theTablesOfTheLastReleaseAreContinued() throws Exception {
+    try (var dump = getClass().getResourceAsStream("/released/755dffd0/dump.sql")) {
+      server.query("shop", new String(dump.readAllBytes(), UTF_8));
+    }
+    var schema =
+        "SELECT * FROM information_schema.columns WHERE table_schema = 'public' ORDER BY 3, 5";
+    var before = database.rows(schema);
+
+    var result = newSink().process(batch(position(2, 2, REWIND_TO_2), range(2, 9)), null);
+
+    assertThat(rejected(result)).containsExactly(3L, 5L);
+    assertThat(booked()).containsExactly(0L, 1L, 2L, 2L, 4L, 6L, 7L, 8L);
+    assertThat(database.rows(schema)).isEqualTo(before);
+  }
+
+  @Test
+  void aReadOnlyServerShowsNoGap() throws Exception {
+    newSink().process(batch(position(0, 0), range(0, 2)), null);
+    var standby = new PGSimpleDataSource();
+    standby.setURL(database.url());
+    standby.setUser(database.user());
+    standby.setPassword(TestDatabase.PASSWORD);
+    standby.setOptions("-c default_transaction_read_only=on");
+    var sink = JdbcSink.ofRecords(standby, JdbcSinkContract::book);
+
+    assertThatThrownBy(() -> sink.findLostDeliveries(List.of(position(5, 5))))
+        .hasMessageContaining("The database is read-only");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "timestamp, timestamptz, 2026-03-01T10:00:00+02:00",
+    "date,      timestamptz, 2026-03-01T10:00:00+02:00",
+    "integer,   bigint,      3000000000"
+  })
+  void thePresentTypeOfAColumnCounts(String former, String present, String value) throws Exception {
+    database.execute("CREATE TABLE events (value " + former + ")");
+    try (var stage = stageWith("INSERT INTO events VALUES (:value)", database.url())) {
+      stage.process(twenty(0, former.equals("integer") ? "1" : value), null);
+      database.execute("TRUNCATE events; ALTER TABLE events ALTER value TYPE " + present);
+
+      stage.process(twenty(20, value), null);
+    }
+
+    assertThat(database.rows("SELECT count(*) FROM events WHERE value = '" + value + "'"))
+        .containsExactly("20");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "?prepareThreshold=0", "?reWriteBatchedInserts=true"})
+  void stagesShareTheSessionsOfPgBouncer(String options) throws Exception {
+    assumeTrue(PgBouncerServer.isInstalled(), "there is no PgBouncer on this machine");
+    var statement = "INSERT INTO booked VALUES (:value)";
+    try (var pooler = new PgBouncerServer(server)) {
+      pooler.start();
+      try (var one = stageWith(statement, pooler.url("shop") + options);
+          var other = stageWith(statement, pooler.url("shop") + options)) {
+        for (int round = 0; round < 16; round++) {
+          var records = new ArrayList<>(range(round * 20L, round * 20L + 20));
+          records.set(7, Payment.of(round * 20L + 7, round % 3 == 0 ? "-1" : "no number"));
+          deliver(round % 2 == 0 ? one : other, batch(position(round * 20L, round * 20L), records));
+        }
+      }
+    }
+
+    assertThat(booked()).hasSize(16 * 19).doesNotHaveDuplicates();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "/* all */ WITH one AS (SELECT 1) "})
+  void aQueryRunsToItsEnd(String start) throws Exception {
+    database.execute(
+        "CREATE FUNCTION book(n bigint) RETURNS void LANGUAGE sql AS 'INSERT INTO booked VALUES (n)'");
+    var statement =
+        start + "SELECT book(n) FROM jsonb_to_recordset(:value.items) AS item(n bigint)";
+
+    try (var stage = stageWith(statement, database.url())) {
+      stage.process(twenty(0, "{\"items\": [{\"n\": 1}, {\"n\": 2}, {\"n\": 3}]}"), null);
+    }
+
+    assertThat(database.rows("SELECT count(*), sum(amount) FROM booked")).containsExactly("60|120");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "RAISE EXCEPTION 'closed' USING ERRCODE = 'U0001'",
+        "SELECT 1 INTO STRICT n WHERE false",
+        "PERFORM 'a & & b'::tsquery"
+      })
+  void anUnlistedErrorIsUndecidedAndTheRecordsBeforeItAreApplied(String failure) throws Exception {
+    database.execute(
+        """
+        CREATE PROCEDURE book(n bigint) LANGUAGE plpgsql AS $$ BEGIN
+          IF n = 3 THEN %s; END IF;
+          INSERT INTO booked VALUES (n);
+        END $$"""
+            .formatted(failure));
+
+    try (var stage = stageWith("CALL book(:value)", database.url())) {
+      assertThatThrownBy(() -> deliver(stage, batch(position(0, 0), range(0, 6))))
+          .isInstanceOf(UndecidedFailureException.class);
+    }
+
+    assertThat(booked()).containsExactly(0L, 1L, 2L);
+  }
+
+  /** The statement of the manual that follows this comment. */
+  private static String recipe(String comment) throws IOException {
+    var manual = Files.readString(Path.of("../../operator/docs/sql.md"));
+    int start = manual.indexOf('\n', manual.indexOf("\n-- " + comment) + 1);
+    return manual.substring(start, manual.indexOf(";\n", start)).strip();
+  }
+
+  /** Each record has the form {@code key=value}, and is a tombstone without a value. */
+  private void follow(String recipe, String options, String... records) throws Exception {
+    var payments = new ArrayList<Payment>();
+    for (var record : records) {
+      var parts = record.split("=", 2);
+      payments.add(
+          Payment.of(payments.size(), parts[1].isEmpty() ? null : parts[1]).withKey(parts[0]));
+    }
+    try (var stage = stageWith(recipe(recipe), database.url() + options)) {
+      assertThat(delivered(deliver(stage, batch(position(0, 0), payments))))
+          .hasSize(records.length);
+    }
+  }
+
+  @Test
+  void theRecipeForJsonKeepsEachType() throws Exception {
+    database.execute("CREATE TABLE events (n serial, payload jsonb)");
+
+    follow(
+        "Any JSON",
+        "",
+        "={\"payload\": \"hello\"}",
+        "={\"payload\": \"123\"}",
+        "={\"payload\": 123}",
+        "={\"payload\": {\"a\": null}}");
+
+    assertThat(database.rows("SELECT payload FROM events ORDER BY n"))
+        .containsExactly("\"hello\"", "\"123\"", "123", "{\"a\": null}");
+  }
+
+  @Test
+  void theRecipeForEpochTimes() throws Exception {
+    database.execute("CREATE TABLE visits (began timestamptz, ended timestamptz)");
+
+    follow("Seconds", "", "={\"seconds\": 1772352000, \"millis\": 1772352000123}");
+
+    assertThat(
+            database.rows("SELECT began AT TIME ZONE 'UTC', ended AT TIME ZONE 'UTC' FROM visits"))
+        .containsExactly("2026-03-01 08:00:00|2026-03-01 08:00:00.123");
+  }
+
+  @Test
+  void theRecipeForAnArrayColumn() throws Exception {
+    database.execute("CREATE TABLE posts (id text, tags text[])");
+
+    follow("A JSON array", "", "a={\"tags\": [\"x,y\", \"z\"]}", "b={\"tags\": []}");
+
+    assertThat(database.rows("SELECT * FROM posts ORDER BY id"))
+        .containsExactly("a|{\"x,y\",z}", "b|{}");
+  }
+
+  @Test
+  void theRecipeForARowOfEachElement() throws Exception {
+    database.execute("CREATE TABLE items (order_id text, sku text, count integer)");
+
+    follow(
+        "One row",
+        "",
+        "a={\"items\": [{\"sku\": \"x\", \"count\": 2}, {\"sku\": \"y\", \"count\": 1}]}");
+
+    assertThat(database.rows("SELECT * FROM items ORDER BY sku")).containsExactly("a|x|2", "a|y|1");
+  }
+
+  private List<String> customersAfter(String recipe, String options, String... records)
+      throws Exception {
+    database.execute("CREATE TABLE customers (id integer PRIMARY KEY, name text NOT NULL)");
+    follow(recipe, options, records);
+    return database.rows("SELECT * FROM customers ORDER BY id");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "?reWriteBatchedInserts=true"})
+  void theRecipeForAnUpsertKeepsTheLastValue(String options) throws Exception {
+    var records = LongStream.range(0, 16).mapToObj(n -> n % 3 + "={\"name\": \"v" + n + "\"}");
+
+    assertThat(customersAfter("An upsert", options, records.toArray(String[]::new)))
+        .containsExactly("0|v15", "1|v13", "2|v14");
+  }
+
+  @Test
+  void theRecipeForTombstones() throws Exception {
+    assertThat(
+            customersAfter(
+                "A tombstone",
+                "",
+                "1={\"name\": \"a\"}",
+                "2={\"name\": \"b\"}",
+                "1=",
+                "3=",
+                "2={\"name\": \"c\"}"))
+        .containsExactly("2|c");
+  }
+
+  @Test
+  void theRecipeForDebezium() throws Exception {
+    assertThat(
+            customersAfter(
+                "Debezium",
+                "",
+                "{\"id\": 1}={\"op\": \"r\", \"before\": null, \"after\": {\"id\": 1, \"name\": \"a\"}}",
+                "{\"id\": 2}={\"op\": \"c\", \"before\": null, \"after\": {\"id\": 2, \"name\": \"b\"}}",
+                "{\"id\": 2}={\"op\": \"u\", \"before\": null, \"after\": {\"id\": 2, \"name\": \"c\"}}",
+                "{\"id\": 1}={\"op\": \"d\", \"before\": {\"id\": 1}, \"after\": null}",
+                "{\"id\": 1}="))
+        .containsExactly("2|c");
   }
 }

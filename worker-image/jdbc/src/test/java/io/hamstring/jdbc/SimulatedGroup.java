@@ -51,6 +51,10 @@ final class SimulatedGroup {
       long offset = known.next() == 0 ? 0 : log.get(known.next() - 1).offset() + 1;
       var position = Payment.position(offset, known.deliveredOffset());
       var partial = sink.processUntilFailure(Payment.batch(position, records), null);
+      if (partial.failure() != null && records.size() > 1) {
+        process(records.size() / 2);
+        return;
+      }
       var deadLetters = new ArrayList<>(processed.deadLetters());
       deadLetters.addAll(JdbcSinkContract.rejected(partial.result()));
       int count = partial.records();

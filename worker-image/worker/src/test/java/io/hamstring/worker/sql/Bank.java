@@ -1,6 +1,7 @@
 package io.hamstring.worker.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -18,7 +19,11 @@ import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
 import io.hamstring.contract.settings.WorkerSettings.OnPoison;
 import io.hamstring.contract.settings.WorkerSettings.Stage;
 import io.hamstring.contract.settings.WorkerSettings.Timeouts;
+import io.hamstring.jdbc.JdbcSink;
+import io.hamstring.kafka.ExactlyOnceProcessor;
 import io.hamstring.kafka.TestKafka;
+import io.hamstring.stage.Partition;
+import io.hamstring.stage.ProcessorUnavailableException;
 import io.hamstring.worker.process.TestWorkerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -94,10 +99,16 @@ record Bank(
   /** A worker that is not started. Its sessions have the pod as their application name. */
   TestWorkerProcess worker(String pod, Path folder, String className, Map<String, Object> more)
       throws IOException {
+    return worker(pod, folder, className, more, server.url(name));
+  }
+
+  TestWorkerProcess worker(
+      String pod, Path folder, String className, Map<String, Object> more, String url)
+      throws IOException {
     var secrets = Files.createDirectories(folder.resolve("secrets"));
     Files.writeString(secrets.resolve("password"), PASSWORD);
     var config = new HashMap<>(more);
-    config.put("url", server.url(name) + "?ApplicationName=" + pod);
+    config.put("url", url + "?ApplicationName=" + pod);
     config.put("username", PostgresServer.USER);
     config.put("passwordFile", "password");
     var settings =
@@ -130,6 +141,21 @@ record Bank(
             null);
     return TestWorkerProcess.of(pod, folder, settings)
         .withVariable(WorkerPodConstants.SECRETS_DIR, secrets.toAbsolutePath().toString());
+  }
+
+  /** Replaces the whole database with a dump. */
+  void restore(String backup) {
+    server.query(
+        name, "BEGIN; DROP SCHEMA public CASCADE; CREATE SCHEMA public; " + backup + "\nCOMMIT;");
+  }
+
+  /** Moves the group's offsets back to where the database is. */
+  Map<Partition, Long> continueFromDatabase(boolean dryRun) throws ProcessorUnavailableException {
+    var sink =
+        JdbcSink.ofBatches(dataSource(), (records, connection) -> fail("nothing is written"));
+    return ExactlyOnceProcessor.builder(kafka.broker().bootstrapServers(), name)
+        .from(payments)
+        .continueFromDatabase(sink, dryRun);
   }
 
   long number(String query) throws SQLException {

@@ -3,6 +3,7 @@ package io.hamstring.worker.sql;
 import static io.hamstring.worker.sql.Bank.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.broker.PgBouncerServer;
 import io.hamstring.worker.process.TestWorkerProcess;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -10,9 +11,13 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Books payments with real workers while faults happen, and compares the sums with a model. */
 final class FaultRun implements AutoCloseable {
@@ -30,7 +35,9 @@ final class FaultRun implements AutoCloseable {
     FREEZE_IN_TRANSACTION,
     REBALANCE,
     DATABASE_CRASH,
-    DATABASE_RESTART
+    DATABASE_RESTART,
+    DATABASE_RESTORE,
+    POOLER_CRASH
   }
 
   private final Bank bank;
@@ -38,15 +45,27 @@ final class FaultRun implements AutoCloseable {
   private final List<TestWorkerProcess> workers = new ArrayList<>();
   private final long[] balances = new long[Bank.ACCOUNTS];
   private final List<String> badPayments = new ArrayList<>();
+  private final List<String> repeatedDeadLetters = new ArrayList<>();
+
+  /** For each partition, the bad payments by their offsets. */
+  private final Map<Integer, NavigableMap<Long, String>> badOffsets = new HashMap<>();
+
+  private final PgBouncerServer pooler;
   private long written;
   private long roundStart;
 
+  /** The second worker connects through PgBouncer. */
   FaultRun(Bank bank, Path folder, int workerCount, Random random) throws IOException {
     this.bank = bank;
     this.random = random;
     var config = Map.<String, Object>of("statement", Bank.INCREMENT, "batchSize", 100);
+    pooler = new PgBouncerServer(bank.server());
+    if (workerCount > 1) {
+      pooler.start();
+    }
     for (int i = 0; i < workerCount; i++) {
-      workers.add(bank.worker(podOf(i), folder, null, config).start());
+      var url = i == 1 ? pooler.url(bank.name()) : bank.server().url(bank.name());
+      workers.add(bank.worker(podOf(i), folder, null, config, url).start());
     }
   }
 
@@ -99,9 +118,35 @@ final class FaultRun implements AutoCloseable {
       }
       case DATABASE_CRASH -> bank.server().kill();
       case DATABASE_RESTART -> bank.server().stop();
+      case DATABASE_RESTORE -> restoreThePresent();
+      case POOLER_CRASH -> {
+        pooler.kill();
+        pooler.start();
+      }
       default -> throw new IllegalArgumentException(fault + " needs a blocked worker");
     }
     bank.server().start();
+  }
+
+  /** Takes a dump under load, and restores it when later payments are booked. */
+  private void restoreThePresent() throws Exception {
+    var backup = bank.server().backUp(bank.name());
+    write(PARTITIONS * 10);
+    bank.awaitCommitted(written);
+    for (var worker : workers) {
+      worker.process().terminate();
+      worker.awaitExitValue();
+    }
+    bank.restore(backup);
+    var offsets = bank.continueFromDatabase(false);
+    assertThat(offsets).hasSize(PARTITIONS);
+    offsets.forEach(
+        (partition, offset) ->
+            repeatedDeadLetters.addAll(
+                badOffsets.get(partition.number()).tailMap(offset).values()));
+    for (var worker : workers) {
+      worker.start();
+    }
   }
 
   /** The worker waits in its transaction until the returned connection is closed. */
@@ -184,7 +229,11 @@ final class FaultRun implements AutoCloseable {
         balances[account] += cents;
         values.add(Bank.payment(account, cents));
         if (i % BAD_ONE_IN == 1) {
-          values.add(badPayment(account));
+          var bad = badPayment(account);
+          badOffsets
+              .computeIfAbsent(partition, none -> new TreeMap<>())
+              .put(roundStart / PARTITIONS + values.size(), bad);
+          values.add(bad);
         }
       }
       bank.kafka().write(bank.payments(), partition, values.toArray(String[]::new));
@@ -207,15 +256,17 @@ final class FaultRun implements AutoCloseable {
     var sums = bank.server().query(bank.name(), "SELECT balance FROM accounts ORDER BY id");
     assertThat(sums.lines().map(Long::valueOf).toList())
         .isEqualTo(Arrays.stream(balances).boxed().toList());
+    var deadLetters = Stream.concat(badPayments.stream(), repeatedDeadLetters.stream()).toList();
     patiently()
         .untilAsserted(
             () ->
                 assertThat(bank.kafka().values(bank.deadLetters()))
-                    .containsExactlyInAnyOrderElementsOf(badPayments));
+                    .containsExactlyInAnyOrderElementsOf(deadLetters));
   }
 
   @Override
   public void close() {
     workers.forEach(TestWorkerProcess::close);
+    pooler.close();
   }
 }

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 class SqlRandomFaultsTest {
 
   private static final long SEED = Long.getLong("hamstring.sql.seed", 1);
-  private static final int INCREMENTS = 100_000;
-  private static final int ROUNDS = 20;
+  private static final int INCREMENTS_PER_ROUND = 5_000;
+  private static final int ROUNDS = Integer.getInteger("hamstring.sql.rounds", 20);
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path folder;
@@ -36,7 +36,7 @@ class SqlRandomFaultsTest {
     try (var server = Bank.startPostgres();
         var run = new FaultRun(Bank.open(kafka, server, FaultRun.PARTITIONS), folder, 2, random)) {
       for (var fault : faults) {
-        run.round(fault, INCREMENTS / ROUNDS);
+        run.round(fault, INCREMENTS_PER_ROUND);
       }
 
       run.assertSumsAndDeadLetters();

@@ -4,6 +4,7 @@ import static io.hamstring.worker.sql.Bank.patiently;
 import static io.hamstring.worker.sql.Bank.payment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.entry;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hamstring.broker.PostgresServer;
@@ -16,12 +17,14 @@ import io.hamstring.kafka.ExactlyOnceProcessor;
 import io.hamstring.kafka.SharedKafkaExtension;
 import io.hamstring.kafka.TestKafka;
 import io.hamstring.stage.InputRecord;
+import io.hamstring.stage.Partition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -153,7 +156,7 @@ public class SqlReplaysTest {
   }
 
   @Test
-  void aRestoreIsReportedWithoutTrafficAndMendedByItsReplay() throws Exception {
+  void aRestoreIsReportedWithoutTrafficAndMendedFromTheDatabase() throws Exception {
     pay(0, 3, 1);
     pay(1, 5, 1);
     try (var processor = start()) {
@@ -163,24 +166,63 @@ public class SqlReplaysTest {
       bank.awaitCommitted(12);
       server.query(bank.name(), "BEGIN; " + backup + "\nCOMMIT;");
 
-      var replay = "replay from [{\"topic\": \"%s\", \"partition\": 0, \"offset\": 3}]";
       patiently().until(() -> lostDeliveries(processor).isPresent());
       assertThat(lostDeliveries(processor).orElseThrow())
-          .contains(replay.formatted(bank.payments()));
+          .contains("the offsets 3 to 6 of " + bank.payments() + "-0");
 
       pay(0, 1, 100);
       pay(1, 1, 100);
       bank.awaitCommitted(13);
       patiently().until(() -> processor.report().recovery().detail().contains("behind Kafka"));
       assertThat(bank.balance(0)).isEqualTo(3);
+      assertThatThrownBy(() -> bank.continueFromDatabase(false)).hasMessageContaining("stop all");
     }
 
-    rewind(0, 3);
+    assertThat(bank.continueFromDatabase(true))
+        .containsOnly(entry(new Partition(bank.payments(), 0), 3L));
+    assertThat(bank.committed()).isEqualTo(13);
+    bank.continueFromDatabase(false);
     runUntil(14);
 
     assertThat(bank.balance(0)).isEqualTo(3 + 40 + 100);
     assertThat(bank.balance(1)).isEqualTo(5 + 100);
     assertThat(kafka.records(bank.deadLetters())).isEmpty();
+  }
+
+  @Test
+  void anOffsetFromAnOlderBackupAppliesNothingTwiceInANewerOne() throws Exception {
+    var backups = new ArrayList<String>();
+    for (int round = 1; round <= 3; round++) {
+      pay(0, 10, 1);
+      runUntil(round * 10L);
+      backups.add(server.backUp(bank.name()));
+    }
+    bank.restore(backups.get(0));
+    bank.continueFromDatabase(false);
+
+    bank.restore(backups.get(1));
+    runUntil(30);
+
+    assertThat(bank.balance(0)).isEqualTo(30);
+  }
+
+  @Test
+  void aBackupWithoutTheRowContinuesAtTheFirstOffsetWhileKafkaHasIt() throws Exception {
+    pay(0, 20, 1);
+    kafka.setCommittedOffset(bank.name(), bank.payments(), 0, 10);
+    JdbcSink.ofRecords(bank.dataSource(), new Book()).prepare();
+    var empty = server.backUp(bank.name());
+    runUntil(20);
+
+    bank.restore(empty);
+    bank.continueFromDatabase(false);
+    runUntil(20);
+    assertThat(bank.balance(0)).isEqualTo(10);
+
+    bank.restore(empty);
+    kafka.deleteRecordsBefore(bank.payments(), 0, 15);
+    assertThatThrownBy(() -> bank.continueFromDatabase(false))
+        .hasMessageContaining("offsets 10 to 14");
   }
 
   @Test

@@ -1,0 +1,180 @@
+package io.hamstring.e2e.scenario;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.hamstring.broker.PostgresServer;
+import io.hamstring.operator.symptom.TimeScale;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Restores the database of the manual's stage, with the manual's commands. */
+@Tag("nightly")
+class RestoreScenarioTest {
+
+  private static final Path MANUAL = Path.of("../../operator/docs/sql.md");
+  private static final Path TOOLS = Path.of("../../target/tools/bin").toAbsolutePath();
+  private static final String PASSWORD = "secret";
+  private static final String DATABASE = "postgres";
+
+  @TempDir Path folder;
+
+  private PostgresServer server;
+  private ScenarioCluster cluster;
+  private ScenarioPipeline pipeline;
+
+  /** The stage begins at offset 100. */
+  @BeforeEach
+  void start() throws Exception {
+    assumeTrue(PostgresServer.programs().isPresent() && Files.exists(TOOLS), "run .ci/tools first");
+    server = new PostgresServer(PASSWORD).with("fsync", "off");
+    server.start();
+    server.query(
+        DATABASE,
+        """
+        CREATE TABLE accounts (id int, balance bigint CONSTRAINT covered CHECK (balance >= 0));
+        INSERT INTO accounts VALUES (1, 0)""");
+    cluster = ScenarioCluster.start(folder, new TimeScale(6));
+    pipeline = cluster.pipeline("bank");
+    cluster.admin().createTopics(List.of(new NewTopic(pipeline.input(), 1, (short) 1))).all().get();
+    pay(100, 1_000_000);
+    var start = Map.of(new TopicPartition(pipeline.input(), 0), new OffsetAndMetadata(100));
+    cluster.admin().alterConsumerGroupOffsets("hamstring_default_bank_balances", start).all().get();
+    var secret =
+        new SecretBuilder()
+            .withNewMetadata()
+            .withName("bank-database")
+            .withNamespace(ScenarioPipeline.NAMESPACE)
+            .endMetadata()
+            .withData(
+                Map.of("password", Base64.getEncoder().encodeToString(PASSWORD.getBytes(UTF_8))));
+    pipeline.client().resource(secret.build()).create();
+  }
+
+  @AfterEach
+  void stop() {
+    if (cluster != null) {
+      cluster.close();
+    }
+    if (server != null) {
+      server.close();
+    }
+  }
+
+  @Test
+  void eachPaymentIsBookedOnceAfterEachRestore() throws Exception {
+    var beforeTheStage = server.backUp(DATABASE);
+    createTheManualsStage();
+    var older = backUpAfterPaying(30);
+    var newer = backUpAfterPaying(60);
+    pay(1, -1_000);
+    pay(40, 1);
+    awaitBalance(100);
+
+    restore(older);
+    pipeline.awaitCondition("DataLoss", "True", "DeliveriesLost", "130 to 200", "fromDatabase");
+    restore(newer);
+    eventually(() -> pipeline.awaitCondition("DataLoss", "True", "DeliveriesLost", "160 to 200"));
+    assertThat(followTheManual(newer, "restore")).contains("would apply up to 41 records");
+
+    assertThat(followTheManual(beforeTheStage, "second")).contains("would apply up to 101 records");
+  }
+
+  /** The payment that was rejected has several dead letters, and is allowed before their replay. */
+  private String followTheManual(String backup, String id) throws Exception {
+    var steps =
+        blocksOf("sh", "## After a restore").stream()
+            .map(step -> step.replace("\"restore", "\"" + id))
+            .toList();
+    run(steps.get(0));
+    restore(backup);
+    var dryRun = run(steps.get(1));
+    run(steps.get(2));
+    awaitBalance(100);
+    pipeline.awaitConditionFalse("DataLoss");
+    server.query(DATABASE, "ALTER TABLE accounts DROP CONSTRAINT covered");
+    run(steps.get(3));
+    assertThat(balance()).isEqualTo(100 - 1_000);
+    return dryRun;
+  }
+
+  private void createTheManualsStage() throws IOException {
+    var stage =
+        blocksOf("yaml", "# Writing")
+            .get(0)
+            .replace("jdbc:postgresql://bank-database:5432/bank", server.url(DATABASE))
+            .replace("username: balances", "username: " + PostgresServer.USER)
+            .replace("[payments]", "[" + pipeline.input() + "]");
+    pipeline.create("stages:\n" + stage);
+  }
+
+  private static List<String> blocksOf(String language, String heading) throws IOException {
+    var manual = Files.readString(MANUAL);
+    return Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL)
+        .matcher(manual.substring(manual.indexOf(heading)))
+        .results()
+        .map(block -> block.group(1))
+        .toList();
+  }
+
+  private String run(String commands) throws IOException, InterruptedException {
+    var shell = new ProcessBuilder("bash", "-ec", commands).redirectErrorStream(true);
+    shell.environment().put("KUBECONFIG", cluster.cluster().kubeconfig().toString());
+    shell.environment().put("HOME", folder.toString());
+    shell.environment().put("PATH", TOOLS + ":" + System.getenv("PATH"));
+    var process = shell.start();
+    var output = new String(process.getInputStream().readAllBytes(), UTF_8);
+    assertThat(process.waitFor()).as("%s%s", commands, output).isZero();
+    return output;
+  }
+
+  private void pay(int count, long cents) {
+    pipeline.send(
+        0, Stream.generate(() -> "{\"account\": 1, \"cents\": " + cents + "}").limit(count));
+  }
+
+  private String backUpAfterPaying(long sum) {
+    pay(30, 1);
+    awaitBalance(sum);
+    return server.backUp(DATABASE);
+  }
+
+  private void restore(String backup) {
+    var emptied = "BEGIN; DROP SCHEMA public CASCADE; CREATE SCHEMA public; ";
+    server.query(DATABASE, emptied + backup + "\nCOMMIT;");
+  }
+
+  private long balance() {
+    return Long.parseLong(server.query(DATABASE, "SELECT balance FROM accounts"));
+  }
+
+  private void awaitBalance(long sum) {
+    eventually(() -> assertThat(balance()).isEqualTo(sum));
+  }
+
+  private static void eventually(ThrowingRunnable assertion) {
+    await()
+        .atMost(Duration.ofSeconds(90))
+        .pollInterval(Duration.ofMillis(500))
+        .untilAsserted(assertion);
+  }
+}

@@ -1,0 +1,36 @@
+package io.hamstring.jdbc;
+
+import io.hamstring.stage.InputRecord;
+import io.hamstring.stage.RecordOutcome;
+import io.hamstring.stage.Result;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What a transaction has made of the records of a batch.
+ *
+ * @param rejections those that an earlier owner has stored
+ * @param leftOut the offsets of records that count as not delivered by this run of the stage
+ */
+record Delivery(List<Rejection> rejections, Set<Long> leftOut) {
+
+  Result<Void> resultOf(List<? extends InputRecord> records) {
+    var result = new Result.Builder();
+    records.forEach(record -> add(record, result));
+    return result.build();
+  }
+
+  private void add(InputRecord record, Result.Builder result) {
+    for (var rejection : rejections) {
+      if (rejection.contains(record.offset())) {
+        result.reject(record, rejection.reason());
+        return;
+      }
+    }
+    if (!leftOut.isEmpty() && leftOut.contains(record.offset())) {
+      result.withoutOutput(record, RecordOutcome.FILTERED, "left-out");
+    } else {
+      result.withoutOutput(record, RecordOutcome.DELIVERED, "sql");
+    }
+  }
+}

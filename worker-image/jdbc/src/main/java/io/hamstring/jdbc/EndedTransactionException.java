@@ -1,0 +1,46 @@
+package io.hamstring.jdbc;
+
+import io.hamstring.contract.report.DatabaseFailure;
+import io.hamstring.stage.ProcessorUnavailableException;
+import java.util.List;
+
+/**
+ * A statement of the writer has committed or rolled back the sink's transaction, so nobody knows
+ * which of its records are applied. A rejection with {@link #REASON} stops the partition, also for
+ * later owners, until a person deletes it.
+ */
+final class EndedTransactionException extends Exception {
+
+  static final String REASON = "a statement has ended the transaction";
+
+  private static final long serialVersionUID = 1L;
+
+  EndedTransactionException(Throwable cause) {
+    super(REASON, cause);
+  }
+
+  static void requireNoneIn(List<Rejection> rejections, String partition, SinkTables tables)
+      throws ProcessorUnavailableException {
+    for (var rejection : rejections) {
+      if (rejection.reason().equals(REASON)) {
+        throw stopAt(rejection, partition, tables);
+      }
+    }
+  }
+
+  static ProcessorUnavailableException stopAt(Rejection stop, String partition, SinkTables tables) {
+    return new ProcessorUnavailableException(
+        DatabaseFailure.MISCONFIGURED.describe(
+            ("%s, so the offsets %d to %d of %s may be applied in part. Remove its COMMIT, ROLLBACK"
+                    + " or DDL, set next_offset in %s to the first of these records that the"
+                    + " database lacks, and delete their row from %s")
+                .formatted(
+                    REASON,
+                    stop.firstOffset(),
+                    stop.lastOffset(),
+                    partition,
+                    tables.offsets().name(),
+                    tables.rejections().name())),
+        null);
+  }
+}

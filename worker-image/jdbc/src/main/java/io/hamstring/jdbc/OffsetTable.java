@@ -1,0 +1,85 @@
+package io.hamstring.jdbc;
+
+import io.hamstring.jdbc.SinkTables.Definition;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Optional;
+
+/** The statements for the table with one {@link StoredOffset} for each partition. */
+record OffsetTable(String name) {
+
+  private static final String COLUMNS = "next_offset, leader_epoch, rewind_number, last_rejection";
+
+  Definition definition() {
+    return new Definition(
+        name,
+        "SELECT %s, topic, %s FROM %s WHERE 1 = 0".formatted(PartitionKey.COLUMNS, COLUMNS, name),
+        ("CREATE TABLE %s (%s, topic VARCHAR(255) NOT NULL, next_offset BIGINT NOT NULL,"
+                + " leader_epoch INTEGER DEFAULT -1 NOT NULL,"
+                + " rewind_number BIGINT DEFAULT 0 NOT NULL,"
+                + " last_rejection BIGINT DEFAULT -1 NOT NULL, PRIMARY KEY (%s))")
+            .formatted(name, PartitionKey.DEFINITIONS, PartitionKey.COLUMNS));
+  }
+
+  /** Fails on a standby, whose rows may be outdated. It changes nothing. */
+  void requireWritable(Connection connection) throws SQLException {
+    try (var statement = connection.createStatement()) {
+      statement.executeUpdate("UPDATE " + name + " SET next_offset = next_offset WHERE 1 = 0");
+    }
+  }
+
+  Optional<StoredOffset> read(Connection connection, PartitionKey key) throws SQLException {
+    return select(connection, key, "");
+  }
+
+  /** Reads the row, and keeps others from changing it until the transaction ends. */
+  Optional<StoredOffset> lock(Connection connection, PartitionKey key) throws SQLException {
+    return select(connection, key, " FOR UPDATE");
+  }
+
+  private Optional<StoredOffset> select(Connection connection, PartitionKey key, String mode)
+      throws SQLException {
+    return key
+        .in("SELECT " + COLUMNS + " FROM " + name + " WHERE " + PartitionKey.MATCHES + mode)
+        .query(
+            connection,
+            row -> new StoredOffset(row.getLong(1), row.getInt(2), row.getLong(3), row.getLong(4)))
+        .stream()
+        .findFirst();
+  }
+
+  /** Adds a row, which {@link #update} completes. It fails if another owner has added it. */
+  void insert(Connection connection, PartitionKey key, String topic, long nextOffset)
+      throws SQLException {
+    var sql = "INSERT INTO %s (topic, next_offset, %s) VALUES (?, ?, ?, ?, ?)";
+    key.in(sql.formatted(name, PartitionKey.COLUMNS), topic, nextOffset).run(connection);
+  }
+
+  void update(Connection connection, PartitionKey key, StoredOffset row) throws SQLException {
+    key.in(
+            "UPDATE "
+                + name
+                + " SET next_offset = ?, leader_epoch = ?, rewind_number = ?, last_rejection = ?"
+                + " WHERE "
+                + PartitionKey.MATCHES,
+            row.nextOffset(),
+            row.leaderEpoch(),
+            row.rewindNumber(),
+            row.lastRejection())
+        .run(connection);
+  }
+
+  /** Changes the row only if it stands at {@code from}, awaits no reset, and has no rejections. */
+  BoundStatement advance(PartitionKey key, long from, StoredOffset to) {
+    return key.in(
+        "UPDATE "
+            + name
+            + " SET next_offset = ?, leader_epoch = ?"
+            + " WHERE next_offset = ? AND rewind_number >= ? AND last_rejection < 0 AND "
+            + PartitionKey.MATCHES,
+        to.nextOffset(),
+        to.leaderEpoch(),
+        from,
+        to.rewindNumber());
+  }
+}

@@ -1,0 +1,85 @@
+package io.hamstring.jdbc;
+
+import io.hamstring.jdbc.SinkTables.Definition;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/**
+ * The statements for the table of {@link Rejection}s. Those of one key never overlap. Callers must
+ * hold the lock of the partition's row in the table of offsets.
+ */
+record RejectionTable(String name) {
+
+  private static final String COLUMNS = "first_offset, last_offset, reason";
+  private static final int MAX_REASON_LENGTH = 1_000;
+
+  Definition definition() {
+    return new Definition(
+        name,
+        "SELECT %s, %s FROM %s WHERE 1 = 0".formatted(PartitionKey.COLUMNS, COLUMNS, name),
+        ("CREATE TABLE %s (%s, first_offset BIGINT NOT NULL, last_offset BIGINT NOT NULL,"
+                + " reason VARCHAR(%s) NOT NULL, PRIMARY KEY (%s, first_offset))")
+            .formatted(name, PartitionKey.DEFINITIONS, MAX_REASON_LENGTH, PartitionKey.COLUMNS));
+  }
+
+  /** The rejections that contain an offset from {@code first} to {@code last}. */
+  List<Rejection> find(Connection connection, PartitionKey key, long first, long last)
+      throws SQLException {
+    // Only the last one that begins before can reach into the range, so no other is read.
+    var sql =
+        ("SELECT %s FROM %s WHERE first_offset >= (SELECT COALESCE(MAX(first_offset), 0) FROM %2$s"
+                + " WHERE first_offset <= ? AND %s) AND last_offset >= ? AND first_offset <= ? AND %3$s")
+            .formatted(COLUMNS, name, PartitionKey.MATCHES);
+    return key.in(sql, first, key.group(), key.topicId(), key.number(), first, last)
+        .query(connection, row -> new Rejection(row.getLong(1), row.getLong(2), row.getString(3)));
+  }
+
+  /** Removes these offsets, and keeps the others of their rejections. Returns what it removed. */
+  List<Rejection> remove(Connection connection, PartitionKey key, long first, long last)
+      throws SQLException {
+    var found = find(connection, key, first, last);
+    if (found.isEmpty()) {
+      return found;
+    }
+    long lowest = found.stream().mapToLong(Rejection::firstOffset).min().orElseThrow();
+    var sql = "DELETE FROM %s WHERE first_offset BETWEEN ? AND ? AND %s";
+    key.in(sql.formatted(name, PartitionKey.MATCHES), lowest, last).run(connection);
+    for (var rejection : found) {
+      if (rejection.firstOffset() < first) {
+        add(connection, key, rejection.within(0, first - 1));
+      }
+      if (rejection.lastOffset() > last) {
+        add(connection, key, rejection.within(last + 1, Long.MAX_VALUE));
+      }
+    }
+    return found.stream().map(rejection -> rejection.within(first, last)).toList();
+  }
+
+  void add(Connection connection, PartitionKey key, Rejection rejection) throws SQLException {
+    key.in(
+            "INSERT INTO %s (%s, %s) VALUES (?, ?, ?, ?, ?, ?)"
+                .formatted(name, COLUMNS, PartitionKey.COLUMNS),
+            rejection.firstOffset(),
+            rejection.lastOffset(),
+            storable(rejection.reason()))
+        .run(connection);
+  }
+
+  /** A reason can quote a record, and the database's encoding may lack its characters. */
+  private static String storable(String reason) {
+    var ascii =
+        reason
+            .chars()
+            .limit(MAX_REASON_LENGTH)
+            .mapToObj(
+                c ->
+                    c >= ' ' && c <= '~'
+                        ? Character.toString(c)
+                        : String.format(Locale.ROOT, "\\u%04x", c))
+            .collect(Collectors.joining());
+    return ascii.substring(0, Math.min(ascii.length(), MAX_REASON_LENGTH));
+  }
+}

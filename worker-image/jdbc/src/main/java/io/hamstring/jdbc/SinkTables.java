@@ -1,0 +1,37 @@
+package io.hamstring.jdbc;
+
+import java.util.List;
+
+/**
+ * The sink's two tables. They are a stored format: a later release may only add columns with a
+ * default, and every statement names its columns.
+ */
+record SinkTables(OffsetTable offsets, RejectionTable rejections) {
+
+  /** A table with the statements that check and create it. */
+  record Definition(String name, String probe, String ddl) {}
+
+  /**
+   * Names the tables.
+   *
+   * @param prefix the start of both names, perhaps with a schema
+   * @throws IllegalArgumentException if it is not a plain name
+   */
+  static SinkTables named(String prefix) {
+    return new SinkTables(
+        new OffsetTable(checkedPrefix(prefix) + "offsets"),
+        new RejectionTable(prefix + "rejections"));
+  }
+
+  static String checkedPrefix(String prefix) {
+    if (!prefix.matches("([A-Za-z_]\\w{0,62}\\.)?[A-Za-z_]\\w{0,49}")) {
+      throw new IllegalArgumentException(
+          "must be up to 50 letters, digits and '_', perhaps after a schema and a dot, such as app.hamstring_");
+    }
+    return prefix;
+  }
+
+  List<Definition> definitions() {
+    return List.of(offsets.definition(), rejections.definition());
+  }
+}

@@ -1,0 +1,143 @@
+package io.hamstring.jdbc;
+
+import io.hamstring.contract.report.DatabaseFailure;
+import io.hamstring.stage.InputPosition;
+import io.hamstring.stage.InputRecord;
+import io.hamstring.stage.OriginalRecord;
+import io.hamstring.stage.ProcessorUnavailableException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Records the offsets between a partition's row and its next batch. They are markers of
+ * transactions, or records that the worker has given up.
+ *
+ * <p>Until Kafka has committed them, they keep the next owner from taking such a record for
+ * applied. After that, they stay only if one may be a dead letter, until that is applied.
+ */
+final class UnappliedOffsets {
+
+  private static final String NO_REASON =
+      "a worker has passed this offset without applying a record; its log has the reason";
+
+  private final SinkTables tables;
+  private final PartitionKey key;
+
+  /** Why single records have failed that the row has not passed. */
+  private final NavigableMap<Long, String> reasons = new ConcurrentSkipListMap<>();
+
+  /** Of lower offsets, a request or a tool may have removed what Kafka knew about dead letters. */
+  private final AtomicLong firstSeen = new AtomicLong(-1);
+
+  UnappliedOffsets(SinkTables tables, PartitionKey key) {
+    this.tables = tables;
+    this.key = key;
+  }
+
+  void failed(long offset, String reason) {
+    reasons.put(offset, reason);
+  }
+
+  void passed(long nextOffset) {
+    reasons.headMap(nextOffset).clear();
+  }
+
+  /** Those among these offsets whose dead letters Kafka may lack. */
+  List<Rejection> uncommitted(Connection connection, long first, long last) throws SQLException {
+    return tables.rejections().find(connection, key, first, last);
+  }
+
+  /**
+   * Records the offsets from the locked row up to {@code offset}, and drops those that are no
+   * longer needed.
+   *
+   * @return the row's new {@link StoredOffset#lastRejection}
+   */
+  long passOver(Connection connection, InputPosition position, StoredOffset row, long offset)
+      throws SQLException {
+    firstSeen.compareAndSet(-1, offset);
+    long repeatedFrom = Math.min(row.nextOffset(), offset);
+    if (row.isReset() || offset < row.nextOffset()) {
+      tables.rejections().remove(connection, key, repeatedFrom, Long.MAX_VALUE);
+      tables.rejections().remove(connection, key.committed(), repeatedFrom, Long.MAX_VALUE);
+    }
+    long committed = position.committedOffset();
+    var settled = new ArrayList<Rejection>();
+    if (row.lastRejection() >= 0) {
+      settled.addAll(tables.rejections().remove(connection, key, 0, committed - 1));
+    }
+    long last = Math.min(row.lastRejection(), repeatedFrom - 1);
+    for (var rejection : between(row.nextOffset(), offset)) {
+      if (rejection.firstOffset() < committed) {
+        settled.add(rejection.within(0, committed - 1));
+      }
+      if (rejection.lastOffset() >= committed) {
+        tables.rejections().add(connection, key, rejection.within(committed, Long.MAX_VALUE));
+        last = rejection.lastOffset();
+      }
+    }
+    keep(connection, settled, Math.max(position.givenUpOffset(), firstSeen.get()));
+    return last < committed ? -1 : last;
+  }
+
+  /** One for each known reason, and one for the offsets after them. */
+  private List<Rejection> between(long first, long end) {
+    var rejections = new ArrayList<Rejection>();
+    long next = first;
+    for (var failure : reasons.subMap(Math.min(first, end), end).entrySet()) {
+      rejections.add(new Rejection(next, failure.getKey(), failure.getValue()));
+      next = failure.getKey() + 1;
+    }
+    if (next < end) {
+      rejections.add(new Rejection(next, end - 1, NO_REASON));
+    }
+    return rejections;
+  }
+
+  private void keep(Connection connection, List<Rejection> settled, long onlyMarkersFrom)
+      throws SQLException {
+    for (var one : settled) {
+      if (one.firstOffset() < onlyMarkersFrom) {
+        tables
+            .rejections()
+            .remove(connection, key.committed(), one.firstOffset(), one.lastOffset());
+        tables.rejections().add(connection, key.committed(), one);
+      }
+    }
+  }
+
+  /**
+   * Whether a record may be applied. A dead letter may only while its original is recorded as not
+   * applied, and this transaction then clears that.
+   */
+  boolean claim(Connection connection, InputRecord record)
+      throws SQLException, ProcessorUnavailableException {
+    var original = record.original();
+    return original.isEmpty() || clear(connection, original.get(), record);
+  }
+
+  private boolean clear(Connection connection, OriginalRecord original, InputRecord deadLetter)
+      throws SQLException, ProcessorUnavailableException {
+    var source = PartitionKey.of(original);
+    long offset = original.offset();
+    if (tables
+        .offsets()
+        .lock(connection, source)
+        .filter(row -> offset < row.nextOffset())
+        .isEmpty()) {
+      throw new ProcessorUnavailableException(
+          DatabaseFailure.BEHIND.describe(
+              "the dead letter at offset %d of %s waits until the row of %s has passed offset %d"
+                  .formatted(
+                      deadLetter.offset(), deadLetter.partition(), source.lockName(), offset)),
+          null);
+    }
+    return !tables.rejections().remove(connection, source.committed(), offset, offset).isEmpty()
+        || !tables.rejections().remove(connection, source, offset, offset).isEmpty();
+  }
+}
