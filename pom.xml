@@ -31,6 +31,7 @@
     <module>worker-image/clickhouse-sink</module>
     <module>worker-image/jdbc</module>
     <module>worker-image/spring-boot</module>
+    <module>worker-image/formats</module>
     <module>worker-image/worker</module>
     <module>worker-image/bench</module>
     <module>operator/convert</module>

@@ -28,6 +28,11 @@
       <artifactId>hamstring-stage-support</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>io.hamstring</groupId>
+      <artifactId>hamstring-formats</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <!-- The image contains the built-in stages; the worker finds them with ServiceLoader. -->
     <dependency>
       <groupId>io.hamstring</groupId>
@@ -92,6 +97,13 @@
     <dependency>
       <groupId>io.hamstring</groupId>
       <artifactId>hamstring-stage-support</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.hamstring</groupId>
+      <artifactId>hamstring-formats</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

@@ -36,7 +36,8 @@ class ArchitectureTest {
           .allow("dns", "contract", "stage", "support")
           .allow("clickhouse", "contract", "stage", "support")
           .allow("jdbc", "contract", "stage", "support")
-          .allow("worker", "contract", "kafka", "recovery", "stage", "support")
+          .allow("formats", "contract", "stage", "support")
+          .allow("worker", "contract", "formats", "kafka", "recovery", "stage", "support")
           // The operator checks the settings of built-in stages through their providers.
           .allow("operator", "api", "contract", "support")
           .allow(
@@ -45,6 +46,7 @@ class ArchitectureTest {
               "broker",
               "contract",
               "dns",
+              "formats",
               "operator",
               "recovery",
               "stage",

@@ -5,6 +5,9 @@ import io.hamstring.contract.settings.InvalidSettingsException;
 import io.hamstring.contract.settings.SidecarSettings;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.contract.settings.WorkerSettings.Stage;
+import io.hamstring.formats.FormatProcessor;
+import io.hamstring.formats.registry.RegistryClient;
+import io.hamstring.formats.runtime.SchemaCache;
 import io.hamstring.recovery.loop.ProcessingLoop;
 import io.hamstring.stage.RecordProcessor;
 import io.hamstring.stage.StageContext;
@@ -18,6 +21,7 @@ import io.hamstring.support.WritableMonitoringTopics;
 import io.hamstring.worker.stage.sidecar.SidecarProcessor;
 import io.hamstring.worker.stage.sidecar.StatefulSidecarProcessor;
 import java.lang.reflect.InvocationTargetException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 
@@ -37,6 +41,23 @@ public record StageProcessorFactory(ClassLoader classLoader, Clock clock, Path s
 
   /** Creates the stage's processor. A built-in one also writes rows to these topics. */
   public StageProcessor<?> create(
+      WorkerSettings settings, WritableMonitoringTopics monitoringTopics) {
+    var stage = settings.stage();
+    var formats = stage.formats();
+    if (!formats.usesRegistry()) {
+      return ownProcessor(settings, monitoringTopics);
+    }
+    var registry =
+        new RegistryClient(
+            formats.registry(), file -> Files.readString(secretsFolder.resolve(file)));
+    return FormatProcessor.around(
+        ownProcessor(settings, monitoringTopics),
+        formats,
+        stage.outputTopics(reader -> true),
+        new SchemaCache(registry, SchemaCache.DEFAULT_PATIENCE));
+  }
+
+  private StageProcessor<?> ownProcessor(
       WorkerSettings settings, WritableMonitoringTopics monitoringTopics) {
     var stage = settings.stage();
     var environment = new StageEnvironment(clock, secretsFolder, monitoringTopics);

@@ -1,0 +1,254 @@
+package io.hamstring.formats;
+
+import io.hamstring.contract.settings.FormatSettings;
+import io.hamstring.formats.registry.RegistryException;
+import io.hamstring.formats.runtime.SchemaCache;
+import io.hamstring.formats.schema.MismatchException;
+import io.hamstring.stage.Batch;
+import io.hamstring.stage.DeliveryGap;
+import io.hamstring.stage.Destinations;
+import io.hamstring.stage.InputPosition;
+import io.hamstring.stage.InputRecord;
+import io.hamstring.stage.OffsetStoringProcessor;
+import io.hamstring.stage.PartialResult;
+import io.hamstring.stage.Partition;
+import io.hamstring.stage.ProcessorUnavailableException;
+import io.hamstring.stage.RecordRejectedException;
+import io.hamstring.stage.Result;
+import io.hamstring.stage.StageContext;
+import io.hamstring.stage.StageProcessor;
+import io.hamstring.stage.UndecidedFailureException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Runs a stage on the JSON of its records, and encodes its outputs. A call ends before the first
+ * record that cannot be decoded, so the stage only gets consecutive records.
+ *
+ * @param <S> state of the stage
+ */
+public class FormatProcessor<S> implements StageProcessor<S> {
+
+  /** A call takes no further record after this much JSON, which the worker does not count. */
+  private static final int CALL_BYTES = 1 << 20;
+
+  private final StageProcessor<S> stage;
+  private final FormatSettings settings;
+  private final Destinations destinations;
+  private final SchemaCache schemas;
+  private volatile OutputEncoder encoder;
+
+  /**
+   * The most records to decode for a partition whose stage has lately taken fewer than it got, as a
+   * sidecar with one frequent key does. The others would be decoded again for each call.
+   */
+  private final Map<Partition, Integer> limits = new ConcurrentHashMap<>();
+
+  private FormatProcessor(
+      StageProcessor<S> stage, FormatSettings settings, List<String> outputs, SchemaCache schemas) {
+    this.stage = stage;
+    this.settings = settings;
+    this.destinations = Destinations.of(outputs);
+    this.schemas = schemas;
+  }
+
+  /** Wraps a stage. Closing the result closes the stage and the cache. */
+  public static StageProcessor<?> around(
+      StageProcessor<?> stage,
+      FormatSettings settings,
+      List<String> outputTopics,
+      SchemaCache schemas) {
+    return stage instanceof OffsetStoringProcessor storing
+        ? new OffsetStoring(storing, settings, outputTopics, schemas)
+        : new FormatProcessor<>(stage, settings, outputTopics, schemas);
+  }
+
+  @Override
+  public PartialResult<S> processUntilStopped(Batch batch, S state, BooleanSupplier shouldStop)
+      throws Exception {
+    var outputs = encoder();
+    int limit = Math.min(batch.size(), limits.getOrDefault(batch.partition(), batch.size()));
+    var records = new ArrayList<InputRecord>(limit);
+    Exception undecodable = null;
+    try {
+      for (long bytes = 0; records.size() < limit && bytes < CALL_BYTES; ) {
+        var record = decode(batch.records().get(records.size()));
+        records.add(record);
+        bytes += length(record.decodedKey()) + length(record.value());
+      }
+    } catch (MismatchException mismatch) {
+      undecodable = new RecordRejectedException(mismatch.getMessage());
+    } catch (RegistryException missing) {
+      undecodable =
+          missing.isOutage()
+              ? new ProcessorUnavailableException(missing.getMessage(), null)
+              : new UndecidedFailureException(missing.getMessage(), null);
+    }
+    if (records.isEmpty()) {
+      return new PartialResult<>(new Result.Builder().build(state), 0, undecodable);
+    }
+    return call(part(batch, records), state, shouldStop, outputs);
+  }
+
+  private PartialResult<S> call(
+      Batch decoded, S state, BooleanSupplier shouldStop, OutputEncoder outputs) throws Exception {
+    var partial = stage.processUntilStopped(decoded, state, shouldStop);
+    if (partial.failure() != null || partial.records() < 1 || partial.records() > decoded.size()) {
+      partial.checkedFor(decoded);
+    }
+    if (partial.failure() == null && partial.records() < decoded.size()) {
+      limits.put(decoded.partition(), 2 * partial.records());
+    } else {
+      limits.computeIfPresent(
+          decoded.partition(), (same, limit) -> decoded.size() < limit ? null : 2 * limit);
+    }
+    try {
+      return new PartialResult<>(
+          outputs.encode(partial.result()),
+          partial.records(),
+          partial.failure(),
+          partial.failedRecords());
+    } catch (MismatchException mismatch) {
+      // The state after the earlier records is unknown, so the worker must find the record.
+      return new PartialResult<>(
+          new Result.Builder().build(state), 0, mismatch, Math.max(1, partial.records()));
+    }
+  }
+
+  private DecodedRecord decode(InputRecord record)
+      throws MismatchException, RegistryException, InterruptedException {
+    return new DecodedRecord(
+        record,
+        settings.readsKeys() ? WireFormat.KEY.decode(record.key(), schemas) : record.key(),
+        settings.readsValues() ? WireFormat.VALUE.decode(record.value(), schemas) : record.value());
+  }
+
+  private static int length(byte[] bytes) {
+    return bytes == null ? 0 : bytes.length;
+  }
+
+  private static Batch part(Batch batch, List<? extends InputRecord> records) {
+    return new Batch(
+        batch.partition(), records, batch.topicId(), batch.position(), batch.mayReject());
+  }
+
+  private OutputEncoder encoder() throws ProcessorUnavailableException, InterruptedException {
+    if (encoder == null) {
+      encoder = new OutputEncoder(settings, destinations, schemas);
+    }
+    return encoder;
+  }
+
+  @Override
+  public Result<S> process(Batch batch, S state) throws Exception {
+    var all = new Result<>(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), state);
+    for (int done = 0; done < batch.size(); ) {
+      var rest = part(batch, batch.records().subList(done, batch.size()));
+      var partial = processUntilStopped(rest, all.state(), () -> false);
+      if (partial.failure() != null) {
+        throw partial.failure();
+      }
+      var more = partial.result();
+      all.outputs().addAll(more.outputs());
+      all.recordsWithoutOutput().addAll(more.recordsWithoutOutput());
+      all.rejectedRecords().addAll(more.rejectedRecords());
+      all =
+          new Result<>(
+              all.outputs(), all.recordsWithoutOutput(), all.rejectedRecords(), more.state());
+      done += partial.records();
+    }
+    return all;
+  }
+
+  /** Inputs need nothing here, so an outage stops only the partitions with an unknown schema. */
+  @Override
+  public void prepare() throws ProcessorUnavailableException, InterruptedException {
+    encoder();
+    stage.prepare();
+  }
+
+  @Override
+  public void init(StageContext context) {
+    stage.init(context);
+  }
+
+  @Override
+  public S initialState() {
+    return stage.initialState();
+  }
+
+  @Override
+  public int lookBack() {
+    return stage.lookBack();
+  }
+
+  @Override
+  public boolean writesOutsideKafka() {
+    return stage.writesOutsideKafka();
+  }
+
+  /** A call may wait for the registry. */
+  @Override
+  public boolean isNonBlocking() {
+    return false;
+  }
+
+  @Override
+  public Optional<Integer> batchSize() {
+    return stage.batchSize();
+  }
+
+  @Override
+  public Optional<Duration> targetBatchTime() {
+    return stage.targetBatchTime();
+  }
+
+  @Override
+  public Optional<Duration> batchTimeout() {
+    return stage.batchTimeout();
+  }
+
+  @Override
+  public Optional<String> unreadyReason() {
+    return stage.unreadyReason();
+  }
+
+  @Override
+  public void close() {
+    try (schemas) {
+      stage.close();
+    }
+  }
+
+  private static final class OffsetStoring extends FormatProcessor<Void>
+      implements OffsetStoringProcessor {
+
+    private final OffsetStoringProcessor storing;
+
+    OffsetStoring(
+        OffsetStoringProcessor stage,
+        FormatSettings settings,
+        List<String> outputs,
+        SchemaCache schemas) {
+      super(stage, settings, outputs, schemas);
+      storing = stage;
+    }
+
+    @Override
+    public Optional<String> findLostDeliveries(List<InputPosition> positions)
+        throws ProcessorUnavailableException {
+      return storing.findLostDeliveries(positions);
+    }
+
+    @Override
+    public List<DeliveryGap> findGaps(List<InputPosition> positions)
+        throws ProcessorUnavailableException {
+      return storing.findGaps(positions);
+    }
+  }
+}

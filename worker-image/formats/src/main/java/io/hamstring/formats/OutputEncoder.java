@@ -1,0 +1,136 @@
+package io.hamstring.formats;
+
+import io.hamstring.contract.settings.FormatSettings;
+import io.hamstring.contract.settings.FormatSettings.OutputSchemas;
+import io.hamstring.contract.settings.FormatSettings.SchemaVersion;
+import io.hamstring.formats.registry.RegistryException;
+import io.hamstring.formats.runtime.SchemaCache;
+import io.hamstring.formats.runtime.SchemaCache.Parsed;
+import io.hamstring.formats.schema.MismatchException;
+import io.hamstring.formats.schema.SchemaSource;
+import io.hamstring.stage.Destinations;
+import io.hamstring.stage.InputRecord;
+import io.hamstring.stage.OutputRecord;
+import io.hamstring.stage.ProcessorUnavailableException;
+import io.hamstring.stage.RecordWithoutOutput;
+import io.hamstring.stage.RejectedRecord;
+import io.hamstring.stage.Result;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** Turns what a stage has made of decoded records into what the worker writes. Thread-safe. */
+final class OutputEncoder {
+
+  private static final Schemas NONE = new Schemas(null, null);
+
+  private final Map<String, Schemas> byDestination = new HashMap<>();
+  private final boolean readsKeys;
+
+  /** Each is null if that part is written as it is. */
+  private record Schemas(Parsed key, Parsed value) {}
+
+  /** Fetches the schemas of all outputs at the same time. */
+  OutputEncoder(FormatSettings settings, Destinations destinations, SchemaCache cache)
+      throws ProcessorUnavailableException, InterruptedException {
+    readsKeys = settings.readsKeys();
+    settings.outputs().stream()
+        .flatMap(output -> Stream.of(output.key(), output.value()))
+        .filter(Objects::nonNull)
+        .forEach(schema -> cache.prefetch(schema.subject(), "" + schema.version()));
+    for (var output : settings.outputs()) {
+      var schemas =
+          new Schemas(fetch(output, output.key(), cache), fetch(output, output.value(), cache));
+      byDestination.put(output.topic(), schemas);
+      destinations.names().stream()
+          .filter(name -> destinations.topicOf(name).orElseThrow().equals(output.topic()))
+          .forEach(name -> byDestination.put(name, schemas));
+    }
+  }
+
+  private static Parsed fetch(OutputSchemas output, SchemaVersion version, SchemaCache cache)
+      throws ProcessorUnavailableException, InterruptedException {
+    if (version == null) {
+      return null;
+    }
+    var field = "outputs.schemas of " + output.topic() + ": ";
+    try {
+      var schema = cache.byVersion(version.subject(), "" + version.version());
+      if (SchemaSource.PROTOBUF.equals(schema.type())) {
+        throw new ProcessorUnavailableException(
+            field
+                + version
+                + " is Protobuf, which a stage can read but not write; use Avro or JSON Schema, or"
+                + " remove the entry and serialize the records in the stage",
+            null);
+      }
+      return schema;
+    } catch (RegistryException missing) {
+      throw new ProcessorUnavailableException(field + missing.getMessage(), null);
+    }
+  }
+
+  /** The result with encoded outputs, and with the records that the worker has passed. */
+  <S> Result<S> encode(Result<S> result) throws MismatchException {
+    var outputs = new ArrayList<OutputRecord>(result.outputs().size());
+    for (var output : result.outputs()) {
+      outputs.add(encode(output));
+    }
+    var withoutOutput = new ArrayList<RecordWithoutOutput>(result.recordsWithoutOutput().size());
+    for (var one : result.recordsWithoutOutput()) {
+      withoutOutput.add(
+          new RecordWithoutOutput(DecodedRecord.encoded(one.record()), one.outcome(), one.rule()));
+    }
+    var rejected =
+        result.rejectedRecords().stream()
+            .map(one -> new RejectedRecord(DecodedRecord.encoded(one.record()), one.reason()))
+            .toList();
+    return new Result<>(outputs, withoutOutput, rejected, result.state());
+  }
+
+  private OutputRecord encode(OutputRecord output) throws MismatchException {
+    var schemas = byDestination.getOrDefault(output.topic(), NONE);
+    var sources = output.sources();
+    try {
+      return new OutputRecord(
+          output.topic(),
+          key(output.key(), sources, schemas.key),
+          schemas.value == null
+              ? output.value()
+              : WireFormat.VALUE.encode(output.value(), schemas.value),
+          output.headers(),
+          DecodedRecord.encoded(output.source()),
+          sources.size() == 1 ? null : sources.stream().map(DecodedRecord::encoded).toList(),
+          output.ordinal(),
+          output.lookBack(),
+          output.timestamp(),
+          output.partition());
+    } catch (MismatchException mismatch) {
+      throw new MismatchException("output to " + output.topic() + ": " + mismatch.getMessage());
+    }
+  }
+
+  /**
+   * A stage may pass on the key of a source in either of its forms. Without a schema it keeps its
+   * bytes, and so its partition.
+   */
+  private byte[] key(byte[] key, List<? extends InputRecord> sources, Parsed schema)
+      throws MismatchException {
+    for (int i = 0; readsKeys && i < sources.size(); i++) {
+      var source = sources.get(i);
+      if (Arrays.equals(key, source.key()) || Arrays.equals(key, source.decodedKey())) {
+        return schema == null ? source.key() : WireFormat.KEY.encode(source.decodedKey(), schema);
+      }
+    }
+    if (schema != null && WireFormat.hasHeader(key)) {
+      throw new MismatchException(
+          "the key is already in the format of a registry; set inputs.keyFormat to registry and"
+              + " send its JSON, or remove the schema of the key");
+    }
+    return schema == null ? key : WireFormat.KEY.encode(key, schema);
+  }
+}

@@ -1,0 +1,165 @@
+package io.hamstring.formats.codec;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.StreamWriteConstraints;
+import com.fasterxml.jackson.core.StreamWriteFeature;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.hamstring.formats.schema.Codec;
+import io.hamstring.formats.schema.MismatchException;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.Arrays;
+
+/** Reads and writes JSON within the limits of {@link Codec}. Numbers keep every digit. */
+final class BoundedJson {
+
+  /** Limits the memory of a tree. */
+  private static final int MAX_TOKENS = 500_000;
+
+  private static final int MAX_PATH_LENGTH = 200;
+
+  private static final ObjectMapper MAPPER =
+      JsonMapper.builder(
+              JsonFactory.builder()
+                  .streamReadConstraints(
+                      StreamReadConstraints.builder()
+                          .maxNestingDepth(Codec.MAX_DEPTH)
+                          .maxNumberLength(Codec.MAX_DIGITS)
+                          .maxTokenCount(MAX_TOKENS)
+                          .build())
+                  .streamWriteConstraints(
+                      StreamWriteConstraints.builder().maxNestingDepth(Codec.MAX_DEPTH).build())
+                  // Unlike Java's own, this one writes the same digits in each release of Java.
+                  .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
+                  .disable(StreamWriteFeature.AUTO_CLOSE_CONTENT)
+                  .build())
+          .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+          .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+          .build();
+
+  private BoundedJson() {}
+
+  /** Writes one JSON value, and throws an {@link IOException} if its source is invalid. */
+  @FunctionalInterface
+  interface Content {
+    void writeTo(JsonGenerator json) throws IOException;
+  }
+
+  /** Returns the JSON, or names the field at which the content has failed. */
+  static byte[] write(int expectedBytes, Content content) throws MismatchException {
+    var output = new Output(expectedBytes);
+    try (var json = MAPPER.getFactory().createGenerator(output)) {
+      try {
+        content.writeTo(json);
+      } catch (IOException invalid) {
+        throw mismatch(json.getOutputContext().pathAsPointer().toString(), reason(invalid));
+      }
+    } catch (IOException tooLarge) {
+      throw mismatch("", reason(tooLarge));
+    }
+    return Arrays.copyOf(output.bytes, output.size);
+  }
+
+  private static String reason(IOException failure) {
+    if (failure instanceof StreamConstraintsException) {
+      return "it is nested more than " + Codec.MAX_DEPTH + " levels deep";
+    }
+    return failure instanceof EOFException ? "the bytes end too early" : failure.getMessage();
+  }
+
+  static JsonNode read(byte[] bytes, int offset) throws MismatchException {
+    try {
+      if (bytes.length - offset > Codec.MAX_JSON_BYTES) {
+        throw tooLarge();
+      }
+      var tree = MAPPER.readTree(bytes, offset, bytes.length - offset);
+      if (tree.isMissingNode()) {
+        throw new MismatchException("it is empty");
+      }
+      return tree;
+    } catch (StreamConstraintsException beyond) {
+      throw new MismatchException("it exceeds a limit: " + beyond.getOriginalMessage());
+    } catch (JsonProcessingException invalid) {
+      throw new MismatchException("it is not JSON: " + invalid.getOriginalMessage());
+    } catch (IOException | NumberFormatException invalid) {
+      throw new MismatchException(invalid.getMessage());
+    }
+  }
+
+  /** The failure of the field at a JSON pointer, which is empty for the whole document. */
+  static MismatchException mismatch(String pointer, String reason) {
+    var field =
+        pointer.length() > MAX_PATH_LENGTH ? pointer.substring(0, MAX_PATH_LENGTH) + "…" : pointer;
+    return new MismatchException(field.isEmpty() ? reason : "field " + field + ": " + reason);
+  }
+
+  static IOException tooLarge() {
+    return new IOException("it is larger than " + (Codec.MAX_JSON_BYTES >> 20) + " MiB as JSON");
+  }
+
+  /** Writes a number without an exponent, from the two's complement of its digits. */
+  static void writeDecimal(JsonGenerator json, byte[] unscaled, int scale) throws IOException {
+    if (unscaled.length == 0) {
+      throw new IOException("a decimal has no bytes");
+    }
+    if (unscaled.length > Codec.MAX_DIGITS) {
+      throw tooManyDigits();
+    }
+    json.writeNumber(checked(new BigDecimal(new BigInteger(unscaled), scale)).toPlainString());
+  }
+
+  /** A short text such as 1e999999999 can stand for a huge number. */
+  static BigDecimal checked(BigDecimal number) throws IOException {
+    long before = Math.max(1, (long) number.precision() - number.scale());
+    if (before + Math.max(0, number.scale()) > Codec.MAX_DIGITS) {
+      throw tooManyDigits();
+    }
+    return number;
+  }
+
+  private static IOException tooManyDigits() {
+    return new IOException("a decimal has more than " + Codec.MAX_DIGITS + " digits");
+  }
+
+  private static final class Output extends OutputStream {
+
+    private byte[] bytes;
+    private int size;
+    private boolean isFull;
+
+    Output(int capacity) {
+      bytes = new byte[Math.min(capacity, Codec.MAX_JSON_BYTES)];
+    }
+
+    @Override
+    public void write(int one) throws IOException {
+      write(new byte[] {(byte) one}, 0, 1);
+    }
+
+    @Override
+    public void write(byte[] more, int offset, int length) throws IOException {
+      isFull |= length > Codec.MAX_JSON_BYTES - size;
+      if (isFull) {
+        throw tooLarge();
+      }
+      if (size + length > bytes.length) {
+        int capacity = Math.max(size + length, Math.min(2 * size, Codec.MAX_JSON_BYTES));
+        bytes = Arrays.copyOf(bytes, capacity);
+      }
+      System.arraycopy(more, offset, bytes, size, length);
+      size += length;
+    }
+  }
+}

@@ -1,0 +1,120 @@
+package io.hamstring.formats.codec;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.DiscardUnknownFieldsParser;
+import com.google.protobuf.DynamicMessage;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.WireFormat;
+import com.google.protobuf.util.JsonFormat;
+import io.hamstring.formats.schema.Codec;
+import io.hamstring.formats.schema.MismatchException;
+import io.hamstring.formats.schema.SchemaSource;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/** A Protobuf message, after the positions that name its type within the schema. */
+final class ProtobufCodec implements Codec {
+
+  /** Two bytes of an empty message become objects of about 200 bytes. */
+  private static final int MAX_MESSAGES = 50_000;
+
+  private final FileDescriptor file;
+
+  ProtobufCodec(SchemaSource source) {
+    file = ProtobufFiles.link(source);
+  }
+
+  @Override
+  public byte[] toJson(byte[] bytes, int offset) throws MismatchException {
+    if (bytes.length - offset > MAX_JSON_BYTES) {
+      throw new MismatchException(BoundedJson.tooLarge().getMessage());
+    }
+    return BoundedJson.write(0, json -> new ProtobufPrinter(json).message(parse(bytes, offset)));
+  }
+
+  private DynamicMessage parse(byte[] bytes, int offset) throws IOException {
+    var input = CodedInputStream.newInstance(bytes, offset, bytes.length - offset);
+    var type = readType(input);
+    int start = offset + input.getTotalBytesRead();
+    if (bytes.length - start > 2 * MAX_MESSAGES) {
+      countMessages(type, input, 0, 0);
+    }
+    var parser = DynamicMessage.getDefaultInstance(type).getParserForType();
+    return DiscardUnknownFieldsParser.wrap(parser).parseFrom(bytes, start, bytes.length - start);
+  }
+
+  /** No positions stand for the first message. */
+  private Descriptor readType(CodedInputStream input) throws IOException {
+    int positions = input.readSInt32();
+    if (positions < 0) {
+      throw new IOException("its list of message indexes has the length " + positions);
+    }
+    var type = at(file.getMessageTypes(), positions == 0 ? 0 : input.readSInt32());
+    for (int i = 1; i < positions; i++) {
+      type = at(type.getNestedTypes(), input.readSInt32());
+    }
+    return type;
+  }
+
+  private static Descriptor at(List<Descriptor> types, int index) throws IOException {
+    if (index < 0 || index >= types.size()) {
+      throw new IOException("the schema has no message with the index " + index);
+    }
+    return types.get(index);
+  }
+
+  /** Refuses a record before it takes memory. Returns the count including this message's. */
+  private static int countMessages(Descriptor type, CodedInputStream input, int depth, int before)
+      throws IOException {
+    if (before >= MAX_MESSAGES) {
+      throw new IOException("it contains more than " + MAX_MESSAGES + " messages");
+    }
+    if (depth > MAX_DEPTH) {
+      throw new IOException("it is nested more than " + MAX_DEPTH + " levels deep");
+    }
+    int count = before + 1;
+    for (int tag = input.readTag(); tag != 0; tag = input.readTag()) {
+      var field = type.findFieldByNumber(WireFormat.getTagFieldNumber(tag));
+      if (field != null
+          && field.getType() == FieldDescriptor.Type.MESSAGE
+          && WireFormat.getTagWireType(tag) == WireFormat.WIRETYPE_LENGTH_DELIMITED) {
+        int limit = input.pushLimit(input.readRawVarint32());
+        count = countMessages(field.getMessageType(), input, depth + 1, count);
+        input.popLimit(limit);
+      } else {
+        input.skipField(tag);
+      }
+    }
+    return count;
+  }
+
+  /** Writes the schema's first message from Protobuf's own JSON mapping, for test input. */
+  @Override
+  public byte[] fromJson(byte[] json) throws MismatchException {
+    if (file.getMessageTypes().isEmpty()) {
+      throw new MismatchException("the schema has no message");
+    }
+    var message = DynamicMessage.newBuilder(file.getMessageTypes().get(0));
+    try {
+      JsonFormat.parser().merge(new String(json, UTF_8), message);
+    } catch (InvalidProtocolBufferException invalid) {
+      throw new MismatchException(invalid.getMessage());
+    }
+    if (!message.isInitialized()) {
+      throw new MismatchException("it lacks " + message.getInitializationErrorString());
+    }
+    var bytes = message.build().toByteArray();
+    return ByteBuffer.allocate(1 + bytes.length).put((byte) 0).put(bytes).array();
+  }
+
+  @Override
+  public boolean isString() {
+    return false;
+  }
+}

@@ -1,0 +1,262 @@
+package io.hamstring.formats.registry;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.hamstring.contract.settings.FormatSettings.Registry;
+import io.hamstring.contract.settings.InvalidSettingsException;
+import io.hamstring.formats.schema.SchemaSource;
+import io.hamstring.formats.schema.SchemaSource.Reference;
+import io.hamstring.support.HttpClients;
+import io.hamstring.support.HttpSender;
+import io.hamstring.support.Json;
+import io.hamstring.support.TrustedCertificates;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import javax.net.ssl.SSLException;
+
+/** Reads schemas through the API of Confluent's Schema Registry, and changes none. Thread-safe. */
+public final class RegistryClient {
+
+  /** For each answer, and for a schema together with its references. */
+  private static final int MAX_SCHEMA_BYTES = 2 << 20;
+
+  private static final int MAX_REFERENCES = 200;
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final long LONGEST_PAUSE_SECONDS = 60;
+
+  private final Registry settings;
+  private final Secrets secrets;
+  private final String url;
+  private final HttpClient http;
+
+  /** The source of the files that the settings name. */
+  @FunctionalInterface
+  public interface Secrets {
+
+    /** The text of a file. */
+    String read(String file) throws IOException;
+  }
+
+  /**
+   * Creates a client without calling the registry.
+   *
+   * @throws InvalidSettingsException if the certificates cannot be used
+   */
+  public RegistryClient(Registry settings, Secrets secrets) {
+    this.settings = settings;
+    this.secrets = secrets;
+    url = settings.url().replaceFirst("/+$", "");
+    var builder = HttpClients.newBuilder().connectTimeout(TIMEOUT);
+    try {
+      var pem = new StringBuilder();
+      for (var file : settings.certificateFiles()) {
+        pem.append(secrets.read(file).strip()).append('\n');
+      }
+      if (!pem.isEmpty()) {
+        builder.sslContext(TrustedCertificates.context(pem.toString()));
+      }
+    } catch (IOException | GeneralSecurityException unusable) {
+      throw new InvalidSettingsException(
+          "spec.schemaRegistry.trustedCertificates: cannot be used: " + unusable);
+    }
+    http = builder.build();
+  }
+
+  /** The beginning of a sentence about the registry. */
+  public String name() {
+    return "the schema registry at " + url;
+  }
+
+  /** The schema that a record names. */
+  public SchemaSource byId(int id) throws RegistryException, InterruptedException {
+    return source(id, get("/schemas/ids/" + id, "schema with the ID " + id));
+  }
+
+  /** A schema by its number in a subject, or by {@code latest}. */
+  public SchemaSource byVersion(String subject, String version)
+      throws RegistryException, InterruptedException {
+    var answer = version(subject, version);
+    if (!answer.path("id").isInt()) {
+      throw notARegistry("without the ID of a schema");
+    }
+    return source(answer.get("id").intValue(), answer);
+  }
+
+  private JsonNode version(String subject, String version)
+      throws RegistryException, InterruptedException {
+    // A version that was deleted softly is still valid for the schemas and stages that name it.
+    return get(
+        "/subjects/%s/versions/%s%s"
+            .formatted(
+                URLEncoder.encode(subject, UTF_8).replace("+", "%20"),
+                version,
+                "latest".equals(version) ? "" : "?deleted=true"),
+        "version " + version + " of subject " + subject);
+  }
+
+  private SchemaSource source(int id, JsonNode answer)
+      throws RegistryException, InterruptedException {
+    var references = new References(id, answer.get("schema").textValue().length());
+    references.addThoseOf(answer);
+    return new SchemaSource(
+        id,
+        answer.path("schemaType").asText(SchemaSource.AVRO),
+        answer.get("schema").textValue(),
+        references.all);
+  }
+
+  /** Collects the references of one schema, each after its own. */
+  private final class References {
+
+    private final List<Reference> all = new ArrayList<>();
+    private final Set<JsonNode> seen = new HashSet<>();
+    private final int id;
+    private int length;
+
+    References(int id, int length) {
+      this.id = id;
+      this.length = length;
+    }
+
+    void addThoseOf(JsonNode schema) throws RegistryException, InterruptedException {
+      for (var reference : schema.path("references")) {
+        if (seen.add(reference)) {
+          int number = reference.path("version").asInt();
+          var other =
+              version(reference.path("subject").asText(), number < 0 ? "latest" : "" + number);
+          length += other.get("schema").textValue().length();
+          if (seen.size() > MAX_REFERENCES || length > MAX_SCHEMA_BYTES) {
+            throw tooLarge("schema with the ID " + id);
+          }
+          addThoseOf(other);
+          all.add(new Reference(reference.path("name").asText(), other.get("schema").textValue()));
+        }
+      }
+    }
+  }
+
+  private JsonNode get(String path, String what) throws RegistryException, InterruptedException {
+    var body = new Body();
+    HttpResponse<Void> response;
+    try {
+      response = HttpSender.send(http, request(path), body::open, TIMEOUT);
+    } catch (IOException failure) {
+      throw body.isTooLarge ? tooLarge(what) : unreachable(failure);
+    }
+    int status = response.statusCode();
+    var answer = Json.document(body.bytes.toByteArray()).orElse(Json.object());
+    if (status == 200 && answer.path("schema").isTextual()) {
+      return answer;
+    }
+    if (status == 404) {
+      throw RegistryException.ofSchema(
+          name()
+              + " has no "
+              + what
+              + "; check that spec.schemaRegistry.url is the right registry, and that it is up to"
+              + " date");
+    }
+    throw refused(response);
+  }
+
+  /** The Secret is read for each request, so a new password needs no restart. */
+  private HttpRequest request(String path) throws RegistryException {
+    var request =
+        HttpRequest.newBuilder(URI.create(url + path))
+            .header("Accept", "application/vnd.schemaregistry.v1+json, application/json");
+    if (settings.passwordFile() != null) {
+      var user = settings.username() != null ? settings.username() : read(settings.usernameFile());
+      var pair = (user + ":" + read(settings.passwordFile())).getBytes(UTF_8);
+      request.header("Authorization", "Basic " + Base64.getEncoder().encodeToString(pair));
+    }
+    return request.build();
+  }
+
+  private String read(String file) throws RegistryException {
+    try {
+      return secrets.read(file).replaceFirst("[\r\n]+$", "");
+    } catch (IOException unreadable) {
+      throw RegistryException.outage(
+          "the Secret of spec.schemaRegistry cannot be read: " + unreadable);
+    }
+  }
+
+  private RegistryException unreachable(IOException failure) {
+    if (failure instanceof SSLException) {
+      return RegistryException.outage(
+          "TLS with %s fails (%s); check spec.schemaRegistry.trustedCertificates and the host name in its url"
+              .formatted(name(), failure.getMessage()));
+    }
+    var cause =
+        failure instanceof ConnectException || failure.getMessage() == null
+            ? "no connection"
+            : failure.getMessage();
+    return RegistryException.outage(
+        "%s cannot be reached (%s); start it, or correct spec.schemaRegistry.url"
+            .formatted(name(), cause));
+  }
+
+  private RegistryException refused(HttpResponse<Void> response) {
+    int status = response.statusCode();
+    var start = name() + " answers with status " + status;
+    if (status == 401 || status == 403) {
+      return RegistryException.outage(
+          start
+              + "; check the user and passwordSecret of spec.schemaRegistry, and that this user may"
+              + " read the schema");
+    }
+    if (status != 429 && status < 500) {
+      return notARegistry("with status " + status + " and no schema");
+    }
+    var seconds = response.headers().firstValue("Retry-After").filter(s -> s.matches("\\d{1,9}"));
+    return RegistryException.outage(
+        start + (status == 429 ? ", because it limits requests" : "; see its log"),
+        Duration.ofSeconds(Math.min(seconds.map(Long::valueOf).orElse(0L), LONGEST_PAUSE_SECONDS)));
+  }
+
+  private RegistryException notARegistry(String how) {
+    return RegistryException.outage(
+        name() + " answers " + how + "; set spec.schemaRegistry.url to the address of its API");
+  }
+
+  private static RegistryException tooLarge(String what) {
+    return RegistryException.ofSchema(
+        "the %s exceeds the limit of %d MiB with at most %d references"
+            .formatted(what, MAX_SCHEMA_BYTES >> 20, MAX_REFERENCES));
+  }
+
+  /** The body of the latest attempt of a request. */
+  private static final class Body {
+
+    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    private volatile boolean isTooLarge;
+
+    HttpResponse.BodySubscriber<Void> open(HttpResponse.ResponseInfo response) {
+      bytes.reset();
+      return BodyHandlers.ofByteArrayConsumer(chunk -> chunk.ifPresent(this::add)).apply(response);
+    }
+
+    private void add(byte[] chunk) {
+      isTooLarge = bytes.size() + chunk.length > MAX_SCHEMA_BYTES;
+      if (isTooLarge) {
+        throw new IllegalStateException("the answer is too large");
+      }
+      bytes.writeBytes(chunk);
+    }
+  }
+}

@@ -1,0 +1,32 @@
+package io.hamstring.formats.schema;
+
+import java.util.List;
+
+/**
+ * A schema as the registry has it.
+ *
+ * @param type the registry's name of the format: AVRO, PROTOBUF or JSON
+ * @param references all schemas that it needs, each after those that it needs itself
+ */
+public record SchemaSource(int id, String type, String text, List<Reference> references) {
+
+  public static final String AVRO = "AVRO";
+  public static final String PROTOBUF = "PROTOBUF";
+  public static final String JSON = "JSON";
+
+  public SchemaSource {
+    references = List.copyOf(references);
+  }
+
+  /**
+   * Another schema.
+   *
+   * @param name the type, import or URL by which a schema refers to it
+   */
+  public record Reference(String name, String text) {}
+
+  /** The number of characters in all texts. */
+  public int length() {
+    return text.length() + references.stream().mapToInt(other -> other.text.length()).sum();
+  }
+}

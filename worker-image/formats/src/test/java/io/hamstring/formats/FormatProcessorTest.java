@@ -1,0 +1,313 @@
+package io.hamstring.formats;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.hamstring.contract.settings.FormatSettings;
+import io.hamstring.contract.settings.FormatSettings.OutputSchemas;
+import io.hamstring.contract.settings.FormatSettings.SchemaVersion;
+import io.hamstring.formats.RecordedRegistry.Example;
+import io.hamstring.formats.registry.RegistryClient;
+import io.hamstring.formats.runtime.SchemaCache;
+import io.hamstring.stage.Batch;
+import io.hamstring.stage.InputRecord;
+import io.hamstring.stage.OffsetStoringProcessor;
+import io.hamstring.stage.OutputRecord;
+import io.hamstring.stage.PartialResult;
+import io.hamstring.stage.Partition;
+import io.hamstring.stage.ProcessorUnavailableException;
+import io.hamstring.stage.RecordProcessor;
+import io.hamstring.stage.RecordRejectedException;
+import io.hamstring.stage.Result;
+import io.hamstring.stage.StageContext;
+import io.hamstring.stage.StageProcessor;
+import io.hamstring.stage.StateSnapshot;
+import io.hamstring.stage.StatefulStageProcessor;
+import io.hamstring.stage.UndecidedFailureException;
+import java.io.IOException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Proxy;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class FormatProcessorTest {
+
+  private static final Partition INPUT = new Partition("in", 0);
+  private static final String TO_STAGE = "pipeline-custom_to_custom-next";
+  private static final List<Example> EXAMPLES = RecordedRegistry.examples();
+  private static final Example ORDER = EXAMPLES.get(1);
+  private static final Example REVIEW = EXAMPLES.get(3);
+  private static final RecordProcessor COPY =
+      (record, output) -> output.sendText("next", record.key(), record.text());
+  private static final OutputSchemas AS_ORDERS =
+      new OutputSchemas(
+          TO_STAGE, new SchemaVersion("orders-key", 1), new SchemaVersion("orders-value", 1));
+
+  private RecordedRegistry registry;
+  private StageProcessor<?> processor;
+  private long nextOffset;
+
+  private record Fetched(Partition partition, long offset, long timestamp, byte[] key, byte[] value)
+      implements InputRecord {}
+
+  @BeforeEach
+  void startRegistry() throws IOException {
+    registry = new RecordedRegistry();
+  }
+
+  @AfterEach
+  void stop() {
+    if (processor != null) {
+      processor.close();
+    }
+    registry.close();
+  }
+
+  private void start(StageProcessor<?> stage, OutputSchemas... outputs) {
+    var settings = new FormatSettings(registry.settings(), true, true, List.of(outputs));
+    var cache =
+        new SchemaCache(new RegistryClient(settings.registry(), null), Duration.ofMinutes(1));
+    processor = FormatProcessor.around(stage, settings, List.of(TO_STAGE), cache);
+    processor.init(new StageContext("test", List.of(TO_STAGE), Map.of()));
+  }
+
+  private InputRecord record(Example example) {
+    return record(example.key(), example.value());
+  }
+
+  private InputRecord record(byte[] key, byte[] value) {
+    return new Fetched(INPUT, nextOffset++, 0, key, value);
+  }
+
+  private PartialResult<?> call(InputRecord... records) throws Exception {
+    return call(processor, new Batch(INPUT, List.of(records)));
+  }
+
+  private static <S> PartialResult<S> call(StageProcessor<S> stage, Batch batch) throws Exception {
+    return stage.processUntilStopped(batch, stage.initialState(), () -> false);
+  }
+
+  @Test
+  void eachRecordIsReadWithItsOwnSchemaAndKeepsTheBytesOfItsKey() throws Exception {
+    start(StageProcessor.of(COPY));
+    var records = EXAMPLES.stream().map(this::record).toArray(InputRecord[]::new);
+
+    var outputs = call(records).result().outputs();
+
+    assertThat(outputs.stream().map(OutputRecord::text))
+        .isEqualTo(EXAMPLES.stream().map(Example::json).toList());
+    assertThat(outputs.stream().map(OutputRecord::key))
+        .containsExactlyElementsOf(EXAMPLES.stream().map(Example::key).toList());
+    assertThat(outputs.stream().map(OutputRecord::source)).containsExactly(records);
+    assertThat(registry.requests()).allMatch(request -> request.startsWith("GET "));
+  }
+
+  @Test
+  void outputsAreEncodedAndTombstonesStayTombstones() throws Exception {
+    start(StageProcessor.of(COPY), AS_ORDERS);
+
+    var outputs =
+        call(record(ORDER), record(ORDER.key(), null), record(null, null)).result().outputs();
+
+    assertThat(outputs.stream().map(OutputRecord::value))
+        .containsExactly(ORDER.value(), null, null);
+    assertThat(outputs.stream().map(OutputRecord::key))
+        .containsExactly(ORDER.key(), ORDER.key(), null);
+  }
+
+  @Test
+  void stateUsesTheBytesOfAKeyAndAKeyThatIsSentAsJsonGetsThemBack() throws Exception {
+    start(
+        StatefulStageProcessor.of(
+            (record, store, output) -> {
+              store.put(record.key(), record.decodedKey());
+              output.send(record.decodedKey(), "");
+            }));
+
+    var result = call(record(ORDER)).result();
+
+    assertThat(((StateSnapshot) result.state()).open().get(ORDER.key()))
+        .asString()
+        .isEqualTo("{\"number\":1}");
+    assertThat(result.outputs().get(0).key()).isEqualTo(ORDER.key());
+  }
+
+  @Test
+  void aRecordThatTheStageRejectsOrFiltersIsTheOriginal() throws Exception {
+    start(
+        StageProcessor.of(
+            (record, output) -> {
+              if (record.offset() == 0) {
+                output.reject("no");
+              }
+            }));
+    var rejected = record(ORDER);
+    var filtered = record(ORDER);
+
+    var result = call(rejected, filtered).result();
+
+    assertThat(result.rejectedRecords().get(0).record()).isSameAs(rejected);
+    assertThat(result.recordsWithoutOutput().get(0).record()).isSameAs(filtered);
+  }
+
+  @Test
+  void aCallEndsBeforeARecordWithoutMagicByteWhichIsThenRejected() throws Exception {
+    start(StageProcessor.of(COPY));
+    var good = record(ORDER);
+    var bad = record(ORDER.key(), "{\"number\": 1}".getBytes(UTF_8));
+    var later = record(ORDER);
+
+    var before = call(good, bad, later);
+    var at = call(bad, later);
+
+    assertThat(before.records()).isOne();
+    assertThat(before.failure()).isNull();
+    assertThat(at.records()).isZero();
+    assertThat(at.failedRecords()).isOne();
+    assertThat(at.failure())
+        .isInstanceOf(RecordRejectedException.class)
+        .hasMessageContainingAll("magic byte", "inputs.valueFormat");
+    assertThat(call(record(new byte[0], ORDER.value())).failure())
+        .hasMessageContaining("inputs.keyFormat");
+  }
+
+  @Test
+  void anUnknownIdIsUndecided() throws Exception {
+    start(StageProcessor.of(COPY));
+    var value = ByteBuffer.allocate(6).putInt(1, RecordedRegistry.UNKNOWN_ID).array();
+
+    assertThat(call(record(null, value)).failure())
+        .isInstanceOf(UndecidedFailureException.class)
+        .hasMessageContainingAll("no schema with the ID 999999", "spec.schemaRegistry.url");
+  }
+
+  @Test
+  void inAnOutageKnownSchemasContinueAndOthersWaitUntilItEnds() throws Exception {
+    start(StageProcessor.of(COPY), new OutputSchemas(TO_STAGE, AS_ORDERS.key(), null));
+    call(record(ORDER));
+    registry.handleWith(exchange -> RecordedRegistry.send(exchange, 503, "down"));
+
+    assertThat(call(record(ORDER), record(REVIEW)).records()).isOne();
+    assertThat(call(record(REVIEW)).failure())
+        .isInstanceOf(ProcessorUnavailableException.class)
+        .hasMessageContaining("status 503");
+    processor.prepare();
+
+    registry.handleWith(registry::answer);
+    await().until(() -> call(record(REVIEW)).records() == 1);
+  }
+
+  @Test
+  void anOutputThatDoesNotFitFailsTheCallAndNamesTheField() throws Exception {
+    start(StageProcessor.of(COPY), AS_ORDERS);
+
+    var partial = call(record(ORDER), record(REVIEW));
+
+    assertThat(partial.result().outputs()).isEmpty();
+    assertThat(partial.failedRecords()).isEqualTo(2);
+    assertThat(partial.failure())
+        .isNotInstanceOf(RecordRejectedException.class)
+        .hasNoCause()
+        .hasMessageContainingAll("output to next", "field /stars");
+  }
+
+  @Test
+  void aProtobufOutputOrAMissingVersionKeepsTheWorkerFromStarting() {
+    Map.of(
+            new SchemaVersion("visits-value", 1), "version 1 of subject visits-value is Protobuf",
+            new SchemaVersion("orders-value", 2), "has no version 2 of subject orders-value")
+        .forEach(
+            (version, reason) -> {
+              start(StageProcessor.of(COPY), new OutputSchemas(TO_STAGE, null, version));
+              assertThatThrownBy(processor::prepare)
+                  .isInstanceOf(ProcessorUnavailableException.class)
+                  .hasMessageContaining(reason);
+              processor.close();
+            });
+  }
+
+  @Test
+  void aCallTakesOnlyAsManyRecordsAsFitIntoItsMemory() throws Exception {
+    start(StageProcessor.of(COPY));
+    var records = Stream.generate(() -> record(ORDER)).limit(10_000).toList();
+
+    assertThat(call(records.toArray(InputRecord[]::new)).records()).isBetween(2_000, 3_000);
+    assertThat(process(processor, new Batch(INPUT, records))).hasSize(10_000);
+  }
+
+  @Test
+  void aStageThatTakesFewRecordsGetsFewUntilItTakesMore() throws Exception {
+    var offered = new ArrayList<Integer>();
+    start(
+        new StageProcessor<Void>() {
+          @Override
+          public Result<Void> process(Batch batch, Void state) {
+            return new Result.Builder().build();
+          }
+
+          @Override
+          public PartialResult<Void> processUntilStopped(
+              Batch batch, Void state, BooleanSupplier stop) {
+            offered.add(batch.size());
+            return new PartialResult<>(
+                process(batch, state), offered.size() < 3 ? 1 : batch.size(), null);
+          }
+        });
+    var records = Stream.generate(() -> record(ORDER)).limit(10).toArray(InputRecord[]::new);
+
+    for (int calls = 0; calls < 7; calls++) {
+      call(records);
+    }
+
+    assertThat(offered).containsExactly(10, 2, 2, 4, 8, 10, 10);
+  }
+
+  private static <S> List<OutputRecord> process(StageProcessor<S> stage, Batch batch)
+      throws Exception {
+    return stage.process(batch, null).outputs();
+  }
+
+  /** A method that is added to these interfaces must not silently get its default here. */
+  @Test
+  @SuppressWarnings("unchecked")
+  void everyCapabilityOfAStageIsPassedOn() throws Exception {
+    var called = new ArrayList<String>();
+    start(
+        (StageProcessor<Void>)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {OffsetStoringProcessor.class},
+                (proxy, method, arguments) -> {
+                  called.add(method.getName());
+                  return zero(method.getReturnType());
+                }));
+
+    for (var method : OffsetStoringProcessor.class.getMethods()) {
+      if (!Modifier.isStatic(method.getModifiers())
+          && !method.getName().matches("process.*|isNonBlocking")) {
+        method.invoke(processor, new Object[method.getParameterCount()]);
+        assertThat(called).contains(method.getName());
+      }
+    }
+    assertThat(Stream.of(InputRecord.class.getMethods()))
+        .filteredOn(method -> !method.getName().matches("(keyT|t)ext|header|size|id|uniqueId"))
+        .map(Method::getName)
+        .isSubsetOf(
+            Stream.of(DecodedRecord.class.getDeclaredMethods()).map(Method::getName).toList());
+  }
+
+  private static Object zero(Class<?> type) {
+    return Map.<Class<?>, Object>of(int.class, 0, boolean.class, false).get(type);
+  }
+}

@@ -1,0 +1,5 @@
+package io.hamstring.formats;
+
+import io.hamstring.architecture.SourceCodeRules;
+
+class SourceCodeTest implements SourceCodeRules {}

@@ -1,0 +1,66 @@
+package io.hamstring.worker.stage.sidecar;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hamstring.contract.StageType;
+import io.hamstring.contract.settings.FormatSettings;
+import io.hamstring.contract.settings.FormatSettings.OutputSchemas;
+import io.hamstring.contract.settings.FormatSettings.SchemaVersion;
+import io.hamstring.contract.settings.WorkerSettings.Output;
+import io.hamstring.formats.RecordedRegistry;
+import io.hamstring.stage.Batch;
+import io.hamstring.stage.Result;
+import io.hamstring.stage.StageProcessor;
+import io.hamstring.stage.StateSnapshot;
+import io.hamstring.support.TestRecords;
+import io.hamstring.support.TestStageSettings;
+import io.hamstring.worker.stage.StageProcessorFactory;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class RegistrySidecarTest {
+
+  @Test
+  void aSidecarSeesJsonWhileItsStateAndOutputsKeepTheBytesOfTheKey() throws Exception {
+    var order = RecordedRegistry.examples().get(1);
+    var record = TestRecords.record(0, order.key(), order.value());
+    try (var registry = new RecordedRegistry();
+        var sidecar = new TestSidecar();
+        var processor = processor(registry, sidecar)) {
+      sidecar.respondsWith(
+          id ->
+              """
+              {"requestId": "%s", "states": [{"id": "in-3-0", "value": 1}],
+               "outputs": [{"key": "{\\"number\\":1}", "value": %s, "sources": ["in-3-0"]}]}"""
+                  .formatted(id, order.json()));
+
+      var result = process(processor, new Batch(record.partition(), List.of(record)));
+
+      assertThat(sidecar.requests().get(0))
+          .contains("\"key\":\"{\\\"number\\\":1}\"", "\"value\":" + order.json());
+      assertThat(result.outputs().get(0).key()).isEqualTo(order.key());
+      assertThat(result.outputs().get(0).value()).isEqualTo(order.value());
+      assertThat(((StateSnapshot) result.state()).open().get(order.key())).containsExactly('1');
+    }
+  }
+
+  private StageProcessor<?> processor(RecordedRegistry registry, TestSidecar sidecar) {
+    var settings =
+        TestStageSettings.of(
+            StageType.CUSTOM,
+            null,
+            Map.of("sidecar", Map.of("port", sidecar.port(), "state", true)),
+            new Output("out", StageType.CUSTOM));
+    var output = new OutputSchemas("out", null, new SchemaVersion("orders-value", 1));
+    var formats = new FormatSettings(registry.settings(), true, true, List.of(output));
+    return new StageProcessorFactory(
+            getClass().getClassLoader(), TestStageSettings.CLOCK, Path.of(""))
+        .create(settings.with(settings.stage().withFormats(formats)));
+  }
+
+  private static <S> Result<S> process(StageProcessor<S> processor, Batch batch) throws Exception {
+    return processor.process(batch, processor.initialState());
+  }
+}
