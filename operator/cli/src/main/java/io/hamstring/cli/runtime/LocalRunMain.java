@@ -8,8 +8,10 @@ import io.hamstring.cli.traffic.DnsTraffic;
 import io.hamstring.cli.userkafka.UserKafka;
 import io.hamstring.cli.view.ProgressDisplay;
 import io.hamstring.cli.watch.PipelineSettings;
+import io.hamstring.cli.watch.RegistryRecords;
 import io.hamstring.contract.PrintableText;
 import io.hamstring.contract.StageType;
+import io.hamstring.contract.settings.InvalidSettingsException;
 import io.hamstring.operator.spec.SecretKeyReference.Source;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -91,11 +93,12 @@ public final class LocalRunMain implements Callable<Integer> {
       var input = checkedInput(folder, file);
       input.notes().forEach(note -> out.println("input       " + note));
       folder.requireSpace();
-      try (var userKafka = options.kafka == null ? null : userKafka(folder, file)) {
+      try (var registry = checkedRegistry(folder, file, input);
+          var userKafka = options.kafka == null ? null : userKafka(folder, file)) {
         if (userKafka != null) {
           inspect(userKafka, input);
         }
-        return run(folder.path(), file, input, userKafka).code();
+        return run(folder.path(), file, input, userKafka, registry).code();
       }
     } catch (IOException e) {
       throw new RunFailedException(e.getMessage());
@@ -119,6 +122,21 @@ public final class LocalRunMain implements Callable<Integer> {
     try {
       return options.input(PipelineSettings.of(file.resolve()));
     } catch (IOException invalid) {
+      folder.discard();
+      throw new RunFailedException(ExitStatus.USAGE, invalid.getMessage());
+    }
+  }
+
+  /** Input that does not fit its schema ends the run before anything is started or written. */
+  private RegistryRecords checkedRegistry(RunFolder folder, PipelineFile file, RunInput input)
+      throws RunFailedException, IOException {
+    try {
+      var registry = file.registry();
+      if (registry.usesRegistry()) {
+        input.check(registry::encode, options.recordsToFeed(input.count()));
+      }
+      return registry;
+    } catch (IOException | InvalidSettingsException invalid) {
       folder.discard();
       throw new RunFailedException(ExitStatus.USAGE, invalid.getMessage());
     }
@@ -155,7 +173,8 @@ public final class LocalRunMain implements Callable<Integer> {
   }
 
   /** Starts a broker if {@code userKafka} is null. */
-  private ExitStatus run(Path folder, PipelineFile file, RunInput input, UserKafka userKafka)
+  private ExitStatus run(
+      Path folder, PipelineFile file, RunInput input, UserKafka userKafka, RegistryRecords registry)
       throws RunFailedException, InterruptedException, IOException {
     progressDisplay.print(
         "starting    %sa Kubernetes API server and the operator …"
@@ -191,7 +210,7 @@ public final class LocalRunMain implements Callable<Integer> {
         }
         cluster.database().ifPresent(local -> out.println("postgres    " + local.address()));
         run.create(entries);
-        return feedAndAudit(cluster, run, input, sink);
+        return feedAndAudit(cluster, run, input, sink, registry);
       } catch (RuntimeException e) {
         if (cluster.isShuttingDown()) {
           return ExitStatus.INTERRUPTED;
@@ -204,7 +223,11 @@ public final class LocalRunMain implements Callable<Integer> {
   }
 
   private ExitStatus feedAndAudit(
-      LocalCluster cluster, PipelineRun run, RunInput input, ClickHouseServer sink)
+      LocalCluster cluster,
+      PipelineRun run,
+      RunInput input,
+      ClickHouseServer sink,
+      RegistryRecords registry)
       throws RunFailedException, InterruptedException, IOException {
     var settings = run.awaitWorkers();
     long total = options.recordsToFeed(input.count());
@@ -213,10 +236,10 @@ public final class LocalRunMain implements Callable<Integer> {
     try (var feed =
         new RecordFeed(
             run.asWorker(),
-            records.limit(total),
+            records.limit(total).map(registry::encode),
             options.feedRate(run.workerKiller(), total),
             options.kafka == null ? "zstd" : "none")) {
-      var scope = run.awaitCompletion(feed, total);
+      var scope = run.awaitCompletion(feed, total, registry);
       progressDisplay.print("all input is processed; reading every topic for the audit …");
       var report =
           Audit.report(

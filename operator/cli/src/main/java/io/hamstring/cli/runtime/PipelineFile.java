@@ -6,9 +6,12 @@ import io.hamstring.broker.ClickHouseServer;
 import io.hamstring.cli.validation.ConfigEntries;
 import io.hamstring.cli.validation.ConfigObject;
 import io.hamstring.cli.validation.PipelineChecker;
+import io.hamstring.cli.watch.PipelineSettings;
+import io.hamstring.cli.watch.RegistryRecords;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineIdentity;
 import io.hamstring.operator.spec.PipelinePolicy;
+import io.hamstring.operator.spec.SecretKeyReference;
 import io.hamstring.operator.spec.SpecResolver;
 import io.hamstring.operator.yaml.YamlDocument;
 import io.hamstring.operator.yaml.YamlReader;
@@ -16,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -86,6 +90,23 @@ public record PipelineFile(Path path, YamlDocument document, List<ConfigObject> 
   /** The entries of the file's Secrets and ConfigMaps. Call {@link #check} first. */
   ConfigEntries configEntries() {
     return ConfigEntries.of(configObjects, namespace());
+  }
+
+  /** The pipeline's schema registry, with the credentials that its workers get. */
+  RegistryRecords registry() throws IOException {
+    var pipeline = resolve();
+    var references = new HashMap<String, SecretKeyReference>();
+    pipeline.stages().forEach(stage -> references.putAll(stage.secretFiles()));
+    var entries = configEntries();
+    return new RegistryRecords(
+        PipelineSettings.of(pipeline).stages(),
+        file -> {
+          var entry = references.get(file);
+          var remedy = "add %s with the key '%s' to the pipeline's file";
+          return entries
+              .text(entry.source(), entry.key())
+              .orElseThrow(() -> new IOException(remedy.formatted(entry.source(), entry.key())));
+        });
   }
 
   public String name() {

@@ -21,6 +21,7 @@ import io.hamstring.cli.watch.PipelineMonitor;
 import io.hamstring.cli.watch.PipelineProgressSnapshot;
 import io.hamstring.cli.watch.PipelineSettings;
 import io.hamstring.cli.watch.ProgressEstimate;
+import io.hamstring.cli.watch.RegistryRecords;
 import io.hamstring.cli.watch.RunStart;
 import io.hamstring.cli.watch.StateFiles;
 import io.hamstring.cli.watch.WorkerWaits;
@@ -163,13 +164,14 @@ final class PipelineRun implements AutoCloseable {
    *
    * @return the records that the audit must cover
    */
-  AuditScope awaitCompletion(RecordFeed feed, long total)
+  AuditScope awaitCompletion(RecordFeed feed, long total, RegistryRecords registry)
       throws RunFailedException, InterruptedException, IOException {
-    try (var outputs = new OutputPrinter(asOperator(), settings, start, options.alerts);
+    try (var outputs = new OutputPrinter(asOperator(), settings, start, options.alerts, registry);
         var files =
             options.output == null
                 ? null
-                : new OutputFiles(asOperator(), settings.writtenTopics(), start, options.output);
+                : new OutputFiles(
+                    asOperator(), settings.writtenTopics(), start, options.output, registry);
         var state =
             options.output == null
                 ? null

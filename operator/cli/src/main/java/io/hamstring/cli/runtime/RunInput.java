@@ -6,6 +6,7 @@ import io.hamstring.cli.runtime.RunOptions.InputFormat;
 import io.hamstring.cli.traffic.CheckedLog;
 import io.hamstring.cli.traffic.LogFile;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -13,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
@@ -118,6 +120,25 @@ final class RunInput {
         .takeWhile(Optional::isPresent)
         .map(Optional::orElseThrow)
         .onClose(() -> opened.forEach(Stream::close));
+  }
+
+  /** Passes on the first records of each file, and names the first one that the check refuses. */
+  void check(Consumer<ProducerRecord<byte[], byte[]>> check, long limit) throws IOException {
+    for (var topic : filesByTopic.entrySet()) {
+      for (var checked : topic.getValue()) {
+        long number = 1;
+        try (var records = open(checked, topic.getKey()).limit(limit)) {
+          for (var each = records.iterator(); each.hasNext(); number++) {
+            check.accept(each.next());
+          }
+        } catch (UncheckedIOException refused) {
+          throw new IOException(
+              "%s, record %d: %s"
+                  .formatted(checked.file().path(), number, refused.getCause().getMessage()),
+              refused);
+        }
+      }
+    }
   }
 
   private Stream<ProducerRecord<byte[], byte[]>> open(CheckedFile checked, String topic)

@@ -16,10 +16,17 @@ public final class OutputFiles implements AutoCloseable {
 
   private final Map<String, Writer> files = new HashMap<>();
   private final CommittedReader reader;
+  private final RegistryRecords registry;
 
   /** Replaces the files of these topics in the folder. */
-  public OutputFiles(KafkaConnection kafka, Set<String> topics, RunStart start, Path folder)
+  public OutputFiles(
+      KafkaConnection kafka,
+      Set<String> topics,
+      RunStart start,
+      Path folder,
+      RegistryRecords registry)
       throws IOException {
+    this.registry = registry;
     Files.createDirectories(folder);
     for (var topic : topics) {
       files.put(topic, Files.newBufferedWriter(folder.resolve(topic + ".jsonl")));
@@ -41,7 +48,7 @@ public final class OutputFiles implements AutoCloseable {
 
   private void append(ConsumerRecord<byte[], byte[]> record) {
     try {
-      files.get(record.topic()).append(RecordJson.format(record)).append('\n');
+      files.get(record.topic()).append(RecordJson.format(registry.decode(record))).append('\n');
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

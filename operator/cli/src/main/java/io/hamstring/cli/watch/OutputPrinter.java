@@ -27,13 +27,20 @@ public final class OutputPrinter implements AutoCloseable {
   private final boolean detects;
   private final CommittedReader reader;
   private final Path file;
+  private final RegistryRecords registry;
   private final Map<String, AlertView> alerts = new LinkedHashMap<>();
   private boolean hasNewAlerts;
   private int printedRecords;
 
   /** Writes the alerts to {@code file} if it is not null. */
-  public OutputPrinter(KafkaConnection kafka, PipelineSettings settings, RunStart start, Path file)
+  public OutputPrinter(
+      KafkaConnection kafka,
+      PipelineSettings settings,
+      RunStart start,
+      Path file,
+      RegistryRecords registry)
       throws IOException {
+    this.registry = registry;
     detects = settings.has(StageType.DETECTOR);
     reader =
         new CommittedReader(
@@ -68,7 +75,8 @@ public final class OutputPrinter implements AutoCloseable {
           .ifPresent(alert -> lines.add(alert.line()));
     } else if (printedRecords < MAX_PRINTED_RECORDS) {
       printedRecords++;
-      lines.add("output of " + record.topic() + ": " + text(record.key(), record.value()));
+      var decoded = registry.decode(record);
+      lines.add("output of " + record.topic() + ": " + text(decoded.key(), decoded.value()));
     }
   }
 

@@ -1,0 +1,127 @@
+package io.hamstring.cli.watch;
+
+import io.hamstring.contract.settings.FormatSettings;
+import io.hamstring.contract.settings.WorkerSettings.Stage;
+import io.hamstring.formats.WireFormat;
+import io.hamstring.formats.registry.RegistryClient;
+import io.hamstring.formats.registry.RegistryException;
+import io.hamstring.formats.runtime.SchemaCache;
+import io.hamstring.formats.schema.MismatchException;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Predicate;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.ProducerRecord;
+
+/**
+ * Lets the user give and see JSON where a pipeline uses a schema registry. It only reads from that
+ * registry. Thread-safe.
+ */
+public final class RegistryRecords implements AutoCloseable {
+
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  private final List<Stage> stages;
+
+  /** Null if no stage uses a registry. */
+  private final SchemaCache schemas;
+
+  public RegistryRecords(List<Stage> stages, RegistryClient.Secrets secrets) {
+    this.stages = stages;
+    schemas =
+        stages.stream()
+            .map(Stage::formats)
+            .filter(FormatSettings::usesRegistry)
+            .findFirst()
+            .map(
+                formats ->
+                    new SchemaCache(new RegistryClient(formats.registry(), secrets), PATIENCE))
+            .orElse(null);
+  }
+
+  public boolean usesRegistry() {
+    return schemas != null;
+  }
+
+  /**
+   * Encodes input with the latest schemas of its topic's subjects. What is encoded already, such as
+   * a dead letter, stays as it is.
+   *
+   * @throws UncheckedIOException if the record does not fit, or a schema cannot be had
+   */
+  public ProducerRecord<byte[], byte[]> encode(ProducerRecord<byte[], byte[]> record) {
+    var topic = record.topic();
+    return new ProducerRecord<>(
+        topic,
+        record.partition(),
+        record.timestamp(),
+        isRead(topic, FormatSettings::readsKeys)
+            ? encode(WireFormat.KEY, topic, record.key())
+            : record.key(),
+        isRead(topic, FormatSettings::readsValues)
+            ? encode(WireFormat.VALUE, topic, record.value())
+            : record.value(),
+        record.headers());
+  }
+
+  private boolean isRead(String topic, Predicate<FormatSettings> part) {
+    return stages.stream()
+        .anyMatch(stage -> stage.inputs().contains(topic) && part.test(stage.formats()));
+  }
+
+  private byte[] encode(WireFormat part, String topic, byte[] json) {
+    if (json == null || WireFormat.hasHeader(json)) {
+      return json;
+    }
+    try {
+      return part.encode(json, schemas.byVersion(topic + "-" + part, "latest"));
+    } catch (MismatchException | RegistryException failure) {
+      throw new UncheckedIOException(new IOException(failure.getMessage(), failure));
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw new UncheckedIOException(new InterruptedIOException());
+    }
+  }
+
+  /** Decodes output. Dead letters, and bytes that cannot be decoded now, stay as they are. */
+  public ConsumerRecord<byte[], byte[]> decode(ConsumerRecord<byte[], byte[]> record) {
+    if (!usesRegistry()
+        || stages.stream()
+            .anyMatch(stage -> record.topic().equals(stage.onPoison().deadLetterTopic()))) {
+      return record;
+    }
+    return new ConsumerRecord<>(
+        record.topic(),
+        record.partition(),
+        record.offset(),
+        record.timestamp(),
+        record.timestampType(),
+        record.serializedKeySize(),
+        record.serializedValueSize(),
+        decode(WireFormat.KEY, record.key()),
+        decode(WireFormat.VALUE, record.value()),
+        record.headers(),
+        record.leaderEpoch());
+  }
+
+  private byte[] decode(WireFormat part, byte[] bytes) {
+    try {
+      return part.decode(bytes, schemas);
+    } catch (MismatchException | RegistryException other) {
+      return bytes;
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      return bytes;
+    }
+  }
+
+  @Override
+  public void close() {
+    if (schemas != null) {
+      schemas.close();
+    }
+  }
+}
