@@ -7,6 +7,7 @@ import io.hamstring.contract.names.WorkerPodConstants;
 import io.hamstring.contract.settings.WorkerConfigFormat;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.worker.WorkerMain;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -49,6 +50,7 @@ public final class TestWorkerProcess implements AutoCloseable {
   private final int port;
   private final Map<String, String> variables = new TreeMap<>();
   private List<String> jvmOptions = DEFAULT_OPTIONS;
+  private String classPath = System.getProperty("java.class.path");
   private ChildProcess process;
 
   private TestWorkerProcess(String pod, Path folder, int port) {
@@ -84,6 +86,12 @@ public final class TestWorkerProcess implements AutoCloseable {
     return this;
   }
 
+  /** Adds a jar after the worker's own, as the image does with those of a stage. */
+  public TestWorkerProcess withJar(Path jar) {
+    classPath += File.pathSeparator + jar;
+    return this;
+  }
+
   public TestWorkerProcess start(String... arguments) throws IOException {
     return start(WorkerMain.class, arguments);
   }
@@ -99,7 +107,7 @@ public final class TestWorkerProcess implements AutoCloseable {
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(jvmOptions);
     command.add("-Dlogback.configurationFile=logback.xml");
-    command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
+    command.addAll(List.of("-cp", classPath, main.getName()));
     command.addAll(List.of(arguments));
     var builder =
         new ProcessBuilder(command)
