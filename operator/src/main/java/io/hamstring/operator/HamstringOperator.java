@@ -4,6 +4,8 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.extended.leaderelection.LeaderCallbacks;
 import io.hamstring.operator.controller.HamstringPipelineReconciler;
+import io.hamstring.operator.controller.OperatorSettings;
+import io.hamstring.operator.controller.PipelineController;
 import io.hamstring.operator.resources.OwnedResourceCache;
 import io.hamstring.operator.resources.ResourceApplier;
 import io.hamstring.operator.runtime.CrdVersionCheck;

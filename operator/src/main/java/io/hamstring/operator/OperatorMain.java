@@ -1,6 +1,7 @@
 package io.hamstring.operator;
 
 import io.fabric8.kubernetes.client.Config;
+import io.hamstring.operator.controller.OperatorSettings;
 import io.hamstring.operator.runtime.LeaseWatchdog;
 
 /** The main class: runs the operator, or a command if there are arguments. */

@@ -67,30 +67,16 @@ class ArchitectureTest {
           .allow("replay", "spec", "telemetry")
           .allow("replay.runtime", "spec", "telemetry", "kafka", "resources", "replay")
           .allow("kafka", "runtime", "spec", "telemetry", "replay")
-          .allow("telemetry.runtime", "runtime", "spec", "telemetry", "kafka")
+          .allow("polling", "runtime", "spec", "telemetry", "kafka")
           .allow("symptom", "spec", "telemetry")
           .allow("condition", "stage", "symptom")
           .allow("autoscaler", "spec", "telemetry", "symptom", "condition")
           .allow("webhook", "spec")
           .allow("webhook.runtime", "runtime", "spec", "webhook")
           .allow("fencing", "spec", "telemetry")
-          .allow(
-              "fencing.runtime",
-              "runtime",
-              "spec",
-              "telemetry",
-              "telemetry.runtime",
-              "kafka",
-              "fencing")
+          .allow("fencing.runtime", "runtime", "spec", "telemetry", "polling", "kafka", "fencing")
           .allow("standby", "spec", "telemetry", "fencing")
-          .allow(
-              "standby.runtime",
-              "runtime",
-              "spec",
-              "telemetry",
-              "telemetry.runtime",
-              "fencing",
-              "standby")
+          .allow("standby.runtime", "runtime", "spec", "telemetry", "polling", "fencing", "standby")
           .ruleForListedPackages();
 
   @ArchTest
@@ -147,7 +133,7 @@ class ArchitectureTest {
       noClasses()
           .that()
           .resideOutsideOfPackages(
-              OPERATOR + ".telemetry.runtime..", OPERATOR + ".fencing..", OPERATOR + ".kafka..")
+              OPERATOR + ".polling..", OPERATOR + ".fencing..", OPERATOR + ".kafka..")
           .and()
           .doNotHaveFullyQualifiedName(OPERATOR + ".spec.KafkaClientSettingsValidator")
           .should()

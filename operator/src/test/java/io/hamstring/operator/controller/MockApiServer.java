@@ -15,7 +15,6 @@ import io.fabric8.mockwebserver.MockWebServer;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.api.v1alpha1.PipelineCondition;
 import io.hamstring.contract.names.WorkerPodConstants;
-import io.hamstring.operator.OperatorSettings;
 import io.hamstring.operator.desired.WorkerImage;
 import io.hamstring.operator.symptom.TimeScale;
 import io.hamstring.operator.webhook.WebhookSettings;

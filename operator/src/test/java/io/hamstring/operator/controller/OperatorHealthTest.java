@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.hamstring.operator.HamstringOperator;
-import io.hamstring.operator.OperatorSettings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

@@ -9,7 +9,7 @@ import io.hamstring.broker.BrokerProcess;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.WorkerRole;
 import io.hamstring.operator.HamstringOperator;
-import io.hamstring.operator.rollout.DrainPlanner;
+import io.hamstring.operator.stage.runtime.DrainPlanner;
 import io.hamstring.operator.telemetry.StageObservations;
 import io.hamstring.operator.telemetry.StageObservations.Report;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import io.hamstring.api.v1alpha1.ReplayStatus;
 import io.hamstring.broker.BrokerOptions;
 import io.hamstring.broker.BrokerProcess;
 import io.hamstring.operator.HamstringOperator;
-import io.hamstring.operator.rollout.DrainPlanner;
+import io.hamstring.operator.stage.runtime.DrainPlanner;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;

@@ -11,7 +11,6 @@ import io.hamstring.broker.BrokerProcess;
 import io.hamstring.contract.names.Incarnation;
 import io.hamstring.contract.report.WorkerRole;
 import io.hamstring.operator.HamstringOperator;
-import io.hamstring.operator.OperatorSettings;
 import io.hamstring.operator.fencing.runtime.KillableMember;
 import io.hamstring.operator.spec.PipelinePolicy;
 import io.hamstring.operator.spec.ReservedPodNames;

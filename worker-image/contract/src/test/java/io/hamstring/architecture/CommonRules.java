@@ -23,7 +23,7 @@ import java.util.Set;
 public final class CommonRules {
 
   /** Packages that may create threads and use locks. */
-  public static final String[] THREADED = {"..runtime..", "..watch.."};
+  public static final String[] THREADED = {"..runtime..", "..watch..", "..polling.."};
 
   /** Classes outside these packages that may also do so, with the reason. */
   static final Set<String> EXEMPT_CLASSES =

@@ -15,7 +15,7 @@ import io.hamstring.cli.kubelet.LocalKubelet;
 import io.hamstring.cli.validation.PipelineChecker;
 import io.hamstring.operator.HamstringOperator;
 import io.hamstring.operator.KubernetesClientFactory;
-import io.hamstring.operator.OperatorSettings;
+import io.hamstring.operator.controller.OperatorSettings;
 import io.hamstring.operator.desired.WorkerImage;
 import io.hamstring.operator.spec.SecretKeyReference.Kind;
 import io.hamstring.operator.spec.SecretKeyReference.Source;

@@ -21,7 +21,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.operator.HamstringOperator;
-import io.hamstring.operator.OperatorSettings;
+import io.hamstring.operator.controller.OperatorSettings;
 import io.hamstring.operator.desired.WorkerImage;
 import io.hamstring.operator.symptom.TimeScale;
 import io.hamstring.operator.webhook.WebhookSettings;

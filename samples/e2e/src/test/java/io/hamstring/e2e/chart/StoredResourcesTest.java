@@ -11,7 +11,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.e2e.compatibility.Release;
 import io.hamstring.operator.HamstringOperator;
-import io.hamstring.operator.OperatorSettings;
+import io.hamstring.operator.controller.OperatorSettings;
 import io.hamstring.operator.desired.WorkerImage;
 import io.hamstring.operator.spec.SpecResolver;
 import java.io.IOException;

@@ -13,7 +13,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.operator.HamstringOperator;
-import io.hamstring.operator.OperatorSettings;
+import io.hamstring.operator.controller.OperatorSettings;
 import io.hamstring.operator.desired.WorkerImage;
 import java.io.IOException;
 import java.net.URI;

@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.hamstring.operator.HamstringOperator;
 import io.hamstring.operator.KubernetesClientFactory;
 import io.hamstring.operator.OperatorMain;
-import io.hamstring.operator.OperatorSettings;
+import io.hamstring.operator.controller.OperatorSettings;
 import io.hamstring.operator.desired.WorkerImage;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;

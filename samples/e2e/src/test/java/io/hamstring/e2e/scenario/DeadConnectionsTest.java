@@ -14,7 +14,7 @@ import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.cli.apiserver.LocalApiServer;
 import io.hamstring.operator.HamstringOperator;
 import io.hamstring.operator.KubernetesClientFactory;
-import io.hamstring.operator.OperatorSettings;
+import io.hamstring.operator.controller.OperatorSettings;
 import io.hamstring.operator.desired.WorkerImage;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -1,0 +1,245 @@
+package io.hamstring.operator.controller;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.operator.autoscaler.ScalingPlanner;
+import io.hamstring.operator.condition.ReconcileBlocker;
+import io.hamstring.operator.fencing.StageFencingConfig;
+import io.hamstring.operator.fencing.runtime.FencingController;
+import io.hamstring.operator.kafka.KafkaCluster;
+import io.hamstring.operator.kafka.PipelinePollConfig;
+import io.hamstring.operator.polling.ClusterIdLookup;
+import io.hamstring.operator.polling.TelemetryPoller;
+import io.hamstring.operator.replay.GroupChanges;
+import io.hamstring.operator.replay.PipelineReplays;
+import io.hamstring.operator.replay.ReplayStatuses;
+import io.hamstring.operator.replay.runtime.ClusterEnvironment;
+import io.hamstring.operator.resources.ManagedPipelines;
+import io.hamstring.operator.resources.OwnedResourceCache;
+import io.hamstring.operator.resources.ResourceApplier;
+import io.hamstring.operator.resources.RoleTokenKeyStore;
+import io.hamstring.operator.resources.SecretWatcher;
+import io.hamstring.operator.resources.WorkerPodCache;
+import io.hamstring.operator.spec.Pipeline;
+import io.hamstring.operator.stage.runtime.DrainPlanner;
+import io.hamstring.operator.stage.runtime.LiveStageReader;
+import io.hamstring.operator.stage.runtime.PipelineApplier;
+import io.hamstring.operator.stage.runtime.PipelinePlanner;
+import io.hamstring.operator.stage.runtime.RolloutSlots;
+import io.hamstring.operator.standby.StageStandbyConfig;
+import io.hamstring.operator.standby.runtime.StandbyController;
+import io.hamstring.operator.status.AppliedSpec;
+import io.hamstring.operator.status.EventRecorder;
+import io.hamstring.operator.status.PipelineMetrics;
+import io.hamstring.operator.status.PipelineState.ReconcileOutcome;
+import io.hamstring.operator.status.StateEvaluator;
+import io.hamstring.operator.status.StatusBuilder;
+import io.hamstring.operator.status.StatusUpdater;
+import io.hamstring.operator.statuspage.TakeoverHistory;
+import io.hamstring.operator.statuspage.runtime.PipelineViews;
+import io.hamstring.operator.statuspage.runtime.StatusPageServer;
+import io.hamstring.operator.symptom.TelemetryConfig;
+import io.hamstring.operator.telemetry.PipelineKey;
+import io.hamstring.operator.telemetry.TelemetryStore;
+import io.hamstring.operator.validation.ConflictDetector;
+import io.hamstring.operator.validation.PipelineResolver;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Creates and connects the parts that manage pipelines, and stops their threads. */
+public final class PipelineController
+    implements HamstringPipelineReconciler.Host, PipelineSupervisor.SharedServices, AutoCloseable {
+
+  private final Supervisors supervisors = new Supervisors();
+  private final ManagedPipelines pipelines = new ManagedPipelines(supervisors::close);
+  private final OwnedResourceCache ownedResources = new OwnedResourceCache();
+  private final TelemetryStore telemetry = new TelemetryStore();
+  private final ConflictDetector conflicts;
+  private final RolloutSlots rolloutSlots = new RolloutSlots();
+  private final KubernetesClient client;
+  private final Clock clock;
+  private final TelemetryConfig config;
+  private final WorkerPodCache pods;
+  private final SecretWatcher secrets;
+  private final RoleTokenKeyStore roleTokens;
+  private final ResourceApplier applier;
+  private final PipelineMetrics metrics;
+  private final StateEvaluator evaluator;
+  private final StatusUpdater statusUpdater;
+  private final ReplayDispatcher replays;
+  private final StandbyController standby;
+  private final FencingController fencing;
+  private final PollDispatcher polled;
+  private final TelemetryPoller poller;
+  private final HamstringPipelineReconciler reconciler;
+
+  public PipelineController(
+      KubernetesClient client,
+      OperatorSettings settings,
+      Supplier<Optional<String>> crdProblem,
+      PrometheusMeterRegistry registry,
+      Clock clock) {
+    this.client = client;
+    this.clock = clock;
+    config = new TelemetryConfig(settings.pollInterval(), settings.timeScale());
+    pods = new WorkerPodCache(client, ownedResources);
+    secrets = new SecretWatcher(client, pipelines::reconcile);
+    conflicts =
+        new ConflictDetector(
+            pipelines::all,
+            pipelines::reconcile,
+            new ClusterIdLookup(telemetry),
+            pods::namesOfEarlierWorkers);
+    roleTokens = new RoleTokenKeyStore(client, settings.namespace());
+    applier = new ResourceApplier(client, ownedResources, pods::isRunning);
+
+    var events = new EventRecorder(client, clock);
+    evaluator = new StateEvaluator(telemetry, pods, config, new ScalingPlanner(telemetry, config));
+    statusUpdater =
+        new StatusUpdater(
+            client, applier, supervisors.keys()::size, new StatusBuilder(telemetry), events, clock);
+    metrics = new PipelineMetrics(registry, supervisors::states, telemetry, statusUpdater::failing);
+
+    replays =
+        new ReplayDispatcher(new ClusterEnvironment(pods, telemetry, clock), statusUpdater, events);
+    standby = new StandbyController(telemetry, pods, clock, settings.pollInterval());
+    var fenced = new FencingDispatcher(supervisors, pipelines, standby, metrics, events);
+    fencing = new FencingController(telemetry, pods, fenced, clock);
+    polled = new PollDispatcher(supervisors, pipelines, fencing, standby, metrics, events);
+    poller = new TelemetryPoller(telemetry, pods::podsOf, polled, clock, settings.pollInterval());
+    pods.addListener(fencing);
+    pods.addListener(standby);
+    ownedResources.addStatusListener(supervisors::onWorkersChanged);
+
+    reconciler =
+        new HamstringPipelineReconciler(
+            this,
+            new PipelineResolver(settings.policy(), secrets, roleTokens),
+            conflicts,
+            new PipelineApplier(settings.workerImage(), roleTokens, applier),
+            events,
+            crdProblem,
+            clock);
+  }
+
+  public HamstringPipelineReconciler reconciler() {
+    return reconciler;
+  }
+
+  /** The pipelines that have exclusive names, each with the spec that uses them. */
+  public Stream<HamstringPipeline> ownersOfNames() {
+    return pipelines.all().flatMap(resource -> AppliedSpec.withEffectiveSpec(resource).stream());
+  }
+
+  public StatusPageServer.Source views() {
+    return new PipelineViews(supervisors::states, telemetry, supervisors::takeoversOf);
+  }
+
+  public Duration longestRunningTask() {
+    return Collections.max(List.of(fencing.busyFor(), standby.busyFor()));
+  }
+
+  @Override
+  public List<EventSource<?, HamstringPipeline>> eventSources(
+      EventSourceContext<HamstringPipeline> context) {
+    var sources = new ArrayList<>(ownedResources.eventSources(context));
+    sources.add(pods.eventSource(context));
+    sources.add(pipelines.eventSource(context));
+    return sources;
+  }
+
+  @Override
+  public PipelineSupervisor supervisorOf(HamstringPipeline resource) {
+    var supervisor = supervisors.open(resource, key -> newSupervisor(key, resource));
+    // The event of the deletion may have come before the supervisor existed.
+    pipelines.forgetIfGone(supervisor.key());
+    return supervisor;
+  }
+
+  private PipelineSupervisor newSupervisor(PipelineKey key, HamstringPipeline resource) {
+    var drain =
+        new DrainPlanner(
+            ownedResources,
+            pods,
+            telemetry,
+            new GroupChanges(new ClusterEnvironment(pods, telemetry, clock)));
+    var pipelineReplays = new PipelineReplays(ReplayStatuses.in(resource.getStatus()));
+    var reader = new LiveStageReader(ownedResources, pods, telemetry, config);
+    return new PipelineSupervisor(
+        key,
+        evaluator,
+        drain,
+        new PipelinePlanner(
+            reader, client, secrets, rolloutSlots, pipelineReplays::demandOf, clock),
+        pipelineReplays,
+        new TakeoverHistory(key, telemetry),
+        this,
+        clock);
+  }
+
+  @Override
+  public void onGone(PipelineKey pipeline) {
+    supervisors.close(pipeline);
+  }
+
+  @Override
+  public void watch(Pipeline running, ReconcileOutcome outcome) {
+    var key = PipelineKey.of(running);
+    var managesTopics =
+        outcome.appliedSpec() != null
+            && outcome.reconcileBlocker().kind() != ReconcileBlocker.Kind.PAUSED;
+    poller.watch(
+        PipelinePollConfig.of(running, managesTopics, config.thresholds(running).longestWindow()));
+    fencing.watch(key, KafkaCluster.of(running), StageFencingConfig.of(running));
+    standby.watch(key, StageStandbyConfig.of(running, roleTokens.tokenOf(running)));
+  }
+
+  @Override
+  public void updateStatus(StatusUpdater.StateOwner owner) {
+    statusUpdater.update(owner);
+  }
+
+  @Override
+  public void advanceReplays(PipelineSupervisor supervisor) {
+    replays.advanceSoon(supervisor);
+  }
+
+  @Override
+  public void requestReconcile(PipelineKey pipeline) {
+    pipelines.reconcile(pipeline);
+  }
+
+  @Override
+  public void release(PipelineKey pipeline) {
+    poller.forget(pipeline);
+    fencing.forget(pipeline);
+    standby.watch(pipeline, List.of());
+    telemetry.retainStages(pipeline, Set.of());
+    metrics.forget(pipeline);
+    applier.forget(pipeline);
+    rolloutSlots.forget(pipeline);
+    secrets.forget(pipeline);
+    conflicts.forget(pipeline);
+  }
+
+  @Override
+  public void close() {
+    poller.close();
+    polled.close();
+    fencing.close();
+    standby.close();
+    replays.close();
+    statusUpdater.close();
+    secrets.close();
+  }
+}

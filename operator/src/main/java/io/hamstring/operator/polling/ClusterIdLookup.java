@@ -1,0 +1,116 @@
+package io.hamstring.operator.polling;
+
+import io.hamstring.operator.kafka.AdminErrorClassifier;
+import io.hamstring.operator.kafka.KafkaCluster;
+import io.hamstring.operator.kafka.PartialResults;
+import io.hamstring.operator.kafka.ResponseSizeGuard;
+import io.hamstring.operator.runtime.DaemonThreads;
+import io.hamstring.operator.spec.Pipeline;
+import io.hamstring.operator.telemetry.ClusterConnectivity;
+import io.hamstring.operator.telemetry.ClusterIds;
+import io.hamstring.operator.telemetry.PipelineKey;
+import io.hamstring.operator.telemetry.TelemetryStore;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import org.apache.kafka.common.KafkaException;
+
+/** Asks Kafka clusters for their IDs. Each request has a thread and a client of its own. */
+public final class ClusterIdLookup implements ClusterIds {
+
+  /** The pause between two requests for one pipeline. */
+  private static final Duration PAUSE = Duration.ofSeconds(5);
+
+  private final TelemetryStore polled;
+  private final ConcurrentMap<PipelineKey, Question> questions = new ConcurrentHashMap<>();
+
+  /** Takes the IDs of running pipelines from their polls. */
+  public ClusterIdLookup(TelemetryStore polled) {
+    this.polled = polled;
+  }
+
+  @Override
+  public Optional<String> ofRunning(PipelineKey pipeline) {
+    return polled.clusterIdOf(pipeline);
+  }
+
+  @Override
+  public Answer ask(Pipeline pipeline) {
+    var cluster = KafkaCluster.of(pipeline);
+    return questions
+        .compute(
+            PipelineKey.of(pipeline),
+            (key, known) ->
+                known != null && known.cluster.equals(cluster) ? known : new Question(cluster))
+        .ask();
+  }
+
+  @Override
+  public void forget(PipelineKey pipeline) {
+    questions.remove(pipeline);
+  }
+
+  /** The requests to one cluster. A known ID stays until the cluster names another one. */
+  private static final class Question {
+
+    private final KafkaCluster cluster;
+    private boolean isRunning;
+    private long nextRequestAt = System.nanoTime();
+    private String id;
+    private long knownSince;
+    private String failure = "it has not answered yet";
+
+    Question(KafkaCluster cluster) {
+      this.cluster = cluster;
+    }
+
+    synchronized Answer ask() {
+      long now = System.nanoTime();
+      if (!isRunning && now - nextRequestAt >= 0) {
+        isRunning = true;
+        new DaemonThreads("cluster ID " + cluster).newThread(this::request).start();
+      }
+      return id == null
+          ? Answer.unknown(failure)
+          : new Answer(id, Duration.ofNanos(now - knownSince), null);
+    }
+
+    private void request() {
+      try {
+        var guard = new ResponseSizeGuard();
+        var admin = cluster.createClient("hamstring-operator-cluster-id", guard);
+        var answer =
+            PartialResults.awaitAll(List.of(cluster), any -> admin.describeCluster().clusterId());
+        admin.close(Duration.ZERO);
+        answer.of(cluster).ifPresent(this::onId);
+        answer
+            .failureOf(cluster)
+            .map(AdminErrorClassifier::connectivityAfter)
+            .map(failed -> guard.takeRefusal().orElse(failed))
+            .ifPresent(this::onFailure);
+      } catch (KafkaException refused) {
+        onFailure(AdminErrorClassifier.connectivityWithoutClient(refused));
+      } finally {
+        onEnd();
+      }
+    }
+
+    private synchronized void onId(String answered) {
+      if (!answered.equals(id)) {
+        id = answered;
+        knownSince = System.nanoTime();
+      }
+    }
+
+    private synchronized void onFailure(ClusterConnectivity connectivity) {
+      failure = connectivity.detail();
+    }
+
+    private synchronized void onEnd() {
+      isRunning = false;
+      nextRequestAt = System.nanoTime() + PAUSE.toNanos();
+    }
+  }
+}

@@ -1,0 +1,349 @@
+package io.hamstring.operator.polling;
+
+import io.hamstring.operator.kafka.AdminErrorClassifier;
+import io.hamstring.operator.kafka.ChangelogProvisioner;
+import io.hamstring.operator.kafka.ChangelogSettingsCheck;
+import io.hamstring.operator.kafka.PartialResults;
+import io.hamstring.operator.kafka.PartitionIncrease;
+import io.hamstring.operator.kafka.PipelinePollConfig;
+import io.hamstring.operator.kafka.PipelinePollConfig.StagePollConfig;
+import io.hamstring.operator.kafka.StatefulInputs;
+import io.hamstring.operator.kafka.TopicProvisioner;
+import io.hamstring.operator.kafka.TopicProvisioner.TopicFailure;
+import io.hamstring.operator.kafka.TopicProvisioner.TopicFailure.Operation;
+import io.hamstring.operator.kafka.TopicWarning;
+import io.hamstring.operator.spec.RequiredTopic;
+import io.hamstring.operator.telemetry.ClusterConnectivity;
+import io.hamstring.operator.telemetry.FencingStatus;
+import io.hamstring.operator.telemetry.GroupMembers;
+import io.hamstring.operator.telemetry.GroupMembers.GroupMember;
+import io.hamstring.operator.telemetry.MaybeUnknownLong;
+import io.hamstring.operator.telemetry.Partition;
+import io.hamstring.operator.telemetry.PartitionOffsets;
+import io.hamstring.operator.telemetry.SharedName;
+import io.hamstring.operator.telemetry.StageObservation;
+import io.hamstring.operator.telemetry.TopicProblem;
+import io.hamstring.operator.telemetry.TopicProblem.Role;
+import io.hamstring.operator.telemetry.WorkerObservation;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConsumerGroupDescription;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.ListOffsetsResult;
+import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
+import org.apache.kafka.clients.admin.MemberDescription;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * One poll of a Kafka cluster. It uses a few batched requests, so its cost depends on the number of
+ * groups and partitions, not of pipelines.
+ */
+final class ClusterPoll {
+
+  private static final MaybeUnknownLong NOTHING_COMMITTED = MaybeUnknownLong.of(-1);
+
+  private final Admin admin;
+  private final BlockingTransactionFinder transactions;
+  private final RetentionPoller retentions;
+  private final ClusterCapabilities capabilities;
+  private final ChangelogProvisioner changelogs;
+  private final ChangelogSettingsCheck changelogSettings;
+
+  ClusterConnectivity connectivity = ClusterConnectivity.REACHABLE;
+  private PartialResults<String, TopicDescription> topics;
+  private final Map<String, TopicFailure> topicFailures = new HashMap<>();
+  String clusterId;
+  Set<String> createdTopics = Set.of();
+  List<PartitionIncrease> partitionIncreases = List.of();
+  final List<TopicWarning> topicWarnings = new ArrayList<>();
+  private PartialResults<String, Map<TopicPartition, OffsetAndMetadata>> committed;
+  private PartialResults<String, ConsumerGroupDescription> groups;
+  private PartialResults<TopicPartition, ListOffsetsResultInfo> logStarts;
+  private PartialResults<TopicPartition, ListOffsetsResultInfo> lastStableOffsets;
+  private PartialResults<TopicPartition, ListOffsetsResultInfo> logEnds;
+
+  ClusterPoll(
+      Admin admin,
+      BlockingTransactionFinder transactions,
+      RetentionPoller retentions,
+      ClusterCapabilities capabilities,
+      ChangelogProvisioner changelogs,
+      ChangelogSettingsCheck changelogSettings) {
+    this.admin = admin;
+    this.transactions = transactions;
+    this.retentions = retentions;
+    this.capabilities = capabilities;
+    this.changelogs = changelogs;
+    this.changelogSettings = changelogSettings;
+  }
+
+  /** Polls the cluster. If it does not answer, only {@link #connectivity} is valid. */
+  void run(Collection<PipelinePollConfig> pipelines, Instant now) {
+    var stages = pipelines.stream().flatMap(pipeline -> pipeline.stages().stream()).toList();
+    var managed = pipelines.stream().flatMap(one -> one.managedTopics().stream()).toList();
+    var groupIds = stages.stream().map(StagePollConfig::group).collect(Collectors.toSet());
+    var topicNames =
+        Stream.concat(
+                Stream.concat(managed.stream().map(RequiredTopic::name), changelogs.names()),
+                stages.stream().flatMap(stage -> stage.topics().stream()))
+            .collect(Collectors.toSet());
+    // All requests are sent before the first answer is awaited.
+    var askedCluster = admin.describeCluster();
+    var askedTopics = admin.describeTopics(topicNames).topicNameValues();
+    var allPartitions = new ListConsumerGroupOffsetsSpec();
+    var askedOffsets =
+        admin.listConsumerGroupOffsets(
+            groupIds.stream().collect(Collectors.toMap(group -> group, group -> allPartitions)));
+    var askedGroups = admin.describeConsumerGroups(groupIds).describedGroups();
+
+    var nodes = PartialResults.awaitAll(Map.of("nodes", askedCluster.nodes()));
+    if (nodes.failureOf("nodes").isPresent()) {
+      connectivity = AdminErrorClassifier.connectivityAfter(nodes.failureOf("nodes").get());
+      return;
+    }
+    clusterId = PartialResults.await(askedCluster.clusterId()).orElse(null);
+    topics = PartialResults.awaitAll(askedTopics);
+    topics
+        .failed()
+        .forEach(
+            (topic, failure) ->
+                topicFailures.put(topic, new TopicFailure(Operation.DESCRIBE, failure)));
+    var provisioner = new TopicProvisioner(admin, topicWarnings::add);
+    int brokers = nodes.succeeded().get("nodes").size();
+    var provisioned =
+        new StatefulInputs(
+                admin, changelogs.names().collect(Collectors.toSet()), topicWarnings::add)
+            .topicsToProvision(pipelines, topics.succeeded());
+    partitionIncreases =
+        provisioner.provision(provisioned, topics.succeeded(), topicFailures, brokers);
+    changelogs.provision(provisioner, topics.succeeded(), topicFailures, brokers);
+    createdTopics = provisioner.created();
+    committed = PartialResults.awaitAll(groupIds, askedOffsets::partitionsToOffsetAndMetadata);
+    groups = PartialResults.awaitAll(askedGroups);
+
+    var inputs = partitionsOf(stages.stream().flatMap(stage -> stage.inputs().stream()));
+    var watched = new HashSet<>(inputs);
+    watched.addAll(
+        transactions.dueAmong(partitionsOf(stages.stream().flatMap(this::writtenBy)), now));
+    var askedStarts = offsets(inputs, OffsetSpec.earliest(), IsolationLevel.READ_UNCOMMITTED);
+    var askedStable = offsets(watched, OffsetSpec.latest(), IsolationLevel.READ_COMMITTED);
+    var askedEnds = offsets(watched, OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED);
+    logStarts = PartialResults.awaitAll(inputs, askedStarts::partitionResult);
+    lastStableOffsets = PartialResults.awaitAll(watched, askedStable::partitionResult);
+    logEnds = PartialResults.awaitAll(watched, askedEnds::partitionResult);
+    transactions.poll(admin, lastStableOffsets.succeeded(), logEnds.succeeded(), now);
+    retentions.poll(admin, topics.succeeded().keySet(), laggingPartitions(stages), now);
+    changelogs.checkSettings(changelogSettings, admin, topics.succeeded().keySet(), now);
+    capabilities.refresh(admin, now);
+  }
+
+  private Stream<String> writtenBy(StagePollConfig stage) {
+    return Stream.concat(stage.outputs().stream(), changelogs.namesOf(stage.key()).stream());
+  }
+
+  /** The topics whose open transactions a stage reports. Between two stages, the reader does. */
+  private Set<String> watchedBy(PipelinePollConfig pipeline, StagePollConfig stage) {
+    var watched = writtenBy(stage).collect(Collectors.toCollection(HashSet::new));
+    pipeline.stages().forEach(reader -> reader.inputs().forEach(watched::remove));
+    watched.addAll(stage.inputs());
+    return watched;
+  }
+
+  /** The partitions in which records wait for a stage, with their log ends. */
+  private Map<TopicPartition, Long> laggingPartitions(List<StagePollConfig> stages) {
+    var lagging = new HashMap<TopicPartition, Long>();
+    for (var stage : stages) {
+      stage.inputs().stream()
+          .flatMap(topic -> partitionsOf(topic).stream())
+          .forEach(
+              partition ->
+                  logEnds
+                      .of(partition)
+                      .filter(
+                          end ->
+                              end.offset()
+                                  > Math.max(0, committedOffset(stage.group(), partition).value()))
+                      .ifPresent(end -> lagging.put(partition, end.offset())));
+    }
+    return lagging;
+  }
+
+  private ListOffsetsResult offsets(
+      Set<TopicPartition> partitions, OffsetSpec spec, IsolationLevel isolation) {
+    return admin.listOffsets(
+        partitions.stream().collect(Collectors.toMap(partition -> partition, partition -> spec)),
+        new ListOffsetsOptions(isolation));
+  }
+
+  private Set<TopicPartition> partitionsOf(Stream<String> names) {
+    return names.flatMap(topic -> partitionsOf(topic).stream()).collect(Collectors.toSet());
+  }
+
+  private List<TopicPartition> partitionsOf(String topic) {
+    return topics.of(topic).stream()
+        .flatMap(description -> description.partitions().stream())
+        .map(info -> new TopicPartition(topic, info.partition()))
+        .toList();
+  }
+
+  StageObservation observationOf(
+      PipelinePollConfig pipeline,
+      StagePollConfig stage,
+      List<WorkerObservation> workers,
+      List<SharedName> sharedNames,
+      Instant now) {
+    var problem =
+        capabilities.incompatibilityWith(pipeline.groupProtocol(), pipeline.transactionTimeout());
+    var offsets = offsetsOf(stage);
+    return new StageObservation(
+        now,
+        problem.isEmpty()
+            ? ClusterConnectivity.REACHABLE
+            : new ClusterConnectivity(ClusterConnectivity.State.INCOMPATIBLE, problem),
+        stage.offsetReset(),
+        offsets,
+        topicProblems(stage),
+        missingPermissions(stage),
+        membersOf(stage.group()),
+        workers,
+        transactions.transactionsOf(stage.key(), watchedBy(pipeline, stage)),
+        FencingStatus.NOTHING_FOUND,
+        retentions.of(pipeline, stage, offsets.keySet(), capabilities.offsetsRetention()),
+        changelogs.problemsOf(stage.key(), topicFailures, changelogSettings),
+        Stream.of(
+                transactions.unavailableFeature(),
+                capabilities.unavailableFeature(),
+                retentions.unavailableFeature(stage))
+            .flatMap(Optional::stream)
+            .toList(),
+        sharedNames);
+  }
+
+  /**
+   * The offsets of a group in its input topics, including deleted partitions for which it has
+   * committed offsets.
+   */
+  private TreeMap<Partition, PartitionOffsets> offsetsOf(StagePollConfig stage) {
+    var group = stage.group();
+    var withCommits =
+        committed.of(group).stream()
+            .flatMap(offsets -> offsets.keySet().stream())
+            .filter(partition -> stage.inputs().contains(partition.topic()));
+    var offsets = new TreeMap<Partition, PartitionOffsets>();
+    Stream.concat(
+            stage.inputs().stream().flatMap(topic -> partitionsOf(topic).stream()), withCommits)
+        .distinct()
+        .forEach(
+            partition ->
+                offsets.put(
+                    new Partition(partition.topic(), partition.partition()),
+                    new PartitionOffsets(
+                        committedOffset(group, partition),
+                        logStarts.numberOf(partition, ListOffsetsResultInfo::offset),
+                        lastStableOffsets.numberOf(partition, ListOffsetsResultInfo::offset),
+                        logEnds.numberOf(partition, ListOffsetsResultInfo::offset))));
+    return offsets;
+  }
+
+  private MaybeUnknownLong committedOffset(String group, TopicPartition partition) {
+    if (committed.failureOf(group).isPresent()) {
+      return isMissing(committed, group)
+          ? NOTHING_COMMITTED
+          : MaybeUnknownLong.unknown(committed.failureMessage(group));
+    }
+    var offset = committed.succeeded().get(group).get(partition);
+    return offset == null ? NOTHING_COMMITTED : MaybeUnknownLong.of(offset.offset());
+  }
+
+  private static boolean isMissing(PartialResults<String, ?> results, String group) {
+    return results.failureOf(group).filter(AdminErrorClassifier::isUnknownGroup).isPresent();
+  }
+
+  /** The members of a group; none if the group does not exist. */
+  private GroupMembers membersOf(String group) {
+    if (isMissing(groups, group)) {
+      return GroupMembers.of(List.of());
+    }
+    // A member that the coordinator lists twice appears twice.
+    return groups
+        .of(group)
+        .map(found -> GroupMembers.of(found.members().stream().map(ClusterPoll::member).toList()))
+        .orElseGet(() -> GroupMembers.unknown(groups.failureMessage(group)));
+  }
+
+  private static GroupMember member(MemberDescription member) {
+    return new GroupMember(
+        member.consumerId(),
+        member.groupInstanceId().orElse(""),
+        member.clientId(),
+        member.host(),
+        member.assignment().topicPartitions().stream()
+            .map(partition -> new Partition(partition.topic(), partition.partition()))
+            .collect(Collectors.toSet()));
+  }
+
+  private SortedMap<String, TopicProblem> topicProblems(StagePollConfig stage) {
+    var problems = new TreeMap<String, TopicProblem>();
+    for (var topic : stage.topics()) {
+      var failure = topicFailures.get(topic);
+      var kind = failure == null ? null : kindOf(failure);
+      if (kind != null) {
+        problems.put(
+            topic,
+            new TopicProblem(
+                kind,
+                stage.inputs().contains(topic) ? Role.INPUT : Role.OUTPUT,
+                AdminErrorClassifier.messageOf(failure.cause())));
+      }
+    }
+    return problems;
+  }
+
+  /** Null if the topic is usable. Other conditions report missing permissions and outages. */
+  private static TopicProblem.Kind kindOf(TopicFailure failure) {
+    if (failure.operation() == Operation.ALTER) {
+      return AdminErrorClassifier.isRejectedRequest(failure.cause())
+          ? TopicProblem.Kind.PARTITIONS_NOT_ADDED
+          : null;
+    }
+    if (failure.operation() == Operation.CREATE && !failure.isNotAuthorized()) {
+      return TopicProblem.Kind.NOT_CREATED;
+    }
+    return AdminErrorClassifier.isMissingTopic(failure.cause())
+        ? TopicProblem.Kind.MISSING
+        : TopicProblem.Kind.NO_ANSWER;
+  }
+
+  private List<String> missingPermissions(StagePollConfig stage) {
+    var permissions = new ArrayList<String>();
+    if (Stream.of(committed, groups)
+        .flatMap(results -> results.failureOf(stage.group()).stream())
+        .anyMatch(AdminErrorClassifier::isNotAuthorized)) {
+      permissions.add("Describe on group " + stage.group());
+    }
+    for (var topic : stage.topics()) {
+      var failure = topicFailures.get(topic);
+      if (failure != null && failure.isNotAuthorized()) {
+        permissions.add(failure.operation().permission + " on topic " + topic);
+      }
+    }
+    return permissions;
+  }
+}

@@ -1,0 +1,71 @@
+package io.hamstring.operator.polling;
+
+import io.hamstring.operator.kafka.AdminErrorClassifier;
+import io.hamstring.operator.kafka.PartialResults;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListTransactionsOptions;
+import org.apache.kafka.clients.admin.TransactionDescription;
+import org.apache.kafka.clients.admin.TransactionListing;
+import org.apache.kafka.clients.admin.TransactionState;
+
+/** Lists the transactions that have been open for long. */
+final class LongTransactionLister {
+
+  /** A healthy producer commits faster than this unless its broker is down. */
+  static final Duration LONG_OPEN = Duration.ofSeconds(5);
+
+  private static final String ALL = "";
+
+  /**
+   * @param failure why the brokers listed nothing
+   */
+  record Listing(Collection<TransactionListing> transactions, Optional<Exception> failure) {}
+
+  private LongTransactionLister() {}
+
+  static Listing list(Admin admin, Instant now) {
+    var filtered = ask(admin, open().filterOnDuration(LONG_OPEN.toMillis()));
+    if (filtered.failure().filter(AdminErrorClassifier::isUnsupported).isEmpty()) {
+      return filtered;
+    }
+    // Only version 1 of the request can filter by duration, and Redpanda has version 0.
+    var all = ask(admin, open());
+    var ids = all.transactions().stream().map(TransactionListing::transactionalId).toList();
+    if (ids.isEmpty()) {
+      return all;
+    }
+    var described = PartialResults.awaitAll(ids, admin.describeTransactions(ids)::description);
+    return new Listing(
+        all.transactions().stream()
+            .filter(one -> described.of(one.transactionalId()).map(d -> isOld(d, now)).orElse(true))
+            .toList(),
+        Optional.empty());
+  }
+
+  private static boolean isOld(TransactionDescription transaction, Instant now) {
+    long start = transaction.transactionStartTimeMs().orElse(Long.MAX_VALUE);
+    return start <= now.minus(LONG_OPEN).toEpochMilli();
+  }
+
+  private static ListTransactionsOptions open() {
+    return new ListTransactionsOptions()
+        .filterStates(
+            Set.of(
+                TransactionState.ONGOING,
+                TransactionState.PREPARE_COMMIT,
+                TransactionState.PREPARE_ABORT,
+                TransactionState.PREPARE_EPOCH_FENCE));
+  }
+
+  private static Listing ask(Admin admin, ListTransactionsOptions options) {
+    var answer = PartialResults.awaitAll(Map.of(ALL, admin.listTransactions(options).all()));
+    return new Listing(answer.of(ALL).orElse(List.of()), answer.failureOf(ALL));
+  }
+}

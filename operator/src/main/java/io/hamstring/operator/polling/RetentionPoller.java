@@ -1,0 +1,144 @@
+package io.hamstring.operator.polling;
+
+import io.hamstring.operator.kafka.AdminErrorClassifier;
+import io.hamstring.operator.kafka.PartialResults;
+import io.hamstring.operator.kafka.PipelinePollConfig;
+import io.hamstring.operator.kafka.PipelinePollConfig.StagePollConfig;
+import io.hamstring.operator.kafka.TopicConfigs;
+import io.hamstring.operator.telemetry.Partition;
+import io.hamstring.operator.telemetry.StageRetention;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * Reads how long topics keep records, and where their old records end. Each poll asks for a limited
+ * number of topics. Used by the cluster's polling thread only.
+ */
+final class RetentionPoller {
+
+  private static final Duration REFRESH_INTERVAL = Duration.ofMinutes(1);
+  private static final int MAX_TOPICS_PER_POLL = 50;
+
+  private record TopicRetention(Duration time, boolean usesAppendTime) {}
+
+  private final Map<String, Instant> askedAt = new HashMap<>();
+  private final Map<String, TopicRetention> retentions = new HashMap<>();
+  private final Map<String, String> refusals = new HashMap<>();
+  private final Map<TopicPartition, Long> firstYoungOffsets = new HashMap<>();
+
+  /**
+   * Refreshes the topics that have waited longest.
+   *
+   * @param lagging the log ends of the partitions in which records wait
+   */
+  void poll(Admin admin, Set<String> topics, Map<TopicPartition, Long> lagging, Instant now) {
+    askedAt.keySet().retainAll(topics);
+    retentions.keySet().retainAll(topics);
+    firstYoungOffsets.keySet().retainAll(lagging.keySet());
+    topics.forEach(topic -> askedAt.putIfAbsent(topic, Instant.EPOCH));
+    var due =
+        topics.stream()
+            .filter(topic -> !now.isBefore(askedAt.get(topic).plus(REFRESH_INTERVAL)))
+            .sorted(Comparator.comparing(askedAt::get))
+            .limit(MAX_TOPICS_PER_POLL)
+            .collect(Collectors.toSet());
+    due.forEach(topic -> askedAt.put(topic, now));
+    var configs = TopicConfigs.describe(admin, due);
+    configs.succeeded().forEach(this::update);
+    refusals.keySet().removeIf(topic -> due.contains(topic) || !topics.contains(topic));
+    configs
+        .failed()
+        .forEach(
+            (topic, failure) ->
+                AdminErrorClassifier.refusalOf(
+                        failure, "DescribeConfigs", "DescribeConfigs on topic " + topic)
+                    .ifPresent(reason -> refusals.put(topic, reason)));
+
+    var searches = new HashMap<TopicPartition, OffsetSpec>();
+    for (var partition : lagging.keySet()) {
+      var retention = retentions.get(partition.topic());
+      if (retention != null && due.contains(partition.topic())) {
+        long age = StageRetention.warningAge(retention.time()).toMillis();
+        searches.put(partition, OffsetSpec.forTimestamp(Math.max(0, now.toEpochMilli() - age)));
+      }
+    }
+    if (!searches.isEmpty()) {
+      PartialResults.awaitAll(searches.keySet(), admin.listOffsets(searches)::partitionResult)
+          .succeeded()
+          .forEach(
+              (partition, found) ->
+                  firstYoungOffsets.put(
+                      partition, found.offset() < 0 ? lagging.get(partition) : found.offset()));
+    }
+  }
+
+  private void update(String topic, Config config) {
+
+    long millis = TopicConfigs.retentionMillis(config).orElse(TopicConfigs.UNLIMITED);
+    if (millis == TopicConfigs.UNLIMITED) {
+      retentions.remove(topic);
+    } else {
+      retentions.put(
+          topic,
+          new TopicRetention(
+              Duration.ofMillis(millis),
+              TopicConfigs.text(config, "message.timestamp.type").equals("LogAppendTime")));
+    }
+  }
+
+  Optional<String> unavailableFeature(StagePollConfig stage) {
+    return stage.topics().stream()
+        .sorted()
+        .map(refusals::get)
+        .filter(Objects::nonNull)
+        .findFirst()
+        .map("the retention of records is not checked: "::concat);
+  }
+
+  StageRetention of(
+      PipelinePollConfig pipeline,
+      StagePollConfig stage,
+      Set<Partition> partitions,
+      Duration offsetsRetention) {
+    var young = new HashMap<Partition, Long>();
+    for (var partition : partitions) {
+      var offset = firstYoungOffsets.get(new TopicPartition(partition.topic(), partition.number()));
+      if (offset != null) {
+        young.put(partition, offset);
+      }
+    }
+    return new StageRetention(
+        Integer.toHexString(
+            Objects.hash(
+                pipeline.kafkaCluster().bootstrapServers(), stage.group(), stage.inputs())),
+        offsetsRetention,
+        times(stage.inputs(), any -> true),
+        times(stage.outputs(), retention -> !retention.usesAppendTime()),
+        Map.copyOf(young),
+        pipeline.stages().stream()
+            .flatMap(other -> other.outputs().stream())
+            .filter(stage.inputs()::contains)
+            .collect(Collectors.toUnmodifiableSet()));
+  }
+
+  private Map<String, Duration> times(List<String> topics, Predicate<TopicRetention> counts) {
+    return topics.stream()
+        .distinct()
+        .filter(topic -> retentions.containsKey(topic) && counts.test(retentions.get(topic)))
+        .collect(
+            Collectors.toUnmodifiableMap(topic -> topic, topic -> retentions.get(topic).time()));
+  }
+}

@@ -1,0 +1,128 @@
+package io.hamstring.operator.polling;
+
+import io.hamstring.contract.names.MonitoringTopics;
+import io.hamstring.operator.kafka.ChangelogProvisioner;
+import io.hamstring.operator.kafka.PartitionIncrease;
+import io.hamstring.operator.kafka.PipelinePollConfig;
+import io.hamstring.operator.kafka.TopicWarning;
+import io.hamstring.operator.polling.TelemetryPoller.PollListener;
+import io.hamstring.operator.telemetry.PipelineKey;
+import io.hamstring.operator.telemetry.StageKey;
+import io.hamstring.operator.telemetry.TelemetryStore;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Notifies each pipeline of what happened to its topics. Used by the cluster's polling thread only.
+ */
+final class TopicChangeNotifier {
+
+  private static final int MAX_NAMES = 3;
+
+  /** A restarted operator does not repeat older news. */
+  private static final Duration RECENT = Duration.ofMinutes(10);
+
+  private record Notification(PipelineKey pipeline, String reason, String message) {}
+
+  private final PollListener listener;
+  private final TelemetryStore store;
+  private Set<Notification> previous = Set.of();
+
+  TopicChangeNotifier(PollListener listener, TelemetryStore store) {
+    this.listener = listener;
+    this.store = store;
+  }
+
+  void partitionsAdded(Collection<PipelinePollConfig> pipelines, PartitionIncrease increase) {
+    listener.onPartitionsAdded(
+        pipelines.stream()
+            .filter(
+                pipeline ->
+                    pipeline.managedTopics().stream()
+                        .anyMatch(topic -> topic.name().equals(increase.topic())))
+            .map(PipelinePollConfig::key)
+            .collect(Collectors.toSet()),
+        increase);
+  }
+
+  /** A misspelled input looks like one that is not in use yet. */
+  void topicsCreated(Collection<PipelinePollConfig> pipelines, Set<String> created) {
+    for (var pipeline : pipelines) {
+      pipeline.stages().stream()
+          .flatMap(stage -> stage.inputs().stream())
+          .filter(created::contains)
+          .filter(topic -> MonitoringTopics.tableOf(topic).isEmpty())
+          .filter(
+              topic -> pipeline.stages().stream().noneMatch(one -> one.outputs().contains(topic)))
+          .distinct()
+          .forEach(topic -> listener.onInputCreated(pipeline.key(), topic));
+    }
+  }
+
+  /** Combines equal warnings of a pipeline, and leaves out those of the previous poll. */
+  void warn(
+      Collection<PipelinePollConfig> pipelines,
+      List<TopicWarning> warnings,
+      ChangelogProvisioner changelogs) {
+    var current = new HashSet<Notification>();
+    for (var pipeline : pipelines) {
+      pipeline.stageKeys().stream().flatMap(this::emptyStores).forEach(current::add);
+      var ownChangelogs =
+          pipeline.stageKeys().stream()
+              .flatMap(stage -> changelogs.namesOf(stage).stream())
+              .toList();
+      warnings.stream()
+          .filter(
+              one ->
+                  pipeline.managedTopics().contains(one.topic())
+                      || ownChangelogs.contains(one.topic().name()))
+          .distinct()
+          .collect(Collectors.groupingBy(TopicWarning::text))
+          .forEach(
+              (text, equal) ->
+                  current.add(
+                      new Notification(
+                          pipeline.key(), equal.get(0).reason(), names(equal) + ": " + text)));
+    }
+    current.stream()
+        .filter(one -> !previous.contains(one))
+        .forEach(one -> listener.onTopicWarning(one.pipeline(), one.reason(), one.message()));
+    previous = current;
+  }
+
+  /** A store that was never written is expected to be empty, so it has no condition. */
+  private Stream<Notification> emptyStores(StageKey stage) {
+    return store.of(stage).stream()
+        .flatMap(window -> window.latest().stateLossesWithin(RECENT))
+        .filter(loss -> !loss.wasStored())
+        .map(
+            loss ->
+                new Notification(
+                    stage.pipeline(),
+                    "StateStartedEmpty",
+                    "stage %s: %s-%s started without stored state at %s: %s"
+                        .formatted(
+                            stage.stage(),
+                            loss.topic(),
+                            loss.partition(),
+                            loss.at(),
+                            loss.detail())));
+  }
+
+  private static String names(List<TopicWarning> warnings) {
+    int more = warnings.size() - MAX_NAMES;
+    return warnings.stream()
+        .limit(MAX_NAMES)
+        .map(warning -> warning.topic().name())
+        .collect(
+            Collectors.joining(
+                ", ",
+                warnings.size() == 1 ? "topic " : "topics ",
+                more > 0 ? " and " + more + " more" : ""));
+  }
+}

@@ -1,0 +1,114 @@
+package io.hamstring.operator.polling;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import io.hamstring.contract.names.WorkerPodConstants;
+import io.hamstring.contract.report.RoleRequest;
+import io.hamstring.contract.report.WorkerReport;
+import io.hamstring.contract.report.WorkerRole;
+import io.hamstring.support.HttpClients;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Calls the HTTP endpoints of workers. An answer must be complete within a timeout. */
+public final class WorkerClient {
+
+  /** Ignores fields and values of newer worker versions. */
+  private static final ObjectMapper JSON =
+      JsonMapper.builder()
+          .addModule(new JavaTimeModule())
+          .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+          .enable(DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
+          .build();
+
+  private final Duration timeout;
+  private final HttpClient client;
+  private final Semaphore sharedBytes = new Semaphore(LimitedBody.SHARED_BYTES);
+
+  public WorkerClient(Duration timeout) {
+    this.timeout = timeout;
+    this.client = HttpClients.newBuilder().connectTimeout(timeout).build();
+  }
+
+  public CompletableFuture<WorkerReport> fetchReport(URI report) {
+    return send(HttpRequest.newBuilder(report).GET(), 200).thenApply(WorkerClient::parse);
+  }
+
+  /**
+   * Sends a worker its role; fails unless the worker accepted it.
+   *
+   * @param instanceId id of the worker's restart
+   */
+  public CompletableFuture<?> assignRole(
+      URI report, String instanceId, WorkerRole role, String token) {
+    var body = JSON.valueToTree(Map.of("incarnation", instanceId, "role", role.id())).toString();
+    return send(
+        HttpRequest.newBuilder(report.resolve(RoleRequest.PATH))
+            .header("Authorization", "Bearer " + token)
+            .header("Content-Type", "application/json")
+            .POST(BodyPublishers.ofString(body)),
+        204);
+  }
+
+  /** Notifies a worker that another one was removed from its group, so that it takes over. */
+  public CompletableFuture<?> notifyOfRemoval(URI report) {
+    return send(
+        HttpRequest.newBuilder(report.resolve(WorkerPodConstants.MEMBER_REMOVED_PATH))
+            .POST(BodyPublishers.noBody()),
+        204);
+  }
+
+  private CompletableFuture<byte[]> send(HttpRequest.Builder request, int expectedStatus) {
+    var body = new LimitedBody(sharedBytes);
+    var sent = client.sendAsync(request.timeout(timeout).build(), head -> body);
+    // The timeout of the request ends with the headers; this one includes the body.
+    return sent.copy()
+        .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+        .whenComplete((response, failure) -> sent.cancel(true))
+        .whenComplete((response, failure) -> body.release())
+        .thenApply(
+            response -> {
+              if (response.statusCode() != expectedStatus) {
+                throw failure("the worker answered HTTP " + response.statusCode());
+              }
+              return response.body();
+            });
+  }
+
+  private static WorkerReport parse(byte[] body) {
+    try {
+      var report = JSON.readValue(body, WorkerReport.class);
+      ReportValidator.validate(report);
+      return report;
+    } catch (JsonProcessingException unreadable) {
+      throw failure("the worker's report is not readable");
+    } catch (IOException incomplete) {
+      throw new CompletionException(incomplete);
+    }
+  }
+
+  private static CompletionException failure(String message) {
+    return new CompletionException(new IOException(message));
+  }
+
+  public static String reasonOf(Throwable failure) {
+    var cause = failure.getCause() == null ? failure : failure.getCause();
+    if (cause instanceof TimeoutException) {
+      return "no complete answer in time";
+    }
+    return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
+  }
+}

@@ -1,0 +1,149 @@
+package io.hamstring.operator.stage.runtime;
+
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.operator.resources.OwnedResourceCache;
+import io.hamstring.operator.resources.StageDeployment;
+import io.hamstring.operator.resources.WorkerPodCache;
+import io.hamstring.operator.spec.Pipeline;
+import io.hamstring.operator.spec.PipelineStage;
+import io.hamstring.operator.spec.ReservedPodNames;
+import io.hamstring.operator.stage.LiveStage;
+import io.hamstring.operator.stage.StageMemory;
+import io.hamstring.operator.stage.StagePod;
+import io.hamstring.operator.stage.StageRequest;
+import io.hamstring.operator.stage.VersionState;
+import io.hamstring.operator.stage.Wiring;
+import io.hamstring.operator.symptom.TelemetryConfig;
+import io.hamstring.operator.telemetry.ObservationWindow;
+import io.hamstring.operator.telemetry.Partition;
+import io.hamstring.operator.telemetry.PipelineKey;
+import io.hamstring.operator.telemetry.StageObservation;
+import io.hamstring.operator.telemetry.TelemetryStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Reads from the operator's caches what runs for a stage and what is remembered about it. */
+public record LiveStageReader(
+    OwnedResourceCache objects,
+    WorkerPodCache pods,
+    TelemetryStore telemetry,
+    TelemetryConfig config) {
+
+  /** How often a stage gives up records is counted over this time. */
+  private static final Duration FAILURE_WINDOW = Duration.ofMinutes(5);
+
+  Optional<StageDeployment> deploymentOf(Pipeline pipeline, String stage) {
+    return pods.stageDeploymentOf(PipelineKey.of(pipeline).stage(stage));
+  }
+
+  RolloutConfigMap configMapOf(Pipeline pipeline, String stage) {
+    return new RolloutConfigMap(pods.rolloutEntriesOf(PipelineKey.of(pipeline).stage(stage)));
+  }
+
+  Optional<StageMemory> memoryOf(Pipeline pipeline, String stage, Instant now) {
+    var version = deploymentOf(pipeline, stage).map(StageDeployment::version).orElse("");
+    return configMapOf(pipeline, stage).memory(version, now);
+  }
+
+  /** Empty if the configuration of the template is gone. */
+  Optional<Wiring> wiringOf(String namespace, PodTemplateSpec template) {
+    return objects.settingsOf(namespace, template.getSpec()).map(Wiring::of);
+  }
+
+  /** The name under which a stage had its group before, while that has the proven version. */
+  Optional<String> predecessorOf(
+      HamstringPipeline owner, Pipeline pipeline, PipelineStage stage, Instant now) {
+    var names = pipeline.stages().stream().map(PipelineStage::name).toList();
+    var memory = memoryOf(pipeline, stage.name(), now);
+    if (memory.isPresent() || deploymentOf(pipeline, stage.name()).isPresent()) {
+      return memory.map(StageMemory::predecessor).filter(name -> !names.contains(name));
+    }
+    return objects.deploymentsOf(owner).stream()
+        .filter(
+            other ->
+                wiringOf(pipeline.namespace(), other.getSpec().getTemplate())
+                    .filter(wiring -> wiring.group().equals(stage.group()))
+                    .isPresent())
+        .map(other -> other.getMetadata().getLabels().get(ReservedPodNames.COMPONENT))
+        .filter(name -> !names.contains(name))
+        .filter(
+            name ->
+                memoryOf(pipeline, name, now).filter(LiveStageReader::hasNoProvenVersion).isEmpty())
+        .sorted()
+        .findFirst();
+  }
+
+  private static boolean hasNoProvenVersion(StageMemory memory) {
+    return memory.state() == VersionState.FIRST || memory.predecessor() != null;
+  }
+
+  LiveStage read(
+      Pipeline pipeline,
+      StageRequest request,
+      Optional<String> predecessor,
+      Optional<ProvenTemplate> proven,
+      Instant now) {
+    var own = deploymentOf(pipeline, request.name());
+    var earlier = predecessor.flatMap(name -> deploymentOf(pipeline, name));
+    var window = telemetry.of(PipelineKey.of(pipeline).stage(request.name()));
+    var maxAge = config.thresholds(pipeline).maxReportAge();
+    return new LiveStage(
+        pipeline.namespace(),
+        own.map(
+            live ->
+                live.describe(
+                    live.version().equals(request.version())
+                        ? Optional.of(request.wiring())
+                        : wiringOf(pipeline.namespace(), live.template()),
+                    proven.map(ProvenTemplate::template))),
+        Stream.concat(own.stream(), earlier.stream())
+            .flatMap(
+                live ->
+                    live
+                        .pods(pod -> window.flatMap(seen -> poll(seen.latest(), pod, maxAge, now)))
+                        .stream())
+            .toList(),
+        earlier.map(
+            live ->
+                new LiveStage.Predecessor(
+                    predecessor.get(),
+                    memoryOf(pipeline, predecessor.get(), now)
+                        .map(StageMemory::proven)
+                        .orElse(live.version()),
+                    live.describe(Optional.empty(), Optional.empty()))),
+        proven.map(ProvenTemplate::fallback),
+        window.map(LiveStageReader::kafka));
+  }
+
+  private static Optional<StagePod.Poll> poll(
+      StageObservation seen, String pod, Duration maxAge, Instant now) {
+    return seen.workers().stream()
+        .filter(worker -> worker.pod().equals(pod))
+        .findFirst()
+        .map(
+            worker -> {
+              var report =
+                  Optional.ofNullable(worker.report())
+                      .filter(any -> worker.hasFreshReport(now, maxAge));
+              var withLag =
+                  report.stream()
+                      .flatMap(one -> one.partitions().stream())
+                      .map(Partition::of)
+                      .filter(owned -> seen.lagOf(owned).toOptional().orElse(0) > 0)
+                      .map(Partition::toString)
+                      .findFirst();
+              return new StagePod.Poll(worker.ready(), report, withLag);
+            });
+  }
+
+  private static LiveStage.Kafka kafka(ObservationWindow window) {
+    var latest = window.latest();
+    var counted =
+        window.counters().minus(window.sampleAt(latest.at().minus(FAILURE_WINDOW)).counters());
+    return new LiveStage.Kafka(
+        latest.cluster().isReachable(), counted.recordsIn(), counted.poisonRecords());
+  }
+}

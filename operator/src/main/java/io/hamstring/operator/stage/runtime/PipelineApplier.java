@@ -1,0 +1,182 @@
+package io.hamstring.operator.stage.runtime;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.IntOrString;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
+import io.fabric8.kubernetes.api.model.apps.DeploymentStrategy;
+import io.fabric8.kubernetes.api.model.apps.RollingUpdateDeployment;
+import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.operator.desired.DesiredResources;
+import io.hamstring.operator.desired.WorkerImage;
+import io.hamstring.operator.resources.ApplyResult;
+import io.hamstring.operator.resources.DeploymentDecision;
+import io.hamstring.operator.resources.ResourceApplier;
+import io.hamstring.operator.resources.RoleTokenKeyStore;
+import io.hamstring.operator.resources.StageDeployment;
+import io.hamstring.operator.spec.Pipeline;
+import io.hamstring.operator.spec.ReservedPodNames;
+import io.hamstring.operator.stage.StagePlan;
+import io.hamstring.operator.stage.StagePlan.Replicas;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+
+/** Builds the Kubernetes objects of a resolved pipeline, and writes them as its plans say. */
+public record PipelineApplier(
+    WorkerImage workerImage, RoleTokenKeyStore roleTokens, ResourceApplier resourceApplier) {
+
+  /** The objects that the spec alone leads to. Draining stages have none. */
+  public List<HasMetadata> desired(Pipeline pipeline, DrainPlanner drain) {
+    var current =
+        pipeline.with(pipeline.stages().stream().filter(stage -> !stage.isDraining()).toList());
+    return drain.annotate(
+        current, DesiredResources.of(current, workerImage, roleTokens.tokenOf(current)));
+  }
+
+  /** Applies all objects, and deletes those that no plan needs. */
+  public ApplyResult apply(
+      HamstringPipeline owner, List<HasMetadata> desired, List<PlannedStage> stages) {
+    var objects = new ArrayList<HasMetadata>();
+    for (var object : desired) {
+      objects.addAll(
+          object instanceof Deployment deployment
+              ? objectsOf(deployment, stages)
+              : List.of(object));
+    }
+    return resourceApplier.apply(owner, objects, decisions(stages), namesToKeep(stages));
+  }
+
+  /** While the latest spec cannot be applied, it creates no stage and deletes nothing. */
+  public ApplyResult applyPlansOnly(
+      HamstringPipeline owner, List<HasMetadata> desired, List<PlannedStage> stages) {
+    var existing = stages.stream().filter(planned -> planned.live().isPresent()).toList();
+    var objects = new ArrayList<HasMetadata>();
+    for (var object : desired) {
+      if (object instanceof Deployment deployment) {
+        objects.addAll(objectsOf(deployment, existing));
+      }
+    }
+    return resourceApplier.applyWithoutDeleting(owner, objects, decisions(existing));
+  }
+
+  /** The ConfigMap comes first, so that a new worker knows that it is on trial. */
+  private static List<HasMetadata> objectsOf(Deployment desired, List<PlannedStage> stages) {
+    var objects = new ArrayList<HasMetadata>();
+    for (var planned : stages) {
+      if (planned.stage().objectName().equals(desired.getMetadata().getName())) {
+        var stored = RolloutConfigMap.of(planned.plan(), planned.fallback());
+        objects.add(configMap(desired, planned, stored));
+        if (planned.template().isPresent()) {
+          objects.add(deployment(desired, planned, stored.fallbackHash()));
+        }
+      }
+    }
+    return objects;
+  }
+
+  private static ConfigMap configMap(
+      Deployment desired, PlannedStage planned, RolloutConfigMap stored) {
+    var configMap =
+        new ConfigMapBuilder()
+            .withNewMetadataLike(desired.getMetadata())
+            .withName(planned.stage().rolloutStateName())
+            .endMetadata()
+            .withData(stored.entries())
+            .build();
+    configMap.getMetadata().getAnnotations().keySet().retainAll(Set.of(DesiredResources.PIPELINE));
+    return configMap;
+  }
+
+  /**
+   * If others set the replicas, it has their number, because a field that nobody applies any more
+   * changes to 1. With the resource version, the API server refuses the write if they scale
+   * meanwhile.
+   */
+  private static Deployment deployment(
+      Deployment desired, PlannedStage planned, Optional<String> fallbackHash) {
+    var deployment = new DeploymentBuilder(desired).build();
+    var metadata = deployment.getMetadata();
+    var replicas = planned.plan().replicas();
+    deployment.getSpec().setTemplate(planned.template().orElseThrow());
+    deployment.getSpec().setStrategy(strategy(planned.plan()));
+    if (replicas.isOwn() || planned.live().isEmpty() && replicas.count() != 1) {
+      deployment.getSpec().setReplicas(replicas.count());
+    } else {
+      planned
+          .live()
+          .map(StageDeployment::object)
+          .filter(live -> live.getSpec().getReplicas() != null)
+          .ifPresent(
+              live -> {
+                deployment.getSpec().setReplicas(replicas.count());
+                metadata.setResourceVersion(live.getMetadata().getResourceVersion());
+              });
+    }
+    replicas
+        .beforeStop()
+        .ifPresent(
+            count ->
+                metadata
+                    .getAnnotations()
+                    .put(DeploymentDecision.REPLICAS_BEFORE_STOP, String.valueOf(count)));
+    fallbackHash.ifPresent(
+        hash -> metadata.getAnnotations().put(RolloutConfigMap.FALLBACK_HASH, hash));
+    return deployment;
+  }
+
+  private static DeploymentStrategy strategy(StagePlan plan) {
+    return switch (plan.strategy()) {
+      case START_FIRST -> rollingUpdate(1, new IntOrString(0));
+      case START_ALL -> rollingUpdate(Math.max(1, plan.replicas().count()), new IntOrString(0));
+      case STOP_FIRST -> rollingUpdate(0, new IntOrString(1));
+      case REPLACE_ALL -> rollingUpdate(0, new IntOrString("100%"));
+      case RECREATE -> new DeploymentStrategy(null, "Recreate");
+    };
+  }
+
+  private static DeploymentStrategy rollingUpdate(int maxSurge, IntOrString maxUnavailable) {
+    return new DeploymentStrategy(
+        new RollingUpdateDeployment(new IntOrString(maxSurge), maxUnavailable), "RollingUpdate");
+  }
+
+  private static List<DeploymentDecision> decisions(List<PlannedStage> stages) {
+    var decisions = new ArrayList<DeploymentDecision>();
+    for (var planned : stages) {
+      var plan = planned.plan();
+      decisions.add(
+          new DeploymentDecision(planned.stage().objectName(), plan.replicas(), plan.isHalted()));
+      planned
+          .predecessor()
+          .ifPresent(live -> decisions.add(ofPredecessor(live, plan.predecessorReplicas())));
+    }
+    return decisions;
+  }
+
+  /** It needs its number again if the rename is undone. */
+  private static DeploymentDecision ofPredecessor(StageDeployment live, int replicas) {
+    var before = live.replicas() > 0 ? OptionalInt.of(live.replicas()) : live.replicasBeforeStop();
+    return new DeploymentDecision(
+        live.object().getMetadata().getName(),
+        new Replicas(replicas, true, replicas > 0 ? OptionalInt.empty() : before),
+        false);
+  }
+
+  private static Set<String> namesToKeep(List<PlannedStage> stages) {
+    var names = new HashSet<String>();
+    for (var planned : stages) {
+      names.add(planned.stage().objectName());
+      planned.predecessor().ifPresent(live -> names.add(live.object().getMetadata().getName()));
+      planned
+          .fallback()
+          .flatMap(template -> ReservedPodNames.configOf(template.getSpec()))
+          .ifPresent(names::add);
+    }
+    return names;
+  }
+}

@@ -1,0 +1,325 @@
+package io.hamstring.operator.stage.runtime;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.operator.replay.ReplayDemand;
+import io.hamstring.operator.resources.SecretWatcher;
+import io.hamstring.operator.resources.StageDeployment;
+import io.hamstring.operator.spec.Pipeline;
+import io.hamstring.operator.spec.PipelineAnnotations;
+import io.hamstring.operator.spec.PipelineStage;
+import io.hamstring.operator.stage.LiveStage;
+import io.hamstring.operator.stage.StageLimits;
+import io.hamstring.operator.stage.StageMemory;
+import io.hamstring.operator.stage.StagePhase;
+import io.hamstring.operator.stage.StagePlan;
+import io.hamstring.operator.stage.StagePlanner;
+import io.hamstring.operator.stage.StageRequest;
+import io.hamstring.operator.stage.StageRequest.Source;
+import io.hamstring.operator.stage.VersionState;
+import io.hamstring.operator.stage.Wiring;
+import io.hamstring.operator.telemetry.PipelineKey;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Runs the {@link StagePlanner} for the stages of one pipeline: in each reconciliation, and again
+ * after each poll to find out whether the next one is due. It decides nothing itself. One thread at
+ * a time reconciles; any thread may call {@link #replan} and {@link #plans}.
+ */
+public final class PipelinePlanner {
+
+  private final LiveStageReader reader;
+  private final FallbackFinder fallbacks;
+  private final RolloutSlots slots;
+  private final Function<String, ReplayDemand> replays;
+  private final Clock clock;
+
+  private final AtomicReference<Latest> latest =
+      new AtomicReference<>(new Latest(Map.of(), Map.of()));
+
+  /** By stage, the version that its Deployment had after the operator's last write. */
+  private final Map<String, String> writtenVersions = new HashMap<>();
+
+  /** What a plan needs from a reconciliation. A poll has the rest. */
+  private record Inputs(
+      Pipeline pipeline,
+      PipelineStage stage,
+      String version,
+      PipelineAnnotations annotations,
+      Source source,
+      Optional<String> predecessor,
+      Optional<ProvenTemplate> proven) {
+
+    Inputs with(Optional<ProvenTemplate> found) {
+      return new Inputs(pipeline, stage, version, annotations, source, predecessor, found);
+    }
+  }
+
+  private record Reconciled(Inputs inputs, StagePlan plan) {}
+
+  /** Both by stage. */
+  private record Latest(Map<String, Reconciled> reconciled, Map<String, StagePlan> plans) {}
+
+  /**
+   * @param replays what replays ask of the stage with this name
+   */
+  public PipelinePlanner(
+      LiveStageReader reader,
+      KubernetesClient client,
+      SecretWatcher secrets,
+      RolloutSlots slots,
+      Function<String, ReplayDemand> replays,
+      Clock clock) {
+    this.reader = reader;
+    this.fallbacks = new FallbackFinder(client, secrets);
+    this.slots = slots;
+    this.replays = replays;
+    this.clock = clock;
+  }
+
+  /** The latest plans by stage. */
+  public Map<String, StagePlan> plans() {
+    return latest.get().plans();
+  }
+
+  /**
+   * Plans all stages for a reconciliation.
+   *
+   * @param desired the objects that the spec alone leads to
+   */
+  public List<PlannedStage> plan(
+      HamstringPipeline owner, Pipeline pipeline, List<HasMetadata> desired, Source source) {
+    slots.setStageCount(PipelineKey.of(pipeline), pipeline.stages().size());
+    var planned = new ArrayList<PlannedStage>();
+    var reconciled = new HashMap<String, Reconciled>();
+    var plans = new HashMap<String, StagePlan>();
+    for (var stage : pipeline.stages()) {
+      var live = reader.deploymentOf(pipeline, stage.name());
+      var wanted =
+          wantedTemplate(pipeline, stage, desired, live).filter(any -> source.hasTemplate());
+      var inputs =
+          new Inputs(
+              pipeline,
+              stage,
+              wanted
+                  .map(PodTemplates::versionOf)
+                  .or(() -> live.map(StageDeployment::version))
+                  .orElse(""),
+              PipelineAnnotations.of(owner.getMetadata().getAnnotations()),
+              stage.isDraining() && source != Source.PAUSED ? Source.REMOVED : source,
+              reader.predecessorOf(owner, pipeline, stage, clock.instant()),
+              Optional.empty());
+      var plan = plan(inputs);
+      if (plan.memory().trial() != null) {
+        inputs = inputs.with(provenTemplate(inputs, plan));
+        plan = plan(inputs);
+      }
+      planned.add(withObjects(inputs, plan, wanted, live));
+      reconciled.put(stage.name(), new Reconciled(inputs, plan));
+      plans.put(stage.name(), plan);
+    }
+    if (plans.values().stream().allMatch(plan -> plan.memory().trial() == null)) {
+      fallbacks.release(PipelineKey.of(pipeline));
+    }
+    latest.set(new Latest(Map.copyOf(reconciled), Map.copyOf(plans)));
+    return planned;
+  }
+
+  /** Plans again with what runs now, and returns whether a Kubernetes object has to change. */
+  public boolean replan() {
+    var before = latest.get();
+    var plans = new HashMap<String, StagePlan>();
+    var isDue = false;
+    for (var last : before.reconciled().values()) {
+      var plan = plan(last.inputs());
+      plans.put(last.inputs().stage().name(), plan);
+      isDue |= last.inputs().source() != Source.PAUSED && !plan.hasSameEffectAs(last.plan());
+    }
+    return latest.compareAndSet(before, new Latest(before.reconciled(), Map.copyOf(plans)))
+        && isDue;
+  }
+
+  /** Whether a proven version lacks a Secret or ConfigMap. No event reports when that changes. */
+  public boolean lacksObject() {
+    return latest.get().reconciled().values().stream()
+        .flatMap(last -> last.inputs().proven().stream())
+        .anyMatch(proven -> proven.fallback().missing().isPresent());
+  }
+
+  /**
+   * Takes note of a finished write, and returns the Deployments in which it has restored a version
+   * that somebody else had replaced.
+   */
+  public List<StageDeployment> onWritten(Pipeline pipeline, List<PlannedStage> stages) {
+    var before = Map.copyOf(writtenVersions);
+    writtenVersions.clear();
+    var restored = new ArrayList<StageDeployment>();
+    for (var planned : stages) {
+      var name = planned.stage().name();
+      reader
+          .deploymentOf(pipeline, name)
+          .ifPresent(now -> writtenVersions.put(name, now.version()));
+      planned
+          .live()
+          .filter(seen -> before.containsKey(name) && !seen.version().equals(before.get(name)))
+          .filter(seen -> before.get(name).equals(writtenVersions.get(name)))
+          .ifPresent(restored::add);
+    }
+    return restored;
+  }
+
+  private StagePlan plan(Inputs inputs) {
+    var now = clock.instant();
+    var stage = inputs.stage();
+    var request =
+        new StageRequest(
+            stage.name(),
+            inputs.version(),
+            Wiring.of(stage.settings()),
+            stage.wantedPods(),
+            stage.standby(),
+            inputs.pipeline().suspend(),
+            demandOf(stage).stoppedFor(),
+            inputs.annotations(),
+            inputs.source());
+    var live = reader.read(inputs.pipeline(), request, inputs.predecessor(), inputs.proven(), now);
+    // A removed stage keeps its objects as they are.
+    Optional<StageMemory> memory =
+        stage.isDraining()
+            ? Optional.empty()
+            : reader.memoryOf(inputs.pipeline(), stage.name(), now);
+    var key = PipelineKey.of(inputs.pipeline()).stage(stage.name());
+    var plan = StagePlanner.plan(request, live, memory, false, StageLimits.DEFAULT, now);
+    if (plan.rollout() == StagePhase.QUEUED
+        && inputs.source().hasTemplate()
+        && slots.tryAcquire(key, now)) {
+      plan = StagePlanner.plan(request, live, memory, true, StageLimits.DEFAULT, now);
+    }
+    long ready = live.readyPodsOf(plan.version());
+    if (plan.rollout() == StagePhase.ROLLING_OUT && ready < plan.replicas().count()) {
+
+      slots.occupy(key, ready, now);
+    } else {
+      slots.release(key);
+    }
+    return plan;
+  }
+
+  private ReplayDemand demandOf(PipelineStage stage) {
+    return stage.isDraining() ? ReplayDemand.NONE : replays.apply(stage.name());
+  }
+
+  private Optional<PodTemplateSpec> wantedTemplate(
+      Pipeline pipeline,
+      PipelineStage stage,
+      List<HasMetadata> desired,
+      Optional<StageDeployment> live) {
+    var outdated =
+        reader
+            .memoryOf(pipeline, stage.name(), clock.instant())
+            .filter(StageMemory::hasOutdatedProof)
+            .map(StageMemory::proven);
+    return desired.stream()
+        .filter(
+            object ->
+                object instanceof Deployment
+                    && object.getMetadata().getName().equals(stage.objectName()))
+        .map(
+            object ->
+                PodTemplates.withVersion(
+                    ((Deployment) object).getSpec().getTemplate(),
+                    live.map(StageDeployment::template),
+                    outdated))
+        .findFirst();
+  }
+
+  private Optional<ProvenTemplate> provenTemplate(Inputs inputs, StagePlan plan) {
+    var namespace = inputs.pipeline().namespace();
+    return findTemplate(inputs, plan.memory())
+        .flatMap(
+            template -> {
+              var missing =
+                  plan.rollout() == StagePhase.ROLLOUT_FAILED
+                      ? fallbacks.missingObject(namespace, template)
+                      : Optional.<String>empty();
+              var hasOtherSecrets =
+                  fallbacks.hasOtherSecrets(PipelineKey.of(inputs.pipeline()), template);
+              return reader
+                  .wiringOf(namespace, template)
+                  .map(
+                      wiring ->
+                          new ProvenTemplate(
+                              template, new LiveStage.Fallback(wiring, missing, hasOtherSecrets)));
+            });
+  }
+
+  private Optional<PodTemplateSpec> findTemplate(Inputs inputs, StageMemory memory) {
+    var name = inputs.stage().name();
+    var holder = Optional.ofNullable(memory.predecessor()).orElse(name);
+    var live = reader.deploymentOf(inputs.pipeline(), holder);
+    var current =
+        live.map(StageDeployment::template)
+            .filter(template -> PodTemplates.versionOf(template).equals(memory.proven()))
+            .map(PodTemplates::versionOnly);
+    if (memory.predecessor() != null) {
+      return current;
+    }
+    var known =
+        Optional.ofNullable(latest.get().reconciled().get(name))
+            .flatMap(last -> last.inputs().proven())
+            .map(ProvenTemplate::template);
+    var hash =
+        live.map(
+            one -> one.object().getMetadata().getAnnotations().get(RolloutConfigMap.FALLBACK_HASH));
+    return Stream.concat(
+            known.stream(),
+            reader.configMapOf(inputs.pipeline(), name).fallbackWith(hash.orElse(null)).stream())
+        .filter(template -> PodTemplates.versionOf(template).equals(memory.proven()))
+        .findFirst()
+        .or(() -> current)
+        .or(() -> live.flatMap(one -> fallbacks.inReplicaSets(one.object(), memory.proven())));
+  }
+
+  private PlannedStage withObjects(
+      Inputs inputs,
+      StagePlan plan,
+      Optional<PodTemplateSpec> wanted,
+      Optional<StageDeployment> live) {
+    var memory = plan.memory();
+    var fallback =
+        inputs
+            .proven()
+            .map(ProvenTemplate::template)
+            .filter(any -> memory.trial() != null && memory.predecessor() == null);
+    var template =
+        wanted
+            .filter(one -> PodTemplates.versionOf(one).equals(plan.version()))
+            .or(() -> fallback.filter(any -> memory.state() == VersionState.ROLLED_BACK));
+    return new PlannedStage(
+        inputs.stage(),
+        plan,
+        template.map(
+            one ->
+                demandOf(inputs.stage())
+                    .deadLetters()
+                    .map(range -> PodTemplates.withDeadLetters(one, range))
+                    .orElse(one)),
+        fallback,
+        live,
+        inputs
+            .predecessor()
+            .filter(name -> name.equals(memory.predecessor()))
+            .flatMap(name -> reader.deploymentOf(inputs.pipeline(), name)));
+  }
+}

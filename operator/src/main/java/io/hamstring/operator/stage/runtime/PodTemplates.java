@@ -1,0 +1,121 @@
+package io.hamstring.operator.stage.runtime;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.hamstring.contract.names.WorkerPodConstants;
+import io.hamstring.contract.records.DeadLetterRange;
+import io.hamstring.operator.spec.ContentHash;
+import io.hamstring.operator.spec.PipelineAnnotations;
+import io.hamstring.operator.spec.ReservedPodNames;
+import java.util.Optional;
+
+/**
+ * Separates the version of a stage from what a pod template has only for a while. Each method
+ * returns a copy.
+ */
+final class PodTemplates {
+
+  private static final KubernetesSerialization JSON = new KubernetesSerialization();
+
+  private static final String RESTARTED_BY_KUBECTL = "kubectl.kubernetes.io/restartedAt";
+
+  private PodTemplates() {}
+
+  static String versionOf(PodTemplateSpec template) {
+    return ReservedPodNames.templateOf(template.getMetadata());
+  }
+
+  /**
+   * Adds the hash by which a pod tells its version.
+   *
+   * @param live the template of the stage's Deployment
+   * @param outdated the proven version, if the values of its Secrets have changed
+   */
+  static PodTemplateSpec withVersion(
+      PodTemplateSpec desired, Optional<PodTemplateSpec> live, Optional<String> outdated) {
+    var lastRestart = live.flatMap(PodTemplates::lastRestartOf);
+    var before = SecretsStamp.of(live.orElse(desired));
+    var template = withVersion(desired, lastRestart, before.revision());
+    var hasNewValues = !before.hash().equals(SecretsStamp.of(desired).hash());
+    return outdated
+            .filter(version -> hasNewValues || version.equals(versionOf(template)))
+            .isPresent()
+        ? withVersion(desired, lastRestart, before.revision() + 1)
+        : template;
+  }
+
+  /**
+   * The last restart request stays when its annotation is removed, because that must not restart
+   * the pods again.
+   */
+  private static PodTemplateSpec withVersion(
+      PodTemplateSpec desired, Optional<String> lastRestart, int revision) {
+    var template = JSON.clone(desired);
+    var annotations = template.getMetadata().getAnnotations();
+    lastRestart.ifPresent(token -> annotations.putIfAbsent(PipelineAnnotations.RESTARTED, token));
+    if (revision > 0) {
+      annotations.put(
+          ReservedPodNames.SECRETS_HASH,
+          new SecretsStamp(SecretsStamp.of(desired).hash(), revision).encoded());
+    }
+    annotations.put(
+        ReservedPodNames.TEMPLATE_HASH,
+        ContentHash.of(JSON.convertValue(template, JsonNode.class)));
+    return template;
+  }
+
+  private static Optional<String> lastRestartOf(PodTemplateSpec template) {
+    return Optional.ofNullable(
+        template.getMetadata().getAnnotations().get(PipelineAnnotations.RESTARTED));
+  }
+
+  /** The same version, whose workers also process these dead letters. */
+  static PodTemplateSpec withDeadLetters(PodTemplateSpec version, DeadLetterRange range) {
+    var template = JSON.clone(version);
+    template.getMetadata().getAnnotations().put(ReservedPodNames.DEAD_LETTERS, range.encoded());
+    workerOf(template)
+        .ifPresent(
+            worker ->
+                worker
+                    .getEnv()
+                    .add(new EnvVar(WorkerPodConstants.DEAD_LETTERS, range.encoded(), null)));
+    return template;
+  }
+
+  /** A live template without what a replay or Kubernetes has added. */
+  static PodTemplateSpec versionOnly(PodTemplateSpec live) {
+    var template = JSON.clone(live);
+    template.getMetadata().getLabels().remove("pod-template-hash");
+    template.getMetadata().getAnnotations().remove(RESTARTED_BY_KUBECTL);
+    template.getMetadata().getAnnotations().remove(ReservedPodNames.DEAD_LETTERS);
+    workerOf(template)
+        .ifPresent(
+            worker ->
+                worker
+                    .getEnv()
+                    .removeIf(
+                        variable -> variable.getName().equals(WorkerPodConstants.DEAD_LETTERS)));
+    return template;
+  }
+
+  private static Optional<Container> workerOf(PodTemplateSpec template) {
+    return template.getSpec().getContainers().stream()
+        .filter(container -> container.getName().equals(WorkerPodConstants.CONTAINER))
+        .findFirst();
+  }
+
+  static String toJson(PodTemplateSpec template) {
+    return JSON.asJson(template);
+  }
+
+  static PodTemplateSpec fromJson(String text) {
+    return JSON.unmarshal(text, PodTemplateSpec.class);
+  }
+
+  static JsonNode toTree(PodTemplateSpec template) {
+    return JSON.convertValue(template, JsonNode.class);
+  }
+}

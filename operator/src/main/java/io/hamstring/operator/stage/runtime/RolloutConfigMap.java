@@ -1,0 +1,122 @@
+package io.hamstring.operator.stage.runtime;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.hamstring.contract.report.RolloutState;
+import io.hamstring.operator.resources.WorkerPodCache;
+import io.hamstring.operator.spec.ContentHash;
+import io.hamstring.operator.stage.StageMemory;
+import io.hamstring.operator.stage.StagePlan;
+import io.hamstring.operator.stage.VersionState;
+import java.io.UncheckedIOException;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The entries of a stage's ConfigMap {@code <name>.rollout}: what its workers must know, and what
+ * the operator remembers.
+ */
+record RolloutConfigMap(Map<String, String> entries) {
+
+  /**
+   * Annotation of the Deployment: hash of the stored pod template. More people may write ConfigMaps
+   * than Deployments, and they must not choose what the operator runs.
+   */
+  static final String FALLBACK_HASH = "hamstring.io/fallback-hash";
+
+  private static final String MEMORY = "memory";
+  private static final String FALLBACK = "fallback";
+
+  /** Entry of earlier releases: the version for whose rollout there was no room. */
+  private static final String STOP_FIRST = "stop-first";
+
+  private static final ObjectMapper JSON =
+      JsonMapper.builder()
+          .addModule(new JavaTimeModule())
+          .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
+          .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+          .defaultPropertyInclusion(
+              JsonInclude.Value.construct(JsonInclude.Include.NON_NULL, JsonInclude.Include.ALWAYS))
+          .build();
+
+  /**
+   * The entries for a plan. Those of a stage at rest name only its version.
+   *
+   * @param fallback the pod template of the proven version, while the Deployment may have another
+   */
+  static RolloutConfigMap of(StagePlan plan, Optional<PodTemplateSpec> fallback) {
+    var entries = new TreeMap<>(plan.forWorkers().entries());
+    var memory = plan.memory();
+    if (!memory.equals(StageMemory.proven(memory.proven()))) {
+      try {
+        entries.put(MEMORY, JSON.writeValueAsString(memory));
+      } catch (JsonProcessingException impossible) {
+        throw new UncheckedIOException("these values can always be written", impossible);
+      }
+    }
+    Optional.ofNullable(memory.predecessor())
+        .ifPresent(name -> entries.put(WorkerPodCache.PREDECESSOR, name));
+    fallback.ifPresent(template -> entries.put(FALLBACK, PodTemplates.toJson(template)));
+    return new RolloutConfigMap(entries);
+  }
+
+  /**
+   * Empty if nothing is stored.
+   *
+   * @param liveVersion that of the Deployment, or empty
+   */
+  Optional<StageMemory> memory(String liveVersion, Instant now) {
+    var state = RolloutState.read(entry -> entries.getOrDefault(entry, ""));
+    return state.accepted().isEmpty()
+        ? Optional.empty()
+        : written()
+            .filter(memory -> state.proven().equals(memory.proven()))
+            .or(() -> Optional.of(derived(state, liveVersion, now)));
+  }
+
+  /** Whether a worker of the stage may ever have been ready. */
+  boolean hasHadWorkers() {
+    return written().filter(memory -> memory.state() == VersionState.FIRST).isEmpty();
+  }
+
+  private Optional<StageMemory> written() {
+    if (!entries.containsKey(MEMORY)) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.ofNullable(JSON.readValue(entries.get(MEMORY), StageMemory.class));
+    } catch (JsonProcessingException notOurs) {
+      return Optional.empty();
+    }
+  }
+
+  /** Earlier releases store only what the workers must know, also in the middle of a rollout. */
+  private StageMemory derived(RolloutState state, String liveVersion, Instant now) {
+    var memory = StageMemory.proven(state.proven());
+    if (entries.containsKey(STOP_FIRST)) {
+      memory = memory.with(new StageMemory.Room(entries.get(STOP_FIRST), false, now));
+    }
+    return state.accepts(liveVersion)
+        ? memory
+        : memory.in(VersionState.ON_TRIAL, StageMemory.Trial.of(liveVersion, state.baseline()));
+  }
+
+  Optional<String> fallbackHash() {
+    return Optional.ofNullable(entries.get(FALLBACK)).map(ContentHash::of);
+  }
+
+  /** The stored pod template, if it has this hash, which may be null. */
+  Optional<PodTemplateSpec> fallbackWith(String hash) {
+    return fallbackHash()
+        .filter(own -> own.equals(hash))
+        .map(same -> PodTemplates.fromJson(entries.get(FALLBACK)));
+  }
+}

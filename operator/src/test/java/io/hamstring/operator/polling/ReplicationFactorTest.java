@@ -1,0 +1,73 @@
+package io.hamstring.operator.polling;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.hamstring.broker.BrokerCluster;
+import io.hamstring.broker.BrokerOptions;
+import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
+import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
+import io.hamstring.operator.kafka.KafkaCluster;
+import io.hamstring.operator.kafka.PipelinePollConfig;
+import io.hamstring.operator.kafka.PipelinePollConfig.StagePollConfig;
+import io.hamstring.operator.spec.RequiredTopic;
+import io.hamstring.operator.telemetry.PipelineKey;
+import io.hamstring.operator.telemetry.TelemetryStore;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Topics that are created while one of three brokers is down. */
+@Tag("nightly")
+class ReplicationFactorTest {
+
+  @Test
+  void topicsGetAsManyOfTheStatedReplicasAsKafkaAccepts(@TempDir Path folder) {
+    try (var brokers = BrokerCluster.start(BrokerOptions.forTests(folder), 3);
+        var admin = Admin.create(Map.of("bootstrap.servers", brokers.bootstrapServers()));
+        var poller =
+            new TelemetryPoller(
+                new TelemetryStore(),
+                stage -> List.of(),
+                pipelines -> {},
+                Clock.systemUTC(),
+                Duration.ofSeconds(1))) {
+      var patiently = await().atMost(Duration.ofMinutes(2)).ignoreExceptions();
+      patiently.until(() -> admin.describeCluster().nodes().get().size() == 3);
+      brokers.nodes().get(2).stop();
+      patiently.until(() -> admin.describeCluster().nodes().get().size() == 2);
+
+      var stage = new PipelineKey("security", "dns").stage("detector");
+      var names = List.of("three", "five");
+      poller.watch(
+          new PipelinePollConfig(
+              stage.pipeline(),
+              new KafkaCluster(brokers.bootstrapServers(), "", Map.of()),
+              GroupProtocol.CLASSIC,
+              Duration.ZERO,
+              List.of(
+                  new RequiredTopic("three", 1, (short) 3, Map.of()),
+                  new RequiredTopic("five", 1, (short) 5, Map.of())),
+              List.of(
+                  new StagePollConfig(
+                      stage,
+                      "g",
+                      OffsetReset.EARLIEST,
+                      names,
+                      List.of(),
+                      Duration.ofMinutes(10)))));
+
+      var topics =
+          patiently.until(
+              () -> admin.describeTopics(names).allTopicNames().get(), found -> found.size() == 2);
+      assertThat(topics.values())
+          .allSatisfy(topic -> assertThat(topic.partitions().get(0).replicas()).hasSize(3));
+    }
+  }
+}

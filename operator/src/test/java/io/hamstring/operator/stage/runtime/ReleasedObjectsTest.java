@@ -1,0 +1,129 @@
+package io.hamstring.operator.stage.runtime;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.operator.spec.ReservedPodNames;
+import io.hamstring.operator.spec.SecretContent;
+import io.hamstring.operator.spec.SecretKeyReference.Source;
+import io.hamstring.operator.spec.SecretResolver;
+import io.hamstring.operator.spec.SpecResolver;
+import io.hamstring.operator.stage.StageMemory;
+import io.hamstring.operator.stage.VersionState;
+import io.hamstring.operator.status.AppliedSpec;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Opens the status and the rollout ConfigMap that the operator of 755dffd0 has written. */
+class ReleasedObjectsTest {
+
+  private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
+  private static final KubernetesSerialization KUBERNETES = new KubernetesSerialization();
+  private static final String PROVEN = "70076eaf0bab8a31";
+  private static final String FAILED = "a4adb77bef06134a";
+
+  private List<JsonNode> objects;
+
+  @BeforeEach
+  void read() throws IOException {
+    try (var file = getClass().getResourceAsStream("/released/755dffd0/failed-rollout.yaml")) {
+      objects = YAML.readerFor(JsonNode.class).<JsonNode>readValues(file).readAll();
+    }
+  }
+
+  @Test
+  void statusLosesNoFieldAndShowsThatNobodyHasEditedTheSpec() {
+    var stored = object("HamstringPipeline", "p");
+    var resource = KUBERNETES.convertValue(stored, HamstringPipeline.class);
+
+    assertThat(KUBERNETES.unmarshal(KUBERNETES.asJson(resource.getStatus()), JsonNode.class))
+        .isEqualTo(stored.get("status"));
+    var applied = AppliedSpec.in(resource).orElseThrow();
+    assertThat(applied.isCurrentIn(resource)).isTrue();
+
+    resource.getMetadata().setGeneration(3L);
+    resource.getSpec().stages.clear();
+    assertThat(applied.isCurrentIn(resource)).isFalse();
+    var earlier =
+        SpecResolver.resolveApplied(applied.restoreIn(resource).orElseThrow())
+            .pipeline()
+            .orElseThrow();
+    assertThat(earlier.stages().get(0).settings().stage().concurrency()).isEqualTo(2);
+  }
+
+  @Test
+  void failureIsRemembered() {
+    var memory = configMap().memory(FAILED, Instant.EPOCH).orElseThrow();
+
+    assertThat(memory.state()).isEqualTo(VersionState.FAILED);
+    assertThat(memory.proven()).isEqualTo(PROVEN);
+    assertThat(memory.trial().version()).isEqualTo(FAILED);
+    assertThat(memory.hasOutdatedProof()).isFalse();
+    assertThat(memory.failures())
+        .containsExactly(
+            new StageMemory.Failure(
+                FAILED,
+                StageMemory.Failure.Kind.RECORDS,
+                "the setting stage.concurrency",
+                "the new worker p-a-new fails: HTTP 500"));
+  }
+
+  @Test
+  void provenVersionCanReturnWithItsUnchangedSecret() {
+    var hash =
+        object("Deployment", "p-a").at("/metadata/annotations").get(RolloutConfigMap.FALLBACK_HASH);
+    var fallback = configMap().fallbackWith(hash.asText()).orElseThrow();
+    var secret = SecretContent.of(Map.of("ADDRESS", "example.org".getBytes(UTF_8)));
+
+    assertThat(PodTemplates.versionOf(fallback)).isEqualTo(PROVEN);
+    assertThat(
+            SecretResolver.hashOf(
+                "security", fallback.getSpec(), Map.of(Source.secret("service"), secret)))
+        .hasValue(SecretsStamp.of(fallback).hash());
+  }
+
+  @Test
+  void sameTemplateHasTheSameVersion() {
+    var live =
+        KUBERNETES.convertValue(
+            object("Deployment", "p-a").at("/spec/template"), PodTemplateSpec.class);
+    var desired = KUBERNETES.clone(live);
+    desired.getMetadata().getAnnotations().remove(ReservedPodNames.TEMPLATE_HASH);
+
+    assertThat(
+            PodTemplates.versionOf(
+                PodTemplates.withVersion(desired, Optional.of(live), Optional.empty())))
+        .isEqualTo(FAILED);
+  }
+
+  private RolloutConfigMap configMap() {
+    var entries = new TreeMap<String, String>();
+    object("ConfigMap", "p-a.rollout")
+        .get("data")
+        .properties()
+        .forEach(entry -> entries.put(entry.getKey(), entry.getValue().asText()));
+    return new RolloutConfigMap(entries);
+  }
+
+  private JsonNode object(String kind, String name) {
+    return objects.stream()
+        .filter(
+            one ->
+                one.get("kind").asText().equals(kind)
+                    && one.at("/metadata/name").asText().equals(name))
+        .findFirst()
+        .orElseThrow();
+  }
+}
