@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.internal.KubeConfigUtils;
 import java.io.File;
 import java.io.IOException;
-import java.io.PrintWriter;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -31,10 +31,10 @@ final class Kubeconfig {
    *
    * @param file the file that the user has named, or null
    * @param context the context that the user has named, or null
-   * @param err gets the messages of a login plugin
+   * @param messages where a login plugin talks to the user
    * @throws IOException if they name no server; the message has the remedy
    */
-  static Config read(Path file, String context, Map<String, String> variables, PrintWriter err)
+  static Config read(Path file, String context, Map<String, String> variables, Redirect messages)
       throws IOException {
     var candidates = file == null ? defaultFiles(variables) : List.of(file);
     var names = String.join(", ", candidates.stream().map(Path::toString).toList());
@@ -57,7 +57,7 @@ final class Kubeconfig {
               .formatted(names, context));
     }
     if (chosen.isPresent() && chosen.get().getContext() != null) {
-      logIn(files, chosen.get().getContext().getUser(), err);
+      logIn(files, chosen.get().getContext().getUser(), messages);
     }
     var config = Config.empty();
     config.setMasterUrl(NO_SERVER);
@@ -86,12 +86,12 @@ final class Kubeconfig {
   }
 
   private static void logIn(
-      Map<Path, io.fabric8.kubernetes.api.model.Config> files, String name, PrintWriter err)
+      Map<Path, io.fabric8.kubernetes.api.model.Config> files, String name, Redirect messages)
       throws IOException {
     for (var file : files.entrySet()) {
       for (var user : file.getValue().getUsers()) {
         if (Objects.equals(name, user.getName()) && user.getUser() != null) {
-          new Login(file.getKey().toAbsolutePath().getParent(), err).resolve(user.getUser());
+          new Login(file.getKey().toAbsolutePath().getParent(), messages).resolve(user.getUser());
           return;
         }
       }

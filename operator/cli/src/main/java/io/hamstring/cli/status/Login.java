@@ -5,11 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.AuthInfo;
 import io.fabric8.kubernetes.api.model.ExecConfig;
-import io.hamstring.contract.PrintableText;
 import io.hamstring.support.Json;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.io.PrintWriter;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,9 +21,9 @@ import java.util.Objects;
  * The client library ignores the file, and hides the failures of a plugin.
  *
  * @param folder that of the kubeconfig; relative paths begin there
- * @param err gets what the plugin says to the user
+ * @param messages where the plugin talks to the user, who may have to open a page
  */
-record Login(Path folder, PrintWriter err) {
+record Login(Path folder, Redirect messages) {
 
   /**
    * Replaces the token file or the plugin of this user by its credentials.
@@ -60,16 +59,8 @@ record Login(Path folder, PrintWriter err) {
 
   private JsonNode run(ExecConfig plugin) throws IOException {
     var process = start(plugin);
-    // A plugin can ask the user to open a page, and wait for that.
-    var messages =
-        new Thread(
-            () -> process.errorReader(UTF_8).lines().map(PrintableText::of).forEach(err::println),
-            "login-plugin");
-    messages.setDaemon(true);
-    messages.start();
     var output = process.getInputStream().readAllBytes();
     try {
-      messages.join();
       if (process.waitFor() != 0) {
         throw new IOException(
             "the login plugin %s ended with exit code %d; log in to the cluster again"
@@ -95,7 +86,7 @@ record Login(Path folder, PrintWriter err) {
     var command = new ArrayList<String>();
     command.add(program.contains("/") ? folder.resolve(program).toString() : program);
     command.addAll(Objects.requireNonNullElse(plugin.getArgs(), List.of()));
-    var builder = new ProcessBuilder(command);
+    var builder = new ProcessBuilder(command).redirectError(messages);
     boolean isInteractive =
         System.console() != null && !"Never".equals(plugin.getInteractiveMode());
     var request = Json.object().put("apiVersion", plugin.getApiVersion());
@@ -109,7 +100,7 @@ record Login(Path folder, PrintWriter err) {
                   builder.environment().put(each.getName(), Objects.toString(each.getValue(), "")));
     }
     if (isInteractive) {
-      builder.redirectInput(ProcessBuilder.Redirect.INHERIT);
+      builder.redirectInput(Redirect.INHERIT);
     }
     try {
       var process = builder.start();

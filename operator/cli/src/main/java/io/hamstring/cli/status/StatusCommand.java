@@ -8,6 +8,7 @@ import io.hamstring.contract.PrintableText;
 import io.hamstring.operator.KubernetesClientFactory;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.lang.ProcessBuilder.Redirect;
 import java.net.HttpURLConnection;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -44,6 +45,7 @@ public final class StatusCommand implements Callable<Integer> {
 
   private final PrintStream out;
   private final Map<String, String> variables;
+  private final Redirect pluginMessages;
 
   @Spec private CommandSpec command;
 
@@ -75,10 +77,11 @@ public final class StatusCommand implements Callable<Integer> {
   private boolean help;
 
   public StatusCommand(PrintStream out) {
-    this(out, System.getenv());
+    this(out, System.getenv(), Redirect.INHERIT);
   }
 
-  StatusCommand(PrintStream out, Map<String, String> variables) {
+  StatusCommand(PrintStream out, Map<String, String> variables, Redirect pluginMessages) {
+    this.pluginMessages = pluginMessages;
     this.out = out;
     this.variables = variables;
   }
@@ -86,7 +89,7 @@ public final class StatusCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     try {
-      var config = Kubeconfig.read(kubeconfig, context, variables, command.commandLine().getErr());
+      var config = Kubeconfig.read(kubeconfig, context, variables, pluginMessages);
       // A person is waiting.
       config.setRequestRetryBackoffLimit(1);
       if (namespace == null || namespace.isEmpty()) {

@@ -114,11 +114,12 @@ class LoginTest {
         """
             .formatted(api.getAddress().getPort(), user);
     var file = Files.writeString(folder.resolve("config"), kubeconfig);
+    var messages = Files.writeString(folder.resolve("messages"), "");
     var printed = new ByteArrayOutputStream();
     var out = new PrintStream(printed, true, UTF_8);
-    new CommandLine(new StatusCommand(out, Map.of()))
+    new CommandLine(new StatusCommand(out, Map.of(), ProcessBuilder.Redirect.to(messages.toFile())))
         .setErr(new PrintWriter(out, true, UTF_8))
         .execute("--kubeconfig", file.toString());
-    return printed.toString(UTF_8);
+    return Files.readString(messages) + printed.toString(UTF_8);
   }
 }

@@ -124,7 +124,7 @@ class StatusCommandTest {
     var printed = new ByteArrayOutputStream();
     var out = new PrintStream(printed, true, UTF_8);
     int code =
-        new CommandLine(new StatusCommand(out, variables))
+        new CommandLine(new StatusCommand(out, variables, ProcessBuilder.Redirect.DISCARD))
             .setErr(new PrintWriter(out, true, UTF_8))
             .execute(arguments);
     assertThat(code).as(printed.toString(UTF_8)).isEqualTo(expectedCode);
