@@ -52,6 +52,15 @@ class ArchitectureTest {
           .allow("spec")
           .allow("convert")
           .allow("stage", "spec")
+          .allow(
+              "stage.runtime",
+              "desired",
+              "replay",
+              "resources",
+              "spec",
+              "stage",
+              "symptom",
+              "telemetry")
           .allow("desired", "spec")
           .allow(
               "resources",

@@ -1,9 +1,6 @@
 package io.hamstring.operator.desired;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
-import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -26,6 +23,7 @@ import io.hamstring.contract.settings.WorkerConfigFormat;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.contract.settings.WorkerSettings.Timeouts;
 import io.hamstring.operator.spec.ContentHash;
+import io.hamstring.operator.spec.Mappers;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.spec.ReservedPodNames;
@@ -60,12 +58,6 @@ public final class DesiredResources {
   private static final int MIN_READY_SECONDS = 10;
 
   // Strings are always quoted, because YAML reads 1e3, no and 1:30 as other types.
-  private static final ObjectMapper YAML =
-      new ObjectMapper(
-          YAMLFactory.builder()
-              .disable(YAMLGenerator.Feature.SPLIT_LINES)
-              .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
-              .build());
 
   private final Pipeline pipeline;
   private final WorkerImage image;
@@ -206,7 +198,7 @@ public final class DesiredResources {
 
   static String configOf(WorkerSettings settings) {
     try {
-      return YAML.writeValueAsString(WorkerConfigFormat.toDocument(settings));
+      return Mappers.YAML.writeValueAsString(WorkerConfigFormat.toDocument(settings));
     } catch (JsonProcessingException impossible) {
       throw new IllegalStateException("maps, lists and scalars are always valid YAML", impossible);
     }

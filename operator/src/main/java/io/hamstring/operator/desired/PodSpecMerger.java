@@ -1,17 +1,15 @@
 package io.hamstring.operator.desired;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.SecurityContextBuilder;
+import io.hamstring.operator.spec.Mappers;
 import io.hamstring.operator.spec.WorkerPodOverrides;
 import java.util.ArrayList;
 
 /** Applies the pod settings of a spec to the defaults of the operator. */
 final class PodSpecMerger {
-
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   private PodSpecMerger() {}
 
@@ -77,7 +75,8 @@ final class PodSpecMerger {
   }
 
   private static <T> T overlay(T defaults, T own, Class<T> type) {
-    return JSON.convertValue(
-        WorkerPodOverrides.merge(JSON.valueToTree(defaults), JSON.valueToTree(own)), type);
+    return Mappers.JSON.convertValue(
+        WorkerPodOverrides.merge(Mappers.JSON.valueToTree(defaults), Mappers.JSON.valueToTree(own)),
+        type);
   }
 }

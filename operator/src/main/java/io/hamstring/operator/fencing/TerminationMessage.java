@@ -2,14 +2,13 @@ package io.hamstring.operator.fencing;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.hamstring.operator.spec.Mappers;
 import java.util.Optional;
 
 /** Reads the termination message of a container. */
 public final class TerminationMessage {
 
-  private static final ObjectMapper JSON = new ObjectMapper();
   private static final int MAX_PROBLEM_LENGTH = 400;
 
   private TerminationMessage() {}
@@ -45,7 +44,7 @@ public final class TerminationMessage {
 
   private static JsonNode json(String message) {
     try {
-      return message == null ? MissingNode.getInstance() : JSON.readTree(message);
+      return message == null ? MissingNode.getInstance() : Mappers.JSON.readTree(message);
     } catch (JsonProcessingException text) {
       return MissingNode.getInstance();
     }

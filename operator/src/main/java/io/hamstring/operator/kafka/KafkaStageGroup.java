@@ -26,9 +26,7 @@ import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListTransactionsOptions;
 import org.apache.kafka.clients.admin.MemberDescription;
-import org.apache.kafka.clients.admin.MemberToRemove;
 import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
 import org.apache.kafka.clients.admin.TransactionState;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.IsolationLevel;
@@ -135,23 +133,19 @@ public final class KafkaStageGroup implements StageGroup {
 
   @Override
   public void fenceWorkers() {
-    var members = ownMembers();
-    if (!members.isEmpty()) {
-      var options =
-          new RemoveMembersFromConsumerGroupOptions(
-              members.stream()
-                  .map(member -> new MemberToRemove(member.groupInstanceId().orElseThrow()))
-                  .toList());
-      options.reason("hamstring-operator: the stage is stopped for a replay");
-      await(
-          "remove workers from group " + stage.group(),
-          admin.removeMembersFromConsumerGroup(stage.group(), options).all());
-    }
+    var requests = new FencingRequests(admin, null);
+    var removals =
+        ownMembers().stream()
+            .map(member -> member.groupInstanceId().orElseThrow())
+            .map(
+                id -> requests.removeMember(stage.group(), id, "the stage is stopped for a replay"))
+            .toList();
+    removals.forEach(removal -> await("remove workers from group " + stage.group(), removal));
     var ongoing = new ListTransactionsOptions().filterStates(List.of(TransactionState.ONGOING));
     for (var transaction : await("list transactions", admin.listTransactions(ongoing).all())) {
       var id = transaction.transactionalId();
       if (Incarnation.ofTransactionalId(id).filter(this::isOfThisStage).isPresent()) {
-        await("fence the transactional id " + id, admin.fenceProducers(List.of(id)).all());
+        await("fence the transactional id " + id, requests.fenceProducer(id));
       }
     }
   }

@@ -3,12 +3,11 @@ package io.hamstring.operator.polling;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.hamstring.contract.names.WorkerPodConstants;
 import io.hamstring.contract.report.RoleRequest;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerRole;
+import io.hamstring.operator.spec.Mappers;
 import io.hamstring.support.HttpClients;
 import java.io.IOException;
 import java.net.URI;
@@ -28,9 +27,7 @@ public final class WorkerClient {
 
   /** Ignores fields and values of newer worker versions. */
   private static final ObjectMapper JSON =
-      JsonMapper.builder()
-          .addModule(new JavaTimeModule())
-          .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+      Mappers.acrossReleases()
           .enable(DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
           .build();
 

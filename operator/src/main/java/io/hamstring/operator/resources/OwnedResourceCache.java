@@ -1,8 +1,6 @@
 package io.hamstring.operator.resources;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -18,6 +16,7 @@ import io.hamstring.contract.names.WorkerPodConstants;
 import io.hamstring.contract.settings.InvalidSettingsException;
 import io.hamstring.contract.settings.WorkerConfigFormat;
 import io.hamstring.contract.settings.WorkerSettings;
+import io.hamstring.operator.spec.Mappers;
 import io.hamstring.operator.spec.ReservedPodNames;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
@@ -41,8 +40,6 @@ import java.util.function.Consumer;
  * not.
  */
 public final class OwnedResourceCache {
-
-  private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
 
   /** Changed by the Deployment controller with each rollout. */
   private static final String REVISION = "deployment.kubernetes.io/revision";
@@ -150,7 +147,8 @@ public final class OwnedResourceCache {
     try {
       return text.isEmpty()
           ? Optional.empty()
-          : Optional.of(WorkerConfigFormat.parse(YAML.readValue(text.get(), Map.class), Map.of()));
+          : Optional.of(
+              WorkerConfigFormat.parse(Mappers.YAML.readValue(text.get(), Map.class), Map.of()));
     } catch (JsonProcessingException | InvalidSettingsException notOurs) {
       return Optional.empty();
     }

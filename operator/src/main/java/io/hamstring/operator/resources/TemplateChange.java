@@ -2,10 +2,9 @@ package io.hamstring.operator.resources;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import io.hamstring.operator.spec.Mappers;
 import io.hamstring.operator.spec.ReservedPodNames;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +16,6 @@ import java.util.stream.Stream;
 /** Names what a rollout changes. It names no values of settings, because they may be secret. */
 final class TemplateChange {
 
-  private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
   private static final int MAX_NAMES = 5;
 
   private TemplateChange() {}
@@ -40,7 +38,11 @@ final class TemplateChange {
                     .forEach(before -> addChanges(before, container, changes)));
     if (!old.config().isEmpty() && !current.config().isEmpty()) {
       try {
-        addSettings("", YAML.readTree(old.config()), YAML.readTree(current.config()), changes);
+        addSettings(
+            "",
+            Mappers.YAML.readTree(old.config()),
+            Mappers.YAML.readTree(current.config()),
+            changes);
       } catch (JsonProcessingException notOurs) {
         changes.add("the configuration");
       }

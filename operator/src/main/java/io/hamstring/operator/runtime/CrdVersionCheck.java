@@ -2,9 +2,9 @@ package io.hamstring.operator.runtime;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.hamstring.api.v1alpha1.HamstringPipelineCrd;
+import io.hamstring.operator.spec.Mappers;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
@@ -91,7 +91,7 @@ public final class CrdVersionCheck implements AutoCloseable {
 
   private static List<String> missingFields(String document) throws JsonProcessingException {
     var missing = new ArrayList<String>();
-    for (var schema : new JsonMapper().readTree(document).at("/components/schemas")) {
+    for (var schema : Mappers.JSON.readTree(document).at("/components/schemas")) {
       if (isPipeline(schema)) {
         walk("spec", HamstringPipelineCrd.specSchema(), schema.at("/properties/spec"), missing);
         walk(

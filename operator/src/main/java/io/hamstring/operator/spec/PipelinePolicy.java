@@ -1,7 +1,6 @@
 package io.hamstring.operator.spec;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -16,8 +15,6 @@ public record PipelinePolicy(List<TokenFileBinding> tokenFiles, PodRestrictions 
   /** The system property with the URLs from which Kafka clients may get access tokens. */
   public static final String ALLOWED_URLS_PROPERTY =
       "org.apache.kafka.sasl.oauthbearer.allowed.urls";
-
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   public PipelinePolicy {
     tokenFiles = List.copyOf(tokenFiles);
@@ -40,7 +37,9 @@ public record PipelinePolicy(List<TokenFileBinding> tokenFiles, PodRestrictions 
   private static <T> Optional<T> read(Map<String, String> variables, String name, Class<T> type) {
     var text = variables.getOrDefault(name, "");
     try {
-      return text.isBlank() ? Optional.empty() : Optional.ofNullable(JSON.readValue(text, type));
+      return text.isBlank()
+          ? Optional.empty()
+          : Optional.ofNullable(Mappers.JSON.readValue(text, type));
     } catch (JsonProcessingException invalid) {
       var reason =
           invalid.getCause() instanceof IllegalArgumentException cause

@@ -1,7 +1,6 @@
 package io.hamstring.operator.spec;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.Container;
 import java.util.List;
 import java.util.Objects;
@@ -21,8 +20,6 @@ public record PodRestrictions(
     boolean enabled, List<String> allowedImages, List<String> allowedServiceAccounts) {
 
   static final PodRestrictions NONE = new PodRestrictions(false, List.of(), List.of());
-
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   private static final Set<String> VOLUME_FIELDS =
       Set.of(
@@ -74,7 +71,7 @@ public record PodRestrictions(
       forbidden.accept("serviceAccountName '" + account + "'");
     }
     for (var volume : pod.getVolumes()) {
-      for (var field : JSON.valueToTree(volume).properties()) {
+      for (var field : Mappers.JSON.valueToTree(volume).properties()) {
         if (!VOLUME_FIELDS.contains(field.getKey())) {
           forbidden.accept(field.getKey() + " in volume '" + volume.getName() + "'");
         }
@@ -84,7 +81,8 @@ public record PodRestrictions(
         .filter(key -> key.startsWith(APP_ARMOR))
         .sorted()
         .forEach(key -> forbidden.accept("annotation " + key));
-    checkSecurity("podSecurityContext", JSON.valueToTree(pod.getSecurityContext()), forbidden);
+    checkSecurity(
+        "podSecurityContext", Mappers.JSON.valueToTree(pod.getSecurityContext()), forbidden);
     Stream.of(
             Stream.of(template.worker()),
             Stream.ofNullable(template.sidecar()),
@@ -103,7 +101,8 @@ public record PodRestrictions(
         .anyMatch(port -> port != null && port.getHostPort() != null)) {
       forbidden.accept("a hostPort");
     }
-    checkSecurity("securityContext", JSON.valueToTree(container.getSecurityContext()), forbidden);
+    checkSecurity(
+        "securityContext", Mappers.JSON.valueToTree(container.getSecurityContext()), forbidden);
   }
 
   private static boolean matches(String allowed, String image) {

@@ -2,7 +2,6 @@ package io.hamstring.operator.spec;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hamstring.api.v1alpha1.CertificateRef;
 import io.hamstring.api.v1alpha1.CertificateRef.CertificateRefKind;
 import io.hamstring.api.v1alpha1.ClickHouseSpec;
@@ -32,7 +31,6 @@ record StageConfig(
     FormatSettings formats,
     SortedMap<String, SecretKeyReference> files) {
 
-  private static final ObjectMapper MAPPER = new ObjectMapper();
   private static final String WEBHOOK = "webhook";
   private static final String CERTIFICATES = "trustedCertificates";
 
@@ -64,8 +62,9 @@ record StageConfig(
   }
 
   private static Map<String, Object> settings(StageSpec stage) {
-    var config = stage.config == null ? MAPPER.createObjectNode() : stage.config;
-    var map = MAPPER.convertValue(config, new TypeReference<LinkedHashMap<String, Object>>() {});
+    var config = stage.config == null ? Mappers.JSON.createObjectNode() : stage.config;
+    var map =
+        Mappers.JSON.convertValue(config, new TypeReference<LinkedHashMap<String, Object>>() {});
     map.values().removeIf(Objects::isNull);
     if (stage.processor != null && stage.processor.container != null) {
       map.putIfAbsent("sidecar", Map.of("port", WorkerPodConstants.SIDECAR_PORT));
@@ -147,7 +146,7 @@ record StageConfig(
       if (certificates == null) {
         return;
       }
-      var entries = certificateRefs(MAPPER.valueToTree(certificates));
+      var entries = certificateRefs(Mappers.JSON.valueToTree(certificates));
       if (entries.isEmpty()) {
         problems.add(
             node.path() + "." + path + CERTIFICATES,

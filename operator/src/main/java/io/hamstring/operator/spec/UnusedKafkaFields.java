@@ -1,14 +1,11 @@
 package io.hamstring.operator.spec;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hamstring.api.v1alpha1.AuthenticationSpec;
 import io.hamstring.api.v1alpha1.KafkaSpec;
 import java.util.List;
 
 /** Warns about fields of {@code spec.kafka} that another field turns off. */
 record UnusedKafkaFields(ProblemCollector problems) {
-
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   void warn(KafkaSpec kafka) {
     if (!kafka.topics.create && Boolean.TRUE.equals(kafka.topics.growExisting)) {
@@ -28,7 +25,7 @@ record UnusedKafkaFields(ProblemCollector problems) {
       return;
     }
     var used = usedFields(authentication);
-    for (var field : JSON.valueToTree(authentication).properties()) {
+    for (var field : Mappers.JSON.valueToTree(authentication).properties()) {
       if (!field.getKey().equals("type") && !used.contains(field.getKey())) {
         problems.warn(
             path + "." + field.getKey(),

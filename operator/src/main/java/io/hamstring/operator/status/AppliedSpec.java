@@ -1,10 +1,10 @@
 package io.hamstring.operator.status;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.api.v1alpha1.HamstringPipelineSpec;
 import io.hamstring.api.v1alpha1.HamstringPipelineStatus;
+import io.hamstring.operator.spec.Mappers;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -27,8 +27,6 @@ import java.util.zip.GZIPOutputStream;
  */
 public record AppliedSpec(String uid, long generation, String spec) {
 
-  private static final ObjectMapper JSON = new ObjectMapper();
-
   /** More than the API server accepts for a whole object. */
   private static final int MAX_BYTES = 4 << 20;
 
@@ -43,7 +41,7 @@ public record AppliedSpec(String uid, long generation, String spec) {
   public static AppliedSpec of(HamstringPipeline resource) {
     var bytes = new ByteArrayOutputStream();
     try (var gzip = new GZIPOutputStream(bytes)) {
-      gzip.write(JSON.writeValueAsBytes(resource.getSpec()));
+      gzip.write(Mappers.JSON.writeValueAsBytes(resource.getSpec()));
     } catch (IOException impossible) {
       throw new UncheckedIOException("a spec can always be written to memory", impossible);
     }
@@ -124,7 +122,7 @@ public record AppliedSpec(String uid, long generation, String spec) {
   private HamstringPipelineSpec decoded() throws IOException {
     try (var gzip =
         new GZIPInputStream(new ByteArrayInputStream(Base64.getDecoder().decode(spec)))) {
-      return JSON.readValue(gzip.readNBytes(MAX_BYTES), HamstringPipelineSpec.class);
+      return Mappers.JSON.readValue(gzip.readNBytes(MAX_BYTES), HamstringPipelineSpec.class);
     }
   }
 

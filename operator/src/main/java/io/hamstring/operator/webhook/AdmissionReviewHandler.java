@@ -1,12 +1,12 @@
 package io.hamstring.operator.webhook;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.api.v1alpha1.HamstringPipelineSpec;
 import io.hamstring.operator.spec.ContentHash;
 import io.hamstring.operator.spec.ExclusiveResources;
+import io.hamstring.operator.spec.Mappers;
 import io.hamstring.operator.spec.PipelinePolicy;
 import io.hamstring.operator.spec.SpecResolution;
 import io.hamstring.operator.spec.SpecResolver;
@@ -26,8 +26,6 @@ import java.util.stream.Stream;
  * spec, are always allowed.
  */
 public final class AdmissionReviewHandler {
-
-  private static final ObjectMapper MAPPER = new ObjectMapper();
 
   /** The API server truncates longer warnings. */
   private static final int MAX_WARNING_LENGTH = 256;
@@ -61,7 +59,7 @@ public final class AdmissionReviewHandler {
     if (!review.path("kind").asText().equals("AdmissionReview") || uid.isEmpty()) {
       throw new IllegalArgumentException("the request is not an AdmissionReview with request.uid");
     }
-    var answer = MAPPER.createObjectNode();
+    var answer = Mappers.JSON.createObjectNode();
     answer.put("apiVersion", review.path("apiVersion").asText()).put("kind", "AdmissionReview");
     var response = answer.putObject("response").put("uid", uid).put("allowed", true);
     switch (request.path("operation").asText()) {
@@ -84,7 +82,7 @@ public final class AdmissionReviewHandler {
       throw new IllegalArgumentException("request." + field + " is not an object");
     }
     var pipeline =
-        MAPPER.convertValue(object.deepCopy().without("status"), HamstringPipeline.class);
+        Mappers.JSON.convertValue(object.deepCopy().without("status"), HamstringPipeline.class);
     if (pipeline.getMetadata() == null) {
       throw new IllegalArgumentException("request." + field + " is not a HamstringPipeline");
     }
@@ -100,7 +98,7 @@ public final class AdmissionReviewHandler {
 
   private static JsonNode specOf(HamstringPipeline pipeline) {
     return pipeline.getSpec() == null
-        ? MAPPER.getNodeFactory().missingNode()
+        ? Mappers.JSON.getNodeFactory().missingNode()
         : pipeline.getSpec().toJson();
   }
 

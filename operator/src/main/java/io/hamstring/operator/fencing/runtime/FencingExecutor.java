@@ -6,21 +6,18 @@ import io.hamstring.operator.fencing.DeadWorker;
 import io.hamstring.operator.fencing.FencingTask;
 import io.hamstring.operator.fencing.GroupProgress;
 import io.hamstring.operator.kafka.AdminErrorClassifier;
+import io.hamstring.operator.kafka.FencingRequests;
 import io.hamstring.operator.kafka.KafkaCluster;
 import io.hamstring.operator.runtime.TaskThread;
 import io.hamstring.operator.telemetry.Partition;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.FenceProducersOptions;
-import org.apache.kafka.clients.admin.MemberToRemove;
-import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 
@@ -116,19 +113,15 @@ final class FencingExecutor implements AutoCloseable {
   private CompletionStage<AdminCallResult> fenceProducer(DeadWorker deadWorker) {
     var id = deadWorker.incarnation().transactionalId();
     var idsOfStage = id.replaceFirst("_[^_]+_[^_]+$", "_*");
-    // One request for each id, because Kafka is slow with a list.
-    var options = new FenceProducersOptions().timeoutMs(TIMEOUT_MS);
     return resultOf(
-        admin.fenceProducers(List.of(id), options).all(),
+        new FencingRequests(admin, TIMEOUT_MS).fenceProducer(id),
         "Write on transactional ids " + idsOfStage);
   }
 
   private CompletionStage<AdminCallResult> removeMember(String group, DeadWorker deadWorker) {
-    var member = new MemberToRemove(deadWorker.incarnation().instanceId());
-    var options = new RemoveMembersFromConsumerGroupOptions(List.of(member));
-    options.reason("hamstring-operator: the worker is dead");
-    options.timeoutMs(TIMEOUT_MS);
-    var request = admin.removeMembersFromConsumerGroup(group, options).memberResult(member);
+    var request =
+        new FencingRequests(admin, TIMEOUT_MS)
+            .removeMember(group, deadWorker.incarnation().instanceId(), "the worker is dead");
     return resultOf(request, "Read on group " + group)
         .thenApply(
             result -> {

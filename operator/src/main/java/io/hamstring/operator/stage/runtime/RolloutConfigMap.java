@@ -2,15 +2,12 @@ package io.hamstring.operator.stage.runtime;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.hamstring.contract.report.RolloutState;
 import io.hamstring.operator.resources.WorkerPodCache;
 import io.hamstring.operator.spec.ContentHash;
+import io.hamstring.operator.spec.Mappers;
 import io.hamstring.operator.stage.StageMemory;
 import io.hamstring.operator.stage.StagePlan;
 import io.hamstring.operator.stage.VersionState;
@@ -39,10 +36,7 @@ record RolloutConfigMap(Map<String, String> entries) {
   private static final String STOP_FIRST = "stop-first";
 
   private static final ObjectMapper JSON =
-      JsonMapper.builder()
-          .addModule(new JavaTimeModule())
-          .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
-          .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+      Mappers.acrossReleases()
           .defaultPropertyInclusion(
               JsonInclude.Value.construct(JsonInclude.Include.NON_NULL, JsonInclude.Include.ALWAYS))
           .build();

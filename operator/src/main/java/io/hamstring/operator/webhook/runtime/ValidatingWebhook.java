@@ -1,12 +1,12 @@
 package io.hamstring.operator.webhook.runtime;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.hamstring.operator.runtime.RequestThreads;
 import io.hamstring.operator.runtime.TaskThread;
+import io.hamstring.operator.spec.Mappers;
 import io.hamstring.operator.webhook.AdmissionReviewHandler;
 import io.hamstring.operator.webhook.WebhookCertificate;
 import io.hamstring.operator.webhook.WebhookSettings;
@@ -33,7 +33,6 @@ import org.slf4j.LoggerFactory;
 public final class ValidatingWebhook implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(ValidatingWebhook.class);
-  private static final ObjectMapper MAPPER = new ObjectMapper();
 
   /** An update contains two objects, and etcd stores at most 1.5 MiB per object. */
   private static final int MAX_BODY_BYTES = 4 * 1024 * 1024;
@@ -156,9 +155,9 @@ public final class ValidatingWebhook implements AutoCloseable {
 
   private void answer(HttpExchange exchange, byte[] body) throws IOException {
     try {
-      var answer = reviews.review(MAPPER.readTree(body));
+      var answer = reviews.review(Mappers.JSON.readTree(body));
       exchange.getResponseHeaders().set("Content-Type", "application/json");
-      send(exchange, 200, MAPPER.writeValueAsString(answer));
+      send(exchange, 200, Mappers.JSON.writeValueAsString(answer));
     } catch (IOException | IllegalArgumentException noReview) {
       send(exchange, 400, String.valueOf(noReview.getMessage()).lines().findFirst().orElse(""));
     } catch (RuntimeException bug) {

@@ -1,0 +1,33 @@
+package io.hamstring.operator.spec;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+
+/** The operator's Jackson mappers. They are shared, so never change their settings. */
+public final class Mappers {
+
+  /** Has Jackson's defaults. */
+  public static final ObjectMapper JSON = new JsonMapper();
+
+  /** Reads and writes the workers' settings. Its output is part of a stage's version. */
+  public static final ObjectMapper YAML =
+      YAMLMapper.builder()
+          .disable(YAMLGenerator.Feature.SPLIT_LINES)
+          .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
+          .build();
+
+  private Mappers() {}
+
+  /** Begins a mapper for what other releases also write and read. Times are ISO 8601 texts. */
+  public static JsonMapper.Builder acrossReleases() {
+    return JsonMapper.builder()
+        .addModule(new JavaTimeModule())
+        .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
+        .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+  }
+}
