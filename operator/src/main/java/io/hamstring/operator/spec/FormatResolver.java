@@ -11,12 +11,11 @@ import io.hamstring.contract.settings.FormatSettings.Registry;
 import io.hamstring.contract.settings.FormatSettings.SchemaVersion;
 import io.hamstring.operator.spec.SecretKeyReference.Content;
 import io.hamstring.operator.spec.StageGraph.Node;
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * Finds out how each stage uses the schema registry. The operator never calls the registry, so the
@@ -27,6 +26,12 @@ import java.util.Map;
 record FormatResolver(SchemaRegistrySpec registry, StageGraph graph, ProblemCollector problems) {
 
   private static final String FIELD = "spec.schemaRegistry";
+  private static final int MAX_PORT = 65_535;
+
+  /** The group is the port. Java's HTTP client refuses other characters in a host name. */
+  private static final Pattern URL =
+      Pattern.compile(
+          "https?://(?:[A-Za-z0-9.-]+|\\[[0-9A-Fa-f:.]+])(?::(\\d{1,5}))?(?:/[\\w.~%/:@+=-]*)?");
 
   /** Checks what concerns the whole pipeline. */
   void validate() {
@@ -83,15 +88,11 @@ record FormatResolver(SchemaRegistrySpec registry, StageGraph graph, ProblemColl
   }
 
   private void checkUrl() {
-    try {
-      var url = new URI(registry.url).parseServerAuthority();
-      if (url.getPort() > 65_535) {
-        throw new URISyntaxException(registry.url, "The port is above 65535");
-      }
-    } catch (URISyntaxException invalid) {
+    var url = URL.matcher(registry.url);
+    if (!url.matches() || url.group(1) != null && Integer.parseInt(url.group(1)) > MAX_PORT) {
       problems.add(
           FIELD + ".url",
-          "is not one valid address (" + invalid.getReason() + ")",
+          "is not one valid address",
           "use an address such as https://schema-registry:8081");
     }
     if (!isEncrypted() && registry.trustedCertificates != null) {
