@@ -22,6 +22,9 @@ import java.util.stream.Collectors;
 /**
  * Computes the conditions that summarize a pipeline. For {@link #STALLED}, {@code True} is bad; for
  * the others, it is good.
+ *
+ * <p>Only symptoms that stop a stage change {@code Ready}, and a suspended pipeline is ready,
+ * because deployment tools wait for it.
  */
 record SummaryConditions(
     PipelineObservation look, Map<SymptomType, ReportedCondition> symptoms, boolean isRolledOut) {

@@ -38,6 +38,9 @@ import java.util.function.Supplier;
 /**
  * Reconciles HamstringPipeline resources: it resolves the spec, has each stage planned, and applies
  * the Kubernetes resources.
+ *
+ * <p>An edit is a new generation. The spec also changes when the API server adds the defaults of a
+ * new CRD, and such an upgrade must wait for its turn.
  */
 @ControllerConfiguration(
     name = HamstringPipelineReconciler.NAME,

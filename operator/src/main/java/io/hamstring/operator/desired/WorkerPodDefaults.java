@@ -35,6 +35,9 @@ import java.util.TreeMap;
 /**
  * Builds the pod of a stage's workers, before the templates of the spec are applied.
  *
+ * <p>The liveness probe has a short grace period of its own, because a frozen process ignores
+ * SIGTERM.
+ *
  * @param configMap name of the ConfigMap with the configuration
  * @param roleSecret name of the Secret with the role token, or null if the workers get none
  */

@@ -21,6 +21,12 @@ import java.util.stream.Collectors;
  * <p>Fencing a healthy worker loses no record but costs time. So at most half of a stage's workers
  * are fenced within one session timeout, never the only worker, and none twice without an answer in
  * between.
+ *
+ * <p>During a rebalance, the partitions come from the worker's last report, because a classic group
+ * then lists none. A worker that reports the loss of Kafka gives way only if another one commits
+ * and has had no recovery for a minute: after a broker restart, workers come back one after
+ * another. A worker without answers from Kafka is still a witness, because it may only wait for the
+ * rebalance that the frozen member blocks.
  */
 public final class FrozenWorkerDetector {
 

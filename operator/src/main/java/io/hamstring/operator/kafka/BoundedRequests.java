@@ -14,6 +14,8 @@ import org.apache.kafka.common.KafkaFuture;
  * Sends the changes of many topics so that each topic gets its own answer. Kafka rejects a request
  * as a whole if it needs more than 10,000 metadata records.
  *
+ * <p>One request for each pipeline would make a large installation start slowly.
+ *
  * @param size about how many metadata records the change of a topic needs
  * @param request sends one request for these topics
  */

@@ -33,7 +33,12 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 
-/** The consumer group of a stage, through an admin client of its own. Its calls block. */
+/**
+ * The consumer group of a stage, through an admin client of its own. Its calls block.
+ *
+ * <p>It reads the offsets with and without {@code requireStable}, because the admin client leaves
+ * out a partition with a pending offset, as if it had none.
+ */
 public final class KafkaStageGroup implements StageGroup {
 
   private final Pipeline pipeline;

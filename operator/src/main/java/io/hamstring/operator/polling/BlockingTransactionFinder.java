@@ -35,6 +35,9 @@ import org.apache.kafka.common.TopicPartition;
 /**
  * Finds the open transactions that block consumers. It only queries partitions whose last stable
  * offset has not moved since an earlier poll. Used by the cluster's polling thread only.
+ *
+ * <p>Partitions that no stage reads are checked less often, because reading their offsets in each
+ * poll would cost time in large installations.
  */
 final class BlockingTransactionFinder {
 

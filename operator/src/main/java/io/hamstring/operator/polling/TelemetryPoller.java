@@ -39,6 +39,8 @@ import org.apache.kafka.common.KafkaException;
  * Polls Kafka and the workers of all watched pipelines and stores the results. It has one client
  * and one thread for each combination of Kafka cluster and credentials, and closes them with their
  * last pipeline. Its methods return at once.
+ *
+ * <p>Creating a client can block on DNS, and one silent cluster must not delay the others.
  */
 public final class TelemetryPoller implements AutoCloseable {
 

@@ -25,6 +25,8 @@ import java.util.stream.Collectors;
  * Refuses an edit that gives a stage another consumer group or Kafka address, unless it continues
  * there where it stopped or the user confirms it. Only such an edit asks Kafka. One thread at a
  * time uses it.
+ *
+ * <p>It asks during the reconciliation, because the edit must not be applied before the answer.
  */
 public final class GroupChanges {
 

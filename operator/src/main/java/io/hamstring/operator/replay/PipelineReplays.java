@@ -14,6 +14,9 @@ import java.util.function.Function;
 /**
  * The replays of one pipeline. Deployments and Kafka follow only what the API server has stored.
  * One thread at a time calls {@link #advance}; any thread may call the other methods.
+ *
+ * <p>A request's ID is committed with the offsets, so each step can be repeated after a crash, and
+ * a lost status repeats nothing.
  */
 public final class PipelineReplays {
 

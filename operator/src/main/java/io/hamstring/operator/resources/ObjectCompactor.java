@@ -21,6 +21,8 @@ import java.util.stream.Stream;
 /**
  * Makes objects smaller before an informer keeps them. The objects of one informer are mostly
  * alike, so they share their equal parts. Nobody may change a cached object; change a copy.
+ *
+ * <p>Otherwise these objects would take more than half of the heap.
  */
 final class ObjectCompactor {
 

@@ -35,6 +35,11 @@ import org.slf4j.LoggerFactory;
  * Applies the desired resources of a pipeline with server-side apply and deletes resources that are
  * no longer desired. It writes nothing if nothing differs, and does not touch fields of other
  * owners.
+ *
+ * <p>It changes an object only if the pipeline owns it, or if it has the operator's label and no
+ * owner. The annotation {@code hamstring.io/applied} is a hash of what was applied: comparing
+ * fields misses those that are no longer wanted, and {@code managedFields} is too large to cache.
+ * The cache may be stale, so it asks whether the pipeline still exists before its first write.
  */
 public final class ResourceApplier {
 

@@ -27,6 +27,8 @@ import org.slf4j.LoggerFactory;
  * proves to workers that it assigned a role. Because tokens are computed, the operator never has to
  * read the Secrets that contain them. The key is in a Secret of the operator's namespace, which is
  * read or created when the first pipeline needs it.
+ *
+ * <p>A token is an HMAC of the pipeline's UID.
  */
 public final class RoleTokenKeyStore {
 

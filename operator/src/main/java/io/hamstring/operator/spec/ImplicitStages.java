@@ -13,6 +13,8 @@ import java.util.stream.Stream;
  * <p>The webhook and the file of an alerter move to stages of their own, named {@code
  * <alerter>-webhook} and {@code <alerter>-file}. They read the alerts from Kafka with their own
  * consumer groups, so a webhook that is down delays neither the alerts in Kafka nor the file.
+ *
+ * <p>They do not read {@code hamstring_alerts}, which several teams may share.
  */
 final class ImplicitStages {
 

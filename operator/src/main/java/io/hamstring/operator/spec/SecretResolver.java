@@ -21,6 +21,8 @@ import java.util.stream.Stream;
  * Adds the content of Secrets to a pipeline: the credentials of the operator's client, and a hash
  * for each stage. A missing or invalid value becomes a problem that names the Secret and the key,
  * but never the value.
+ *
+ * <p>The hash uses a salt and PBKDF2, because more people can read a Deployment than a Secret.
  */
 public final class SecretResolver {
 

@@ -38,7 +38,12 @@ import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.TreeSet;
 
-/** Converts a stored spec into a complete pipeline, or into the list of all its problems. */
+/**
+ * Converts a stored spec into a complete pipeline, or into the list of all its problems.
+ *
+ * <p>It repeats no check of the CRD, and takes its defaults from there, because the API server
+ * rejects such a spec first.
+ */
 public final class SpecResolver {
 
   private final HamstringPipelineSpec spec;

@@ -3,7 +3,13 @@ package io.hamstring.operator.stage;
 import io.hamstring.operator.stage.StagePlan.Replicas;
 import java.util.OptionalInt;
 
-/** Decides how many pods a stage has. */
+/**
+ * Decides how many pods a stage has.
+ *
+ * <p>A Deployment that others scale keeps its current replicas in each apply, because the API
+ * server would reset an abandoned field to 1. During a suspension, {@code
+ * hamstring.io/replicas-before-none} keeps the number.
+ */
 final class ReplicaPlanner {
 
   private ReplicaPlanner() {}

@@ -14,7 +14,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** The table of all transitions between the states of a stage's version. */
+/**
+ * The table of all transitions between the states of a stage's version.
+ *
+ * <p>A failure at records ends only with proof, so a pause of the traffic does not end it. A
+ * failure to start ends when a pod is ready.
+ */
 final class VersionTransitions {
 
   private record Transition(Set<VersionState> from, Predicate<Situation> when, VersionState to) {}

@@ -11,6 +11,9 @@ import java.util.stream.Stream;
  * Decides which workers of a stage are active and which are standby. Exactly one standby worker
  * replaces each worker that left the group: an additional member would take partitions from healthy
  * workers.
+ *
+ * <p>It reads the roles from the workers' reports and the group, and stores none. If too many
+ * workers stay active, the newest becomes a standby.
  */
 public final class RolePlanner {
 

@@ -34,6 +34,9 @@ import java.util.TreeSet;
 /**
  * Reads and writes {@code status.memory}, the state that survives a restart of the operator and
  * that the rest of the status does not contain. Unreadable parts are ignored.
+ *
+ * <p>Without it, alerts would end and fire again. The complete state would fill every informer's
+ * cache.
  */
 final class PersistedState {
 

@@ -30,6 +30,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Writes the status of pipelines whose state has changed, and records Events for changed
  * conditions. Its methods return at once.
+ *
+ * <p>A JSON patch tests the UID and replaces the whole status, also what others wrote there.
+ * Server-side apply would fail completely if an older CRD lacks one field.
  */
 public final class StatusUpdater implements AutoCloseable {
 

@@ -34,6 +34,11 @@ import java.util.stream.Stream;
  * applied with a name keeps it, also while only workers of an earlier spec use it. Among pipelines
  * that wait for their first reconciliation, the older one gets it. If two pipelines have a name at
  * different addresses, the IDs of their Kafka clusters decide.
+ *
+ * <p>It asks for a cluster ID only then, so most pipelines start without an answer from Kafka. It
+ * waits for the pipeline's own Kafka without a limit, but not for a neighbour's, and {@code
+ * SharedNameFinder} reports what got through. Operators that watch different namespaces do not see
+ * each other's claims.
  */
 public final class ConflictDetector {
 

@@ -20,6 +20,9 @@ import org.apache.kafka.metadata.storage.Formatter;
 /**
  * Runs a broker in its own process: formats the data folder if it is new, starts the broker, and
  * reports that it is ready.
+ *
+ * <p>A single broker that restarts within its previous session can complete transactions without
+ * writing their markers, so that session expires first.
  */
 final class BrokerMain {
 

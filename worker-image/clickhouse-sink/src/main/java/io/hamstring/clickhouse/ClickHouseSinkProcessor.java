@@ -27,6 +27,9 @@ import org.slf4j.LoggerFactory;
  * The monitoring sink: inserts the rows of a batch into ClickHouse before the worker commits their
  * offsets. A row may be inserted more than once, but always with the same key, so ClickHouse merges
  * the duplicates.
+ *
+ * <p>Each row contains the topic's ID, because a recreated topic repeats offsets. The format
+ * RowBinary is avoided, because it stores wrong values silently after a column's type has changed.
  */
 public final class ClickHouseSinkProcessor implements StageProcessor<Void> {
 

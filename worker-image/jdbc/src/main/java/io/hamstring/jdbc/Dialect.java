@@ -16,7 +16,13 @@ import java.time.OffsetDateTime;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What differs between databases. */
+/**
+ * What differs between databases.
+ *
+ * <p>In PostgreSQL, the next owner ends the session that holds the partition's advisory lock. A
+ * session that waits for the rest of a JDBC batch is not idle, so the server's timeout would not
+ * end it.
+ */
 enum Dialect {
 
   /** Uses only JDBC. The server's own timeouts end the transaction of a frozen worker. */

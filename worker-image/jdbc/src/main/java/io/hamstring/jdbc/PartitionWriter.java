@@ -19,6 +19,11 @@ import org.slf4j.LoggerFactory;
 /**
  * Writes the records of one partition, each batch in one transaction with the partition's row. That
  * row decides under its lock which records are new, so it does not matter how many owners try.
+ *
+ * <p>Each transaction begins with an update that succeeds only if the row stands at the batch,
+ * because each further round trip costs about a tenth of the speed. Offsets between the row and the
+ * batch are stored as rejected: the worker may have given a record up there, and may die before
+ * Kafka has its dead letter.
  */
 final class PartitionWriter {
 

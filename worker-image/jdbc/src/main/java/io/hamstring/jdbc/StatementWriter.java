@@ -12,6 +12,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs one statement for each record, in a JDBC batch. Values are always bound.
  *
+ * <p>The statement is prepared for one batch. A longer life keeps a column's former type, and fails
+ * behind a pooler. Without preparing, the server parses it for each record.
+ *
  * @param preparesForEachBatch whether PostgreSQL parses it once for a batch, not for each record
  */
 record StatementWriter(NamedStatement statement, boolean preparesForEachBatch)

@@ -6,6 +6,10 @@ import io.hamstring.stage.InputRecord;
 /**
  * The row of a partition in the table of offsets.
  *
+ * <p>A rewind has a rising number, and only a higher one resets the row, so a frozen owner from
+ * before the rewind cannot reset it again. The row has the leader epoch of its last record, because
+ * new records reuse offsets after an unclean leader election.
+ *
  * @param nextOffset each record before it was applied or given up
  * @param leaderEpoch that of the last such record, or -1
  * @param rewindNumber the latest rewind that has reset the row

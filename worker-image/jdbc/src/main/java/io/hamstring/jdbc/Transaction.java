@@ -14,7 +14,12 @@ import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One database transaction on a borrowed connection. Used by one thread. */
+/**
+ * One database transaction on a borrowed connection. Used by one thread.
+ *
+ * <p>The user's code runs within a savepoint. If that is gone afterwards, a statement has ended the
+ * transaction.
+ */
 final class Transaction {
 
   private static final Logger LOG = LoggerFactory.getLogger(Transaction.class);

@@ -22,6 +22,9 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 /**
  * Builds the configuration properties of the Kafka clients of one incarnation. Defaults come first,
  * then the user's settings, and last the settings that exactly-once processing requires.
+ *
+ * <p>The consumer keeps the default {@code retry.backoff.ms}, because an idle consumer wakes up
+ * that often.
  */
 record ClientProperties(
     WorkerSettings worker,

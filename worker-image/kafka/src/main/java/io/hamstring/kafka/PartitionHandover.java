@@ -28,6 +28,9 @@ import org.slf4j.LoggerFactory;
  * Gets partitions with traffic for a new member of a group. Kafka may give it none or only idle
  * ones, so it could not show that it works.
  *
+ * <p>Kafka's assignors are sticky, so it removes the owner of a busy partition from the group.
+ * These removals do not count as lost memberships.
+ *
  * @param admins creates a client for each call
  */
 public record PartitionHandover(Supplier<Admin> admins, String group, Duration timeout) {

@@ -19,6 +19,10 @@ import org.slf4j.LoggerFactory;
  * Counts the restarts of a pod's worker in a file that survives a container restart. It also
  * remembers for which restarts the open transactions and group memberships have been cleaned up.
  * Not thread-safe.
+ *
+ * <p>The number also rises when the producer was fenced, because the operator may fence the old IDs
+ * again. It stays if it cannot be stored, and after a commit without an answer: only the same ID
+ * can find out whether that commit succeeded.
  */
 public final class RestartCounter {
 

@@ -12,6 +12,9 @@ import java.util.regex.Pattern;
  *
  * <p>The topic to a following stage ends with that stage's name, or with its {@code topicName} if
  * it has one. This end is a destination too, unless an output topic has the same name.
+ *
+ * <p>The name comes from the topic so that the worker's settings need no list of stages, and an
+ * older operator works too.
  */
 public final class Destinations {
 

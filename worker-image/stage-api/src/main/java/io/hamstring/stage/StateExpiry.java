@@ -12,6 +12,12 @@ import java.util.List;
  *
  * <p>The three times are an entry of the store, so that the next owner of the partition knows them.
  *
+ * <p>An entry is removed when three quarters of a block of records are past its expiry. If room is
+ * needed, three of the last five records suffice. A block that is more than a year older than what
+ * was removed shows that a clock in the future caused that removal; it is reported as too late, and
+ * later ones are not. A partition that waits keeps its expired entries. A value without a time to
+ * live has no timestamp, so a late record can give it one.
+ *
  * @param recordTime a time that most records of the latest block had reached, or -1
  * @param recentTime a time that most of the last few records had reached, or -1
  * @param removedUntil a record with an older timestamp may miss a removed entry

@@ -30,6 +30,10 @@ import java.util.concurrent.TimeUnit;
  * poll, it asks that worker, other workers and Kafka once a second. It sends no requests while all
  * workers answer. Only the methods of {@link Heartbeats.Listener} may be called on other threads
  * than the fencing thread.
+ *
+ * <p>A failed poll counts because a new leader has no connection to a worker that is already lost,
+ * and none goes through the proxy of a service mesh. The number of suspects is limited, because the
+ * checks share a Kafka client with the fencing of dead workers.
  */
 final class FrozenWorkerMonitor implements Heartbeats.Listener {
 

@@ -30,6 +30,8 @@ import org.slf4j.LoggerFactory;
  * <p>A worker is dead if its connection closes and its pod then refuses new ones. No answer is not
  * a refusal. While no other worker accepts a connection either, the operator's own network is the
  * likelier cause, and the worker does not count as dead.
+ *
+ * <p>A reset is no proof. Idle connections are renewed because of firewalls.
  */
 final class WorkerConnections implements AutoCloseable {
 

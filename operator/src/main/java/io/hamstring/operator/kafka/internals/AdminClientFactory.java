@@ -30,6 +30,8 @@ import org.apache.kafka.common.utils.internals.LogContext;
 /**
  * Assembles admin clients from Kafka's parts, because no setting gives them a host resolver or
  * limits the size of a response.
+ *
+ * <p>{@code KafkaInternalsTest} says what to check when Kafka is upgraded.
  */
 public final class AdminClientFactory {
 

@@ -34,6 +34,9 @@ import org.slf4j.LoggerFactory;
  * workers, and a stage with another input also reads its former one, until the records that wait in
  * the topics between the stages are processed. What ran before the edit is read from the
  * Deployments and ConfigMaps, so a restarted operator continues.
+ *
+ * <p>A Deployment notes the used entry of {@code drop-records} in {@code
+ * hamstring.io/drop-records-used}, because the operator never edits the pipeline.
  */
 public final class DrainPlanner {
 

@@ -15,6 +15,9 @@ import java.util.Optional;
 /**
  * Separates the version of a stage from what a pod template has only for a while. Each method
  * returns a copy.
+ *
+ * <p>A replay's dead letters are no part of the version, because a replay must neither prove a
+ * version nor start a trial.
  */
 final class PodTemplates {
 

@@ -20,6 +20,11 @@ import java.util.TreeMap;
 /**
  * The entries of a stage's ConfigMap {@code <name>.rollout}: what its workers must know, and what
  * the operator remembers.
+ *
+ * <p>During a trial it has the proven pod template. The Deployment has a hash of that, because more
+ * people may write ConfigMaps than Deployments. If the proven version's Secrets change, it names
+ * that version as outdated: Kubernetes starts old pods with the new values, so they need a trial
+ * too.
  */
 record RolloutConfigMap(Map<String, String> entries) {
 

@@ -20,6 +20,8 @@ import org.slf4j.LoggerFactory;
  * ValidatingWebhookConfiguration and then stores it in the Secret. All replicas use the certificate
  * in the Secret from their next check on, so the API server trusts it before it sees it. If two
  * operators believe to be the leader, the resource version of the Secret decides.
+ *
+ * <p>The certificate is self-signed, because not every cluster has cert-manager.
  */
 final class CertificateRotator {
 

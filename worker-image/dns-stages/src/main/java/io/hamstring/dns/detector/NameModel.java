@@ -8,6 +8,9 @@ import java.util.Arrays;
 /**
  * The built-in model for names: a logistic model of {@link NameFeatures} that tells generated names
  * from chosen ones. Immutable.
+ *
+ * <p>Every sixth malware family is kept out of training. {@code detection.sh train} writes the same
+ * file on every machine.
  */
 public final class NameModel implements NameScorer {
 

@@ -25,6 +25,12 @@ import java.util.concurrent.atomic.AtomicReference;
  * thread writes earlier ones, until there is nothing more to write or a limit is reached. {@link
  * #takeAddedBatches}, {@link #batchSent}, {@link #takenOffsets} and {@link #membership} are for the
  * producer thread, all other methods for the loop thread.
+ *
+ * <p>Without joining batches, each record would stay in memory for two transactions. One atomic
+ * operation takes the batches or closes the transaction, so none is lost between two. The records
+ * of quick batches are freed when they are sent, and read again after an abort, because the garbage
+ * collector would copy each of them. Slow batches keep their outputs, because repeating them costs
+ * more.
  */
 public final class Transaction {
 

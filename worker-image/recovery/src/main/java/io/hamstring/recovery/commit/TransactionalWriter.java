@@ -8,7 +8,13 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Queue;
 
-/** Owns the producer and writes transactions. Used by the producer thread only. */
+/**
+ * Owns the producer and writes transactions. Used by the producer thread only.
+ *
+ * <p>Offsets are sent before records. From Kafka 4.0, a commit returns before its markers are
+ * written. The broker then holds early records for 20 ms, but the client repeats early offsets
+ * after 2 ms.
+ */
 public final class TransactionalWriter {
 
   private final AuditTrail auditTrail;

@@ -17,6 +17,9 @@ import java.util.function.Consumer;
 /**
  * Holds the worker's recovery state, changes it as {@link RecoveryCore} decides, and reports the
  * start and the end of recoveries. Used by the loop thread only.
+ *
+ * <p>A recovery starts with its first failure, and ends when the group has assigned partitions
+ * again. If the worker stays in the group, it ends with the last step.
  */
 public final class RecoveryTracker {
 

@@ -16,6 +16,10 @@ import java.util.TreeSet;
  * Pauses partitions so that fetched records fit into the memory. A partition is paused while its
  * queue is full. If records of all partitions and their results use the whole budget, all
  * partitions are paused until some of them are committed. Used by the loop thread only.
+ *
+ * <p>It adds the sizes up in each iteration, so no counter can drift. If half of the budget is
+ * used, all partitions get the same share of the rest. At the limit, also during a recovery,
+ * partitions that wait drop their queues.
  */
 final class Backpressure {
 

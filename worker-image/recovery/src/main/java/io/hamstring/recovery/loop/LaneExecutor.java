@@ -23,6 +23,10 @@ import io.hamstring.stage.Partition;
  * Runs the stage's processor on the records of all partitions, with one call at a time in each
  * lane. A call keeps its lane and its thread until it returns, even if its records were taken back.
  * Used by the loop thread only.
+ *
+ * <p>A call is interrupted only when its time is over, because an interrupt closes channels that
+ * the stage shares between partitions. A batch of slow records is asked to stop between two of
+ * them, so that one slow partition does not keep the thread from the others.
  */
 final class LaneExecutor implements RunningBatches {
 

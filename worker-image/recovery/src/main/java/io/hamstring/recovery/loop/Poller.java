@@ -19,6 +19,10 @@ import java.util.function.Supplier;
 /**
  * Polls the consumer, or waits for events while that is not needed or not possible. Used by the
  * loop thread only.
+ *
+ * <p>A busy loop with enough queued records polls less often, because parsed records cost more
+ * garbage collection than responses. While a partition is paused, the loop waits on its own queue:
+ * with the protocol {@code consumer}, a poll spins while it holds records of a paused partition.
  */
 final class Poller {
 

@@ -17,6 +17,9 @@ import java.util.Set;
 /**
  * Delays and reports partitions that wait for something that the stage depends on. Used by the loop
  * thread only.
+ *
+ * <p>The worker leaves its group only if the stage's {@code prepare} fails too. Then another worker
+ * may have what this one lacks; otherwise a rebalance would only disturb healthy partitions.
  */
 final class ProcessorOutage {
 

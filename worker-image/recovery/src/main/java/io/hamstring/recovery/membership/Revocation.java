@@ -21,6 +21,9 @@ import java.util.Set;
  * for their running calls, commits what has finished, and then their final offsets. It runs inside
  * the consumer's callback, because only there can they still be committed. Used by the loop thread
  * only.
+ *
+ * <p>Frequent keys catch up first. Lost partitions are never committed. With an eager assignor, all
+ * partitions count as revoked.
  */
 public final class Revocation {
 

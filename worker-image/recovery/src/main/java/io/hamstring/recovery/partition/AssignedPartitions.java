@@ -17,6 +17,10 @@ import java.util.function.Supplier;
 /**
  * The partitions of a worker: those that are assigned, and those that it has lost while their calls
  * still run. Used by the loop thread only.
+ *
+ * <p>Each partition has an assignment epoch, and a batch of an ended epoch is dropped, because the
+ * broker checks only the member at a commit. One epoch for the whole worker would also discard
+ * batches of partitions that stay. Nothing may poll between this check and the transaction.
  */
 public final class AssignedPartitions {
 

@@ -16,6 +16,9 @@ import java.util.function.ToIntFunction;
  * Chooses the partition that gets the next free thread: the one with the fewest, and among those
  * the one whose last turn is longest ago, so that a long backlog delays no other. A stage can take
  * the oldest records first instead. Used by the loop thread only.
+ *
+ * <p>With parallel records, a few threads stay free for partitions without any, so that a slow
+ * partition does not take them all.
  */
 public final class CallScheduler {
 

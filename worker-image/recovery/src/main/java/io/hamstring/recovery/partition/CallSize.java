@@ -8,6 +8,11 @@ import java.time.Duration;
  * and beyond that while the stage stays below its target time. A failure halves it, and it does not
  * grow until the failing record is found or all records of the failed call have passed. Used by the
  * loop thread only.
+ *
+ * <p>Each partition has its own size, because another one may have slow records. A grown batch that
+ * fails, even as unavailable, is repeated at the default size, because a sidecar's HTTP server may
+ * limit requests. A size that has timed out is not tried again for twenty times that duration,
+ * unless calls become quick.
  */
 public final class CallSize {
 

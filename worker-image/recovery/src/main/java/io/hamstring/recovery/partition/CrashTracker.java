@@ -13,6 +13,10 @@ import java.util.stream.Stream;
  * begins and withdrawn when it ends, and only a crash in between counts against the record. A
  * version of the program that has not tried the record gets new attempts. Used by the loop thread
  * only.
+ *
+ * <p>A kill or a lost membership during such an attempt counts too, because the next owner cannot
+ * tell them from a crash. The limits assume that {@code groupCommit.maxRecords} is not above its
+ * default.
  */
 public final class CrashTracker {
 

@@ -7,6 +7,9 @@ import java.util.List;
 /**
  * What a stage with its own offsets has delivered of a partition, according to Kafka.
  *
+ * <p>Skips, markers and retention move the offset without a write, so the offset itself proves no
+ * restore of a database.
+ *
  * @param first the offset at which it began, {@link #NOT_BEGUN} or {@link #UNKNOWN}
  * @param end the offset after the last delivered record, or 0
  */

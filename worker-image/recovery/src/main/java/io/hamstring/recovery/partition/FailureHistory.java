@@ -12,6 +12,10 @@ import java.util.TreeMap;
  * All that a worker remembers about the failed calls of one partition, and when the next one may
  * start. It decides nothing. What it knows about undecided records outlasts outages and the next
  * assignment to this worker, because finding them is costly. Used by the loop thread only.
+ *
+ * <p>A worker leaves its group while its sidecar restarts, so undecided records are kept for the
+ * next assignment. A record that was in a sidecar's crash is tried while no other call runs,
+ * because all running calls fail with it.
  */
 public final class FailureHistory {
 

@@ -16,6 +16,10 @@ import java.util.Set;
  * The calls for the first records of a partition's queue. A lane has one call at a time, in the
  * order of the records. The lane is the whole partition, or with parallel records the key. Used by
  * the loop thread only.
+ *
+ * <p>If a partition goes back, all its calls are dropped, because each key must see its later
+ * records again after the repeated ones. After an outage there is one call at a time until one
+ * succeeds, so that the service does not get all waiting calls at once.
  */
 public final class Lanes {
 

@@ -31,6 +31,10 @@ import java.util.TreeSet;
  * Finds the position from which each partition is read: the committed offset, the start that the
  * reset policy says, or the nearest offset that still exists. The brokers are asked on another
  * thread, so that the other partitions continue. Used by the loop thread only.
+ *
+ * <p>The consumer would ask for all partitions at once, so one open transaction would stop all of
+ * them. A log counts as truncated only by its high watermark or leader epoch, because an open
+ * transaction holds the last stable offset back.
  */
 public final class StartOffsetResolver {
 

@@ -11,6 +11,12 @@ import java.util.Optional;
 /**
  * Decides how a worker reacts to failures and other events. It has no side effects: the next step
  * is part of the returned state, and the loop runs it.
+ *
+ * <p>A more severe failure replaces the current plan, and a less severe one is ignored. A repeated
+ * refusal does not make the worker join again: after a broker's restart, a classic group has
+ * several generations in a row, and joining would cause the next one. A worker that loses three
+ * producers in five minutes shares its ID with another worker; being fenced while frozen does not
+ * count. Committing only positions or metadata does not reset the attempts.
  */
 public record RecoveryCore(BackOffPolicy backOff) {
 

@@ -8,6 +8,11 @@ import io.hamstring.stage.StateSnapshot;
  * Checks a changelog and reads its content in turns of a few seconds. It keeps its position from
  * one turn to the next, also after a failure. The turns run on the thread for restores, one at a
  * time.
+ *
+ * <p>It reads up to the high watermark, because an open transaction can hide committed changes. If
+ * the memory is full, it continues with half of the keys, and reads again for the others; for this
+ * it may use an eighth more than the memory for state. Of expired entries that do not fit, it keeps
+ * only the keys.
  */
 final class ChangelogScan {
 

@@ -17,6 +17,10 @@ import java.util.Optional;
 /**
  * Connects a partition's store with its changelog: it has the changelog read, notices when it was
  * deleted or forbidden, and has it written again when it is back. Used by the loop thread only.
+ *
+ * <p>It is written again from memory only while the worker holds the state of exactly the committed
+ * offset, and in parts, which also works under a quota. Tombstones that a restore leaves are
+ * written before the first batch, and each part commits its own checksum.
  */
 final class PartitionChangelog {
 

@@ -10,6 +10,10 @@ import java.util.Optional;
 /**
  * Gives an assigned partition its state, from the best source: what this worker has kept, the
  * changelog, or the look-back. Used by the loop thread only.
+ *
+ * <p>A store starts empty only with proof: the offset's mark is that of an empty store; the offset
+ * is 0, unless the input was recreated and its state is to be kept; the changelog is empty and no
+ * mark names state; a look-back refills it; or a rewind or a decision says so.
  */
 final class PartitionRestorer {
 

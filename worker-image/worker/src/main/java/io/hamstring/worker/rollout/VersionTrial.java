@@ -24,6 +24,8 @@ import org.slf4j.LoggerFactory;
  * failed and no records are there to try it. After a failure, the worker leaves its partitions to
  * the old workers and tries again later. One thread calls {@link #update}; any thread may call the
  * other methods.
+ *
+ * <p>It runs in the worker, so that it also holds while the operator is down.
  */
 public final class VersionTrial {
 
