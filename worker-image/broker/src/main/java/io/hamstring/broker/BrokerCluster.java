@@ -9,8 +9,9 @@ import java.util.stream.IntStream;
 
 /**
  * A cluster of brokers. Each broker is also a controller and has an ID from 1. With three nodes,
- * topics have three replicas and need two in sync, so one node can fail. Use it from one thread at
- * a time.
+ * topics have three replicas and need two in sync, so one node can fail. With two nodes, only the
+ * first is a controller and topics have one replica, so the second can fail. Use it from one thread
+ * at a time.
  */
 public final class BrokerCluster implements AutoCloseable {
 
@@ -113,22 +114,25 @@ public final class BrokerCluster implements AutoCloseable {
       clients += ",INTERNAL://" + ServerProcess.HOST + ":" + own.internal;
     }
     var advertised = options.properties().getOrDefault(ADVERTISED_HOST, ServerProcess.HOST);
+    int controllers = ports.size() < 3 ? 1 : ports.size();
+    boolean isController = id <= controllers;
     var voters =
-        IntStream.rangeClosed(1, ports.size())
+        IntStream.rangeClosed(1, controllers)
             .mapToObj(node -> node + "@" + ServerProcess.HOST + ":" + ports(node).controller)
             .collect(Collectors.joining(","));
     // With three nodes, one can fail.
-    var replicas = Integer.toString(Math.min(ports.size(), 3));
+    var replicas = Integer.toString(Math.min(controllers, 3));
     var inSync = ports.size() < 3 ? "1" : "2";
     var properties = new Properties();
-    properties.put("process.roles", "broker,controller");
+    properties.put("process.roles", isController ? "broker,controller" : "broker");
     properties.put("node.id", Integer.toString(id));
     properties.put("controller.quorum.voters", voters);
     properties.put("controller.listener.names", "CONTROLLER");
     properties.put("inter.broker.listener.name", security.isOn() ? "INTERNAL" : "CLIENTS");
     properties.put("log.dirs", options.folder().resolve("data").toString());
     properties.put("auto.create.topics.enable", "false");
-    var controller = ",CONTROLLER://" + ServerProcess.HOST + ":" + own.controller;
+    var controller =
+        isController ? ",CONTROLLER://" + ServerProcess.HOST + ":" + own.controller : "";
     properties.put("listeners", "CLIENTS://" + ServerProcess.HOST + clients + controller);
     properties.put("advertised.listeners", "CLIENTS://" + advertised + clients);
     properties.put(

@@ -94,7 +94,8 @@ final class BrokerMain {
 
   /** Whether no other controller can detect that the broker died. */
   private static boolean isOnlyNode(Properties properties) {
-    return !properties.getProperty("controller.quorum.voters").contains(",");
+    return !properties.getProperty("controller.quorum.voters").contains(",")
+        && properties.getProperty("process.roles").contains("controller");
   }
 
   /** A controller of Kafka 3.9 that runs alone does not end the previous session. */

@@ -50,6 +50,11 @@ record InSyncReplicas(Admin admin) {
   }
 
   private Optional<String> shortage(TopicDescription topic) {
+    for (var partition : topic.partitions()) {
+      if (partition.leader() == null || partition.leader().isEmpty()) {
+        return Optional.of(topic.name() + "-" + partition.partition() + " has no leader");
+      }
+    }
     var worst =
         Collections.min(topic.partitions(), Comparator.comparingInt(one -> one.isr().size()));
     int inSync = worst.isr().size();

@@ -166,7 +166,7 @@ public class KafkaClientFactory implements ClientFactory {
             bindMetrics(new KafkaClientMetrics(producer, clientTag("producer"))));
     try {
       commitRetry.newWindow(settings.timeouts().transactionApi()).run(producer::initTransactions);
-      return output;
+      return output.withTransactionAdmin(clientProperties);
     } catch (RuntimeException failure) {
       output.close(Duration.ZERO);
       if (KafkaErrorClassifier.isTimeout(failure)) {

@@ -25,11 +25,13 @@ import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.InvalidTopicException;
+import org.apache.kafka.common.errors.OutOfOrderSequenceException;
 import org.apache.kafka.common.errors.SerializationException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.TransactionAbortableException;
 import org.apache.kafka.common.errors.TransactionAbortedException;
+import org.apache.kafka.common.errors.TransactionalIdNotFoundException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.errors.UnstableOffsetCommitException;
@@ -139,6 +141,22 @@ final class KafkaErrorClassifier {
   /** Whether a record was not sent because its transaction is being aborted. */
   static boolean isAbortedTransaction(Throwable failure) {
     return failure instanceof TransactionAbortedException;
+  }
+
+  /** Whether a record may be in its partition although its delivery has failed. */
+  static boolean mayBeWritten(Throwable failure) {
+    var kind = kind(KafkaOperation.SEND, failure);
+    return kind != FailureKind.RECORD_REJECTED
+        && kind != FailureKind.COMMIT_REFUSED
+        && !isMissingPartition(failure)
+        && !(failure instanceof TopicAuthorizationException)
+        // The neighbours of a rejected record, in its batch and in the following ones.
+        && !String.valueOf(failure.getMessage()).startsWith("Failed to append record because")
+        && !(failure instanceof OutOfOrderSequenceException);
+  }
+
+  static boolean isUnknownTransactionalId(Throwable failure) {
+    return failure instanceof TransactionalIdNotFoundException;
   }
 
   /** Whether the failure is a timeout without a more specific cause. */

@@ -2,6 +2,7 @@ package io.hamstring.kafka;
 
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.OffsetSnapshot;
+import io.hamstring.recovery.client.TransactionAdmin;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
 import java.util.HashMap;
@@ -21,10 +22,12 @@ import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsResult;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
 
 /**
  * Reads the committed offsets of a group and the offset ranges of its partitions. It has its own
@@ -41,12 +44,7 @@ record KafkaOffsetReader(Admin admin, String group, List<String> topics) impleme
   OffsetSnapshot read(Set<Partition> partitions, Duration timeout) {
     int millis = (int) timeout.toMillis();
     var requested = KafkaTypeConverter.toKafka(partitions);
-    var stable =
-        admin
-            .listConsumerGroupOffsets(
-                Map.of(group, new ListConsumerGroupOffsetsSpec().topicPartitions(requested)),
-                new ListConsumerGroupOffsetsOptions().requireStable(true).timeoutMs(millis))
-            .partitionsToOffsetAndMetadata();
+    var stable = listGroupOffsets(requested, true, millis);
     var described =
         admin
             .describeTopics(topics, new DescribeTopicsOptions().timeoutMs(millis))
@@ -118,6 +116,84 @@ record KafkaOffsetReader(Admin admin, String group, List<String> topics) impleme
       }
     }
     return new OffsetSnapshot(await(cluster), found, committed, unstable, ranges);
+  }
+
+  /** Leaves out partitions without a leader. One that does not exist is empty. */
+  Map<Partition, OffsetSnapshot.Range> rangesWithLeader(
+      Set<Partition> partitions, Duration timeout) {
+    int millis = (int) timeout.toMillis();
+    var names = partitions.stream().map(Partition::topic).distinct().toList();
+    var described =
+        admin
+            .describeTopics(names, new DescribeTopicsOptions().timeoutMs(millis))
+            .topicNameValues();
+    var ranges = new HashMap<Partition, OffsetSnapshot.Range>();
+    var withLeader = new HashSet<TopicPartition>();
+    for (var partition : partitions) {
+      var found =
+          partitionsOf(described.get(partition.topic())).stream()
+              .filter(one -> one.partition() == partition.number())
+              .findFirst();
+      if (found.isEmpty()) {
+        ranges.put(partition, new OffsetSnapshot.Range(0, 0));
+      } else if (found.get().leader() != null && !found.get().leader().isEmpty()) {
+        withLeader.add(KafkaTypeConverter.toKafka(partition));
+      }
+    }
+    var ends = listOffsets(withLeader, OffsetSpec.latest(), IsolationLevel.READ_COMMITTED, millis);
+    var highWatermarks =
+        listOffsets(withLeader, OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED, millis);
+    for (var name : withLeader) {
+      long end = await(ends.partitionResult(name)).offset();
+      long highWatermark = Math.max(end, await(highWatermarks.partitionResult(name)).offset());
+      ranges.put(
+          KafkaTypeConverter.fromKafka(name), new OffsetSnapshot.Range(0, end, highWatermark));
+    }
+    return ranges;
+  }
+
+  private static List<TopicPartitionInfo> partitionsOf(Future<TopicDescription> topic) {
+    try {
+      return await(topic).partitions();
+    } catch (KafkaException failed) {
+      if (KafkaErrorClassifier.isMissingOrForbiddenTopic(failed)) {
+        return List.of();
+      }
+      throw failed;
+    }
+  }
+
+  /** The visible offsets are read last, so they are at least as new as the unstable partitions. */
+  TransactionAdmin.GroupOffsets groupOffsets(Set<Partition> partitions, Duration timeout) {
+    int millis = (int) timeout.toMillis();
+    var requested = KafkaTypeConverter.toKafka(partitions);
+    var unstable = new HashSet<>(partitions);
+    var offsets = await(listGroupOffsets(requested, true, millis));
+    unstable.removeAll(KafkaTypeConverter.fromKafka(offsets.keySet()));
+    if (!unstable.isEmpty()) {
+      offsets = await(listGroupOffsets(requested, false, millis));
+    }
+    var committed = new HashMap<Partition, CommittedOffset>();
+    offsets.forEach(
+        (name, offset) -> {
+          if (offset != null) {
+            committed.put(KafkaTypeConverter.fromKafka(name), committedOffset(offset));
+          }
+        });
+    // The client also leaves out the partitions of a deleted topic.
+    unstable.removeIf(
+        partition ->
+            !committed.containsKey(partition) && topicId(partition.topic(), timeout).isEmpty());
+    return new TransactionAdmin.GroupOffsets(committed, unstable);
+  }
+
+  private Future<Map<TopicPartition, OffsetAndMetadata>> listGroupOffsets(
+      Set<TopicPartition> partitions, boolean onlyStable, int millis) {
+    return admin
+        .listConsumerGroupOffsets(
+            Map.of(group, new ListConsumerGroupOffsetsSpec().topicPartitions(partitions)),
+            new ListConsumerGroupOffsetsOptions().requireStable(onlyStable).timeoutMs(millis))
+        .partitionsToOffsetAndMetadata();
   }
 
   /** The present ID of a topic; empty if it does not exist or may not be described. */

@@ -12,7 +12,9 @@ enum KafkaOperation {
   SEND("sending records", false),
   SEND_OFFSETS("sending offsets", false),
   COMMIT("committing", false),
-  ABORT("aborting", false);
+  ABORT("aborting", false),
+  /** Checking that a transaction has ended in its partitions, and repeating its markers. */
+  END_TRANSACTION("ending the last transaction", false);
 
   /** For error messages. */
   final String description;

@@ -6,6 +6,7 @@ import io.hamstring.recovery.client.GroupMembership;
 import io.hamstring.recovery.client.KafkaCallException;
 import io.hamstring.recovery.client.OutputRecordRejectedException;
 import io.hamstring.recovery.client.ProducerClient;
+import io.hamstring.recovery.client.TransactionAdmin;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.OutputRecord;
 import io.hamstring.stage.Partition;
@@ -62,6 +63,9 @@ final class KafkaTransactionalProducer implements ProducerClient {
    */
   private AtomicReference<FailedDelivery> failedDelivery = new AtomicReference<>();
 
+  private TransactionWrites writes = new TransactionWrites();
+  private TransactionAdmin transactionAdmin;
+
   KafkaTransactionalProducer(
       Producer<byte[], byte[]> producer,
       AuthorizationHints authorizationHints,
@@ -82,6 +86,19 @@ final class KafkaTransactionalProducer implements ProducerClient {
     this.throttleTime = metric("produce-throttle-time-max");
   }
 
+  /** Lets the recovery core end what this producer leaves open. */
+  KafkaTransactionalProducer withTransactionAdmin(ClientProperties properties) {
+    transactionAdmin =
+        new KafkaTransactionAdmin(
+            properties, authorizationHints, writeProblems, () -> writes.firstOffsets());
+    return this;
+  }
+
+  @Override
+  public Optional<TransactionAdmin> transactionAdmin() {
+    return Optional.ofNullable(transactionAdmin);
+  }
+
   private Metric metric(String name) {
     return producer.metrics().values().stream()
         .filter(metric -> metric.metricName().name().equals(name))
@@ -92,6 +109,7 @@ final class KafkaTransactionalProducer implements ProducerClient {
   @Override
   public void beginTransaction() {
     failedDelivery = new AtomicReference<>();
+    writes = new TransactionWrites();
     batchSplitsAtBegin = batchSplits();
     retries = commitRetry.newWindow();
     hasRecords = false;
@@ -107,7 +125,7 @@ final class KafkaTransactionalProducer implements ProducerClient {
       var delivery =
           producer.send(
               toProducerRecord(record),
-              new DeliveryCallback(record.topic(), record.source(), failedDelivery));
+              new DeliveryCallback(record.topic(), record.source(), failedDelivery, writes));
       deliveryWindow.sent(record.size(), delivery);
     } catch (RuntimeException failure) {
       throw diagnosed(toFailedCall(KafkaOperation.SEND, failure));
@@ -272,16 +290,23 @@ final class KafkaTransactionalProducer implements ProducerClient {
   }
 
   /**
-   * Remembers the first failed delivery. It is a class because a capturing lambda costs the
-   * transaction thread 5 % of its time. It lives until the record is acknowledged, so it holds no
-   * reference to the output record.
+   * Remembers the partitions and the first failed delivery. It is a class because a capturing
+   * lambda costs the transaction thread 5 % of its time. It lives until the record is acknowledged,
+   * so it holds no reference to the output record.
    */
   private record DeliveryCallback(
-      String topic, InputRecord source, AtomicReference<FailedDelivery> first) implements Callback {
+      String topic,
+      InputRecord source,
+      AtomicReference<FailedDelivery> first,
+      TransactionWrites writes)
+      implements Callback {
 
     @Override
     public void onCompletion(RecordMetadata metadata, Exception failure) {
-      if (failure != null && !KafkaErrorClassifier.isAbortedTransaction(failure)) {
+      if (failure == null) {
+        writes.acknowledged(metadata);
+      } else if (!KafkaErrorClassifier.isAbortedTransaction(failure)) {
+        writes.failed(metadata, failure);
         first.accumulateAndGet(
             new FailedDelivery(topic, source, failure), FailedDelivery::moreRelevant);
       }

@@ -42,6 +42,7 @@ class ArchitectureTest {
                   belongTo(
                       KafkaClientFactory.class,
                       KafkaOffsetReader.class,
+                      KafkaTransactionAdmin.class,
                       InSyncReplicas.class,
                       ReleasedPartitions.class,
                       PredecessorCleanup.class,

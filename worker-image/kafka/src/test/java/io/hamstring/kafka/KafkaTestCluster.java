@@ -28,7 +28,7 @@ final class KafkaTestCluster implements TestCluster {
   private final TestKafka kafka;
   private final Group kind;
   private final Path folder;
-  private final String group = "group-" + GROUPS.incrementAndGet();
+  private final String group;
   private final Map<String, Integer> sizes = new HashMap<>();
   private int pods;
 
@@ -41,6 +41,11 @@ final class KafkaTestCluster implements TestCluster {
   record Group(GroupProtocol protocol, boolean isEager, boolean acceptsOlderEpochs) {}
 
   KafkaTestCluster(TestKafka kafka, Group kind, Path folder) {
+    this(kafka, kind, folder, "group-" + GROUPS.incrementAndGet());
+  }
+
+  KafkaTestCluster(TestKafka kafka, Group kind, Path folder, String group) {
+    this.group = group;
     this.kafka = kafka;
     this.kind = kind;
     this.folder = folder;

@@ -20,6 +20,7 @@ import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
 import io.hamstring.contract.settings.WorkerSettings.Kafka;
 import io.hamstring.recovery.client.KafkaCallException;
 import io.hamstring.recovery.client.RebalanceListener;
+import io.hamstring.recovery.client.TransactionAdmin;
 import io.hamstring.stage.Partition;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Files;
@@ -117,9 +118,13 @@ class SecuredKafkaTest {
     public void onPartitionsLost(Set<Partition> gone) {}
   }
 
-  /** Checks that producer and admin client can connect. */
+  /** Checks that producer, admin client and the connection for markers can connect. */
   private static void assertCanConnect(KafkaClientFactory cluster) {
-    cluster.openProducer().close(Duration.ofSeconds(5));
+    var producer = cluster.openProducer();
+    producer.close(Duration.ofSeconds(5));
+    var admin = producer.transactionAdmin().orElseThrow();
+    admin.writeMarkers(Set.of(new Partition(TOPIC, 0)), TransactionAdmin.Outcome.ABORTED);
+    admin.disconnect();
     assertThat(cluster.topicExists(TOPIC)).isTrue();
   }
 

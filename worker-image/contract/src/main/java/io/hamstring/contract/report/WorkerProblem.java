@@ -35,6 +35,11 @@ public record WorkerProblem(Kind kind, String detail, Instant since) {
      * The consumer has had no answer for several seconds. The worker cannot know whether it is cut
      * off, the brokers are down, or it only waits for a rebalance.
      */
-    NO_BROKER_ANSWERS
+    NO_BROKER_ANSWERS,
+    /**
+     * The worker writes nothing, because its last transaction may still be open in a partition, and
+     * it cannot tell which marker would be right.
+     */
+    TRANSACTION_NOT_ENDED
   }
 }

@@ -4,6 +4,7 @@ import io.hamstring.stage.OutputRecord;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 
 /**
@@ -42,6 +43,11 @@ public interface ProducerClient {
 
   /** Aborts the transaction. If this fails, the producer cannot be used again. */
   void abortTransaction();
+
+  /** Empty if this producer leaves nothing in partitions. */
+  default Optional<TransactionAdmin> transactionAdmin() {
+    return Optional.empty();
+  }
 
   /** Releases all resources without waiting for unsent records. Never throws. */
   void close(Duration timeout);

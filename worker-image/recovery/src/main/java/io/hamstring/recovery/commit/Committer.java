@@ -13,6 +13,7 @@ import io.hamstring.recovery.plan.OngoingRecovery;
 import io.hamstring.recovery.plan.RecoveryEvent;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -23,6 +24,9 @@ import java.util.function.Supplier;
 public final class Committer {
 
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
+
+  /** After so long without a transaction, the markers of the last ones are checked. */
+  private static final Duration CHECK_MARKERS_AFTER = Duration.ofSeconds(10);
 
   private final Timeouts timeouts;
   private final LoopContext context;
@@ -40,6 +44,10 @@ public final class Committer {
 
   /** Runs right after the results of an aborted transaction were queued again. */
   private Runnable afterCommitRetry = () -> {};
+
+  private long idleSince;
+  private boolean isCheckingMarkers;
+  private WorkerProblem unendedTransaction;
 
   public Committer(
       Timeouts timeouts,
@@ -62,6 +70,36 @@ public final class Committer {
   public void commitIfDue(GroupMembership membership, long now) {
     metrics.recordStaleBatches(transactions.dropStaleBatches());
     transactions.nextTransaction(membership, now).ifPresent(this::writeTransaction);
+    if (transactions.hasOpenTransaction() || isCheckingMarkers) {
+      idleSince = now;
+    } else if (now - idleSince >= CHECK_MARKERS_AFTER.toNanos()) {
+      isCheckingMarkers = true;
+      context.runOnProducerThread(
+          transactionalWriter::checkMarkers,
+          failure -> {
+            isCheckingMarkers = false;
+            idleSince = context.nanos();
+            noteObstacle();
+          });
+    }
+  }
+
+  /** Why the worker may not write, if its last transaction cannot be ended. */
+  public Optional<WorkerProblem> problem() {
+    return Optional.ofNullable(unendedTransaction);
+  }
+
+  private void noteObstacle() {
+    unendedTransaction =
+        transactionalWriter
+            .obstacle()
+            .map(
+                detail ->
+                    new WorkerProblem(
+                        WorkerProblem.Kind.TRANSACTION_NOT_ENDED,
+                        detail,
+                        problem().map(WorkerProblem::since).orElseGet(context::now)))
+            .orElse(null);
   }
 
   /** Whether the batches of a refused commit may be committed with this membership. */
@@ -98,6 +136,8 @@ public final class Committer {
 
   private void transactionEnded(Transaction transaction, KafkaCallException failure) {
     var now = context.nanos();
+    idleSince = now;
+    noteObstacle();
     transactions
         .sizeLimit()
         .transactionEnded(transaction, failure == null, isThrottled(), timeouts, now);
@@ -170,6 +210,8 @@ public final class Committer {
         task,
         failure -> {
           producerUsable &= failure == null;
+          idleSince = context.nanos();
+          noteObstacle();
           ended.accept(failure);
         });
   }

@@ -2,14 +2,18 @@ package io.hamstring.recovery.commit;
 
 import io.hamstring.contract.FailureKind;
 import io.hamstring.recovery.client.ClientFactory;
+import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.KafkaCallException;
 import io.hamstring.recovery.client.ProducerClient;
+import io.hamstring.stage.Partition;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 
 /**
- * Owns the producer and writes transactions. Used by the producer thread only.
+ * Owns the producer and writes transactions. After a failed transaction, it writes nothing until
+ * that one has ended in all its partitions. Used by the producer thread only.
  *
  * <p>Offsets are sent before records. From Kafka 4.0, a commit returns before its markers are
  * written. The broker then holds early records for 20 ms, but the client repeats early offsets
@@ -18,6 +22,8 @@ import java.util.Queue;
 public final class TransactionalWriter {
 
   private final AuditTrail auditTrail;
+  private final TransactionMarkers markers = new TransactionMarkers();
+  private ClientFactory clients;
   private ProducerClient producer;
   private boolean transactionOpen;
 
@@ -27,12 +33,30 @@ public final class TransactionalWriter {
    */
   private boolean unusable;
 
+  /** The offsets of the current transaction that the group's coordinator has, or may have. */
+  private Map<Partition, CommittedOffset> sentOffsets;
+
+  private boolean areOffsetsAcknowledged;
+  private boolean isCommitting;
+
   public TransactionalWriter(AuditTrail auditTrail) {
     this.auditTrail = auditTrail;
   }
 
   public void openProducer(ClientFactory clientFactory) {
-    producer = clientFactory.openProducer();
+    clients = clientFactory;
+    try {
+      // First, because a new producer erases the outcome of the last transaction.
+      markers.end(true);
+    } finally {
+      markers.disconnect();
+    }
+    open();
+  }
+
+  private void open() {
+    producer = clients.openProducer();
+    markers.producerOpened(producer.transactionAdmin());
     transactionOpen = false;
     unusable = false;
   }
@@ -51,10 +75,32 @@ public final class TransactionalWriter {
           "the outcome of this producer's last transaction is unknown",
           null);
     }
+    if (markers.isDue()) {
+      markers.end(false);
+      replaceFencedProducer();
+    }
     producer.beginTransaction();
     transactionOpen = true;
+    sentOffsets = Map.of();
+    areOffsetsAcknowledged = false;
+    isCommitting = false;
+    try {
+      sendAndCommit(transaction);
+    } catch (KafkaCallException failed) {
+      boolean mayBeCommitted =
+          isCommitting
+              && (failed.kind() == FailureKind.COMMIT_IN_DOUBT
+                  || failed.kind() == FailureKind.PRODUCER_LOST);
+      markers.failed(
+          new TransactionMarkers.Failure(sentOffsets, areOffsetsAcknowledged, mayBeCommitted));
+      throw failed;
+    }
+    markers.committed(sentOffsets);
+  }
+
+  private void sendAndCommit(Transaction transaction) {
     var batches = transaction.takeAddedBatches().orElseThrow();
-    producer.sendOffsets(transaction.takenOffsets(), transaction.membership());
+    sendOffsets(transaction);
     send(transaction, batches);
     if (transaction.linger.isPaced()) {
       // The first record of each partition is the slowest, and there is time for it now.
@@ -68,11 +114,25 @@ public final class TransactionalWriter {
       hasGrown = true;
     }
     if (hasGrown) {
-      producer.sendOffsets(transaction.takenOffsets(), transaction.membership());
+      sendOffsets(transaction);
     }
     // Last, so that each key is written once.
     transaction.takenUpdates().forEach(update -> update.forEachRecord(producer::send));
     commit();
+  }
+
+  private void sendOffsets(Transaction transaction) {
+    var offsets = Map.copyOf(transaction.takenOffsets());
+    try {
+      producer.sendOffsets(transaction.takenOffsets(), transaction.membership());
+    } catch (KafkaCallException failed) {
+      if (!areOffsetsAcknowledged && failed.kind() != FailureKind.COMMIT_REFUSED) {
+        sentOffsets = offsets;
+      }
+      throw failed;
+    }
+    sentOffsets = offsets;
+    areOffsetsAcknowledged = true;
   }
 
   private Optional<Queue<ProcessedBatch>> awaitBatches(Transaction transaction) {
@@ -98,6 +158,7 @@ public final class TransactionalWriter {
   }
 
   private void commit() {
+    isCommitting = true;
     try {
       producer.commitTransaction();
       transactionOpen = false;
@@ -119,7 +180,37 @@ public final class TransactionalWriter {
     }
   }
 
+  /**
+   * Writes the markers that Kafka has skipped, while no transaction follows that would do it.
+   *
+   * @throws KafkaCallException if that is not possible now; the next transaction tries again
+   */
+  void checkMarkers() {
+    if (producer == null || transactionOpen || unusable) {
+      return;
+    }
+    if (markers.isDue()) {
+      markers.end(false);
+    } else {
+      markers.checkCommits();
+    }
+    replaceFencedProducer();
+  }
+
+  private void replaceFencedProducer() {
+    if (markers.hasFencedProducer()) {
+      producer.close(Duration.ZERO);
+      open();
+    }
+  }
+
+  /** Why the last transaction cannot be ended, with the remedy. Safe to call from any thread. */
+  Optional<String> obstacle() {
+    return markers.obstacle();
+  }
+
   public void closeProducer(Duration timeout) {
+    markers.disconnect();
     Optional.ofNullable(producer).ifPresent(open -> open.close(timeout));
     producer = null;
     transactionOpen = false;

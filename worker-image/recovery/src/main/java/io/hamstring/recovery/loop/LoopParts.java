@@ -208,6 +208,7 @@ final class LoopParts {
             () ->
                 Stream.of(
                         clients.writeProblems().stream(),
+                        committer.problem().stream(),
                         policy.problem().stream(),
                         poller.problem().stream(),
                         deliveryCheck.problem().stream())

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.recovery.client.KafkaCallException;
 import io.hamstring.recovery.client.OutputRecordRejectedException;
+import io.hamstring.recovery.client.TransactionAdmin;
+import io.hamstring.recovery.client.TransactionAdmin.Outcome;
 import io.hamstring.recovery.conformance.TestCluster.TestTimeouts;
 import java.time.Duration;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Tests how transactions end and whether their producer can be used afterwards. */
@@ -31,6 +34,30 @@ public abstract class TransactionConformance extends ConformanceTestBase {
     assertThat(testCluster.values(out)).containsExactly("a", "b", "c");
     assertThat(testCluster.committedOffset(firstPartition(in)).orElseThrow().position().offset())
         .isEqualTo(3);
+  }
+
+  @Test
+  void theOutcomeOfATransactionIsKnownUntilItsIdIsFenced() {
+    var in = testCluster.createTopic(1);
+    var out = testCluster.createTopic(1);
+    var inputs = Set.of(firstPartition(in));
+    var testGroupMember = owner(in, "a");
+    var admin = testGroupMember.producer.transactionAdmin().orElseThrow();
+    testGroupMember.copyAll(out);
+    testGroupMember.producer.flush();
+
+    assertThat(admin.groupOffsets(inputs, null).unstable()).isEqualTo(inputs);
+    assertThat(admin.awaitOutcome()).isEqualTo(Outcome.ABORTED);
+    admin.fence();
+    assertThat(admin.awaitOutcome()).isEqualTo(Outcome.UNKNOWN);
+
+    // Markers change nothing that has ended.
+    admin.writeMarkers(
+        Set.of(firstPartition(out), TransactionAdmin.GROUP_OFFSETS), Outcome.COMMITTED);
+    assertThat(admin.groupOffsets(inputs, null).unstable()).isEmpty();
+    assertThat(testCluster.values(out)).isEmpty();
+    assertThat(testCluster.committedOffset(firstPartition(in))).isEmpty();
+    admin.disconnect();
   }
 
   @Test

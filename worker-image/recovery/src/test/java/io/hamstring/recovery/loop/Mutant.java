@@ -45,6 +45,11 @@ enum Mutant {
           "plan/RecoveryStep",
           "List.of(CLOSE_CONSUMER, CLOSE_PRODUCER, BACK_OFF, OPEN_PRODUCER, OPEN_CONSUMER);",
           "List.of(CLOSE_PRODUCER, OPEN_PRODUCER, RETRY_COMMIT);")),
+  A_LOST_ABORT_MARKER_IS_NOT_REPEATED(
+      new Edit(
+          "commit/TransactionMarkers",
+          "admin.writeMarkers(partitions, marker);",
+          "admin.fence();")),
   A_WORKER_BACKS_OFF_INSIDE_THE_GROUP(
       new Edit(
           "plan/RecoveryStep",

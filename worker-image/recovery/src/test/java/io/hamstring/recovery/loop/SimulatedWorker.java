@@ -127,7 +127,9 @@ final class SimulatedWorker implements LoopContext {
     }
     inLoop = true;
     boolean hadEvents = hasEvents();
-    boolean hadBatches = !batches.isEmpty() || !transactions.isEmpty();
+    boolean hadTransaction =
+        !transactions.isEmpty() && processingLoop.recoveryState().openClients().transaction();
+    boolean hadBatches = !batches.isEmpty() || hadTransaction;
     client.hasWaitedForRecords();
     try {
       processingLoop.runOnce();

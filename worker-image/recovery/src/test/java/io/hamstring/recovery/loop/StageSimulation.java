@@ -122,6 +122,7 @@ public final class StageSimulation implements SimulatedStage.Programs {
             random.nextLong(), protocol, PARTITIONS, new SimulatedKafka.Faults(300, 30, 600, 100));
     kafka.create(
         ChangelogTopics.name("group", SimulatedKafka.TOPIC), PARTITIONS, Integer.MAX_VALUE);
+    kafka.loseAbortMarkers(8, new Random(seed));
     kafka.maxFetchRecords(traits.growsBatches() ? 400 : traits.hasBacklog() ? 100 : 20);
     input = new SimulatedInput(kafka, workload, PARTITIONS, traits, random);
     rules = new SimulationRules(this, workload);

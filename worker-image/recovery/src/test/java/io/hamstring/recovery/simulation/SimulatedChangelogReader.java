@@ -30,6 +30,9 @@ record SimulatedChangelogReader(SimulatedClientFactory client) implements Change
   public Progress read(Partition changelog, long from, Predicate<Entry> receiver) {
     client.call();
     var kafka = client.kafka;
+    if (kafka.hasHangingTransaction(changelog)) {
+      throw new KafkaCallException(FailureKind.TRANSPORT_LOST, changelog + " is blocked", null);
+    }
     kafka.changelogReads++;
     var records = kafka.changelog(changelog);
     long end = Math.min(records.size(), from + kafka.changelogRecordsPerTurn);

@@ -1,9 +1,13 @@
 package io.hamstring.recovery.simulation;
 
+import io.hamstring.recovery.conformance.MarkerConformance;
 import io.hamstring.recovery.conformance.MembershipConformance;
 import io.hamstring.recovery.conformance.OffsetsConformance;
 import io.hamstring.recovery.conformance.TestCluster;
 import io.hamstring.recovery.conformance.TransactionConformance;
+import io.hamstring.stage.Partition;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -29,6 +33,31 @@ class SimulatedConformanceTest {
     @Override
     protected TestCluster createCluster() {
       return new SimulatedTestCluster(rebalanceProtocol);
+    }
+  }
+
+  @Nested
+  class Markers extends MarkerConformance {
+
+    private final List<String> topics = new ArrayList<>();
+    private SimulatedTestCluster cluster;
+
+    @Override
+    protected TestCluster createCluster() {
+      cluster = new SimulatedTestCluster(rebalanceProtocol);
+      return cluster;
+    }
+
+    @Override
+    protected String createTopicWithOneReplica() {
+      var topic = cluster.createTopic(1);
+      topics.add(topic);
+      return topic;
+    }
+
+    @Override
+    protected void setLeaders(boolean arePresent) {
+      topics.forEach(topic -> cluster.kafka.setLeader(new Partition(topic, 0), arePresent));
     }
   }
 

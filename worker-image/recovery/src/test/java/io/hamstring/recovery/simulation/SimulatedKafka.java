@@ -17,6 +17,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * A Kafka cluster in memory with one consumer group. It has only the behaviour that matters to a
@@ -59,6 +60,8 @@ public final class SimulatedKafka {
   long changelogRecordsRead;
   int changelogRecordsPerTurn = Integer.MAX_VALUE;
   private long now;
+  private Supplier<CommitFault> beforeNextCommit;
+  private boolean abortsHangingTransactions;
 
   private SimulatedKafka(
       Random random,
@@ -117,6 +120,60 @@ public final class SimulatedKafka {
       int refusedConnection, int lostCommitResponse, int fencedProducer, int releasedPartitions) {
 
     public static final Faults NONE = new Faults(0, 0, 0, 0);
+  }
+
+  /** What happens to a commit request. */
+  public enum CommitFault {
+    ANSWER_IS_LOST,
+    REQUEST_IS_LATE,
+    REQUEST_IS_LOST,
+    NONE
+  }
+
+  /** Runs an action when the records of the next transaction have been sent. */
+  public void beforeNextCommit(Supplier<CommitFault> action) {
+    beforeNextCommit = action;
+  }
+
+  CommitFault takeCommitFault() {
+    var action = beforeNextCommit;
+    beforeNextCommit = null;
+    return action == null ? CommitFault.NONE : action.get();
+  }
+
+  /** Takes the leader from a partition that workers write to, or gives it back. */
+  public void setLeader(Partition partition, boolean isPresent) {
+    if (isPresent) {
+      transactions.logs.withoutLeader.remove(partition);
+    } else {
+      transactions.logs.withoutLeader.add(partition);
+    }
+  }
+
+  /**
+   * Loses one of so many abort markers, and checks that no later marker commits their records. Once
+   * a minute, a person aborts what still hangs.
+   */
+  public void loseAbortMarkers(int oneIn, Random chance) {
+    transactions.logs.losesAbortMarker = () -> chance.nextInt(oneIn) == 0;
+    transactions.logs.checksMarkers = true;
+    abortsHangingTransactions = true;
+  }
+
+  /** Whether a completed transaction has no marker in the partition. */
+  public boolean hasHangingTransaction(Partition partition) {
+    return transactions.logs.hasHangingTransaction(partition);
+  }
+
+  /** Aborts what aborted transactions have left open, as the runbook says. */
+  public void abortHangingTransactions() {
+    transactions.logs.abortHangingTransactions();
+  }
+
+  /** Another producer writes to an output and leaves its transaction open until it is fenced. */
+  public void beginOutput(String transactionalId, Partition partition) {
+    transactions.begin(transactionalId, transactions.init(transactionalId), now);
+    transactions.logs.append(transactionalId, partition, Set.of(), () -> {});
   }
 
   /** Sets what other workers do while a call waits for an answer. */
@@ -189,7 +246,11 @@ public final class SimulatedKafka {
 
   /** Lets time pass, so that sessions and transactions can time out. */
   public void advanceTime(Duration time) {
+    long minute = Duration.ofNanos(now).toMinutes();
     now += time.toNanos();
+    if (abortsHangingTransactions && Duration.ofNanos(now).toMinutes() > minute) {
+      transactions.logs.abortHangingTransactions();
+    }
     if (!delayedArrivals.isEmpty() && random.nextInt(20) == 0) {
       delayedArrivals.remove(random.nextInt(delayedArrivals.size())).run();
     }

@@ -6,10 +6,14 @@ import io.hamstring.recovery.client.GroupMembership;
 import io.hamstring.recovery.client.KafkaCallException;
 import io.hamstring.recovery.client.OutputRecordRejectedException;
 import io.hamstring.recovery.client.ProducerClient;
+import io.hamstring.recovery.client.TransactionAdmin;
+import io.hamstring.recovery.simulation.SimulatedKafka.CommitFault;
 import io.hamstring.stage.OutputRecord;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /** A transactional producer. */
 final class SimulatedProducer implements ProducerClient {
@@ -18,6 +22,7 @@ final class SimulatedProducer implements ProducerClient {
   private final SimulatedKafka kafka;
   private final String id;
   private final int epoch;
+  private final Map<Partition, Long> firstOffsets = new HashMap<>();
   private boolean commitInDoubt;
   private long bytes;
   private long start;
@@ -35,6 +40,7 @@ final class SimulatedProducer implements ProducerClient {
     CommitInvariants.check(
         !commitInDoubt, "a producer with an unknown commit result is used again");
     bytes = 0;
+    firstOffsets.clear();
     start = kafka.now();
     undelivered = null;
     kafka.transactions.begin(id, epoch, kafka.now());
@@ -57,7 +63,21 @@ final class SimulatedProducer implements ProducerClient {
                   record.topic(), record.source(), "the record is too large for its topic", null));
     }
     bytes += record.size();
-    kafka.transactions.send(id, epoch, record);
+    var partition = new Partition(record.topic(), Math.max(0, record.partition()));
+    if (kafka.transactions.logs.withoutLeader.contains(partition)) {
+      firstOffsets.putIfAbsent(partition, TransactionAdmin.UNACKNOWLEDGED);
+      undelivered = first(timedOut());
+      return;
+    }
+    long offset = kafka.transactions.send(id, epoch, partition, record);
+    firstOffsets.merge(
+        partition,
+        offset,
+        (first, later) -> first == TransactionAdmin.UNACKNOWLEDGED ? later : first);
+  }
+
+  private static KafkaCallException timedOut() {
+    return new KafkaCallException(FailureKind.TRANSPORT_LOST, "the delivery timed out", null);
   }
 
   private KafkaCallException first(KafkaCallException failure) {
@@ -74,6 +94,9 @@ final class SimulatedProducer implements ProducerClient {
     if (!kafka.transactions.isCurrent(id, epoch)) {
       throw new KafkaCallException(FailureKind.PRODUCER_LOST, id + " was fenced", null);
     }
+    if (kafka.transactions.logs.withoutLeader.contains(TransactionAdmin.GROUP_OFFSETS)) {
+      throw timedOut();
+    }
     kafka.group.check(groupMembership, offsets.keySet());
     kafka.transactions.offsets(id, epoch, offsets);
   }
@@ -82,21 +105,26 @@ final class SimulatedProducer implements ProducerClient {
   public void commitTransaction() {
     awaitQuota();
     kafka.runOtherActivity();
+    var fault = kafka.takeCommitFault();
     if (undelivered != null && kafka.transactions.isCurrent(id, epoch)) {
       throw undelivered;
     }
-    if (!client.losesCommitResponse()) {
+    if (fault == CommitFault.NONE && !client.losesCommitResponse()) {
       kafka.transactions.commit(id, epoch);
       return;
     }
     // The request is processed and only the answer is lost; or it arrives late, or never.
-    switch (kafka.random.nextInt(3)) {
-      case 0 -> kafka.transactions.commitIfOpen(id, epoch);
-      case 1 -> kafka.arriveLater(() -> kafka.transactions.commitIfOpen(id, epoch));
+    switch (fault == CommitFault.NONE ? randomFault() : fault) {
+      case ANSWER_IS_LOST -> kafka.transactions.commitIfOpen(id, epoch);
+      case REQUEST_IS_LATE -> kafka.arriveLater(() -> kafka.transactions.commitIfOpen(id, epoch));
       default -> {}
     }
     commitInDoubt = true;
     throw new KafkaCallException(FailureKind.COMMIT_IN_DOUBT, "the commit was not answered", null);
+  }
+
+  private CommitFault randomFault() {
+    return CommitFault.values()[kafka.random.nextInt(3)];
   }
 
   @Override
@@ -111,6 +139,11 @@ final class SimulatedProducer implements ProducerClient {
   }
 
   @Override
+  public Optional<TransactionAdmin> transactionAdmin() {
+    return Optional.of(new SimulatedTransactionAdmin(client, id, firstOffsets));
+  }
+
+  @Override
   public void close(Duration timeout) {
     // The coordinator keeps the transaction open.
   }
@@ -120,7 +153,7 @@ final class SimulatedProducer implements ProducerClient {
 
     while (kafka.now() - start < kafka.commitLatency.plusMillis(millis).toNanos()) {
       if (kafka.now() - start > Duration.ofSeconds(20).toNanos()) {
-        throw new KafkaCallException(FailureKind.TRANSPORT_LOST, "the delivery timed out", null);
+        throw timedOut();
       }
       kafka.advanceTime(Duration.ofMillis(10));
       kafka.runOtherActivity();

@@ -14,7 +14,7 @@ import java.util.Optional;
 final class SimulatedTestCluster implements TestCluster {
 
   private final RebalanceProtocol rebalanceProtocol;
-  private final SimulatedKafka kafka;
+  final SimulatedKafka kafka;
   private final List<SimulatedClientFactory> clients = new ArrayList<>();
   private int topics;
 

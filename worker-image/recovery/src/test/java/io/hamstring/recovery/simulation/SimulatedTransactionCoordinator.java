@@ -3,6 +3,8 @@ package io.hamstring.recovery.simulation;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.KafkaCallException;
+import io.hamstring.recovery.client.TransactionAdmin;
+import io.hamstring.recovery.client.TransactionAdmin.Outcome;
 import io.hamstring.recovery.partition.ChangelogUpdate;
 import io.hamstring.stage.OutputRecord;
 import io.hamstring.stage.Partition;
@@ -24,6 +26,10 @@ final class SimulatedTransactionCoordinator {
 
   private final CommitInvariants commitInvariants;
   final List<OutputRecord> changelogs = new ArrayList<>();
+  final SimulatedOutputLogs logs = new SimulatedOutputLogs();
+
+  /** How the last transaction of each ID has ended, until the ID is fenced. */
+  private final Map<String, Outcome> outcomes = new TreeMap<>();
 
   SimulatedTransactionCoordinator(CommitInvariants commitInvariants) {
     this.commitInvariants = commitInvariants;
@@ -32,14 +38,34 @@ final class SimulatedTransactionCoordinator {
   private static final class OngoingTransaction {
     final List<OutputRecord> records = new ArrayList<>();
     final Map<Partition, CommittedOffset> offsets = new TreeMap<>();
-    final List<OutputRecord> changes = new ArrayList<>();
     long since;
   }
 
   /** Registers a new producer. The open transaction of the previous one is aborted. */
   int init(String id) {
-    byId.remove(id);
+    int epoch = abortAndFence(id);
+    outcomes.remove(id);
+    return epoch;
+  }
+
+  private int abortAndFence(String id) {
+    if (byId.containsKey(id)) {
+      end(id, false);
+    }
     return epochs.merge(id, 1, Integer::sum);
+  }
+
+  Outcome awaitOutcome(String id) {
+    if (byId.containsKey(id)) {
+      abortAndFence(id);
+    }
+    return outcomes.getOrDefault(id, Outcome.UNKNOWN);
+  }
+
+  private void end(String id, boolean commits) {
+    byId.remove(id);
+    outcomes.put(id, commits ? Outcome.COMMITTED : Outcome.ABORTED);
+    logs.endTransaction(id, commits);
   }
 
   boolean isCurrent(String id, int epoch) {
@@ -68,24 +94,34 @@ final class SimulatedTransactionCoordinator {
     }
   }
 
-  void send(String id, int epoch, OutputRecord record) {
+  /** Returns the offset of the record. */
+  long send(String id, int epoch, Partition partition, OutputRecord record) {
     var transaction = ongoing(id, epoch);
     boolean isState = record.source() instanceof ChangelogUpdate.WholePartition;
-    (isState ? transaction.changes : transaction.records).add(record);
+    if (!isState) {
+      transaction.records.add(record);
+    }
+    return logs.append(id, partition, Set.of(), () -> (isState ? changelogs : outputs).add(record));
   }
 
-  void offsets(String id, int epoch, Map<Partition, CommittedOffset> offsets) {
-    ongoing(id, epoch).offsets.putAll(offsets);
+  void offsets(String id, int epoch, Map<Partition, CommittedOffset> added) {
+    var transaction = ongoing(id, epoch);
+    var copy = Map.copyOf(added);
+    transaction.offsets.putAll(copy);
+    logs.append(
+        id,
+        TransactionAdmin.GROUP_OFFSETS,
+        copy.keySet(),
+        () -> {
+          offsets.putAll(copy);
+          copy.keySet().forEach(partition -> committedAt.put(partition, transaction.since));
+        });
   }
 
   void commit(String id, int epoch) {
     var done = ongoing(id, epoch);
-    byId.remove(id);
     commitInvariants.checkCommit(done.records, done.offsets, offsets);
-    offsets.putAll(done.offsets);
-    done.offsets.keySet().forEach(partition -> committedAt.put(partition, done.since));
-    outputs.addAll(done.records);
-    changelogs.addAll(done.changes);
+    end(id, true);
   }
 
   void expireOffsets(long committedUntil) {
@@ -103,7 +139,7 @@ final class SimulatedTransactionCoordinator {
 
   void abort(String id, int epoch) {
     ongoing(id, epoch);
-    byId.remove(id);
+    end(id, false);
   }
 
   /** Aborts transactions that timed out and fences their producers. */
@@ -115,15 +151,12 @@ final class SimulatedTransactionCoordinator {
             late.add(id);
           }
         });
-    late.forEach(this::init);
+    late.forEach(this::abortAndFence);
   }
 
   /** Partitions whose offsets are part of an open transaction. */
   Set<Partition> pending() {
-    var pending = new HashSet<Partition>();
-    byId.values()
-        .forEach(ongoingTransaction -> pending.addAll(ongoingTransaction.offsets.keySet()));
-    return pending;
+    return logs.unstable();
   }
 
   Map<Partition, CommittedOffset> committed() {

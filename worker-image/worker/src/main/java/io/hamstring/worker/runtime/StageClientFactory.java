@@ -12,6 +12,7 @@ import io.hamstring.recovery.client.KafkaCallException;
 import io.hamstring.recovery.client.OutputRecordRejectedException;
 import io.hamstring.recovery.client.ProducerClient;
 import io.hamstring.recovery.client.RebalanceListener;
+import io.hamstring.recovery.client.TransactionAdmin;
 import io.hamstring.recovery.runtime.ProcessorPreparation;
 import io.hamstring.stage.OutputRecord;
 import io.hamstring.stage.Partition;
@@ -155,6 +156,11 @@ record StageClientFactory(
     @Override
     public void abortTransaction() {
       producerClient.abortTransaction();
+    }
+
+    @Override
+    public Optional<TransactionAdmin> transactionAdmin() {
+      return producerClient.transactionAdmin();
     }
 
     @Override

@@ -1,0 +1,158 @@
+package io.hamstring.recovery.commit;
+
+import static io.hamstring.recovery.client.TransactionAdmin.UNACKNOWLEDGED;
+
+import io.hamstring.recovery.client.CommittedOffset;
+import io.hamstring.recovery.client.OffsetSnapshot.Range;
+import io.hamstring.recovery.client.TransactionAdmin.GroupOffsets;
+import io.hamstring.recovery.commit.TransactionEvidence.State;
+import io.hamstring.stage.Partition;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Where the transactions of one transactional ID have written, until their markers are seen. It
+ * tells them from those of other producers by their first offsets: the last stable offset of a
+ * partition is the first offset of its oldest open transaction.
+ */
+final class TransactionHistory {
+
+  /** Several markers in a row are lost only while a replaced leader still accepts records. */
+  private static final int COMMITS_PER_PARTITION = 64;
+
+  private final Map<Partition, Deque<Long>> commits = new HashMap<>();
+  private Map<Partition, CommittedOffset> committedOffsets = Map.of();
+  private Failed failed = Failed.NONE;
+
+  /**
+   * A transaction that was aborted, or whose commit was not answered.
+   *
+   * @param written the first offset in each partition, or {@code UNACKNOWLEDGED}
+   * @param offsets those that the group's coordinator has, or may have
+   */
+  record Failed(
+      Map<Partition, Long> written,
+      Map<Partition, CommittedOffset> offsets,
+      boolean areOffsetsAcknowledged) {
+
+    static final Failed NONE = new Failed(Map.of(), Map.of(), false);
+  }
+
+  void committed(Map<Partition, Long> written, Map<Partition, CommittedOffset> offsets) {
+    committedOffsets = offsets;
+    written.forEach(
+        (partition, first) -> {
+          var firsts = commits.computeIfAbsent(partition, any -> new ArrayDeque<>());
+          if (!firsts.isEmpty() && firsts.getLast() >= first) {
+            // The topic was recreated.
+            firsts.clear();
+          } else if (firsts.size() == COMMITS_PER_PARTITION) {
+            firsts.removeFirst();
+          }
+          firsts.addLast(first);
+        });
+  }
+
+  void failed(Failed transaction) {
+    failed = transaction;
+  }
+
+  Failed failed() {
+    return failed;
+  }
+
+  boolean hasFailed() {
+    return !failed.written.isEmpty() || !failed.offsets.isEmpty();
+  }
+
+  boolean isEmpty() {
+    return commits.isEmpty() && committedOffsets.isEmpty() && !hasFailed();
+  }
+
+  /** The partitions with records that may still be open. */
+  Set<Partition> partitions() {
+    var partitions = new TreeSet<>(commits.keySet());
+    partitions.addAll(failed.written.keySet());
+    return partitions;
+  }
+
+  /** The input partitions with offsets that may still be open. */
+  Set<Partition> inputs() {
+    var inputs = new TreeSet<>(committedOffsets.keySet());
+    inputs.addAll(failed.offsets.keySet());
+    return inputs;
+  }
+
+  TransactionEvidence evidence(Partition partition, Range range) {
+    var committed = State.ENDED;
+    for (long first : commits.getOrDefault(partition, new ArrayDeque<>())) {
+      if (committed == State.ENDED && first < range.highWatermark()) {
+        committed = stateOf(first, range);
+      }
+    }
+    var first = failed.written.get(partition);
+    if (first == null) {
+      return new TransactionEvidence(committed, State.ENDED, false);
+    }
+    // Records without an acknowledgement may be in the log beyond the high watermark.
+    boolean isInLog = first != UNACKNOWLEDGED && first < range.highWatermark();
+    return new TransactionEvidence(
+        committed, isInLog ? stateOf(first, range) : State.HIDDEN, isInLog);
+  }
+
+  private static State stateOf(long first, Range range) {
+    return range.end() > first ? State.ENDED : range.end() == first ? State.OPEN : State.HIDDEN;
+  }
+
+  TransactionEvidence evidence(GroupOffsets group) {
+    boolean isCommitOpen =
+        committedOffsets.entrySet().stream()
+            .anyMatch(
+                own ->
+                    group.unstable().contains(own.getKey())
+                        && isBefore(group.committed().get(own.getKey()), own.getValue()));
+    return new TransactionEvidence(
+        isCommitOpen ? State.OPEN : State.ENDED,
+        haveFailedOffsetsEnded(group) ? State.ENDED : State.HIDDEN,
+        failed.areOffsetsAcknowledged);
+  }
+
+  private static boolean isBefore(CommittedOffset visible, CommittedOffset own) {
+    return visible == null
+        || visible.position().offset() < own.position().offset()
+        || (visible.position().offset() == own.position().offset()
+            && !visible.metadata().equals(own.metadata()));
+  }
+
+  /** One marker ends all offsets, and a later owner starts only when its partition is stable. */
+  private boolean haveFailedOffsetsEnded(GroupOffsets group) {
+    if (!failed.areOffsetsAcknowledged) {
+      return failed.offsets.keySet().stream().noneMatch(group.unstable()::contains);
+    }
+    return failed.offsets.entrySet().stream()
+        .anyMatch(
+            own -> {
+              var visible = group.committed().get(own.getKey());
+              return !group.unstable().contains(own.getKey())
+                  || (visible != null
+                      && visible.position().offset() > own.getValue().position().offset());
+            });
+  }
+
+  /** Forgets a partition, because all its transactions have ended. */
+  void ended(Partition partition) {
+    commits.remove(partition);
+    var written = new HashMap<>(failed.written);
+    written.remove(partition);
+    failed = new Failed(written, failed.offsets, failed.areOffsetsAcknowledged);
+  }
+
+  void offsetsEnded() {
+    committedOffsets = Map.of();
+    failed = new Failed(failed.written, Map.of(), false);
+  }
+}

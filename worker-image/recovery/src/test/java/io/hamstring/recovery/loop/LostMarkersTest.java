@@ -1,0 +1,176 @@
+package io.hamstring.recovery.loop;
+
+import static io.hamstring.recovery.client.TransactionAdmin.GROUP_OFFSETS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hamstring.contract.report.WorkerProblem;
+import io.hamstring.recovery.simulation.SimulatedKafka;
+import io.hamstring.recovery.simulation.SimulatedKafka.CommitFault;
+import io.hamstring.stage.Partition;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A partition has no leader while a transaction ends, so it gets no marker. */
+class LostMarkersTest {
+
+  private static final Partition OUT = new Partition(Scenario.OUT, 0);
+  private static final Duration OUTAGE = Duration.ofSeconds(45);
+
+  private final Scenario scenario = Scenario.of(CopyProcessor.everything(), "first");
+  private final SimulatedKafka kafka = scenario.kafka;
+  private SimulatedWorker worker;
+
+  @BeforeEach
+  void start() {
+    kafka.transactionTimeout(Duration.ofMinutes(10));
+    worker = scenario.start("pod");
+    scenario.runUntilNoLag();
+  }
+
+  static Stream<Arguments> faults() {
+    return Stream.of(OUT, GROUP_OFFSETS)
+        .flatMap(
+            partition ->
+                Stream.of(CommitFault.values())
+                    .flatMap(
+                        fault ->
+                            Stream.of(true, false)
+                                .map(hasTraffic -> Arguments.of(partition, fault, hasTraffic))));
+  }
+
+  @ParameterizedTest
+  @MethodSource("faults")
+  void eachRecordIsVisibleOnceWhenTheLeaderIsBack(
+      Partition partition, CommitFault fault, boolean hasTraffic) {
+    loseLeaderBeforeCommitOf("second", partition, fault);
+    if (hasTraffic) {
+      scenario.write(0, "third");
+    }
+
+    endOutage(partition);
+
+    assertThat(scenario.outputs())
+        .isEqualTo(hasTraffic ? List.of("first", "second", "third") : List.of("first", "second"));
+    assertNothingWaits();
+  }
+
+  @Test
+  void theWorkerOfANewTransactionalIdEndsTheTransactionOfItsOldOne() {
+    var id = worker.client.incarnation().transactionalId();
+    kafka.transactionTimeout(Duration.ofSeconds(30));
+    scenario.write(0, "second");
+    kafka.beforeNextCommit(
+        () -> {
+          kafka.setLeader(OUT, false);
+          kafka.advanceTime(Duration.ofSeconds(31));
+          return CommitFault.NONE;
+        });
+
+    endOutage(OUT);
+
+    assertThat(worker.client.incarnation().transactionalId()).isNotEqualTo(id);
+    assertThat(scenario.outputs()).containsExactly("first", "second");
+    assertNothingWaits();
+  }
+
+  @Test
+  void anOlderTransactionOfAnotherProducerDoesNotDelayAnAbort() {
+    kafka.beginOutput("other", OUT);
+    loseLeaderBeforeCommitOf("second", OUT, CommitFault.REQUEST_IS_LOST);
+
+    endOutage(OUT);
+
+    assertThat(scenario.outputs()).containsExactly("first", "second");
+    assertNothingWaits();
+  }
+
+  @Test
+  void committedRecordsBehindAnotherProducersTransactionAreNotAborted() {
+    kafka.beginOutput("other", OUT);
+    loseLeaderBeforeCommitOf("second", OUT, CommitFault.NONE);
+    scenario.write(0, "third");
+
+    endOutage(OUT);
+    var whileHidden = problem();
+    kafka.fenceProducer("other");
+    scenario.runFor(OUTAGE);
+
+    assertThat(whileHidden).get().asString().contains("hides whether");
+    assertThat(scenario.outputs()).containsExactly("first", "second", "third");
+    assertNothingWaits();
+  }
+
+  @Test
+  void aWorkerThatCannotLearnTheOutcomeWaitsForAPerson() {
+    loseLeaderBeforeCommitOf("second", OUT, CommitFault.REQUEST_IS_LOST);
+    kafka.fenceProducer(worker.client.incarnation().transactionalId());
+
+    endOutage(OUT);
+    var whileWaiting = problem();
+    var outputsWhileWaiting = scenario.outputs();
+    kafka.abortHangingTransactions();
+    scenario.runFor(OUTAGE);
+
+    assertThat(whileWaiting)
+        .get()
+        .asString()
+        .contains("out-0 at offset 1", "no longer knows", "TransactionMarkerMissing");
+    assertThat(outputsWhileWaiting).containsExactly("first");
+    assertThat(scenario.outputs()).containsExactly("first", "second");
+    assertNothingWaits();
+  }
+
+  @Test
+  void noMarkerIsWrittenWhereItWouldEndACommitAndAnAbort() {
+    loseLeaderBeforeCommitOf("second", OUT, CommitFault.NONE);
+    kafka.setLeader(OUT, true);
+    loseLeaderBeforeCommitOf("third", OUT, CommitFault.REQUEST_IS_LOST);
+
+    endOutage(OUT);
+
+    assertThat(problem()).get().asString().contains("a committed and then an aborted");
+    assertThat(kafka.hasHangingTransaction(OUT)).isTrue();
+    assertThat(scenario.outputs()).containsExactly("first");
+  }
+
+  private void loseLeaderBeforeCommitOf(String value, Partition partition, CommitFault fault) {
+    var hasHappened = new boolean[1];
+    kafka.beforeNextCommit(
+        () -> {
+          kafka.setLeader(partition, false);
+          hasHappened[0] = true;
+          return fault;
+        });
+    scenario.write(0, value);
+    scenario.runUntil(() -> hasHappened[0]);
+  }
+
+  private void endOutage(Partition partition) {
+    scenario.runFor(OUTAGE);
+    kafka.setLeader(partition, true);
+    scenario.runFor(OUTAGE);
+  }
+
+  private Optional<String> problem() {
+    return worker
+        .processingLoop
+        .report()
+        .diagnostics()
+        .problem(WorkerProblem.Kind.TRANSACTION_NOT_ENDED)
+        .map(WorkerProblem::detail);
+  }
+
+  private void assertNothingWaits() {
+    assertThat(kafka.hasHangingTransaction(OUT)).isFalse();
+    assertThat(kafka.hasHangingTransaction(GROUP_OFFSETS)).isFalse();
+    assertThat(kafka.lag()).isZero();
+    assertThat(problem()).isEmpty();
+  }
+}

@@ -1,0 +1,71 @@
+package io.hamstring.recovery.simulation;
+
+import io.hamstring.contract.FailureKind;
+import io.hamstring.recovery.client.KafkaCallException;
+import io.hamstring.recovery.client.OffsetSnapshot;
+import io.hamstring.recovery.client.TransactionAdmin;
+import io.hamstring.stage.Partition;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Ends what a simulated producer has left open.
+ *
+ * @param firstOffsets the producer keeps them up to date
+ */
+record SimulatedTransactionAdmin(
+    SimulatedClientFactory client, String transactionalId, Map<Partition, Long> firstOffsets)
+    implements TransactionAdmin {
+
+  @Override
+  public Map<Partition, Long> written() {
+    return Map.copyOf(firstOffsets);
+  }
+
+  @Override
+  public Outcome awaitOutcome() {
+    return coordinator(Set.of()).awaitOutcome(transactionalId);
+  }
+
+  @Override
+  public void fence() {
+    coordinator(Set.of()).init(transactionalId);
+  }
+
+  @Override
+  public Map<Partition, OffsetSnapshot.Range> ranges(Set<Partition> partitions, Duration timeout) {
+    var logs = coordinator(Set.of()).logs;
+    var ranges = new HashMap<Partition, OffsetSnapshot.Range>();
+    partitions.forEach(partition -> ranges.put(partition, logs.range(partition)));
+    ranges.keySet().removeAll(logs.withoutLeader);
+    return ranges;
+  }
+
+  @Override
+  public GroupOffsets groupOffsets(Set<Partition> partitions, Duration timeout) {
+    var coordinator = coordinator(Set.of(GROUP_OFFSETS));
+    return new GroupOffsets(Map.copyOf(coordinator.committed()), coordinator.pending());
+  }
+
+  @Override
+  public void writeMarkers(Set<Partition> partitions, Outcome outcome) {
+    var coordinator = coordinator(partitions);
+    coordinator.init(transactionalId);
+    coordinator.logs.writeMarkers(transactionalId, partitions, outcome == Outcome.COMMITTED);
+  }
+
+  private SimulatedTransactionCoordinator coordinator(Set<Partition> needed) {
+    var coordinator = client.kafka.transactions;
+    if (client.isCutOff() || needed.stream().anyMatch(coordinator.logs.withoutLeader::contains)) {
+      throw new KafkaCallException(FailureKind.TRANSPORT_LOST, "no broker answers", null);
+    }
+    return coordinator;
+  }
+
+  @Override
+  public void disconnect() {
+    // It has no connections.
+  }
+}
