@@ -1,6 +1,7 @@
 package io.hamstring.kafka;
 
 import io.hamstring.contract.names.Incarnation;
+import io.hamstring.contract.settings.ConnectTimeouts;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
 import io.hamstring.recovery.client.MemoryBudget;
@@ -33,6 +34,7 @@ record ClientProperties(
     MemoryBudget memoryBudget) {
 
   private static final int TOKEN_TIMEOUT_MILLIS = 10_000;
+  private static final int MIN_BYTES_PER_MILLISECOND = 500;
   private static final String FILE_SCHEME = "file://";
   private static final String ASSIGNORS = "partition.assignment.strategy";
 
@@ -70,6 +72,7 @@ record ClientProperties(
       properties.put(ASSIGNORS, CooperativeStickyAssignor.class.getName());
     }
     properties.putAll(kafka.consumerConfig());
+    properties.putIfAbsent("request.timeout.ms", fetchTimeoutMillis(properties));
     addCommon(properties);
     properties.put("group.id", worker.stage().group());
     properties.put("group.protocol", kafka.groupProtocol().id());
@@ -87,6 +90,22 @@ record ClientProperties(
           ASSIGNORS, (name, configured) -> withKafkaAssignors(configured.toString()));
     }
     return properties;
+  }
+
+  /**
+   * A consumer notices a lost broker only by this timeout, and Kafka needs about 10 seconds for new
+   * leaders. A large response gets more time, up to the client's default.
+   */
+  private static int fetchTimeoutMillis(Map<String, Object> properties) {
+    long transfer = number(properties.get("fetch.max.bytes")) / MIN_BYTES_PER_MILLISECOND;
+    long wait = number(properties.get("fetch.max.wait.ms"));
+    return millis(Duration.ofMillis(wait + Math.max(10_000, Math.min(transfer, 30_000))));
+  }
+
+  /** The client reports a value that is no number. */
+  private static long number(Object setting) {
+    var text = String.valueOf(setting).trim();
+    return text.matches("\\d{1,10}") ? Long.parseLong(text) : 0;
   }
 
   /** The properties of a consumer without a group that reads one whole partition at a time. */
@@ -108,6 +127,7 @@ record ClientProperties(
     properties.put("max.poll.records", 2_000);
     properties.put("fetch.max.bytes", memoryBudget.response());
     properties.put("max.partition.fetch.bytes", memoryBudget.response());
+    properties.putIfAbsent("request.timeout.ms", fetchTimeoutMillis(properties));
     return properties;
   }
 
@@ -162,14 +182,19 @@ record ClientProperties(
     properties.putAll(known);
     addCommon(properties);
     properties.put("client.id", incarnation.instanceId() + "-cleanup");
-    properties.put("request.timeout.ms", millis(worker.timeouts().transactionApi()));
-    properties.put("default.api.timeout.ms", millis(worker.timeouts().transactionApi()));
+    int call = millis(worker.timeouts().transactionApi());
+    // A call that first asks a lost broker has time to ask another one.
+    properties.put("request.timeout.ms", Math.max(call / 3, Math.min(call, 5_000)));
+    properties.put("default.api.timeout.ms", call);
     return properties;
   }
 
   private void addCommon(Map<String, Object> properties) {
     properties.put("bootstrap.servers", worker.kafka().bootstrapServers());
     properties.put("client.id", incarnation.instanceId());
+    if (ConnectTimeouts.SETTINGS.keySet().stream().noneMatch(properties::containsKey)) {
+      properties.putAll(ConnectTimeouts.SETTINGS);
+    }
     if (worker.kafka().security().credentials().tokens() != null) {
       // The client would wait for the token endpoint for ever.
       properties.putIfAbsent("sasl.login.connect.timeout.ms", TOKEN_TIMEOUT_MILLIS);
