@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -15,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * The folder of one instance of a program. It is locked while the instance runs, so that two
  * instances never use the same client ids.
  *
- * @param id unique and stable, for the client ids
+ * @param id unique and stable, for the client ids; it ends with a hash of the group
  */
 record InstanceFolder(Path path, String id, FileChannel lock) implements AutoCloseable {
 
@@ -25,13 +26,15 @@ record InstanceFolder(Path path, String id, FileChannel lock) implements AutoClo
    */
   private static final Set<Path> OPEN_FOLDERS = ConcurrentHashMap.newKeySet();
 
+  private static final String GROUP_SEPARATOR = "-group-";
+
   /**
    * Opens and locks {@code chosen}, or if it is null, the first folder for temporary files that no
    * other instance of the group uses.
    */
   static InstanceFolder open(Path chosen, String group) throws IOException {
     if (chosen != null) {
-      var folder = tryLock(chosen);
+      var folder = tryLock(chosen, group);
       if (folder == null) {
         throw new IOException(
             chosen + " is used by another instance; give each instance a folder of its own");
@@ -42,14 +45,14 @@ record InstanceFolder(Path path, String id, FileChannel lock) implements AutoClo
     var name = group.replaceAll("[^A-Za-z0-9.-]", "_");
     var parent = Path.of(System.getProperty("java.io.tmpdir"), "hamstring-" + user, name);
     for (int number = 1; ; number++) {
-      var folder = tryLock(parent.resolve(String.valueOf(number)));
+      var folder = tryLock(parent.resolve(String.valueOf(number)), group);
       if (folder != null) {
         return folder;
       }
     }
   }
 
-  private static InstanceFolder tryLock(Path given) throws IOException {
+  private static InstanceFolder tryLock(Path given, String group) throws IOException {
     var path = Files.createDirectories(given).toRealPath();
     if (!OPEN_FOLDERS.add(path)) {
       return null;
@@ -61,7 +64,7 @@ record InstanceFolder(Path path, String id, FileChannel lock) implements AutoClo
           FileChannel.open(
               path.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
       if (channel.tryLock() != null) {
-        folder = new InstanceFolder(path, readOrCreateId(path.resolve("id")), channel);
+        folder = new InstanceFolder(path, readOrCreateId(path.resolve("id"), group), channel);
       }
       return folder;
     } catch (OverlappingFileLockException otherClassLoader) {
@@ -76,11 +79,24 @@ record InstanceFolder(Path path, String id, FileChannel lock) implements AutoClo
     }
   }
 
-  private static String readOrCreateId(Path file) throws IOException {
-    if (!Files.exists(file)) {
-      Files.writeString(file, UUID.randomUUID().toString());
+  /** An ID of an earlier release names no group, and stays as it is. */
+  private static String readOrCreateId(Path file, String group) throws IOException {
+    var id = Files.exists(file) ? Files.readString(file).strip() : null;
+    if (id == null || (id.contains(GROUP_SEPARATOR) && !belongsTo(id, group))) {
+      id = UUID.randomUUID() + suffixOf(group);
+      Files.writeString(file, id);
     }
-    return Files.readString(file).strip();
+    return id;
+  }
+
+  /** Whether an ID is certainly that of an instance in this group. */
+  static boolean belongsTo(String id, String group) {
+    return id.endsWith(suffixOf(group));
+  }
+
+  private static String suffixOf(String group) {
+    var hash = UUID.nameUUIDFromBytes(group.getBytes(StandardCharsets.UTF_8));
+    return GROUP_SEPARATOR + Long.toHexString(hash.getLeastSignificantBits());
   }
 
   @Override

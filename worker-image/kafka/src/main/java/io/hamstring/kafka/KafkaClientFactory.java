@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -62,6 +63,9 @@ public class KafkaClientFactory implements ClientFactory {
   private boolean offersAllAssignors;
   private boolean warmedUp;
   private boolean createsChangelogs;
+
+  /** Null where an operator fences dead workers. */
+  private DepartedInstances departedInstances;
 
   /**
    * Creates the factory without connecting to Kafka.
@@ -184,7 +188,14 @@ public class KafkaClientFactory implements ClientFactory {
 
   @Override
   public List<WorkerProblem> writeProblems() {
-    return writeProblems.current();
+    var waiting = Stream.ofNullable(departedInstances).flatMap(one -> one.problem().stream());
+    return Stream.concat(writeProblems.current().stream(), waiting).toList();
+  }
+
+  /** For a program without an operator: it aborts the transactions of its dead instances. */
+  final void fenceDepartedInstances() {
+    departedInstances =
+        new DepartedInstances(settings.stage().group(), settings.timeouts().transaction());
   }
 
   /** For a program without an operator: missing changelog topics are created. */
@@ -292,6 +303,11 @@ public class KafkaClientFactory implements ClientFactory {
           intValue(properties, ConsumerConfig.MAX_POLL_RECORDS_CONFIG),
           Math.max(1, (int) (MEMORY.keptResponses() / responseSize)),
           authorizationHints(),
+          waiting -> {
+            if (departedInstances != null) {
+              departedInstances.partitionsWait(waiting, admin);
+            }
+          },
           bindMetrics(new KafkaClientMetrics(consumer, clientTag("consumer"))));
     } catch (RuntimeException failure) {
       admin.close(Duration.ZERO);

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -59,12 +60,22 @@ final class KafkaGroupConsumer implements ConsumerClient {
   private final PollSizeLimit pollSizeLimit;
   private final int maxPollRecords;
   private final Map<TopicPartition, Partition> partitions = new HashMap<>();
+  private final UnstableOffsetListener unstableOffsets;
+
+  /** Assigned partitions whose offset has not been stable yet. Another thread reads the offsets. */
+  private final Set<Partition> notStarted = ConcurrentHashMap.newKeySet();
+
   private final Metric incomingBytes;
   private double lastIncomingBytes;
   private long lastResponseNanos = System.nanoTime();
   private RebalanceListenerAdapter listenerAdapter;
   private ReleasedPartitions releasedPartitions;
   private boolean joinsAgain;
+
+  /** Learns which newly assigned partitions wait for a transaction, and when none does. */
+  interface UnstableOffsetListener {
+    void partitionsWait(Set<Partition> partitions);
+  }
 
   /**
    * @param offsetReader is closed with this consumer
@@ -79,7 +90,9 @@ final class KafkaGroupConsumer implements ConsumerClient {
       int maxPollRecords,
       int maxKeptResponses,
       AuthorizationHints authorizationHints,
+      UnstableOffsetListener unstableOffsets,
       Runnable closeMetrics) {
+    this.unstableOffsets = unstableOffsets;
     this.consumer = consumer;
     this.offsetReader = offsetReader;
     this.authorizationHints = authorizationHints;
@@ -305,7 +318,11 @@ final class KafkaGroupConsumer implements ConsumerClient {
   @Override
   public OffsetSnapshot readOffsets(Set<Partition> requested, Duration timeout) {
     try {
-      return topicIds.readOffsets(requested, timeout);
+      var snapshot = topicIds.readOffsets(requested, timeout);
+      notStarted.removeIf(one -> requested.contains(one) && !snapshot.unstable().contains(one));
+      unstableOffsets.partitionsWait(
+          requested.stream().filter(notStarted::contains).collect(Collectors.toSet()));
+      return snapshot;
     } catch (RuntimeException failure) {
       throw authorizationHints.toFailedCall(KafkaOperation.READ_OFFSETS, failure);
     }
@@ -375,6 +392,9 @@ final class KafkaGroupConsumer implements ConsumerClient {
     pausedPartitions.forget(reassigned);
     corruptBatches.forget(reassigned);
     failedFetches.forget(reassigned);
+    if (notStarted.removeAll(KafkaTypeConverter.fromKafka(reassigned)) && notStarted.isEmpty()) {
+      unstableOffsets.partitionsWait(Set.of());
+    }
   }
 
   private Partition partition(TopicPartition partition) {
@@ -424,6 +444,7 @@ final class KafkaGroupConsumer implements ConsumerClient {
     public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
       consumer.forget(partitions);
       consumer.joinsAgain = false;
+      consumer.notStarted.addAll(KafkaTypeConverter.fromKafka(partitions));
       listener.onPartitionsAssigned(KafkaTypeConverter.fromKafka(partitions));
     }
 

@@ -21,6 +21,7 @@ final class LibraryClientFactory extends KafkaClientFactory {
       StageProcessor<?> processor) {
     super(settings, incarnation, restarts, metrics);
     this.processor = processor;
+    fenceDepartedInstances();
   }
 
   @Override

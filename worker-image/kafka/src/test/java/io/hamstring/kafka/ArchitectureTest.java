@@ -43,6 +43,7 @@ class ArchitectureTest {
                       KafkaClientFactory.class,
                       KafkaOffsetReader.class,
                       KafkaTransactionAdmin.class,
+                      DepartedInstances.class,
                       InSyncReplicas.class,
                       ReleasedPartitions.class,
                       PredecessorCleanup.class,

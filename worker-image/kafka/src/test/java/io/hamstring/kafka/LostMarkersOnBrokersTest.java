@@ -38,7 +38,6 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * The second broker has the only replica of some partitions, and is away while transactions end.
  */
-@Tag("slow")
 class LostMarkersOnBrokersTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
@@ -81,6 +80,7 @@ class LostMarkersOnBrokersTest {
   }
 
   @Test
+  @Tag("slow")
   void programsContinueWithoutDoublingOrLosingARecord() throws IOException {
     try (var aborting = new Program("aborting", STAYS, LEAVES);
         var committing = new Program("committing", STAYS, STAYS);
@@ -116,6 +116,7 @@ class LostMarkersOnBrokersTest {
   }
 
   @Nested
+  @Tag("nightly")
   class Markers extends MarkerConformance {
 
     @Override

@@ -119,6 +119,7 @@ class PausedPartitionsTest {
             8,
             1,
             AuthorizationHints.of(settings.settings(), TestWorkerSettings.incarnation("pod")),
+            waiting -> {},
             () -> {});
     consumer.subscribe(new IgnoredRebalances());
     return consumer;

@@ -392,6 +392,8 @@ public final class TestKafka implements AutoCloseable {
         .pollInSameThread()
         .pollDelay(Duration.ZERO)
         .atMost(Duration.ofSeconds(30))
+        // The client fails if one of the brokers has just restarted.
+        .ignoreExceptionsInstanceOf(IllegalStateException.class)
         .until(
             () ->
                 awaitResult(

@@ -1,0 +1,133 @@
+package io.hamstring.kafka;
+
+import io.hamstring.contract.names.Incarnation;
+import io.hamstring.contract.report.WorkerProblem;
+import io.hamstring.stage.Partition;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConsumerGroupDescription;
+import org.apache.kafka.clients.admin.ListTransactionsOptions;
+import org.apache.kafka.clients.admin.TransactionListing;
+import org.apache.kafka.clients.admin.TransactionState;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Does for a program what the operator does for a pipeline: if new partitions wait for an open
+ * transaction, it fences the instances that are no longer in the group. It never waits for the
+ * brokers. Thread-safe.
+ */
+final class DepartedInstances {
+
+  private static final Logger LOG = LoggerFactory.getLogger("io.hamstring.worker.recovery");
+
+  /** The last commit of a living owner completes within this time. */
+  private static final Duration ORDINARY_WAIT = Duration.ofMillis(300);
+
+  private static final Duration SEARCH_INTERVAL = Duration.ofSeconds(2);
+
+  /** Brokers look for expired transactions every 10 seconds. */
+  private static final Duration EXPIRY_DELAY = Duration.ofSeconds(20);
+
+  private final String group;
+  private final Duration transactionTimeout;
+  private Set<Partition> waiting = Set.of();
+  private long waitingSince;
+  private long nextSearchAt;
+  private boolean isLogged;
+  private WorkerProblem problem;
+
+  DepartedInstances(String group, Duration transactionTimeout) {
+    this.group = group;
+    this.transactionTimeout = transactionTimeout;
+  }
+
+  /** Takes the newly assigned partitions whose offsets are still unstable, which may be none. */
+  synchronized void partitionsWait(Set<Partition> partitions, Admin admin) {
+    long now = System.nanoTime();
+    if (partitions.stream().noneMatch(waiting::contains)) {
+      waitingSince = now;
+      nextSearchAt = now + ORDINARY_WAIT.toNanos();
+      isLogged = false;
+      problem = null;
+    }
+    waiting = partitions;
+    if (now - nextSearchAt < 0) {
+      return;
+    }
+    nextSearchAt = now + SEARCH_INTERVAL.toNanos();
+    if (!isLogged) {
+      isLogged = true;
+      LOG.info(
+          "{} cannot start while a transaction of the previous owner is open; it is aborted now if that instance has left the group, or else by Kafka after {} s",
+          partitions,
+          transactionTimeout.toSeconds());
+    }
+    var waited = Duration.ofNanos(now - waitingSince);
+    if (problem == null && waited.compareTo(transactionTimeout.plus(EXPIRY_DELAY)) > 0) {
+      var detail =
+          "%s cannot start, because a transaction with their offsets has outlasted its timeout; Kafka may have lost its marker in __consumer_offsets, so follow OffsetsNotStable in the runbook"
+              .formatted(partitions);
+      problem =
+          new WorkerProblem(
+              WorkerProblem.Kind.TRANSACTION_NOT_ENDED, detail, Instant.now().minus(waited));
+      LOG.warn(detail);
+    }
+    fenceDeparted(admin);
+  }
+
+  synchronized Optional<WorkerProblem> problem() {
+    return Optional.ofNullable(problem);
+  }
+
+  /** The members are read last, so that none is missed that joins and begins a transaction. */
+  private void fenceDeparted(Admin admin) {
+    var open = new ListTransactionsOptions().filterStates(List.of(TransactionState.ONGOING));
+    admin
+        .listTransactions(open)
+        .all()
+        .toCompletionStage()
+        .thenCompose(
+            transactions ->
+                admin
+                    .describeConsumerGroups(List.of(group))
+                    .describedGroups()
+                    .get(group)
+                    .toCompletionStage()
+                    .thenApply(described -> departed(idsOf(transactions), membersOf(described))))
+        .whenComplete(
+            (departed, failure) -> {
+              if (failure == null) {
+                departed.forEach(id -> admin.fenceProducers(List.of(id)));
+              } else {
+                LOG.debug("searching for instances that have left the group", failure);
+              }
+            });
+  }
+
+  /** The transactional IDs that belong to this group, but to none of its members. */
+  List<String> departed(Collection<String> transactionalIds, Set<String> memberInstanceIds) {
+    return transactionalIds.stream()
+        .flatMap(id -> Incarnation.ofTransactionalId(id).stream())
+        .filter(instance -> InstanceFolder.belongsTo(instance.pod(), group))
+        .filter(instance -> !memberInstanceIds.contains(instance.instanceId()))
+        .map(Incarnation::transactionalId)
+        .toList();
+  }
+
+  private static List<String> idsOf(Collection<TransactionListing> transactions) {
+    return transactions.stream().map(TransactionListing::transactionalId).toList();
+  }
+
+  private static Set<String> membersOf(ConsumerGroupDescription group) {
+    return group.members().stream()
+        .flatMap(member -> member.groupInstanceId().stream())
+        .collect(Collectors.toSet());
+  }
+}
