@@ -52,6 +52,9 @@ public record ReportedCondition(
       return new ReportedCondition(observed, since);
     }
     var newerSince = newer.status() == pendingStatus ? pendingSince : now;
+    if (newer.presentSince() != null && newer.presentSince().isBefore(newerSince)) {
+      newerSince = newer.presentSince();
+    }
     return Duration.between(newerSince, now).compareTo(delay.get()) >= 0
         ? new ReportedCondition(newer, now)
         : new ReportedCondition(observed, since, newer.status(), newerSince);

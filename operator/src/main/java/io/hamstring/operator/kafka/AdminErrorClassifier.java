@@ -1,6 +1,7 @@
 package io.hamstring.operator.kafka;
 
 import io.hamstring.operator.telemetry.ClusterConnectivity;
+import io.hamstring.operator.telemetry.MaybeUnknownLong;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -109,6 +110,11 @@ public final class AdminErrorClassifier {
     return causeOf(failure) instanceof InvalidReplicationFactorException;
   }
 
+  /** The client also repeats a call until its timeout while a leader or coordinator is missing. */
+  static boolean isTimeout(Throwable failure) {
+    return causeOf(failure) instanceof org.apache.kafka.common.errors.TimeoutException;
+  }
+
   public static boolean isMissingTopic(Throwable failure) {
     return causeOf(failure) instanceof UnknownTopicOrPartitionException;
   }
@@ -129,7 +135,7 @@ public final class AdminErrorClassifier {
   public static String messageOf(Throwable failure) {
     var cause = causeOf(failure);
     return cause instanceof TimeoutException
-        ? "Kafka did not answer in time"
+        ? MaybeUnknownLong.NO_ANSWER
         : Optional.ofNullable(cause.getMessage())
             .filter(message -> !message.isBlank())
             .orElse(cause.getClass().getSimpleName());

@@ -54,7 +54,9 @@ public record PartialResults<K, V>(Map<K, V> succeeded, Map<K, Exception> failed
   }
 
   public String failureMessage(K key) {
-    return AdminErrorClassifier.messageOf(failed.get(key));
+    return AdminErrorClassifier.isTimeout(failed.get(key))
+        ? MaybeUnknownLong.NO_ANSWER
+        : AdminErrorClassifier.messageOf(failed.get(key));
   }
 
   public MaybeUnknownLong numberOf(K key, ToLongFunction<V> number) {

@@ -3,15 +3,19 @@ package io.hamstring.operator.symptom;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.operator.telemetry.ClusterConnectivity;
+import io.hamstring.operator.telemetry.MaybeUnknownLong;
 import io.hamstring.operator.telemetry.StageObservation;
 import io.hamstring.operator.telemetry.TopicProblem;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Symptoms of the connection to Kafka, its permissions, settings and topics. */
 final class KafkaRules {
 
   private static final String OPERATOR_DISCONNECTED = "OperatorDisconnected";
+  private static final String PARTITIONS_UNAVAILABLE = "PartitionsUnavailable";
   private static final String OPERATOR_NOT_AUTHORIZED = "OperatorNotAuthorized";
   private static final String FENCING_NOT_AUTHORIZED = "FencingNotAuthorized";
   private static final String CLIENT_SETTINGS_REJECTED = "ClientSettingsRejected";
@@ -25,13 +29,20 @@ final class KafkaRules {
   private KafkaRules() {}
 
   static ObservedCondition kafkaUnreachable(StageEvidence evidence) {
-    var cutOff = evidence.recoveringFrom(FailureKind.TRANSPORT_LOST, FailureKind.COMMIT_IN_DOUBT);
+    var reports = evidence.freshReports();
+    var cutOff = reports.stream().flatMap(report -> WriteFailures.of(report).stream()).toList();
     if (!cutOff.isEmpty()) {
-      return evidence.alertOf(
-          cutOff,
-          "WorkersDisconnected",
-          "stage %s: %s cannot reach Kafka: %s; check the brokers, DNS, and the network policies"
-              + " between the pods and the brokers");
+      var longest = cutOff.stream().map(WriteFailures::lasted).max(Comparator.naturalOrder());
+      return evidence
+          .alert(
+              "WorkersDisconnected",
+              cutOff.size(),
+              "stage %s: %s cannot reach Kafka: %s; check the brokers, DNS, and the network policies"
+                  + " between the pods and the brokers",
+              StageEvidence.listed(cutOff.stream().map(WriteFailures::pod).toList()),
+              cutOff.get(0).detail())
+          .stoppingStage(cutOff.size() >= reports.size())
+          .since(evidence.now().minus(longest.orElseThrow()));
     }
     var cluster = evidence.latest().cluster();
     if (cluster.state() == ClusterConnectivity.State.UNREACHABLE) {
@@ -48,7 +59,33 @@ final class KafkaRules {
             evidence.healthyIfAllReported(SymptomType.KAFKA_UNREACHABLE),
             FailureKind.TRANSPORT_LOST,
             FailureKind.COMMIT_IN_DOUBT);
-    return cluster.isReachable() ? condition.withEndedReasons(OPERATOR_DISCONNECTED) : condition;
+    return cluster.isReachable()
+        ? unavailablePartitions(evidence)
+            .orElseGet(
+                () -> condition.withEndedReasons(OPERATOR_DISCONNECTED, PARTITIONS_UNAVAILABLE))
+        : condition;
+  }
+
+  /** Other brokers answer, so the lag would only be unknown. */
+  private static Optional<ObservedCondition> unavailablePartitions(StageEvidence evidence) {
+    var unavailable =
+        evidence.latest().partitions().entrySet().stream()
+            .filter(
+                partition ->
+                    Stream.of(partition.getValue().lastStable(), partition.getValue().committed())
+                        .anyMatch(MaybeUnknownLong::isUnanswered))
+            .map(Map.Entry::getKey)
+            .toList();
+    return unavailable.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            evidence.alert(
+                PARTITIONS_UNAVAILABLE,
+                unavailable.size(),
+                "stage %s: the leader of %s, or the coordinator of the stage's group, does not"
+                    + " answer; start the missing brokers, and check that the operator can reach"
+                    + " each of them",
+                StageEvidence.listed(unavailable)));
   }
 
   static ObservedCondition notAuthorized(StageEvidence evidence) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.hamstring.contract.PrintableText;
+import java.time.Instant;
 import java.util.Set;
 
 /**
@@ -18,9 +19,18 @@ import java.util.Set;
  * @param keepsEarlier whether an earlier status stays, because the operator has not observed the
  *     stage for long enough to know better, or because no worker can report
  * @param stopsStage whether the stage processes nothing because of this symptom
+ * @param presentSince since when the symptom is known to last, if its evidence says so; or null. A
+ *     new leader then need not watch it for the whole debounce time
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
-@JsonIgnoreProperties({"status", "message", "magnitude", "endedReasons", "keepsEarlier"})
+@JsonIgnoreProperties({
+  "status",
+  "message",
+  "magnitude",
+  "endedReasons",
+  "keepsEarlier",
+  "presentSince"
+})
 public record ObservedCondition(
     ConditionStatus status,
     @JsonProperty(required = true) String reason,
@@ -28,7 +38,8 @@ public record ObservedCondition(
     long magnitude,
     Set<String> endedReasons,
     boolean keepsEarlier,
-    boolean stopsStage) {
+    boolean stopsStage,
+    Instant presentSince) {
 
   public ObservedCondition {
     // Messages quote errors of stages, and these may quote records.
@@ -37,12 +48,12 @@ public record ObservedCondition(
   }
 
   public static ObservedCondition of(ConditionStatus status, String reason, String message) {
-    return new ObservedCondition(status, reason, message, 0, Set.of(), false, false);
+    return new ObservedCondition(status, reason, message, 0, Set.of(), false, false, null);
   }
 
   public static ObservedCondition alert(String reason, long magnitude, String message) {
     return new ObservedCondition(
-        ConditionStatus.TRUE, reason, message, magnitude, Set.of(), false, false);
+        ConditionStatus.TRUE, reason, message, magnitude, Set.of(), false, false, null);
   }
 
   public static ObservedCondition unknown(String reason, String message) {
@@ -52,19 +63,32 @@ public record ObservedCondition(
   /** The same, and also disproves symptoms with these {@code reasons}. */
   public ObservedCondition withEndedReasons(String... reasons) {
     return new ObservedCondition(
-        status, reason, message, magnitude, Set.of(reasons), keepsEarlier, stopsStage);
+        status,
+        reason,
+        message,
+        magnitude,
+        Set.of(reasons),
+        keepsEarlier,
+        stopsStage,
+        presentSince);
   }
 
   /** The same, but an earlier status stays as it is. */
   public ObservedCondition keepingEarlier() {
     return new ObservedCondition(
-        status, reason, message, magnitude, endedReasons, true, stopsStage);
+        status, reason, message, magnitude, endedReasons, true, stopsStage, presentSince);
   }
 
   /** The same; {@code stops} says whether the stage processes nothing because of the symptom. */
   public ObservedCondition stoppingStage(boolean stops) {
     return new ObservedCondition(
-        status, reason, message, magnitude, endedReasons, keepsEarlier, stops);
+        status, reason, message, magnitude, endedReasons, keepsEarlier, stops, presentSince);
+  }
+
+  /** The same, but known to have lasted since that moment. */
+  public ObservedCondition since(Instant moment) {
+    return new ObservedCondition(
+        status, reason, message, magnitude, endedReasons, keepsEarlier, stopsStage, moment);
   }
 
   /** Whether this status ends {@code alert}, even if it is unknown or keeps an earlier one. */

@@ -3,6 +3,7 @@ package io.hamstring.operator.symptom;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.names.MonitoringTopics;
 import io.hamstring.contract.report.SinkFailure;
+import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.operator.telemetry.MaybeUnknownLong;
@@ -127,6 +128,9 @@ final class ProgressRules {
   }
 
   private static Optional<SymptomType> symptomOf(WorkerRecovery failure) {
+    if (failure.detail() != null && failure.detail().contains("TransactionMarkerMissing")) {
+      return Optional.of(SymptomType.BLOCKED_BY_TRANSACTION);
+    }
     return SinkFailure.findIn(failure.detail())
         .map(sink -> SymptomType.SINK_UNAVAILABLE)
         .or(() -> Optional.ofNullable(failure.cause()).map(OUTAGES::get));
@@ -234,17 +238,30 @@ final class ProgressRules {
     var limit = evidence.thresholds().partitionStall();
     var stalled =
         waiting.entrySet().stream()
-            .filter(partition -> evidence.hasLasted(partition.getValue(), limit))
+            .filter(
+                partition ->
+                    evidence.hasLasted(
+                        partition.getValue(),
+                        isAbandoned(evidence, partition.getKey())
+                            ? evidence.thresholds().alerts().outputSilence()
+                            : limit))
             .toList();
     // If no partition continues, InputWithoutOutput reports it.
     if (!stalled.isEmpty() && stalled.size() < evidence.latest().partitions().size()) {
-      return stalledAlert(
-          evidence, stalled.stream().min(Map.Entry.comparingByValue()).get(), stalled.size());
+      var oldest = stalled.stream().min(Map.Entry.comparingByValue()).get();
+      var alert = stalledAlert(evidence, oldest, stalled.size());
+      return isAbandoned(evidence, oldest.getKey()) ? alert.since(oldest.getValue()) : alert;
     }
     var healthy = SymptomType.PARTITION_STALLED.healthy();
     return evidence.window().observedDuration().compareTo(limit) < 0 && !waiting.isEmpty()
         ? healthy.keepingEarlier()
         : healthy;
+  }
+
+  /** Whether other workers have partitions, but none has this one, so no slow batch explains it. */
+  private static boolean isAbandoned(StageEvidence evidence, Partition partition) {
+    var owned = evidence.ownedPartitions().map(Partition::of).toList();
+    return !owned.isEmpty() && !owned.contains(partition);
   }
 
   private static ObservedCondition stalledAlert(
@@ -284,6 +301,7 @@ final class ProgressRules {
             .toList();
     if (blocked.isEmpty()) {
       return unstableOffsets(evidence)
+          .or(() -> unendedTransaction(evidence))
           .or(evidence::unknownIfUnreachable)
           .orElseGet(SymptomType.BLOCKED_BY_TRANSACTION::healthy);
     }
@@ -308,6 +326,19 @@ final class ProgressRules {
                     oldest.partition().number(),
                     oldest.lastStableOffset())
             : "stop or restart its producer; the operator fences only dead workers of this stage");
+  }
+
+  /** The open transactions of other workers explain a short wait. */
+  private static Optional<ObservedCondition> unendedTransaction(StageEvidence evidence) {
+    var kind = WorkerProblem.Kind.TRANSACTION_NOT_ENDED;
+    var limit = evidence.thresholds().alerts().outputSilence();
+    boolean hasLasted =
+        evidence.freshReports().stream()
+            .flatMap(report -> report.diagnostics().problem(kind).stream())
+            .anyMatch(problem -> evidence.hasLasted(problem.since(), limit));
+    return evidence
+        .alertOfProblem(kind, "TransactionMarkerMissing", "stage %s: %s writes nothing: %s")
+        .filter(alert -> hasLasted);
   }
 
   private static String describe(OpenTransaction transaction) {

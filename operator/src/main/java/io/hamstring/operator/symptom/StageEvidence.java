@@ -104,7 +104,7 @@ record StageEvidence(
         .toList();
   }
 
-  private Stream<PartitionReport> ownedPartitions() {
+  Stream<PartitionReport> ownedPartitions() {
     return freshReports().stream().flatMap(report -> report.partitions().stream());
   }
 

@@ -31,6 +31,7 @@ public final class SymptomCauses {
           "InstanceFenced",
           "TooFewInSyncReplicas",
           "OffsetsNotStable",
+          "PartitionsUnavailable",
           "PartitionBlocked");
 
   private SymptomCauses() {}

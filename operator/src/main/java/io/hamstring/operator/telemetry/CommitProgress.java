@@ -1,5 +1,6 @@
 package io.hamstring.operator.telemetry;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -19,13 +20,40 @@ record CommitProgress(
     Instant noCommitSince,
     Long committedBeforeRestart) {
 
+  /** Shorter waits are normal, and would change the status at each poll. */
+  private static final Duration MIN_PERSISTED_STALL = Duration.ofSeconds(10);
+
   CommitProgress {
     committed = Map.copyOf(committed);
     stalledSince = Map.copyOf(stalledSince);
   }
 
   static CommitProgress of(PersistedWindow memory) {
-    return new CommitProgress(Map.of(), Map.of(), memory.noCommitSince(), memory.committedSum());
+    var stall = memory.stall();
+    if (stall == null || stall.topic() == null || stall.since() == null) {
+      return new CommitProgress(Map.of(), Map.of(), memory.noCommitSince(), memory.committedSum());
+    }
+    var partition = new Partition(stall.topic(), stall.partition());
+    return new CommitProgress(
+        Map.of(partition, stall.committed()),
+        Map.of(partition, stall.since()),
+        memory.noCommitSince(),
+        memory.committedSum());
+  }
+
+  /** The oldest stall for the next operator, or null. */
+  PersistedWindow.Stall stallToPersist(Instant now) {
+    return stalledSince.entrySet().stream()
+        .filter(stall -> !stall.getValue().plus(MIN_PERSISTED_STALL).isAfter(now))
+        .min(Map.Entry.<Partition, Instant>comparingByValue().thenComparing(Map.Entry::getKey))
+        .map(
+            oldest ->
+                new PersistedWindow.Stall(
+                    oldest.getKey().topic(),
+                    oldest.getKey().number(),
+                    committed.get(oldest.getKey()),
+                    oldest.getValue()))
+        .orElse(null);
   }
 
   CommitProgress plus(StageObservation observation) {
@@ -67,6 +95,9 @@ record CommitProgress(
 
   private Map<Partition, Instant> nextStalledSince(
       StageObservation observation, Map<Partition, Long> latest) {
+    if (observation.partitions().isEmpty() && !observation.cluster().isReachable()) {
+      return stalledSince;
+    }
     var since = new HashMap<Partition, Instant>();
     for (var partition : observation.partitions().keySet()) {
       var lag = observation.lagOf(partition);

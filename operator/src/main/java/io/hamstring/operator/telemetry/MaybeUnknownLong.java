@@ -11,6 +11,9 @@ import java.util.function.LongUnaryOperator;
  */
 public record MaybeUnknownLong(long value, String unknownReason) {
 
+  /** The reason after a timeout. */
+  public static final String NO_ANSWER = "Kafka did not answer in time";
+
   public static MaybeUnknownLong of(long value) {
     return new MaybeUnknownLong(value, null);
   }
@@ -39,5 +42,9 @@ public record MaybeUnknownLong(long value, String unknownReason) {
   @Override
   public String toString() {
     return isKnown() ? Long.toString(value) : "unknown (" + unknownReason + ")";
+  }
+
+  public boolean isUnanswered() {
+    return !isKnown() && NO_ANSWER.equals(unknownReason());
   }
 }

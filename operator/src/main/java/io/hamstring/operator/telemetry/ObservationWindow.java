@@ -195,7 +195,8 @@ public record ObservationWindow(
             .toList(),
         commits.committedSumToPersist(),
         offsets.unusedSince(),
-        offsets.unusedSince() == null ? null : offsets.id());
+        offsets.unusedSince() == null ? null : offsets.id(),
+        commits.stallToPersist(latest.at()));
   }
 
   /**

@@ -14,6 +14,7 @@ import java.util.List;
  * @param committedSum sum of the committed offsets while nothing is committed, or null
  * @param unusedSince since when the group has had offsets but no members and no workers, or null
  * @param offsetsId identifies the unused offsets, or null
+ * @param stall the partition that has waited longest, or null if none has waited for long
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record PersistedWindow(
@@ -21,7 +22,11 @@ public record PersistedWindow(
     List<String> losses,
     Long committedSum,
     Instant unusedSince,
-    String offsetsId) {
+    String offsetsId,
+    Stall stall) {
+
+  /** A partition whose records wait, and whose committed offset has not moved since. */
+  public record Stall(String topic, int partition, long committed, Instant since) {}
 
   public static final PersistedWindow EMPTY = new PersistedWindow(null, List.of(), null);
 
@@ -30,13 +35,13 @@ public record PersistedWindow(
   }
 
   public PersistedWindow(Instant noCommitSince, List<String> losses, Long committedSum) {
-    this(noCommitSince, losses, committedSum, null, null);
+    this(noCommitSince, losses, committedSum, null, null, null);
   }
 
   /** Whether there is nothing to remember. */
   @JsonIgnore
   public boolean isEmpty() {
-    return noCommitSince == null && losses.isEmpty() && unusedSince == null;
+    return noCommitSince == null && losses.isEmpty() && unusedSince == null && stall == null;
   }
 
   /** The same with the latest losses only. */
@@ -46,6 +51,7 @@ public record PersistedWindow(
         losses.subList(Math.max(0, losses.size() - most), losses.size()),
         committedSum,
         unusedSince,
-        offsetsId);
+        offsetsId,
+        stall);
   }
 }

@@ -28,7 +28,7 @@ final class StageTimeline {
 
   static final int POLL_SECONDS = 5;
 
-  private static final SymptomThresholds THRESHOLDS =
+  static final SymptomThresholds THRESHOLDS =
       new SymptomThresholds(
           new AlertSettings(
               3,
@@ -161,7 +161,7 @@ final class StageTimeline {
             : window.plus(span, seen);
     var before = conditions.conditions();
     conditions =
-        conditions.afterObservation(observation(seen.at()), TimeScale.REAL_TIME, seen.at());
+        conditions.afterObservation(observation(window, seen.at()), TimeScale.REAL_TIME, seen.at());
     before.forEach(
         (type, earlier) -> {
           var status = conditions.conditions().get(type).observed().status();
@@ -171,7 +171,7 @@ final class StageTimeline {
         });
   }
 
-  private PipelineObservation observation(Instant now) {
+  static PipelineObservation observation(ObservationWindow window, Instant now) {
     var workers = new StageWorkerStatus("a", 1, 1, 0, StagePhase.RUNNING, T0, "");
     var symptoms =
         SymptomEvaluator.evaluate(

@@ -32,14 +32,15 @@ class DiagnosticSymptomsTest {
   }
 
   @ParameterizedTest
-  // The first three are reported with their rollout or replay. The last one has its own test.
+  // The first three are reported with their rollout or replay. The others have their own tests.
   @EnumSource(
       mode = EnumSource.Mode.EXCLUDE,
       names = {
         "TRIAL_FAILED",
         "DEAD_LETTERS_REFUSED",
         "DEAD_LETTERS_WITHOUT_BODY",
-        "NO_BROKER_ANSWERS"
+        "NO_BROKER_ANSWERS",
+        "TRANSACTION_NOT_ENDED"
       })
   void problemOfWorkerIsReported(WorkerProblem.Kind kind) {
     assertThat(alertsOf(withProblem(kind)))

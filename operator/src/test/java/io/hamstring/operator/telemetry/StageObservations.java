@@ -82,10 +82,13 @@ public final class StageObservations {
   }
 
   public StageObservations unknown(int number) {
-    var nothing = MaybeUnknownLong.unknown("no leader");
+    return unknown(number, "no leader");
+  }
+
+  public StageObservations unknown(int number, String reason) {
+    var nothing = MaybeUnknownLong.unknown(reason);
     partitions.put(
-        new Partition("in", number),
-        new PartitionOffsets(MaybeUnknownLong.unknown("no leader"), nothing, nothing, nothing));
+        new Partition("in", number), new PartitionOffsets(nothing, nothing, nothing, nothing));
     return this;
   }
 
@@ -171,6 +174,8 @@ public final class StageObservations {
   /** Builds a worker's report for tests. */
   public static final class Report {
 
+    private Instant at = T0;
+
     private final String pod;
     private final long restart;
     private Instant startedAt = T0.minusSeconds(3600);
@@ -197,6 +202,12 @@ public final class StageObservations {
 
     public static Report of(String pod, long restart) {
       return new Report(pod, restart);
+    }
+
+    /** When the report was written; the last commit stays at the start. */
+    public Report at(long second) {
+      at = T0.plusSeconds(second);
+      return this;
     }
 
     public Report startedAt(long second) {
@@ -362,7 +373,7 @@ public final class StageObservations {
           restart,
           "hamstring_security_" + pod + "_" + restart,
           "hamstring_security_dns_detector_" + pod + "_" + restart,
-          T0,
+          at,
           startedAt,
           WorkerReport.WorkerState.RUNNING,
           true,

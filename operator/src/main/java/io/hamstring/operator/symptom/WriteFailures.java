@@ -1,0 +1,71 @@
+package io.hamstring.operator.symptom;
+
+import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.report.WorkerProblem;
+import io.hamstring.contract.report.WorkerReport;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The latest attempts of a worker, if they all failed for lack of an answer from Kafka. Between two
+ * recoveries the worker looks healthy, while it waits for its next timeout. All of this comes from
+ * one report, so a new leader knows it at its first poll.
+ *
+ * @param detail the latest error
+ * @param lasted since the first failure, by the worker's own clock
+ */
+record WriteFailures(String pod, String detail, Duration lasted) {
+
+  private static final Set<FailureKind> NO_ANSWER =
+      Set.of(FailureKind.TRANSPORT_LOST, FailureKind.COMMIT_IN_DOUBT);
+
+  /** Longer than an attempt waits for its timeouts. */
+  private static final Duration MAX_ATTEMPT = Duration.ofSeconds(40);
+
+  /** Empty unless the worker is recovering, or tries again after at least two such failures. */
+  static Optional<WriteFailures> of(WorkerReport report) {
+    var running = report.recovery();
+    if (report.diagnostics().problem(WorkerProblem.Kind.TRANSACTION_NOT_ENDED).isPresent()
+        || (running != null && !NO_ANSWER.contains(running.cause()))) {
+      return Optional.empty();
+    }
+    var earlier = inARow(report, running == null ? report.at() : running.since());
+    var first = earlier.isEmpty() ? null : earlier.get(earlier.size() - 1).at();
+    if (running != null) {
+      return Optional.of(since(report, running.detail(), first == null ? running.since() : first));
+    }
+    boolean triesAgain = report.partitions().stream().anyMatch(one -> one.inWork() > 0);
+    return earlier.stream()
+        .filter(failure -> triesAgain && earlier.size() > 1 && NO_ANSWER.contains(failure.cause()))
+        .findFirst()
+        .map(latest -> since(report, latest.detail(), first));
+  }
+
+  /** The newest first. An abort without an answer ends as a lost producer. */
+  private static List<WorkerReport.RecoveryReport> inARow(WorkerReport report, Instant until) {
+    var failures = new ArrayList<WorkerReport.RecoveryReport>();
+    var next = until;
+    for (int i = report.recoveries().size() - 1; i >= 0; i--) {
+      var ended = report.recoveries().get(i);
+      if ((report.lastCommitAt() != null && report.lastCommitAt().isAfter(ended.at()))
+          || ended.at().isAfter(next)
+          || ended.at().plus(ended.took()).plus(MAX_ATTEMPT).isBefore(next)) {
+        break;
+      }
+      if (NO_ANSWER.contains(ended.cause()) || ended.cause() == FailureKind.PRODUCER_LOST) {
+        failures.add(ended);
+        next = ended.at();
+      }
+    }
+    return failures;
+  }
+
+  private static WriteFailures since(WorkerReport report, String detail, Instant first) {
+    var lasted = Duration.between(first, report.at());
+    return new WriteFailures(report.pod(), detail, lasted.isNegative() ? Duration.ZERO : lasted);
+  }
+}
