@@ -1,4 +1,4 @@
-# The pipeline of .ci/nodes-test. All timeouts and the fencing have their defaults.
+# The pipeline of .ci/nodes-test. All timeouts, the alerts and the fencing have their defaults.
 apiVersion: hamstring.io/v1alpha1
 kind: HamstringPipeline
 metadata: {name: payments}
@@ -7,8 +7,6 @@ spec:
     bootstrapServers: BROKERS
     groupProtocol: PROTOCOL
     topics: {partitions: 4, replicationFactor: 3}
-  # With the default window, this condition would be true during the whole run, and would pass as the report of every stall.
-  alerts: {membershipLoss: {window: 1m}}
   template:
     # The nodes share few cores.
     resources: {requests: {cpu: 100m}}

@@ -1,6 +1,8 @@
 package io.hamstring.e2e.nodes;
 
+import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /** The faults of the schedule. Each is a function in {@code .ci/nodes/fault}. */
 enum Fault {
@@ -16,7 +18,24 @@ enum Fault {
   SCALE(Target.REPLICAS, 30, 90),
   GOOD_CHANGE(Target.VERSION, 1, 1),
   BAD_CHANGE(Target.VERSION, 30, 90),
-  SUSPEND(Target.SUSPENSION, 10, 80);
+  SUSPEND(Target.SUSPENSION, 10, 80),
+  /** It runs alone, because a worker that dies meanwhile leaves a transaction to a person. */
+  LOSE_LEADERS(Target.BROKERS, 70, 70),
+  /** Only for {@link BrokerDrill}. */
+  CUT_FOLLOWER_NODE(Target.NODES, 15, 90);
+
+  /** The faults that a schedule draws at random. */
+  static final List<Fault> DRAWN = List.of(values()).subList(0, SUSPEND.ordinal() + 1);
+
+  private static final Set<String> OF_BROKERS =
+      Set.of("KafkaUnreachable", "WritesDelayed", "BlockedByTransaction");
+  private static final Set<String> OF_WORKERS =
+      Set.of(
+          "WorkersNotReady",
+          "GhostMember",
+          "PartitionStalled",
+          "InputWithoutOutput",
+          "BlockedByTransaction");
 
   /** What a fault disturbs. Faults overlap only if their targets differ. */
   enum Target {
@@ -44,6 +63,21 @@ enum Fault {
     this.target = target;
     this.minSeconds = minSeconds;
     this.maxSeconds = maxSeconds;
+  }
+
+  /** Whether this condition names a cause that the fault can have led to. */
+  boolean isReportedBy(String conditionType) {
+    return switch (target) {
+      case BROKERS -> OF_BROKERS.contains(conditionType);
+      case NODES -> OF_BROKERS.contains(conditionType) || OF_WORKERS.contains(conditionType);
+      case WORKERS, REPLICAS -> OF_WORKERS.contains(conditionType);
+      case VERSION -> OF_WORKERS.contains(conditionType) || conditionType.equals("Stalled");
+      case OPERATOR, SUSPENSION -> false;
+    };
+  }
+
+  static Fault ofId(String id) {
+    return valueOf(id.toUpperCase(Locale.ROOT));
   }
 
   String id() {

@@ -12,6 +12,12 @@ import java.util.function.Consumer;
 /** Runs a script for each fault when its time has come. Not thread-safe. */
 final class FaultRunner {
 
+  /** The script's exit code if the fault has hit nothing. */
+  private static final int MISSED = 3;
+
+  private static final int SECONDS_BEFORE_NEXT_DRAW = 10;
+  private static final int MAX_MISSES = 30;
+
   private record Running(FaultSchedule.Entry entry, double since, Process process) {}
 
   private final Path script;
@@ -20,6 +26,7 @@ final class FaultRunner {
   private final Map<Fault.Target, Running> running = new LinkedHashMap<>();
   private final List<Span> ended = new ArrayList<>();
   private final List<String> problems = new ArrayList<>();
+  private int misses;
 
   FaultRunner(Path script, List<FaultSchedule.Entry> schedule, Consumer<Span> onEnded) {
     this.onEnded = onEnded;
@@ -35,11 +42,17 @@ final class FaultRunner {
       }
     }
     for (var entry : List.copyOf(waiting)) {
-      if (entry.at() <= now && !running.containsKey(entry.fault().target)) {
+      if (entry.at() <= now && mayStart(entry.fault())) {
         waiting.remove(entry);
         running.put(entry.fault().target, new Running(entry, now, start(entry)));
       }
     }
+  }
+
+  private boolean mayStart(Fault fault) {
+    return fault == Fault.LOSE_LEADERS
+        ? running.isEmpty() && waiting.size() == 1
+        : !running.containsKey(fault.target);
   }
 
   private Process start(FaultSchedule.Entry entry) throws IOException {
@@ -56,6 +69,13 @@ final class FaultRunner {
     running.remove(fault.entry().fault().target);
     var output = fault.process().getInputStream().readAllBytes();
     var text = new String(output, StandardCharsets.UTF_8).strip();
+    if (fault.process().exitValue() == MISSED && ++misses <= MAX_MISSES) {
+      var missed = fault.entry();
+      int at = (int) now + SECONDS_BEFORE_NEXT_DRAW;
+      waiting.add(
+          new FaultSchedule.Entry(at, missed.fault(), missed.seconds(), missed.choice() + 1));
+      return;
+    }
     var span = new Span(fault.entry().fault().id(), fault.since(), now, text);
     ended.add(span);
     onEnded.accept(span);

@@ -33,7 +33,7 @@ final class FaultSchedule {
     for (int at = MIN_GAP_SECONDS;
         at < totalSeconds;
         at += random.nextInt(MIN_GAP_SECONDS, MAX_GAP_SECONDS + 1)) {
-      if (stack.size() < Fault.values().length) {
+      if (stack.size() < Fault.DRAWN.size()) {
         stack.addAll(shuffled(random));
       }
       int now = at;
@@ -47,12 +47,18 @@ final class FaultSchedule {
         freeAt.put(fault.target, at + seconds + fault.target.restSeconds);
       }
     }
+    entries.add(
+        new Entry(
+            totalSeconds,
+            Fault.LOSE_LEADERS,
+            Fault.LOSE_LEADERS.minSeconds,
+            random.nextInt(CHOICES)));
     return entries;
   }
 
   /** All faults, and those of workers twice. */
   private static List<Fault> shuffled(Random random) {
-    var faults = new ArrayList<>(List.of(Fault.values()));
+    var faults = new ArrayList<>(Fault.DRAWN);
     faults.addAll(List.of(Fault.KILL_WORKER, Fault.FREEZE_WORKER));
     Collections.shuffle(faults, random);
     return faults;

@@ -6,6 +6,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 
@@ -15,8 +17,8 @@ final class NodesRun {
   private static final double RECORDS_PER_SECOND = 5;
   private static final Duration STEP = Duration.ofMillis(100);
 
-  /** Some conditions last for several minutes after their cause. */
-  private static final double MAX_RECOVERY_SECONDS = 600;
+  /** RepeatedMembershipLoss lasts for twelve minutes after its cause. */
+  private static final double MAX_RECOVERY_SECONDS = 780;
 
   /** How long the pipeline must stay healthy, and without a further output. */
   private static final double CALM_SECONDS = 10;
@@ -30,6 +32,9 @@ final class NodesRun {
   private final SpanRecorder waits = new SpanRecorder();
   private final SpanRecorder conditions = new SpanRecorder();
 
+  /** By the time at which a record was sent, how long it has waited as the oldest one. */
+  private final NavigableMap<Double, Double> waitsSinceSending = new TreeMap<>();
+
   NodesRun(
       PaymentTraffic traffic,
       FaultRunner faults,
@@ -41,12 +46,32 @@ final class NodesRun {
     this.clock = clock;
   }
 
-  /** Ends at the first wrong output. Returns all that is wrong. */
-  List<String> run(double seconds) throws IOException {
+  /** Like {@link #run}, but waits only for the outputs, and not until all conditions have ended. */
+  List<String> measure(double seconds) throws IOException {
+    disturb(seconds);
+    double deadline = now() + MAX_RECOVERY_SECONDS;
+    while (!traffic.isComplete() && now() < deadline && !hasFailed()) {
+      step();
+    }
+    return problems(List.of());
+  }
+
+  /** The longest time from sending to the output, of the records around this fault. */
+  double longestWait(Span fault) {
+    return waitsSinceSending.subMap(fault.from() - MIN_STALL_SECONDS, fault.to()).values().stream()
+        .reduce(0.0, Math::max);
+  }
+
+  private void disturb(double seconds) throws IOException {
     while ((now() < seconds || !faults.isDone()) && !hasFailed()) {
       sendDueRecords();
       step();
     }
+  }
+
+  /** Ends at the first wrong output. Returns all that is wrong. */
+  List<String> run(double seconds) throws IOException {
+    disturb(seconds);
     double deadline = now() + MAX_RECOVERY_SECONDS;
     // A new version needs records for its trial.
     while (!conditions.open().isEmpty() && now() < deadline && !hasFailed()) {
@@ -60,7 +85,7 @@ final class NodesRun {
         calmSince = now();
       }
     }
-    return problems();
+    return problems(conditions.open());
   }
 
   private void sendDueRecords() {
@@ -72,6 +97,9 @@ final class NodesRun {
   private void step() throws IOException {
     traffic.read(STEP);
     faults.advanceTo(now());
+    traffic.oldestWaiting().stream()
+        .mapToDouble(payment -> (payment - 1) / RECORDS_PER_SECOND)
+        .forEach(sentAt -> waitsSinceSending.put(sentAt, now() - sentAt));
     var since = traffic.waitingSince();
     waits.sample(now(), since.isEmpty() ? Map.of() : Map.of(since.toString(), ""));
     conditions.sample(now(), Timeline.unusual(status.get()));
@@ -81,18 +109,19 @@ final class NodesRun {
     return !traffic.problems().isEmpty() || !faults.problems().isEmpty();
   }
 
-  private List<String> problems() {
+  private List<String> problems(List<Span> notCleared) {
     var problems = new ArrayList<>(traffic.problems());
     problems.addAll(faults.problems());
     if (!hasFailed()) {
       if (!traffic.isComplete()) {
         problems.add("some outputs are missing");
       }
-      conditions.open().forEach(span -> problems.add("not cleared: " + Timeline.describe(span)));
+      notCleared.forEach(span -> problems.add("not cleared: " + Timeline.describe(span)));
     }
     timeline()
         .unreportedStalls()
-        .forEach(stall -> problems.add("without a condition: " + Timeline.describe(stall)));
+        .forEach(
+            stall -> problems.add("without its cause in a condition: " + Timeline.describe(stall)));
     return problems;
   }
 

@@ -5,6 +5,7 @@ import io.hamstring.api.v1alpha1.HamstringPipeline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.concurrent.Callable;
 import java.util.function.DoubleSupplier;
 import picocli.CommandLine;
@@ -30,6 +31,9 @@ public final class NodesTestMain implements Callable<Integer> {
   @Option(names = "--minutes", required = true, description = "how long new faults begin")
   private int minutes;
 
+  @Option(names = "--drill", description = "measure so many lost nodes instead of random faults")
+  private int drillRuns;
+
   public static void main(String[] arguments) {
     System.exit(new CommandLine(new NodesTestMain()).execute(arguments));
   }
@@ -46,12 +50,20 @@ public final class NodesTestMain implements Callable<Integer> {
               traffic,
               new FaultRunner(
                   script,
-                  FaultSchedule.draw(seed, minutes * 60),
+                  drillRuns > 0
+                      ? BrokerDrill.schedule(drillRuns)
+                      : FaultSchedule.draw(seed, minutes * 60),
                   fault -> System.out.println(Timeline.describe(fault))),
               () -> pipelines.getStore().list().get(0).getStatus().conditions,
               clock);
-      var problems = run.run(minutes * 60);
+      var problems =
+          new ArrayList<>(
+              drillRuns > 0 ? run.measure(BrokerDrill.seconds(drillRuns)) : run.run(minutes * 60));
       var timeline = run.timeline();
+      if (drillRuns > 0) {
+        problems.addAll(BrokerDrill.alertsOfTheRestart(timeline));
+        System.out.println(BrokerDrill.summary(timeline, run::longestWait));
+      }
       Files.write(
           report.resolve("timeline.txt"), timeline.all().stream().map(Timeline::describe).toList());
       Files.writeString(

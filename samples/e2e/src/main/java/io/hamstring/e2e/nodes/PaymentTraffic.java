@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.DoubleSupplier;
@@ -92,6 +93,11 @@ final class PaymentTraffic implements AutoCloseable {
         .filter(acknowledgedAt::containsKey)
         .mapToDouble(acknowledgedAt::get)
         .findFirst();
+  }
+
+  /** The number of the first payment whose output is missing, from 1. */
+  OptionalLong oldestWaiting() {
+    return model.oldestWaiting();
   }
 
   boolean isComplete() {

@@ -38,16 +38,31 @@ record Timeline(List<Span> faults, List<Span> stalls, List<Span> conditions) {
     return messages;
   }
 
-  /**
-   * The stalls of over a minute during which {@code Healthy} never said that something is wrong.
-   */
+  /** The stalls of over a minute whose cause no condition has named within that minute. */
   List<Span> unreportedStalls() {
-    var reports =
-        conditions.stream().filter(span -> span.name().startsWith(HEALTHY + "=")).toList();
     return stalls.stream()
         .filter(stall -> stall.seconds() > MAX_UNREPORTED_SECONDS)
-        .filter(stall -> reports.stream().noneMatch(stall::overlaps))
+        .filter(stall -> !isReported(stall))
         .toList();
+  }
+
+  /** The effects of a fault can outlast it, so those of the minute before count too. */
+  private boolean isReported(Span stall) {
+    var deadline = stall.from() + MAX_UNREPORTED_SECONDS;
+    var firstMinute = new Span("", stall.from(), deadline, "");
+    var around = new Span("", stall.from() - MAX_UNREPORTED_SECONDS, deadline, "");
+    var causes =
+        faults.stream().filter(around::overlaps).map(fault -> Fault.ofId(fault.name())).toList();
+    return conditions.stream()
+        .filter(firstMinute::overlaps)
+        .anyMatch(
+            condition ->
+                condition.name().endsWith("(" + SUSPENDED + ")")
+                    || causes.stream().anyMatch(fault -> fault.isReportedBy(typeOf(condition))));
+  }
+
+  static String typeOf(Span condition) {
+    return condition.name().split("=")[0];
   }
 
   /** All spans in the order of their beginnings. */

@@ -6,23 +6,54 @@ import io.hamstring.api.v1alpha1.PipelineCondition;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TimelineTest {
 
+  @ParameterizedTest
+  @CsvSource({
+    "kill_broker, KafkaUnreachable=True (WorkersDisconnected), 150, true",
+    "kill_broker, KafkaUnreachable=True (WorkersDisconnected), 161, false",
+    "kill_broker, Healthy=Unknown (NotObservedYet), 110, false",
+    "kill_broker, InputWithoutOutput=True (NothingCommitted), 150, false",
+    "kill_worker, KafkaUnreachable=True (WorkersDisconnected), 150, false",
+    "kill_worker, PartitionStalled=True (PartitionNotProcessed), 150, true",
+    "cut_node, RepeatedMembershipLoss=True (MembershipLost), 0, false",
+    "suspend, Healthy=True (Suspended), 100, true"
+  })
+  void aStallOfOverAMinuteNeedsItsCauseWithinThatMinute(
+      String fault, String condition, double from, boolean isReported) {
+    var stalls = List.of(new Span("stall", 100, 170, ""), new Span("stall", 200, 259, ""));
+
+    var timeline =
+        new Timeline(
+            List.of(new Span(fault, 99, 100, "")),
+            stalls,
+            List.of(new Span(condition, from, 180, "")));
+
+    assertThat(timeline.unreportedStalls())
+        .isEqualTo(isReported ? List.of() : stalls.subList(0, 1));
+  }
+
   @Test
-  void aStallOfOverAMinuteNeedsAReportInHealthy() {
-    var reported = new Span("stall", 0, 70, "");
-    var brief = new Span("stall", 100, 159, "");
-    var unreported = new Span("stall", 200, 261, "");
+  void theDrillJudgesTheRestartAndMeasuresTheCuts() {
+    var faults =
+        BrokerDrill.schedule(3).stream()
+            .map(entry -> new Span(entry.fault().id(), entry.at(), entry.at() + 1, ""))
+            .toList();
     var conditions =
         List.of(
-            new Span("Healthy=False (PartitionStalled)", 50, 80, ""),
-            new Span("Progressing=True (RolloutInProgress)", 190, 270, ""),
-            new Span("Healthy=False (WorkersNotReady)", 262, 270, ""));
+            new Span("InputWithoutOutput=True (NothingCommitted)", 70, 80, ""),
+            new Span("RepeatedMembershipLoss=True (MembershipLost)", 330, 400, ""));
+    var timeline = new Timeline(faults, List.of(), conditions);
 
-    var timeline = new Timeline(List.of(), List.of(reported, brief, unreported), conditions);
-
-    assertThat(timeline.unreportedStalls()).containsExactly(unreported);
+    assertThat(BrokerDrill.alertsOfTheRestart(timeline))
+        .singleElement()
+        .asString()
+        .contains("InputWithoutOutput");
+    assertThat(BrokerDrill.summary(timeline, fault -> fault.from() / 10))
+        .endsWith("3 runs: 22.0 / 32.0");
   }
 
   @Test

@@ -1,0 +1,69 @@
+package io.hamstring.e2e.nodes;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.ToDoubleFunction;
+
+/** Restarts one broker, and then cuts a node with a broker several times. No faults overlap. */
+final class BrokerDrill {
+
+  private static final int FIRST_FAULT_AT = 20;
+  private static final int CUT_SECONDS = 35;
+
+  /** Long enough for the broker to be in sync and to lead its partitions again. */
+  private static final int SECONDS_PER_FAULT = 100;
+
+  /** The conditions of {@code spec.alerts}. */
+  private static final Set<String> ALERTS =
+      Set.of(
+          "RepeatedMembershipLoss",
+          "InputWithoutOutput",
+          "AbortsWhileLagGrows",
+          "BlockedByTransaction");
+
+  private BrokerDrill() {}
+
+  static List<FaultSchedule.Entry> schedule(int runs) {
+    var entries = new ArrayList<FaultSchedule.Entry>();
+    entries.add(new FaultSchedule.Entry(FIRST_FAULT_AT, Fault.RESTART_BROKER, 1, 0));
+    for (int run = 1; run <= runs; run++) {
+      int at = FIRST_FAULT_AT + run * SECONDS_PER_FAULT;
+      entries.add(new FaultSchedule.Entry(at, Fault.CUT_FOLLOWER_NODE, CUT_SECONDS, run));
+    }
+    return entries;
+  }
+
+  static int seconds(int runs) {
+    return FIRST_FAULT_AT + runs * SECONDS_PER_FAULT + CUT_SECONDS;
+  }
+
+  static List<String> alertsOfTheRestart(Timeline timeline) {
+    return timeline.conditions().stream()
+        .filter(span -> span.from() < FIRST_FAULT_AT + SECONDS_PER_FAULT)
+        .filter(span -> ALERTS.contains(Timeline.typeOf(span)))
+        .map(span -> "the restart of one broker has raised " + Timeline.describe(span))
+        .toList();
+  }
+
+  /**
+   * @param longestWait how long the records waited at most that were sent during a fault
+   */
+  static String summary(Timeline timeline, ToDoubleFunction<Span> longestWait) {
+    var waits =
+        timeline.faults().stream()
+            .filter(fault -> fault.name().equals(Fault.CUT_FOLLOWER_NODE.id()))
+            .mapToDouble(longestWait)
+            .sorted()
+            .toArray();
+    return waits.length == 0
+        ? "No node was cut."
+        : String.format(
+            Locale.ROOT,
+            "The longest wait of a record in seconds, median / worst of %d runs: %.1f / %.1f",
+            waits.length,
+            (waits[(waits.length - 1) / 2] + waits[waits.length / 2]) / 2,
+            waits[waits.length - 1]);
+  }
+}
