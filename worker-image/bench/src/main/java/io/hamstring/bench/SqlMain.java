@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.stream.DoubleStream;
@@ -32,6 +33,14 @@ final class SqlMain implements Callable<Integer> {
   private static final int POD_MEBIBYTES = 384;
   private static final int WARM_UP_ROUNDS = 3;
   private static final int MIN_RECORDS = 10_000;
+
+  /** The statement is prepared for each batch, once, never, or joined for several records. */
+  private static final List<String> URL_OPTIONS =
+      List.of(
+          "",
+          "?prepareThreshold=5",
+          "?prepareThreshold=0&preparedStatementCacheQueries=256",
+          "?reWriteBatchedInserts=true");
 
   @Option(names = "--records", description = "Number of records that each run copies.")
   private int records = 300_000;
@@ -88,6 +97,7 @@ final class SqlMain implements Callable<Integer> {
     print(
         "%s: %.2f (90 %% interval %.2f to %.2f); goal %s: %s",
         ratio.name(), estimate.median(), estimate.low(), estimate.high(), GOAL, ratio.verdict());
+    compareOptions(runs);
     long memory = runs.builtInStageMemory("built-in");
     print("memory of the built-in stage: %d of %d MiB", memory, POD_MEBIBYTES);
     return memory <= POD_MEBIBYTES;
@@ -96,8 +106,8 @@ final class SqlMain implements Callable<Integer> {
   /** The candidates take turns at being first, so that a drift of the machine favours neither. */
   private double round(SqlRuns runs, ClientSettings clients, int round)
       throws IOException, SQLException {
-    double plain;
-    double sink;
+    SqlRuns.Speed plain;
+    SqlRuns.Speed sink;
     if (round % 2 == 0) {
       plain = runs.plain("plain" + round, clients);
       sink = runs.sink("sink" + round);
@@ -105,8 +115,27 @@ final class SqlMain implements Callable<Integer> {
       sink = runs.sink("sink" + round);
       plain = runs.plain("plain" + round, clients);
     }
-    print("sql %,9.0f rows/s, plain %,9.0f rows/s%s", sink, plain, round < 0 ? " (warm-up)" : "");
-    return sink / plain;
+    print(
+        "sql %,9.0f rows/s in batches of %,d, plain %,9.0f rows/s in batches of %,d%s",
+        sink.rowsPerSecond(),
+        sink.rowsPerBatch(),
+        plain.rowsPerSecond(),
+        plain.rowsPerBatch(),
+        round < 0 ? " (warm-up)" : "");
+    return sink.rowsPerSecond() / plain.rowsPerSecond();
+  }
+
+  /** The first pass warms up. */
+  private static void compareOptions(SqlRuns runs) throws IOException {
+    for (int pass = 0; pass < 2; pass++) {
+      for (int i = 0; i < URL_OPTIONS.size(); i++) {
+        double speed = runs.builtInStage("options" + pass + "-" + i, URL_OPTIONS.get(i));
+        if (pass > 0) {
+          print(
+              "built-in stage %,9.0f rows/s with the URL options '%s'", speed, URL_OPTIONS.get(i));
+        }
+      }
+    }
   }
 
   private static void print(String format, Object... values) {

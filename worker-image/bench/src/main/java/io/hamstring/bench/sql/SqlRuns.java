@@ -12,12 +12,16 @@ import io.hamstring.broker.PostgresServer;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.names.WorkerPodConstants;
 import io.hamstring.contract.settings.WorkerSettings.Audit;
+import io.hamstring.contract.settings.WorkerSettings.Stage;
 import io.hamstring.jdbc.JdbcSink;
+import io.hamstring.jdbc.SqlStageProvider;
 import io.hamstring.kafka.ExactlyOnceProcessor;
+import io.hamstring.support.StageEnvironment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -49,6 +53,9 @@ public record SqlRuns(
   private static final int PARTITIONS = 6;
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
+  /** The result of a run. Two are comparable if their batches have about the same size. */
+  public record Speed(double rowsPerSecond, int rowsPerBatch) {}
+
   /** Creates the table and the backlog, whose values have about 100 bytes. */
   public void prepare() {
     server.query(DATABASE, "CREATE TABLE payments (payment text)");
@@ -62,8 +69,8 @@ public record SqlRuns(
         });
   }
 
-  /** The rows per second of the library. */
-  public double sink(String group) throws IOException {
+  /** The speed of the library. */
+  public Speed sink(String group) throws IOException {
     var inserts = new TimedInserts(records);
     var processor =
         ExactlyOnceProcessor.builder(broker.servers(), group)
@@ -74,11 +81,11 @@ public record SqlRuns(
       await().atMost(TIMEOUT).until(inserts::isDone);
     }
     checkAndEmptyTable();
-    return inserts.rowsPerSecond();
+    return inserts.speed();
   }
 
-  /** The rows per second of a consumer that commits its offsets in the background. */
-  public double plain(String group, ClientSettings clients) throws SQLException {
+  /** The speed of a consumer that commits its offsets in the background. */
+  public Speed plain(String group, ClientSettings clients) throws SQLException {
     var properties = new HashMap<String, Object>(clients.consumer());
     properties.put("bootstrap.servers", broker.servers());
     properties.put("group.id", group);
@@ -92,33 +99,75 @@ public record SqlRuns(
       consumer.subscribe(List.of(TOPIC));
       while (!inserts.isDone()) {
         var polled = consumer.poll(Duration.ofMillis(100));
-        var values =
-            polled.partitions().stream()
-                .flatMap(partition -> polled.records(partition).stream())
-                .map(ConsumerRecord::value)
-                .toList();
-        inserts.insert(values, connection);
-        connection.commit();
+        // Like the sink, it writes one partition in each transaction.
+        for (var partition : polled.partitions()) {
+          inserts.insert(
+              polled.records(partition).stream().map(ConsumerRecord::value).toList(), connection);
+          connection.commit();
+        }
       }
     }
     checkAndEmptyTable();
-    return inserts.rowsPerSecond();
+    return inserts.speed();
   }
 
-  /** The most memory of a worker in a default pod that runs the built-in stage, in MiB. */
-  public long builtInStageMemory(String group) throws IOException {
+  /** The rows per second of the built-in stage, with these options in its URL. */
+  public double builtInStage(String group, String options) throws IOException {
+    var environment = new StageEnvironment(Clock.systemUTC(), folder, null);
+    var processor =
+        ExactlyOnceProcessor.builder(broker.servers(), group)
+            .from(TOPIC)
+            .stateFolder(folder.resolve(group))
+            .startBatches(new SqlStageProvider().create(stage(group, options), environment));
+    double rowsPerSecond;
+    try (processor) {
+      long first = awaitPassed(group, records / 10);
+      long startedAt = System.nanoTime();
+      rowsPerSecond = (awaitPassed(group, records) - first) * 1e9 / (System.nanoTime() - startedAt);
+    }
+    checkAndEmptyTable();
+    return rowsPerSecond;
+  }
+
+  private long awaitPassed(String group, long offsets) {
+    return await()
+        .atMost(TIMEOUT)
+        .pollInterval(Duration.ofMillis(20))
+        .until(() -> passed(group), passed -> passed >= offsets);
+  }
+
+  private long passed(String group) throws SQLException {
+    try (var connection = pool.getConnection();
+        var query =
+            connection.prepareStatement(
+                "SELECT sum(next_offset) FROM hamstring_offsets WHERE group_id = ?")) {
+      query.setString(1, group);
+      try (var row = query.executeQuery()) {
+        return row.next() ? row.getLong(1) : 0;
+      }
+    }
+  }
+
+  private Stage stage(String group, String options) throws IOException {
     Files.writeString(folder.resolve("password"), PASSWORD);
     var config =
         Map.<String, Object>of(
             "url",
-            server.url(DATABASE),
+            server.url(DATABASE) + options,
             "username",
             PostgresServer.USER,
             "passwordFile",
             "password",
+            "batchSize",
+            batchSize,
             "statement",
             "INSERT INTO payments VALUES (:value.number || :value.note)");
-    var stage = StageSettings.stage(StageType.SQL, group, TOPIC, config, List.of());
+    return StageSettings.stage(StageType.SQL, group, TOPIC, config, List.of());
+  }
+
+  /** The most memory of a worker in a default pod that runs the built-in stage, in MiB. */
+  public long builtInStageMemory(String group) throws IOException {
+    var stage = stage(group, "");
     try (var worker =
         WorkerProcess.start(
             WorkerJvm.DEFAULT_POD,

@@ -15,6 +15,7 @@ final class TimedInserts implements JdbcBatchWriter {
 
   private final int total;
   private int rows;
+  private int batches;
   private int rowsAtStart;
   private long startedAt;
   private volatile double rowsPerSecond = Double.NaN;
@@ -38,6 +39,7 @@ final class TimedInserts implements JdbcBatchWriter {
       insert.executeBatch();
     }
     rows += values.size();
+    batches++;
     if (rowsAtStart == 0 && rows >= total / 10) {
       rowsAtStart = rows;
       startedAt = System.nanoTime();
@@ -50,7 +52,8 @@ final class TimedInserts implements JdbcBatchWriter {
     return !Double.isNaN(rowsPerSecond);
   }
 
-  double rowsPerSecond() {
-    return rowsPerSecond;
+  /** Valid when it {@link #isDone}. */
+  SqlRuns.Speed speed() {
+    return new SqlRuns.Speed(rowsPerSecond, rows / batches);
   }
 }
