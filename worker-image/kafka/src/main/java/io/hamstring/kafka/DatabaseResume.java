@@ -30,7 +30,7 @@ record DatabaseResume(Admin admin, WorkerSettings.Stage stage, OffsetStoringProc
 
   /** Connects as the program's consumer does. */
   static Admin connect(WorkerSettings settings) {
-    var incarnation = new Incarnation("library", "library", "library", "resume", 0);
+    var incarnation = new Incarnation("library", "library", "library", "resume", 1);
     var memory = new MemoryBudget(Runtime.getRuntime().maxMemory());
     var properties =
         new ClientProperties(settings, incarnation, new SecretFiles(Path.of("")), memory);

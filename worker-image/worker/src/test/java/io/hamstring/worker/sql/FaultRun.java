@@ -174,7 +174,8 @@ final class FaultRun implements AutoCloseable {
       bank.kafka().broker().pause();
     }
     try {
-      patiently().until(() -> rejections() > 0);
+      // The database gets ahead of Kafka.
+      patiently().until(() -> passed() > roundStart);
       kill(worker);
     } finally {
       bank.kafka().broker().resume();
@@ -203,18 +204,11 @@ final class FaultRun implements AutoCloseable {
   }
 
   private boolean hasTables() throws SQLException {
-    return passed() >= 0 && rejections() >= 0;
+    return passed() >= 0 && bank.number("SELECT count(*) FROM hamstring_rejections") >= 0;
   }
 
   private long passed() throws SQLException {
     return bank.number("SELECT sum(next_offset) FROM hamstring_offsets");
-  }
-
-  /** Those of the current round. */
-  private long rejections() throws SQLException {
-    return bank.number(
-        "SELECT count(*) FROM hamstring_rejections WHERE first_offset >= "
-            + roundStart / PARTITIONS);
   }
 
   /** Each account has its partition, as with a key. Each partition gets the same number. */
