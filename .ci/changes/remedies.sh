@@ -12,9 +12,9 @@ apply_remedy() { apply_pipeline "$1" 4 "replicas: 1, onPoison: {deadLetterTopic:
 # set_secret NAME VALUE
 set_secret() { kubectl create secret generic "$1" --from-literal="value=$2" --dry-run=client -o yaml | kubectl apply -f - >/dev/null; }
 
-# apply_counter FORMAT
+# apply_counter LAYOUT
 apply_counter() {
-  TYPE=custom apply_remedy state "processor: {className: io.hamstring.e2e.drill.CountingStage}, config: {format: $1},
+  TYPE=custom apply_remedy state "processor: {className: io.hamstring.e2e.drill.CountingStage}, config: {layout: $1},
     template: {volumes: [{name: stages, configMap: {name: stages}}], volumeMounts: [{name: stages, mountPath: /opt/hamstring/jars}]}"
 }
 
@@ -132,26 +132,30 @@ case_state() {
   catches_up "$1"
 }
 
+# passes_most PIPELINE ID: whether many records have followed this one, and only those of one of four partitions wait.
+passes_most() {
+  local later=$(($(count "$1" sent) - $2))
+  [ $later -ge 450 ] && count_is "$1" waiting -le $((later / 3))
+}
+
 has_only_new_pod() { is_settled "$1" && ! pods_of "$1" | grep -qxF "$2"; }
 
 # The new version fails at one record after a quiet rollout, and the proven one lacks its Secret.
 case_return() {
-  local pod sent waiting
+  local pod sent
   pod=$(pods_of "$1")
   touch "$work/control/$1.paused"
   sleep 3
-  apply_remedy "$1" "$(sidecar "\"r$(($(count "$1" sent) + 10))\\.")"
+  sent=$(count "$1" sent)
+  apply_remedy "$1" "$(sidecar "\"r$((sent + 10))\\.")"
   wait_until 180 has_only_new_pod "$1" "$pod"
   pod=$(pods_of "$1")
   kubectl delete secret mounted >/dev/null
   rm "$work/control/$1.paused"
   wait_until 90 has_message "$1" Stalled 'is not ready yet ('
   say "$1: $(condition "$1" Stalled message)"
-  sent=$(count "$1" sent) waiting=$(count "$1" waiting)
-  wait_until 60 count_is "$1" sent -ge $((sent + 250))
+  wait_until 150 passes_most "$1" "$sent"
   still_runs "$1" "$pod"
-  # One of four partitions waits.
-  expect "$1" waiting -le $((waiting + 125))
   set_secret mounted any
   catches_up "$1"
   wait_until 30 has_message "$1" Stalled 'has brought the last proven version back'

@@ -8,7 +8,7 @@ import io.hamstring.stage.StatefulRecordProcessor;
 import java.util.Objects;
 
 /**
- * Copies records and counts them. With {@code format: new}, it stores what the old format's code
+ * Copies records and counts them. With {@code layout: new}, it stores what the old format's code
  * cannot read, and rejects all but its first records. It runs in the worker's image, and so uses
  * only the stage API.
  */
@@ -21,7 +21,7 @@ public final class CountingStage implements StatefulRecordProcessor {
 
   @Override
   public void init(StageContext context) {
-    hasNewFormat = "new".equals(context.config().get("format"));
+    hasNewFormat = "new".equals(context.config().get("layout"));
   }
 
   @Override
