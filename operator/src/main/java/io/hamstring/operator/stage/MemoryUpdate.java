@@ -137,10 +137,12 @@ final class MemoryUpdate {
         ready == 0 && (situation.memory().trial() == null || situation.isProvenBroken());
     var hasFailedOtherwise =
         situation.failure().filter(one -> one.kind() != Failure.Kind.NO_ROOM).isPresent();
+    // Of several pods, Kubernetes stops those first that are not ready.
+    var keepsOneReady = ready > 1 || ready == 1 && situation.replicas() > 1;
     var problem = hasNothingToLose ? situation.startProblem() : situation.overdueProblem();
     return live.version().equals(situation.wanted())
         && situation.isReplacingFor(situation.wanted())
-        && (hasNothingToLose || ready > 1 && !hasFailedOtherwise)
+        && (hasNothingToLose || keepsOneReady && !hasFailedOtherwise)
         && problem.filter(one -> one.kind() == StartProblem.Kind.NO_ROOM).isPresent();
   }
 

@@ -284,7 +284,9 @@ class RandomStageLifeTest {
         stage.isStoppedForReplay = false;
         var resumed = stage.plan(Optional.of(stage.plan.memory()));
         if (replicasBeforeReplay > 0 && !stage.isSuspended && stage.replicas.isEmpty()) {
-          assertThat(wantedPods(resumed)).isEqualTo(replicasBeforeReplay);
+          // An edit meanwhile adds the pod for a standby worker.
+          assertThat(wantedPods(resumed))
+              .isIn(replicasBeforeReplay, Math.max(replicasBeforeReplay, 1 + stage.standby));
         }
         if (resumed.memory().failureOf(resumed.version()).isPresent()
             && resumed.replicas().count() > 0) {

@@ -83,6 +83,10 @@ final class SimulatedPod implements DeploymentModel.Pod {
     return behaviour.works();
   }
 
+  boolean isRunning() {
+    return isRunning;
+  }
+
   boolean commitsPartly() {
     return isRunning && behaviour == Behaviour.PARTLY_HANGING;
   }

@@ -159,7 +159,9 @@ final class SimulatedStage {
     now = now.plusSeconds(STEP_SECONDS);
     var pods = pods();
     for (var pod : pods) {
-      var isOnlyVersion = pods.stream().allMatch(other -> other.version().equals(pod.version()));
+      var isOnlyVersion =
+          pods.stream()
+              .allMatch(other -> other.version().equals(pod.version()) || !other.isRunning());
       var hasRecords =
           switch (traffic) {
             case NONE -> false;
