@@ -37,11 +37,20 @@ final class DepartedInstances {
 
   private final String group;
   private final Duration transactionTimeout;
-  private Set<Partition> waiting = Set.of();
-  private long waitingSince;
-  private long nextSearchAt;
-  private boolean isLogged;
-  private WorkerProblem problem;
+
+  /** Null while no partition waits. A race between two threads only repeats a search or a line. */
+  private volatile Wait current;
+
+  /**
+   * @param since monotonic, like {@code nextSearchAt}
+   * @param problem null until the wait has outlasted the transaction timeout
+   */
+  private record Wait(
+      Set<Partition> partitions,
+      long since,
+      long nextSearchAt,
+      boolean isLogged,
+      WorkerProblem problem) {}
 
   DepartedInstances(String group, Duration transactionTimeout) {
     this.group = group;
@@ -49,41 +58,44 @@ final class DepartedInstances {
   }
 
   /** Takes the newly assigned partitions whose offsets are still unstable, which may be none. */
-  synchronized void partitionsWait(Set<Partition> partitions, Admin admin) {
+  void partitionsWait(Set<Partition> partitions, Admin admin) {
     long now = System.nanoTime();
-    if (partitions.stream().noneMatch(waiting::contains)) {
-      waitingSince = now;
-      nextSearchAt = now + ORDINARY_WAIT.toNanos();
-      isLogged = false;
-      problem = null;
+    var wait = current;
+    if (partitions.isEmpty()) {
+      current = null;
+    } else if (wait == null || partitions.stream().noneMatch(wait.partitions::contains)) {
+      current = new Wait(partitions, now, now + ORDINARY_WAIT.toNanos(), false, null);
+    } else if (now - wait.nextSearchAt >= 0) {
+      if (!wait.isLogged) {
+        LOG.info(
+            "{} cannot start while a transaction of the previous owner is open; it is aborted now if that instance has left the group, or else by Kafka after {} s",
+            partitions,
+            transactionTimeout.toSeconds());
+      }
+      var problem =
+          wait.problem == null
+              ? problemAfter(Duration.ofNanos(now - wait.since), partitions)
+              : wait.problem;
+      current = new Wait(partitions, wait.since, now + SEARCH_INTERVAL.toNanos(), true, problem);
+      fenceDeparted(admin);
     }
-    waiting = partitions;
-    if (now - nextSearchAt < 0) {
-      return;
-    }
-    nextSearchAt = now + SEARCH_INTERVAL.toNanos();
-    if (!isLogged) {
-      isLogged = true;
-      LOG.info(
-          "{} cannot start while a transaction of the previous owner is open; it is aborted now if that instance has left the group, or else by Kafka after {} s",
-          partitions,
-          transactionTimeout.toSeconds());
-    }
-    var waited = Duration.ofNanos(now - waitingSince);
-    if (problem == null && waited.compareTo(transactionTimeout.plus(EXPIRY_DELAY)) > 0) {
-      var detail =
-          "%s cannot start, because a transaction with their offsets has outlasted its timeout; Kafka may have lost its marker in __consumer_offsets, so follow OffsetsNotStable in the runbook"
-              .formatted(partitions);
-      problem =
-          new WorkerProblem(
-              WorkerProblem.Kind.TRANSACTION_NOT_ENDED, detail, Instant.now().minus(waited));
-      LOG.warn(detail);
-    }
-    fenceDeparted(admin);
   }
 
-  synchronized Optional<WorkerProblem> problem() {
-    return Optional.ofNullable(problem);
+  /** Null while Kafka may still end the transaction. */
+  private WorkerProblem problemAfter(Duration waited, Set<Partition> partitions) {
+    if (waited.compareTo(transactionTimeout.plus(EXPIRY_DELAY)) <= 0) {
+      return null;
+    }
+    var detail =
+        "%s cannot start, because a transaction with their offsets has outlasted its timeout; Kafka may have lost its marker in __consumer_offsets, so follow OffsetsNotStable in the runbook"
+            .formatted(partitions);
+    LOG.warn(detail);
+    return new WorkerProblem(
+        WorkerProblem.Kind.TRANSACTION_NOT_ENDED, detail, Instant.now().minus(waited));
+  }
+
+  Optional<WorkerProblem> problem() {
+    return Optional.ofNullable(current).map(Wait::problem);
   }
 
   /** The members are read last, so that none is missed that joins and begins a transaction. */

@@ -82,6 +82,7 @@ final class KafkaErrorClassifier {
     var kind = meaning(failure).orElse(null);
     if (kind == FailureKind.MEMBERSHIP_LOST && !operation.isConsumerOperation) {
       return operation == KafkaOperation.OPEN_PRODUCER
+              || operation == KafkaOperation.END_TRANSACTION
           ? FailureKind.TRANSPORT_LOST
           : FailureKind.COMMIT_REFUSED;
     }

@@ -3,6 +3,7 @@ package io.hamstring.kafka;
 import static io.hamstring.kafka.KafkaOffsetReader.await;
 
 import io.hamstring.contract.FailureKind;
+import io.hamstring.recovery.client.KafkaCallException;
 import io.hamstring.recovery.client.OffsetSnapshot.Range;
 import io.hamstring.recovery.client.TransactionAdmin;
 import io.hamstring.stage.Partition;
@@ -63,7 +64,7 @@ final class KafkaTransactionAdmin implements TransactionAdmin {
 
   @Override
   public Outcome awaitOutcome() {
-    return call(this::outcome);
+    return write(this::outcome);
   }
 
   private Outcome outcome() {
@@ -89,7 +90,6 @@ final class KafkaTransactionAdmin implements TransactionAdmin {
         }
       }
     } while (System.nanoTime() - deadline < 0);
-    writeProblems.timedOut();
     throw new KafkaException("its coordinator has not completed it within " + callTimeout);
   }
 
@@ -108,7 +108,7 @@ final class KafkaTransactionAdmin implements TransactionAdmin {
 
   @Override
   public void fence() {
-    call(() -> await(admin().fenceProducers(List.of(transactionalId())).all()));
+    write(() -> await(admin().fenceProducers(List.of(transactionalId())).all()));
   }
 
   @Override
@@ -131,7 +131,7 @@ final class KafkaTransactionAdmin implements TransactionAdmin {
   public void writeMarkers(Set<Partition> partitions, Outcome outcome) {
     var ofTopics = new TreeSet<>(partitions);
     boolean hasGroup = ofTopics.remove(GROUP_OFFSETS);
-    call(
+    write(
         () -> {
           if (describe().isEmpty()) {
             LOG.warn(
@@ -214,6 +214,18 @@ final class KafkaTransactionAdmin implements TransactionAdmin {
             System.nanoTime() + callTimeout.toNanos()),
         transactionalId(),
         properties.worker().timeouts().transaction());
+  }
+
+  /** For calls that need replicas in sync. */
+  private <T> T write(Supplier<T> request) {
+    try {
+      return call(request);
+    } catch (KafkaCallException failed) {
+      if (failed.kind() == FailureKind.TRANSPORT_LOST) {
+        writeProblems.timedOut();
+      }
+      throw failed;
+    }
   }
 
   private <T> T call(Supplier<T> request) {
