@@ -1,5 +1,6 @@
 package io.hamstring.cli.watch;
 
+import io.hamstring.contract.settings.ConnectTimeouts;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -18,6 +19,7 @@ public record KafkaConnection(String bootstrapServers, Map<String, String> secur
   /** All settings of a client that has these settings of its own. */
   public Map<String, Object> clientSettings(Map<String, String> own) {
     var settings = new HashMap<String, Object>(security);
+    settings.putAll(ConnectTimeouts.SETTINGS);
     settings.putAll(own);
     settings.put("bootstrap.servers", bootstrapServers);
     return settings;
