@@ -6,6 +6,7 @@ import java.time.Duration;
 public final class FailingRecord {
 
   private final long firstStartedAt;
+  private long latestStartedAt;
   private int failures;
   private int attempts;
   private int crashes;
@@ -21,6 +22,10 @@ public final class FailingRecord {
   FailingRecord(long startedAt) {
     this.firstStartedAt = startedAt;
     this.retryAt = startedAt;
+  }
+
+  void callFailed(long startedAt) {
+    latestStartedAt = startedAt;
   }
 
   /** Counts a failure that can lead to giving the record up. */
@@ -86,13 +91,13 @@ public final class FailingRecord {
   }
 
   /**
-   * Starts its tolerance unless that runs, and returns whether it is over. Only the first record of
-   * a partition is asked, so that a long outage costs few.
+   * Starts its tolerance unless that runs, and returns whether a call that began after its end has
+   * failed. Only the first record of a partition is asked, so that a long outage costs few.
    */
   public boolean useTolerance(Duration tolerance, long now) {
     toleratedSince = hasTolerance ? toleratedSince : now;
     hasTolerance = true;
-    return now - toleratedSince >= tolerance.toNanos();
+    return tolerance.isZero() || latestStartedAt - toleratedSince >= tolerance.toNanos();
   }
 
   public long retryAt() {

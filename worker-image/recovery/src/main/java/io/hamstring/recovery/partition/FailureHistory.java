@@ -68,7 +68,9 @@ public final class FailureHistory {
   /** The entry of a record whose call, begun at {@code startedAt}, has failed. */
   public FailingRecord failed(InputRecord record, long startedAt) {
     isRetrying = true;
-    return records.computeIfAbsent(record.offset(), offset -> new FailingRecord(startedAt));
+    var failing = records.computeIfAbsent(record.offset(), offset -> new FailingRecord(startedAt));
+    failing.callFailed(startedAt);
+    return failing;
   }
 
   /** Empty if the record is null, has not failed, or an outage has ended since. */

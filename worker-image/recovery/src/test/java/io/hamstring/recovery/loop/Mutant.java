@@ -168,6 +168,20 @@ enum Mutant {
           "poison/PoisonRecordHandler", "&& context.mayGiveUpRecords(partition.partition);", ";")),
   A_WAIT_FOR_A_SERVICE_IS_NOT_REPORTED(
       new Edit("loop/ProcessorOutage", "      report(reason);\n", "")),
+  THERE_IS_NO_TOLERANCE(
+      new Edit("poison/FailurePolicy", "|| isToleranceOver ||", "|| failing != null ||")),
+  NOTHING_PROVES_A_FAULT(
+      new Edit("poison/FailurePolicy", "(failing.isAtFault() || isTol", "(isTol")),
+  ANY_FAILURE_PROVES_A_FAULT(
+      new Edit("partition/OutageEvidence", "call.successBefore - since > 0;", "true;")),
+  A_CALL_IS_NEVER_INTERRUPTED(
+      new Edit("loop/RunningCalls", "running.setValue(null).run();", "running.setValue(null);")),
+  A_SLOW_CALL_IS_NOT_ASKED_TO_STOP(
+      new Edit("loop/RunningCalls", "running.getKey().askToStop();", "")),
+  ATTEMPTS_RUN_ON_THROUGH_AN_OUTAGE(
+      FailureRuleTest.class,
+      "aSecondOutageGetsItsOwnTolerance",
+      new Edit("partition/FailureHistory", "record -> !record.isUndecided()", "record -> false")),
   A_STOP_LEAVES_GAPS(
       CallOrderTest.class,
       "aStopFinishesTheRecordsInFrontOfFinishedWork",

@@ -21,7 +21,7 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Checks that {@link StageSimulation} or another test detects each defect of {@link Mutant}. The
@@ -37,8 +37,14 @@ class MutationTest {
 
   @TempDir Path folder;
 
+  /** The property {@code hamstring.mutants} is a pattern for the names of those to try. */
+  static Stream<Mutant> mutants() {
+    var names = System.getProperty("hamstring.mutants", ".*");
+    return Stream.of(Mutant.values()).filter(mutant -> mutant.name().matches(names));
+  }
+
   @ParameterizedTest
-  @EnumSource
+  @MethodSource("mutants")
   void aTestDetectsTheDefect(Mutant mutant) throws Exception {
     compile(mutant);
 

@@ -138,6 +138,10 @@ final class SimulatedInput {
     return entry(partition, offset).plant();
   }
 
+  InputRecord record(Partition partition, long offset) {
+    return entry(partition, offset).record();
+  }
+
   Plant plant(InputRecord record) {
     return plant(record.partition(), record.offset());
   }

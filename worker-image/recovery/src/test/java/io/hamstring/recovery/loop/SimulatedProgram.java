@@ -5,11 +5,8 @@ import io.hamstring.stage.Batch;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.PartialResult;
 import io.hamstring.stage.Partition;
-import io.hamstring.stage.ProcessorUnavailableException;
 import io.hamstring.stage.Result;
 import io.hamstring.stage.StageProcessor;
-import java.net.ConnectException;
-import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -25,6 +22,7 @@ import java.util.function.BooleanSupplier;
 final class SimulatedProgram<S> implements StageProcessor<S> {
 
   private static final Duration REVOCATION_LIMIT = Duration.ofSeconds(10);
+  private static final Duration SLOW_RECORD = Duration.ofMillis(150);
 
   private final StageSimulation simulation;
   private final StageProcessor<S> stage;
@@ -36,8 +34,17 @@ final class SimulatedProgram<S> implements StageProcessor<S> {
   /** The last offset that the service has got in each lane. */
   private final Map<Lane, Long> done = new HashMap<>();
 
+  /** By the ID of a bad record. */
+  private final Map<String, Proof> proofs = new HashMap<>();
+
+  /** How many calls have had outputs. */
+  private long successes;
+
   private SimulatedWorker worker;
   private boolean hasSeenOutage;
+
+  /** How often others have succeeded between two attempts, and their count at the latest. */
+  private record Proof(int times, long successes) {}
 
   private record Lane(Partition partition, String name) {}
 
@@ -50,6 +57,14 @@ final class SimulatedProgram<S> implements StageProcessor<S> {
   void runsIn(SimulatedWorker started) {
     worker = started;
     worker.client.onRevoked = this::revoked;
+    worker.onInterrupt = this::interrupted;
+  }
+
+  private void interrupted(Duration age) {
+    if (age.compareTo(SimulatedStage.POLL_INTERVAL.minusSeconds(1)) < 0) {
+      throw new SimulationError("a call is interrupted after " + age);
+    }
+    simulation.paths.count(PathCounts.CorePath.CALL_IS_INTERRUPTED);
   }
 
   boolean hasSeenOutage() {
@@ -94,11 +109,16 @@ final class SimulatedProgram<S> implements StageProcessor<S> {
   @Override
   public PartialResult<S> processUntilStopped(Batch batch, S state, BooleanSupplier shouldStop)
       throws Exception {
-    var lane = enterLane(batch);
     boolean namesRecord = simulation.traits.processesSingleRecords();
+    if (namesRecord && batch.size() > 1 && !isNonBlocking() && random.nextInt(10) == 0) {
+      beginSlowly(shouldStop);
+    }
+    var lane = enterLane(batch);
+    // A request can be full before the batch ends.
+    int taken = random.nextInt(10) == 0 ? 1 + random.nextInt(batch.size()) : batch.size();
     int passed = 0;
     Exception failure = null;
-    while (passed < batch.size()
+    while (passed < taken
         && failure == null
         && !(namesRecord && passed > 0 && shouldStop.getAsBoolean())) {
       failure = callService(lane, batch.records().get(passed));
@@ -115,13 +135,29 @@ final class SimulatedProgram<S> implements StageProcessor<S> {
     simulation.paths.countIf(
         failure == null && passed < batch.size(), PathCounts.CorePath.CALL_ENDS_BETWEEN_RECORDS);
     var part = new Batch(batch.partition(), batch.records().subList(0, passed), batch.topicId());
-    if (!namesRecord) {
-      return new PartialResult<>(stage.process(part, state), passed, null);
+    var partial =
+        namesRecord
+            ? stage.processUntilFailure(part, state)
+            : new PartialResult<>(stage.process(part, state), passed, null);
+    if (!partial.result().outputs().isEmpty()) {
+      successes++;
     }
-    var partial = stage.processUntilFailure(part, state);
     return partial.failure() == null
         ? new PartialResult<>(partial.result(), passed, failure)
         : partial;
+  }
+
+  /** Lets the loop run while the first record takes long. The call must then be asked to stop. */
+  private void beginSlowly(BooleanSupplier shouldStop) {
+    if (!worker.canRunLoopInCall()) {
+      return;
+    }
+    simulation.kafka.advanceTime(SLOW_RECORD);
+    worker.runLoopOnce();
+    if (!shouldStop.getAsBoolean() && !worker.dead) {
+      throw new SimulationError("a slow call keeps its thread for further records");
+    }
+    simulation.paths.count(PathCounts.CorePath.SLOW_CALL_IS_ASKED_TO_STOP);
   }
 
   private Lane enterLane(Batch batch) {
@@ -145,7 +181,9 @@ final class SimulatedProgram<S> implements StageProcessor<S> {
                 .filter(state -> state.lanes.outcomeBytes() > 0)
                 .isPresent();
     simulation.paths.countIf(fillsGap, PathCounts.CorePath.LEAVING_FILLS_A_GAP);
-    worker.takes(duration(), () -> returned(lane));
+    worker.takes(
+        simulation.hangs(worker, batch) ? SimulatedWorker.UNTIL_INTERRUPTED : duration(),
+        () -> returned(lane));
     return lane;
   }
 
@@ -169,23 +207,38 @@ final class SimulatedProgram<S> implements StageProcessor<S> {
     if (plant == SimulatedInput.Plant.CRASHES) {
       throw new SimulatedWorker.ProcessCrash();
     }
-    if (simulation.isServiceDownFor(record)) {
+    var refusal = simulation.service.refusal(record);
+    if (refusal != null) {
       hasSeenOutage = true;
-      return new IllegalStateException(
-          random.nextBoolean()
-              ? new ConnectException("refused")
-              : new ProcessorUnavailableException("down", null));
+      return refusal;
     }
     if (plant == SimulatedInput.Plant.THROWS) {
+      checkProof(record);
       return new IllegalArgumentException("poison: " + record.id());
     }
-    if (simulation.failsOnce(record)) {
-      return random.nextBoolean()
-          ? new SocketTimeoutException()
-          : new IllegalStateException("random failure");
+    var failure = simulation.service.failure(record);
+    if (failure != null) {
+      return failure;
     }
     done.put(lane, record.offset());
     return null;
+  }
+
+  /** A bad record must not wait for the tolerance if others succeed between its attempts. */
+  private void checkProof(InputRecord record) {
+    boolean hasFailedAlone =
+        worker
+            .processingLoop
+            .partitions()
+            .find(record.partition())
+            .flatMap(partition -> partition.failures().of(record))
+            .isPresent();
+    var known = hasFailedAlone && !worker.isOnTrial ? proofs.get(record.id()) : null;
+    int times = known == null ? 0 : known.times() + (known.successes() < successes ? 1 : 0);
+    proofs.put(record.id(), new Proof(times, successes));
+    if (times > 2 * SimulatedStage.MAX_ATTEMPTS) {
+      throw new SimulationError(record.id() + " is still tried although other records succeed");
+    }
   }
 
   /** A look-back reads before the committed offset, and so may a call whose partition was lost. */

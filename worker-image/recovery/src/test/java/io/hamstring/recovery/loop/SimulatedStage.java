@@ -30,13 +30,16 @@ final class SimulatedStage {
 
   static final int BATCH_SIZE = 7;
 
+  static final Duration POLL_INTERVAL = Duration.ofMinutes(30);
+  static final Duration TOLERANCE = Duration.ofSeconds(3);
+
   private static final int WORKERS = 3;
   private static final int MAX_NESTED_STEPS = 3;
 
   // Long timeouts, because simulated time passes irregularly.
   private static final Timeouts LONG_TIMEOUTS =
       new Timeouts(
-          Duration.ofHours(10),
+          POLL_INTERVAL,
           Duration.ofSeconds(45),
           Duration.ofSeconds(30),
           Duration.ofSeconds(15),
@@ -44,8 +47,8 @@ final class SimulatedStage {
           Duration.ofSeconds(30),
           Duration.ofSeconds(30));
 
-  /** So many that random kills and failures never use up the attempts of a good record. */
-  static final int MAX_ATTEMPTS = 6;
+  /** The default. */
+  static final int MAX_ATTEMPTS = 3;
 
   /** Up to 20 records of each partition, with the objects that hold them. */
   private static final long LARGEST_POLL = 6 * 20 * 200;
@@ -56,6 +59,7 @@ final class SimulatedStage {
   private final List<SimulatedWorker> workers = new ArrayList<>();
   private final List<Runnable> pendingRepairs = new ArrayList<>();
   private boolean stable;
+  private int version;
   private int depth;
 
   /**
@@ -101,6 +105,7 @@ final class SimulatedStage {
     if (stable) {
       worker.client.stopFaults();
     }
+    worker.version = "v" + version;
     programs.started(worker);
     return worker;
   }
@@ -142,8 +147,7 @@ final class SimulatedStage {
                 MAX_ATTEMPTS,
                 SimulatedKafka.DEAD_LETTERS,
                 OnPoison.Then.STOP,
-                new OnPoison.Retry(
-                    Duration.ofMillis(10), Duration.ofMillis(200), Duration.ofSeconds(1))),
+                new OnPoison.Retry(Duration.ofMillis(10), Duration.ofMillis(200), TOLERANCE)),
             Map.of(),
             setup.startsAsStandby(),
             setup.recordLimits(),
@@ -185,6 +189,12 @@ final class SimulatedStage {
     if (!pendingRepairs.isEmpty() && kafka.random().nextInt(40) == 0) {
       pendingRepairs.remove(kafka.random().nextInt(pendingRepairs.size())).run();
     }
+  }
+
+  /** Gives each record that may have crashed a worker new attempts. */
+  void deployNewVersion() {
+    version++;
+    workers.forEach(worker -> worker.version = "v" + version);
   }
 
   private void checkMemory() {

@@ -20,9 +20,16 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Runs the real processing loop step by step, without threads. */
 final class SimulatedWorker implements LoopContext {
+
+  /** A call that {@link #takes} this time ends when it is interrupted. */
+  static final Duration UNTIL_INTERRUPTED = Duration.ofDays(1_000);
+
+  /** Gets the age of each call that is interrupted. */
+  Consumer<Duration> onInterrupt = age -> {};
 
   boolean isOnTrial;
   String version = "first";
@@ -210,7 +217,23 @@ final class SimulatedWorker implements LoopContext {
     if (runningBatches() > maxCalls) {
       throw new SimulationError(incarnation + " runs more than " + maxCalls + " batches");
     }
-    return () -> interrupts++;
+    long submittedAt = kafka.now();
+    return () -> interrupt(submittedAt);
+  }
+
+  private void interrupt(long submittedAt) {
+    interrupts++;
+    onInterrupt.accept(Duration.ofNanos(kafka.now() - submittedAt));
+    timedCalls.replaceAll(
+        call ->
+            call.endsAt() - kafka.now() > UNTIL_INTERRUPTED.toNanos() / 2
+                ? new TimedCall(kafka.now(), call.returns(), call.event())
+                : call);
+  }
+
+  /** Whether the loop can run while the current call does, and no earlier batch was part of it. */
+  boolean canRunLoopInCall() {
+    return !inLoop && currentCallTakes == null;
   }
 
   int runningBatches() {

@@ -1,6 +1,7 @@
 package io.hamstring.recovery.loop;
 
 import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.recovery.partition.PartitionPhase;
@@ -63,7 +64,6 @@ final class SimulationRules {
 
   void checkWorker(SimulatedWorker worker, SimulatedProgram<?> program) {
     var report = worker.processingLoop.report();
-    require(worker.interrupts == 0, () -> "a call was interrupted before its time was over");
     if (worker.isOnTrial) {
       wereOnTrial.add(worker);
       require(
@@ -87,15 +87,25 @@ final class SimulationRules {
   }
 
   private boolean isTrue(SimulatedWorker worker, Partition partition, PartitionWait wait) {
+    if (wait.cause() == WaitCause.UNDECIDED) {
+      return hasFailed(partition, wait);
+    }
     if (wait.cause() != null) {
       return workload.mayWait(partition, wait.cause());
     }
     return switch (wait.reason()) {
+      // Blocking needs no proof, so it also happens in a plain outage.
       case POISON_RECORD ->
-          wereOnTrial.contains(worker) && simulation.input.plant(partition, wait.offset()) != null;
+          wereOnTrial.contains(worker)
+              && (simulation.input.plant(partition, wait.offset()) != null
+                  || hasFailed(partition, wait));
       case DEAD_LETTER_TOPIC, UNSTABLE_OFFSET -> true;
       case LEADER -> false;
     };
+  }
+
+  private boolean hasFailed(Partition partition, PartitionWait wait) {
+    return simulation.service.hasFailed(simulation.input.record(partition, wait.offset()));
   }
 
   /** Whether all is committed, no memory is used and nothing is reported. */

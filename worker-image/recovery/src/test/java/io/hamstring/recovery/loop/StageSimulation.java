@@ -13,12 +13,14 @@ import io.hamstring.recovery.client.MemoryBudget;
 import io.hamstring.recovery.client.Position;
 import io.hamstring.recovery.loop.PathCounts.CorePath;
 import io.hamstring.recovery.partition.Intake;
+import io.hamstring.recovery.partition.OffsetMetadata;
 import io.hamstring.recovery.partition.PartitionPhase;
 import io.hamstring.recovery.simulation.RebalanceProtocol;
 import io.hamstring.recovery.simulation.SimulatedKafka;
-import io.hamstring.stage.InputRecord;
+import io.hamstring.stage.Batch;
 import io.hamstring.stage.Partition;
 import io.hamstring.stage.StageProcessor;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -53,17 +55,22 @@ public final class StageSimulation implements SimulatedStage.Programs {
   final Traits traits;
   final SimulatedInput input;
   final SimulatedStage stage;
+  final SimulatedService service;
   final PathCounts paths = new PathCounts();
 
   private final Workload workload;
   private final SimulationRules rules;
   private final Map<SimulatedWorker, SimulatedProgram<?>> programs = new IdentityHashMap<>();
-  private final Set<String> failedOnce = new HashSet<>();
   private SimulatedProgram<?> nextProgram;
   private boolean hasFaults = true;
 
-  /** The service is down for records whose offset is a multiple of this; 0 while it is up. */
-  private int outageInterval;
+  /** Whether a call may still hang; one does after the other faults have ended. */
+  private boolean mayHang = true;
+
+  /** The worker whose call hangs, or null. */
+  private SimulatedWorker hanging;
+
+  private long hangsSince;
 
   /**
    * What differs from run to run.
@@ -125,6 +132,7 @@ public final class StageSimulation implements SimulatedStage.Programs {
     kafka.loseAbortMarkers(8, new Random(seed));
     kafka.maxFetchRecords(traits.growsBatches() ? 400 : traits.hasBacklog() ? 100 : 20);
     input = new SimulatedInput(kafka, workload, PARTITIONS, traits, random);
+    service = new SimulatedService(this);
     rules = new SimulationRules(this, workload);
     kafka.rejectOutputs(input::isTooLarge);
     kafka.checkOutputs(rules::checkCommitted);
@@ -178,7 +186,7 @@ public final class StageSimulation implements SimulatedStage.Programs {
 
   private void runUntilRest() {
     hasFaults = false;
-    outageInterval = 0;
+    service.mend();
     stage.stopFaults();
     stage.workers().forEach(worker -> worker.isOnTrial = false);
     workload.mend(this);
@@ -187,16 +195,38 @@ public final class StageSimulation implements SimulatedStage.Programs {
         throw new SimulationError(
             "the lag stays at " + kafka.lag() + " without faults; workers: " + stage.states());
       }
+      skipWhileACallHangs();
       step();
     }
   }
 
+  private void skipWhileACallHangs() {
+    if (hanging == null || hanging.interrupts > 0 || hanging.dead) {
+      return;
+    }
+    boolean isFarFromItsEnd =
+        kafka.now() - hangsSince < SimulatedStage.POLL_INTERVAL.minusSeconds(30).toNanos();
+    kafka.advanceTime(Duration.ofMillis(isFarFromItsEnd ? 5_000 : 200));
+    if (hanging.processingLoop.hasAbandonedBatch()) {
+      throw new SimulationError("a worker stops because of a call that an interrupt would end");
+    }
+  }
+
+  /** Whether this call hangs until it is interrupted. */
+  boolean hangs(SimulatedWorker worker, Batch batch) {
+    if (hasFaults || !mayHang || batch.records().stream().anyMatch(service::hasFailed)) {
+      return false;
+    }
+    mayHang = false;
+    hanging = worker;
+    hangsSince = kafka.now();
+    return true;
+  }
+
   private void disturb() {
     var random = kafka.random();
-    if (random.nextInt(outageInterval == 0 ? 800 : 100) == 0) {
-      outageInterval =
-          outageInterval == 0 && !traits.isNonBlocking() ? 1 + 4 * random.nextInt(2) : 0;
-    }
+    service.disturb();
+    spareGoodRecords();
     if (random.nextInt(200) == 0) {
       var worker = stage.workers().get(random.nextInt(stage.workers().size()));
       worker.isOnTrial = false;
@@ -205,6 +235,23 @@ public final class StageSimulation implements SimulatedStage.Programs {
     if (workload.isStateless() && random.nextInt(STEPS_WITH_FAULTS) == 0) {
       stage.restartAround(
           () -> rewind(new Partition(SimulatedKafka.TOPIC, random.nextInt(PARTITIONS))));
+    }
+  }
+
+  /**
+   * The next owner cannot tell a crash from a kill or a lost membership during an attempt. Faults
+   * are so frequent here that they would use all attempts of a good record.
+   */
+  private void spareGoodRecords() {
+    for (int number = 0; number < PARTITIONS; number++) {
+      var partition = new Partition(SimulatedKafka.TOPIC, number);
+      var metadata = kafka.offset(partition).map(CommittedOffset::metadata).orElse("");
+      if (metadata.contains("failed=" + (SimulatedStage.MAX_ATTEMPTS - 1))) {
+        long record = OffsetMetadata.parse(metadata).crashMark().recordOffset();
+        if (input.plant(partition, record) != SimulatedInput.Plant.CRASHES) {
+          stage.deployNewVersion();
+        }
+      }
     }
   }
 
@@ -261,17 +308,6 @@ public final class StageSimulation implements SimulatedStage.Programs {
 
   boolean hasFaults() {
     return hasFaults;
-  }
-
-  boolean isServiceDownFor(InputRecord record) {
-    return outageInterval > 0 && record.offset() % outageInterval == 0;
-  }
-
-  /** Whether a call fails without a cause that lasts. */
-  boolean failsOnce(InputRecord record) {
-    return hasFaults
-        && kafka.random().nextInt(100 * traits.rarity()) == 0
-        && failedOnce.add(record.id());
   }
 
   @Override
