@@ -43,7 +43,7 @@ record BatchOffsets(AssignedPartitions partitions) {
   private OffsetMetadata metadata(
       Transaction transaction, PartitionState partition, ProcessedBatch batch) {
     var inFlight = batch.inFlight();
-    var metadata = partition.crashTracker.metadataAt(inFlight.nextPosition().offset());
+    var metadata = partition.commits.metadataAt(inFlight.nextPosition().offset());
     if (partitions.settings.storesDeliveries()) {
       var earlier = transaction.offsets().get(partition.partition);
       var before = earlier == null ? metadata : OffsetMetadata.parse(earlier.metadata());

@@ -109,7 +109,7 @@ final class CommitSchedule {
     if (transaction.isOpen() && !isAwaited()) {
       transaction.linger.update(
           !partitions.settings.hasKeyLanes()
-              && partitions.all().stream().anyMatch(state -> state.lanes.running() > 0),
+              && partitions.all().stream().anyMatch(state -> state.load().runningCalls() > 0),
           now);
     } else {
       transaction.linger.end();

@@ -128,7 +128,7 @@ public final class TransactionBuilder {
       // The first output of a new partition does not wait for the second.
       boolean isSecondOutput =
           !partition.commits.hasCommittedBatch() && openTransaction.hasBatchOf(partition.partition);
-      if (isSecondOutput || partition.crashTracker.mustWithdrawAttempt()) {
+      if (isSecondOutput || partition.commits.mustWithdrawAttempt()) {
         openTransaction.close();
       }
       fill(openTransaction);

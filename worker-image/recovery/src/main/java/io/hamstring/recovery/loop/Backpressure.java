@@ -72,7 +72,7 @@ final class Backpressure {
   long used() {
     long used = transactionBuilder.outputBytes();
     for (var partitionState : assignedPartitions.all()) {
-      used += partitionState.uncommittedBytes();
+      used += partitionState.load().uncommittedBytes();
     }
     return used;
   }
@@ -81,7 +81,7 @@ final class Backpressure {
   boolean hasEnoughRecords() {
     long bytes = 0;
     for (var partitionState : assignedPartitions.all()) {
-      bytes += partitionState.canProcess() ? partitionState.backlogBytes() : 0;
+      bytes += partitionState.canProcess() ? partitionState.load().backlogBytes() : 0;
     }
     return bytes >= ENOUGH_BYTES;
   }
@@ -96,7 +96,8 @@ final class Backpressure {
     var toPause = new TreeSet<Partition>();
     var toResume = new TreeSet<Partition>();
     for (var partitionState : assignedPartitions.all()) {
-      boolean pause = exhausted || waits(partitionState) || isFull(partitionState, maxQueueBytes);
+      boolean pause =
+          exhausted || partitionState.delaysFetches() || isFull(partitionState, maxQueueBytes);
       if (pause != partitionState.isPaused()) {
         partitionState.setPaused(pause);
         (pause ? toPause : toResume).add(partitionState.partition);
@@ -113,16 +114,12 @@ final class Backpressure {
     }
   }
 
-  private static boolean waits(PartitionState partitionState) {
-    return partitionState.isWaiting() || partitionState.fetchRetry.isDelayed();
-  }
-
   private void countPauses() {
     long now = context.nanos();
     var unlessWaiting = exhausted ? PauseReason.MEMORY : PauseReason.QUEUE_FULL;
     for (var partitionState : assignedPartitions.all()) {
       if (partitionState.isPaused()) {
-        var reason = waits(partitionState) ? PauseReason.WAITING : unlessWaiting;
+        var reason = partitionState.delaysFetches() ? PauseReason.WAITING : unlessWaiting;
         metrics.recordPause(partitionState.partition, reason, now - updatedAt);
       }
     }
@@ -132,8 +129,8 @@ final class Backpressure {
   /** A paused partition stays full until half of its queue is free. */
   private boolean isFull(PartitionState partitionState, long maxQueueBytes) {
     int divisor = partitionState.isPaused() ? 2 : 1;
-    return partitionState.backlog() >= maxQueueRecords / divisor
-        || partitionState.backlogBytes() >= maxQueueBytes / divisor;
+    return partitionState.load().backlog() >= maxQueueRecords / divisor
+        || partitionState.load().backlogBytes() >= maxQueueBytes / divisor;
   }
 
   /** If the memory gets scarce, each partition gets the same share, so that all can continue. */

@@ -7,6 +7,7 @@ import io.hamstring.recovery.partition.AssignedPartitions;
 import io.hamstring.recovery.partition.Call;
 import io.hamstring.recovery.partition.CallOutcome;
 import io.hamstring.recovery.partition.InFlightBatch;
+import io.hamstring.recovery.partition.OutcomeHandler;
 import io.hamstring.recovery.partition.PartitionState;
 import io.hamstring.recovery.poison.FailureCause;
 import io.hamstring.recovery.poison.FailurePolicy;
@@ -16,13 +17,12 @@ import io.hamstring.stage.Result;
 import io.hamstring.stage.StateLimitException;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.List;
 
 /**
- * Handles the outcomes of calls. Records leave their queue only in order, as ordinary batches, so
- * commits and poison records need not know of lanes. Used by the loop thread only.
+ * Sends results to the next transaction, and failures to the {@link FailurePolicy}. Used by the
+ * loop thread only.
  */
-final class CallResults {
+final class CallResults implements OutcomeHandler {
 
   private final AssignedPartitions partitions;
   private final TransactionBuilder transactions;
@@ -63,18 +63,8 @@ final class CallResults {
     if (!isOutage && call.isProbe()) {
       outage.resume(partition);
     }
-    boolean isSettled = !isOutage && count(partition, call, outcome);
-    if (!partitions.settings.hasKeyLanes()) {
-      partition.lanes.finish(call, outcome, 0);
-      accept(partition, call, outcome, call.startedAt(), now);
-      partition.lanes.removeFirst(1);
-    } else if (isOutage) {
-      partition.lanes.makeReady(call);
-    } else if (isSettled || partition.lanes.isFirst(call)) {
-      partition.lanes.finish(call, outcome, memory.measure(outcome));
-    } else {
-      partition.lanes.retry(call, now);
-    }
+    var next = isOutage ? Next.AWAIT_SERVICE : count(partition, call, outcome);
+    partition.callEnded(call, outcome, next, this, now);
     // The calls that were running when the outage began count as one attempt.
     if (isOutage && (call.isProbe() || !partition.waitsForService())) {
       policy.postpone(partition);
@@ -90,20 +80,21 @@ final class CallResults {
             || !outcome.processorReady());
   }
 
-  /** Counts the failure of a single record. Returns false if another attempt may help it. */
-  private boolean count(PartitionState partition, Call call, CallOutcome outcome) {
+  /** Counts the failure of a single record. */
+  private Next count(PartitionState partition, Call call, CallOutcome outcome) {
     if (outcome.failedRecords() != 1 || outcome.failure() instanceof StateLimitException) {
-      return true;
+      return Next.KEEP_OUTCOME;
     }
     var record = call.records.get(outcome.finishedRecords());
-    return policy.count(partition, call, record, outcome.failure());
+    return policy.count(partition, call, record, outcome.failure())
+        ? Next.KEEP_OUTCOME
+        : Next.RETRY;
   }
 
   /** Whether {@link #collect} has something to do. */
   boolean hasFinishedCalls() {
     return partitions.settings.hasKeyLanes()
-        && partitions.all().stream()
-            .anyMatch(partition -> partition.admission.acceptableRecords() > 0);
+        && partitions.all().stream().anyMatch(PartitionState::hasOutcomes);
   }
 
   /**
@@ -118,75 +109,16 @@ final class CallResults {
     Collections.rotate(inTurn, rotation);
     boolean hasCollected = false;
     for (var partition : inTurn) {
-      while (!transactions.isFull() && partition.admission.acceptableRecords() > 0) {
-        collectBatch(partition, now);
+      while (!transactions.isFull() && partition.hasOutcomes()) {
+        partition.collect(transactions.sizeLimit().batchRecords(), this, now);
         hasCollected = true;
       }
     }
     rotation += hasCollected ? 1 : 0;
   }
 
-  private void collectBatch(PartitionState partition, long now) {
-    var calls =
-        partition.lanes.finished(
-            Math.min(
-                partition.admission.acceptableRecords(), transactions.sizeLimit().batchRecords()));
-    var first = calls.get(0);
-    int queued = partition.queued();
-    accept(
-        partition,
-        first,
-        calls.size() == 1 ? first.outcome() : joined(calls),
-        earliestStart(calls),
-        now);
-    if (partition.queued() < queued) {
-      partition.lanes.removeFirst(calls.size());
-    } else if (calls.size() == 1) {
-      partition.lanes.repeatFirst(now);
-    }
-  }
-
-  private static CallOutcome joined(List<Call> calls) {
-    var joined = new JoinedResult(calls.size());
-    calls.forEach(call -> joined.add(call.outcome().parts().get(0).result()));
-    return new CallOutcome(
-        List.of(new CallOutcome.Part(calls.size(), joined.build())), null, 0, true, false, 0);
-  }
-
-  private static long earliestStart(List<Call> calls) {
-    long earliest = calls.get(0).startedAt();
-    for (var call : calls) {
-      earliest = call.startedAt() - earliest < 0 ? call.startedAt() : earliest;
-    }
-    return earliest;
-  }
-
-  /** Passes on the outcome of the first records, as far as the partition can go. */
-  private void accept(
-      PartitionState partition, Call first, CallOutcome outcome, long startedAt, long now) {
-    InFlightBatch batch = null;
-    for (var part : outcome.parts()) {
-      int queued = partition.queued();
-      batch = partition.firstBatch(first, part.records(), startedAt);
-      succeeded(partition, batch, part.result(), outcome.isQuick());
-      if (partition.queued() == queued) {
-        return;
-      }
-    }
-    if (outcome.failure() == null) {
-      partition.widen(
-          outcome.finishedRecords(),
-          batch.lastOffset(),
-          outcome.lastBatchNanos(),
-          memoryShare(outcome),
-          now);
-    } else if (batch == null || !partition.isWaiting()) {
-      failed(
-          partition, partition.firstBatch(first, outcome.failedRecords(), startedAt), outcome, now);
-    }
-  }
-
-  private void succeeded(
+  @Override
+  public void succeeded(
       PartitionState partition, InFlightBatch batch, Result<?> result, boolean isQuick) {
     if (result.rejectedRecords().isEmpty() || batch.isReplay()) {
       var audit = auditTrail.auditRecords(result.recordsWithoutOutput());
@@ -197,24 +129,22 @@ final class CallResults {
     }
   }
 
-  private void failed(
-      PartitionState partition, InFlightBatch batch, CallOutcome outcome, long now) {
+  @Override
+  public void failed(PartitionState partition, InFlightBatch batch, CallOutcome outcome) {
     if (outcome.failure() instanceof StateLimitException) {
       stateManager.limitReached(partition, outcome.failedRecords());
     } else if (!isOutage(outcome)) {
-      int queued = partition.queued();
       policy.decide(partition, batch, outcome.failure(), outcome.lastBatchNanos());
-      if (partition.queued() < queued) {
-        partition.widen(1, batch.lastOffset(), 0, 0, now);
-      }
     }
   }
 
-  /** The part of a call's memory that its outputs have used. Only growing batches need it. */
-  private double memoryShare(CallOutcome outcome) {
-    if (!partitions.settings.growsBatches()) {
-      return 0;
-    }
+  @Override
+  public long waitingBytes(CallOutcome outcome) {
+    return memory.measure(outcome);
+  }
+
+  @Override
+  public double memoryShare(CallOutcome outcome) {
     long bytes = 0;
     for (var part : outcome.parts()) {
       bytes += ProcessedBatch.outputBytesOf(part.result());

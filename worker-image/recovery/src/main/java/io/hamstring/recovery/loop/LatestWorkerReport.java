@@ -206,7 +206,7 @@ final class LatestWorkerReport {
   }
 
   private PartitionReport partitionReport(PartitionState partitionState) {
-    int started = partitionState.lanes.records();
+    int started = partitionState.load().inCalls();
     return new PartitionReport(
         partitionState.partition.topic(),
         partitionState.partition.number(),
@@ -214,10 +214,11 @@ final class LatestWorkerReport {
         partitionState.assignedAt,
         offset(partitionState.position()),
         offset(partitionState.committed()),
-        partitionState.queued() - started,
+        partitionState.load().queued() - started,
         started,
         partitionState.isPaused(),
         partitionState
+            .load()
             .oldestUncommitted()
             .map(record -> Instant.ofEpochMilli(record.timestamp()))
             .orElse(null),

@@ -57,9 +57,10 @@ final class ResultMemory {
   int reach(PartitionState partition) {
     long forWaiting = limit / WAITING_DIVISOR;
     long reserved =
-        partition.lanes.running() * (expectedBytes > 0 ? expectedBytes : forWaiting / FIRST_CALLS);
+        partition.load().runningCalls()
+            * (expectedBytes > 0 ? expectedBytes : forWaiting / FIRST_CALLS);
     boolean hasMemory =
-        partition.lanes.outcomeBytes() + reserved < forWaiting / partitions.all().size();
+        partition.load().outcomeBytes() + reserved < forWaiting / partitions.all().size();
     return hasMemory ? Integer.MAX_VALUE : 1;
   }
 

@@ -5,6 +5,7 @@ import io.hamstring.recovery.commit.ProcessedBatch;
 import io.hamstring.recovery.context.LoopContext;
 import io.hamstring.recovery.partition.Call;
 import io.hamstring.recovery.partition.CallOutcome;
+import io.hamstring.recovery.partition.JoinedResult;
 import io.hamstring.recovery.partition.PartitionSettings;
 import io.hamstring.recovery.poison.FailureCause;
 import io.hamstring.recovery.poison.UnreadableInput;

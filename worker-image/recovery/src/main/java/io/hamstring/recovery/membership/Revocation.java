@@ -120,7 +120,7 @@ public final class Revocation {
 
   private void awaitCalls(List<PartitionState> leaving) {
     long deadline = context.nanos() + callWait.toNanos();
-    while (leaving.stream().anyMatch(partition -> partition.lanes.running() > 0)
+    while (leaving.stream().anyMatch(partition -> partition.load().runningCalls() > 0)
         && context.nanos() - deadline < 0) {
       advance();
     }
@@ -152,7 +152,7 @@ public final class Revocation {
 
   private boolean hasResults(Set<Partition> revoked, List<PartitionState> leaving) {
     return transactions.hasBatchesOf(revoked)
-        || leaving.stream().anyMatch(partition -> partition.admission.acceptableRecords() > 0);
+        || leaving.stream().anyMatch(partition -> partition.hasOutcomes());
   }
 
   private void commitFinalOffsets(Set<Partition> revoked) {

@@ -59,11 +59,6 @@ public final class Call {
     return records.get(0);
   }
 
-  /** Null until it has finished. */
-  public CallOutcome outcome() {
-    return outcome;
-  }
-
   /** The monotonic time of its latest start. */
   public long startedAt() {
     return startedAt;

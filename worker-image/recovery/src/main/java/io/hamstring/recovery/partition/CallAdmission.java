@@ -152,7 +152,7 @@ public final class CallAdmission {
   }
 
   /** How many finished records may leave the queue as the next batch; 0 if none can now. */
-  public int acceptableRecords() {
+  int acceptableRecords() {
     boolean mayAccept = partition.lanes.startsFinished() && partition.isActive() && !isAtLimit();
     return mayAccept ? batchLimit(settings.batchSize()) : 0;
   }
@@ -178,6 +178,7 @@ public final class CallAdmission {
   private void noteNextRecord() {
     if (partition.crashTracker.isSuspect() && partition.hasState()) {
       partition
+          .load()
           .oldestUncommitted()
           .ifPresent(record -> partition.crashTracker.nextRecordIs(record.offset()));
     }

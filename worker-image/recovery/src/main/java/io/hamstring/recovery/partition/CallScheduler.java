@@ -133,7 +133,7 @@ public final class CallScheduler {
     withoutThread = 0;
     for (var state : partitions) {
       withoutThread += state.lanes.running() == 0 ? 1 : 0;
-      if (state.queued() > 0 && hasTurn(state)) {
+      if (state.load().queued() > 0 && hasTurn(state)) {
         (state.admission.mustRunAlone() ? alone : candidates).add(state);
       }
     }

@@ -1,5 +1,6 @@
 package io.hamstring.recovery.partition;
 
+import io.hamstring.stage.InputRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -102,7 +103,7 @@ public final class CrashTracker {
   }
 
   /** The topic ID of the committed offset, or empty if it is unknown. */
-  public String topicId() {
+  String topicId() {
     return stored.topicId();
   }
 
@@ -144,16 +145,26 @@ public final class CrashTracker {
   }
 
   /** If so, this comes before the output is written, which can fail for other reasons. */
-  public boolean mustWithdrawAttempt() {
+  boolean mustWithdrawAttempt() {
     return !chosen && isAttemptCommitted();
   }
 
-  public boolean hasNoAttemptsLeft() {
+  boolean hasNoAttemptsLeft() {
     return isSuspect() && failedAttempts >= maxAttempts;
   }
 
-  public int attempts() {
+  int attempts() {
     return failedAttempts;
+  }
+
+  /** Why the next record has to be given up, if it has used its attempts. */
+  Optional<RecordFailure> failureOf(InputRecord record) {
+    if (!hasNoAttemptsLeft()) {
+      return Optional.empty();
+    }
+    var reason =
+        "the process crashed " + failedAttempts + " times while it processed only this record";
+    return Optional.of(new RecordFailure(record, reason, null, failedAttempts));
   }
 
   boolean mayProcess() {
@@ -174,7 +185,7 @@ public final class CrashTracker {
   }
 
   /** The metadata of a later offset. */
-  public OffsetMetadata metadataAt(long offset) {
+  OffsetMetadata metadataAt(long offset) {
     boolean isPassed = offset >= suspectUntil || suspectRecords <= 0;
     return stored.with(new CrashMark(process, isPassed ? 0 : crashes, 0, false, -1));
   }

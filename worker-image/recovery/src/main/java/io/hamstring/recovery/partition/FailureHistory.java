@@ -160,7 +160,7 @@ public final class FailureHistory {
   }
 
   /** When a call for this record may start; {@code now} if it need not wait. */
-  public long nextAttemptAt(InputRecord record, long now) {
+  long nextAttemptAt(InputRecord record, long now) {
     long paused = isPaused && pausedUntil - now > 0 ? pausedUntil : now;
     var failing = of(record).orElse(null);
     return failing != null && failing.retryAt() - paused > 0 ? failing.retryAt() : paused;
@@ -179,7 +179,7 @@ public final class FailureHistory {
   }
 
   /** Returns the {@link #refused} failure once, if it is that of this record. */
-  public Optional<RecordFailure> takeRefusal(InputRecord record) {
+  Optional<RecordFailure> takeRefusal(InputRecord record) {
     var failure = Optional.ofNullable(refused);
     refused = null;
     return failure.filter(known -> known.record() == record);

@@ -21,7 +21,7 @@ import java.util.Set;
  * records again after the repeated ones. After an outage there is one call at a time until one
  * succeeds, so that the service does not get all waiting calls at once.
  */
-public final class Lanes {
+final class Lanes {
 
   /** With fewer, a few poison records in a row would keep others from proving the service. */
   private static final int MIN_FAILING_LIMIT = 16;
@@ -61,26 +61,26 @@ public final class Lanes {
     this.maxFailing = Math.max(MIN_FAILING_LIMIT, settings.threads());
   }
 
-  public boolean isEmpty() {
+  boolean isEmpty() {
     return calls.isEmpty();
   }
 
   /** How many records of the queue belong to calls. */
-  public int records() {
+  int records() {
     return records;
   }
 
   /** How many calls have not returned, including those whose records were taken back. */
-  public int running() {
+  int running() {
     return running;
   }
 
   /** The memory of outcomes that wait for earlier records. */
-  public long outcomeBytes() {
+  long outcomeBytes() {
     return outcomeBytes;
   }
 
-  public boolean isFirst(Call call) {
+  boolean isFirst(Call call) {
     return calls.peekFirst() == call;
   }
 
@@ -164,13 +164,13 @@ public final class Lanes {
   }
 
   /** Lets a call start again as soon as its partition allows it. */
-  public void makeReady(Call call) {
+  void makeReady(Call call) {
     call.status = Call.Status.WAITING;
     ready.add(call);
   }
 
   /** Tries a call that has failed again after the delay of its record. */
-  public void retry(Call call, long now) {
+  void retry(Call call, long now) {
     failing.add(call);
     call.status = Call.Status.BACKING_OFF;
     call.retryAt = history.nextAttemptAt(call.firstRecord(), now);
@@ -182,7 +182,7 @@ public final class Lanes {
    *
    * @param bytes the memory of the outcome
    */
-  public void finish(Call call, CallOutcome outcome, long bytes) {
+  void finish(Call call, CallOutcome outcome, long bytes) {
     call.status = Call.Status.FINISHED;
     call.outcome = outcome;
     call.outcomeBytes = bytes;
@@ -212,7 +212,7 @@ public final class Lanes {
   }
 
   /** Up to {@code limit} first calls that all have a result, or a failed first one, or none. */
-  public List<Call> finished(int limit) {
+  List<Call> finished(int limit) {
     var finished = new ArrayList<Call>();
     for (var call : calls) {
       if (finished.size() == limit || !call.hasResult()) {
@@ -224,7 +224,7 @@ public final class Lanes {
   }
 
   /** Removes finished calls. Those of their records that are still queued get new calls. */
-  public void removeFirst(int count) {
+  void removeFirst(int count) {
     for (int i = 0; i < count; i++) {
       var call = calls.removeFirst();
       if (call.holdsLane()) {
@@ -244,7 +244,7 @@ public final class Lanes {
   }
 
   /** Discards the outcome of the first call, which has failed and is tried again. */
-  public void repeatFirst(long now) {
+  void repeatFirst(long now) {
     var first = calls.getFirst();
     outcomeBytes -= first.outcomeBytes;
     first.outcomeBytes = 0;

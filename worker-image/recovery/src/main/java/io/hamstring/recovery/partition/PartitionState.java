@@ -12,6 +12,7 @@ import io.hamstring.stage.Partition;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /**
  * One assigned partition. It owns the queue of fetched records, the calls for them, the committed
@@ -23,17 +24,19 @@ public final class PartitionState {
   public final Partition partition;
   public final long epoch;
   public final Instant assignedAt;
-  public final CrashTracker crashTracker;
-  public final FetchRetry fetchRetry = new FetchRetry();
+  final CrashTracker crashTracker;
+  final FetchRetry fetchRetry = new FetchRetry();
   public final StateCheckpoint checkpoint;
   public final PositionCommits commits;
-  public final Lanes lanes;
-  public final CallAdmission admission;
+  final Lanes lanes;
+  final CallAdmission admission;
 
   private final PartitionSettings settings;
   private final PartitionLifecycle lifecycle;
   private final FailureHistory failures;
   private final CallSize callSize;
+  private final OrderedOutcomes outcomes;
+  private final PartitionLoad load;
   private final RecordQueue queue = new RecordQueue();
   private final UncommittedBatches uncommitted = new UncommittedBatches();
 
@@ -76,6 +79,8 @@ public final class PartitionState {
     this.checkpoint = checkpoint;
     this.lifecycle = new PartitionLifecycle(partition);
     this.lanes = new Lanes(queue, failures, settings);
+    this.outcomes = new OrderedOutcomes(this, settings, callSize);
+    this.load = new PartitionLoad(queue, lanes, uncommitted, settings.hasKeyLanes());
     this.admission = new CallAdmission(this, settings, lifecycle, callSize);
     this.commits = new PositionCommits(this, crashTracker);
   }
@@ -132,7 +137,7 @@ public final class PartitionState {
    *
    * @param end where the readable records end; the start is committed while they are fetched
    */
-  public void continueFrom(Position committedAt, OffsetMetadata offsetMetadata, long end) {
+  void continueFrom(Position committedAt, OffsetMetadata offsetMetadata, long end) {
     committed = committedAt;
     commits.continued(end > committedAt.offset());
     position = position == null ? committedAt : position;
@@ -339,11 +344,6 @@ public final class PartitionState {
     callSize.failed(failed.batch().size(), failed.lastOffset(), slowNanos, now);
   }
 
-  /** The record that has made a larger call fail is found. */
-  public void endSearch() {
-    callSize.endSearch();
-  }
-
   /** The next call gets one record. */
   public void passSingly() {
     passSinglyUpTo(-1);
@@ -352,15 +352,6 @@ public final class PartitionState {
   /** Each call gets one record, until one fails or this offset is reached. */
   public void passSinglyUpTo(long lastOffset) {
     callSize.singleRecordsUpTo(lastOffset);
-  }
-
-  /**
-   * The records of a call up to {@code lastOffset} have left the queue, so the next may get more.
-   *
-   * @param memoryShare the part of their memory that the outputs have used
-   */
-  public void widen(int records, long lastOffset, long nanos, double memoryShare, long now) {
-    callSize.succeeded(records, lastOffset, nanos, memoryShare, now);
   }
 
   // The queue
@@ -381,43 +372,28 @@ public final class PartitionState {
     this.paused = paused;
   }
 
-  /** The number of queued records, including those of calls. */
-  public int queued() {
-    return queue.size();
+  public PartitionLoad load() {
+    return load;
   }
 
-  /** The record at this place of the queue, or null if the queue is shorter. */
-  public InputRecord queuedRecord(int index) {
-    return queue.get(index);
+  /** Whether fetching more records is of no use now. */
+  public boolean delaysFetches() {
+    return isWaiting() || fetchRetry.isDelayed();
   }
 
-  /** The number of queued records that are not in the running batch. Parallel records all count. */
-  public int backlog() {
-    return queue.size() - (settings.hasKeyLanes() ? 0 : lanes.records());
+  /** The topic ID of the committed offset, or empty if it is unknown. */
+  public String topicId() {
+    return crashTracker.topicId();
   }
 
-  public long backlogBytes() {
-    return queue.bytes(queue.size() - backlog(), backlog());
-  }
-
-  /** The memory that the fetched records and waiting outcomes use until they are committed. */
-  public long uncommittedBytes() {
-    return queue.bytes() + uncommitted.bytes() + lanes.outcomeBytes();
-  }
-
-  /** The oldest record in memory that is not committed. */
-  public Optional<InputRecord> oldestUncommitted() {
-    return Optional.ofNullable(uncommitted.isEmpty() ? queue.peek() : uncommitted.first());
-  }
-
-  public void enqueue(List<InputRecord> records, long now) {
+  void enqueue(List<InputRecord> records, long now) {
     queue.add(records, lanes.records(), now);
     if (isReplaying()) {
       dropRecordsThatWereGivenUp();
     }
   }
 
-  public void moveTo(Position next) {
+  void moveTo(Position next) {
     position = next;
     fetchRetry.positionChanged(next.offset());
   }
@@ -472,8 +448,45 @@ public final class PartitionState {
     return !call.isDropped;
   }
 
+  /**
+   * Takes the outcome of a call. Without parallel records, the handler gets it at once; otherwise
+   * from {@link #collect}.
+   */
+  public void callEnded(
+      Call call, CallOutcome outcome, OutcomeHandler.Next next, OutcomeHandler handler, long now) {
+    outcomes.callEnded(call, outcome, next, handler, now);
+  }
+
+  /** Whether {@link #collect} has something to do. */
+  public boolean hasOutcomes() {
+    return admission.acceptableRecords() > 0;
+  }
+
+  /** Passes on the next outcomes of parallel records, as one batch of at most this size. */
+  public void collect(int maxRecords, OutcomeHandler handler, long now) {
+    outcomes.collect(Math.min(maxRecords, admission.acceptableRecords()), handler, now);
+  }
+
+  /**
+   * Takes a call back before it starts if its only record is known to fail: it crashes the worker,
+   * or Kafka has refused its output. Returns whether the handler got the record and the reason.
+   */
+  public boolean withdrawIfHopeless(
+      Call call, BiConsumer<InFlightBatch, RecordFailure> handler, long now) {
+    if (lanes.records() > 1 || !hasState()) {
+      return false;
+    }
+    var record = call.firstRecord();
+    var failure = crashTracker.failureOf(record).or(() -> failures.takeRefusal(record));
+    if (failure.isPresent()) {
+      dropCalls();
+      handler.accept(firstBatch(call, 1, now), failure.get());
+    }
+    return failure.isPresent();
+  }
+
   /** Forgets all calls. The partition drains until those that run have returned. */
-  public void dropCalls() {
+  void dropCalls() {
     lanes.dropAll();
     updateDraining();
   }
@@ -487,7 +500,7 @@ public final class PartitionState {
   }
 
   /** The first records of the queue, beginning with some of this call. They stay in the queue. */
-  public InFlightBatch firstBatch(Call call, int size, long createdAt) {
+  InFlightBatch firstBatch(Call call, int size, long createdAt) {
     boolean isWholeCall = size == call.records.size() && queue.peek() == call.firstRecord();
     var records = isWholeCall ? call.records : queue.look(0, size, Long.MAX_VALUE);
     var last = records.get(size - 1);

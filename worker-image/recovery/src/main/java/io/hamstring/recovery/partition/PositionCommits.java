@@ -71,6 +71,16 @@ public final class PositionCommits {
     return changed.isEmpty() && refreshDue ? Optional.of(storedOffset()) : changed;
   }
 
+  /** Whether the end of an attempt has to be committed before any output. */
+  public boolean mustWithdrawAttempt() {
+    return crashTracker.mustWithdrawAttempt();
+  }
+
+  /** The metadata of a later offset. */
+  public OffsetMetadata metadataAt(long offset) {
+    return crashTracker.metadataAt(offset);
+  }
+
   private CommittedOffset storedOffset() {
     return atCommitted(crashTracker.stored());
   }
@@ -147,7 +157,7 @@ public final class PositionCommits {
    */
   public Optional<CommittedOffset> offsetToCommitOnRevocation(boolean leavesGroup) {
     boolean hasBacklog =
-        !hasCommittedBatch || crashTracker.followsCrash() || partition.queued() >= BACKLOG;
+        !hasCommittedBatch || crashTracker.followsCrash() || partition.load().queued() >= BACKLOG;
     return mayCommitAgain() && (leavesGroup || (crashTracker.hasCommittedStart() && hasBacklog))
         ? Optional.of(atCommitted(crashTracker.metadataOnRevocation()))
         : Optional.empty();

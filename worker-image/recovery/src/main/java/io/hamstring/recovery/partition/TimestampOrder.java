@@ -100,7 +100,7 @@ final class TimestampOrder {
     if (partition.waiting() != null || partition.failures().isRetrying()) {
       return false;
     }
-    return partition.queued() > 0
+    return partition.load().queued() > 0
         ? timeOf(partition) < time
         : !partition.isPaused() && hasMoreToFetch(partition);
   }
@@ -114,20 +114,20 @@ final class TimestampOrder {
     progressOf(chosen).passedOverSince = OptionalLong.empty();
     long limit = Long.MAX_VALUE;
     for (var each : partitions) {
-      boolean isLong = each.queued() >= MAX_PASSED_RECORDS;
+      boolean isLong = each.load().queued() >= MAX_PASSED_RECORDS;
       // An older partition is one that the others no longer wait for.
       if (each != chosen
-          && each.queued() > 0
+          && each.load().queued() > 0
           && (isLong || hasMoreToFetch(each))
           && each.canProcess()
           && timeOf(each) >= timeOf(chosen)) {
-        int last = Math.min(each.queued(), MAX_PASSED_RECORDS) - 1;
-        limit = Math.min(limit, each.queuedRecord(last).timestamp());
+        int last = Math.min(each.load().queued(), MAX_PASSED_RECORDS) - 1;
+        limit = Math.min(limit, each.load().queuedRecord(last).timestamp());
       }
     }
     int size = 1;
-    while (size < Math.min(maxSize, chosen.queued())
-        && chosen.queuedRecord(size).timestamp() <= limit) {
+    while (size < Math.min(maxSize, chosen.load().queued())
+        && chosen.load().queuedRecord(size).timestamp() <= limit) {
       size++;
     }
     return new Turn(chosen, size);
@@ -138,6 +138,6 @@ final class TimestampOrder {
   }
 
   private static long timeOf(PartitionState partition) {
-    return partition.queuedRecord(0).timestamp();
+    return partition.load().queuedRecord(0).timestamp();
   }
 }

@@ -150,7 +150,7 @@ public final class FailurePolicy {
       return false;
     }
     int sharing = Math.max(batch.batch().size(), partitions.settings.batchSize());
-    var last = partition.queuedRecord(Math.min(sharing, partition.queued()) - 1);
+    var last = partition.load().queuedRecord(Math.min(sharing, partition.load().queued()) - 1);
     int conflicts = partition.failures().countConflict(batch.firstRecord().offset(), last.offset());
     if (conflicts >= onPoison.maxAttempts()) {
       return false;
@@ -165,7 +165,6 @@ public final class FailurePolicy {
     var failing = partition.failures().of(record).orElse(null);
     var failure = failureOf(record, thrown, failing == null ? 1 : Math.max(1, failing.failures()));
     if (cause == FailureCause.RECORD) {
-      partition.endSearch();
       poisonRecords.giveUp(partition, batch, failure);
       return;
     }
@@ -257,7 +256,8 @@ public final class FailurePolicy {
     }
     var failing =
         partitions.all().stream()
-            .flatMap(partition -> partition.failures().of(partition.queuedRecord(0)).stream())
+            .flatMap(
+                partition -> partition.failures().of(partition.load().queuedRecord(0)).stream())
             .filter(first -> first.attempts() > 0)
             .toList();
     boolean isDisproved =

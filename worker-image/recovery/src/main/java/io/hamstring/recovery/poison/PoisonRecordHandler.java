@@ -96,24 +96,8 @@ public final class PoisonRecordHandler implements AbortHandler {
    * Gives up the only record of a call without another attempt if it is known to fail, and says so.
    */
   public boolean giveUpIfProven(PartitionState partition, Call call) {
-    if (partition.lanes.records() > 1 || !partition.hasState()) {
-      return false;
-    }
-    var failure = giveUpReason(partition, call.firstRecord());
-    if (failure.isPresent()) {
-      partition.dropCalls();
-      giveUp(partition, partition.firstBatch(call, 1, context.nanos()), failure.get());
-    }
-    return failure.isPresent();
-  }
-
-  private Optional<RecordFailure> giveUpReason(PartitionState partitionState, InputRecord record) {
-    if (partitionState.crashTracker.hasNoAttemptsLeft()) {
-      int crashes = partitionState.crashTracker.attempts();
-      var reason = "the process crashed " + crashes + " times while it processed only this record";
-      return Optional.of(new RecordFailure(record, reason, null, crashes));
-    }
-    return partitionState.failures().takeRefusal(record);
+    return partition.withdrawIfHopeless(
+        call, (batch, failure) -> giveUp(partition, batch, failure), context.nanos());
   }
 
   /** Gives up the only record of a batch, or blocks the partition. */

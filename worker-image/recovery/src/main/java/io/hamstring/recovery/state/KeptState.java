@@ -13,7 +13,7 @@ record KeptState(Object state, String topicId, long offset, String changelogId, 
 
   boolean belongsTo(PartitionState partition) {
     return offset == partition.stateOffset()
-        && topicId.equals(partition.crashTracker.topicId())
+        && topicId.equals(partition.topicId())
         && partition.checkpoint.foundState().mark().map(mark -> mark.matches(state)).orElse(true);
   }
 }

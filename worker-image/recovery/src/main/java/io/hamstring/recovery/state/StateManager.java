@@ -154,7 +154,7 @@ public final class StateManager {
     return Optional.of(
         new KeptState(
             partition.committedStageState(),
-            partition.crashTracker.topicId(),
+            partition.topicId(),
             partition.stateOffset(),
             gone.changelog.idIfUpToDate(),
             now));

@@ -276,7 +276,7 @@ class TransactionBuilderTest {
         .containsExactly(0);
     assertThat(transactionBuilder.pending.requeueAbortedBatches()).isZero();
     assertThat(next(0)).isEmpty();
-    assertThat(assignedPartitions.find(FIRST).orElseThrow().queued()).isEqualTo(2);
+    assertThat(assignedPartitions.find(FIRST).orElseThrow().load().queued()).isEqualTo(2);
   }
 
   @Test
@@ -287,7 +287,7 @@ class TransactionBuilderTest {
     assign(FIRST);
 
     assertThat(transactionBuilder.pending.requeueAbortedBatches()).isEqualTo(1);
-    assertThat(assignedPartitions.find(FIRST).orElseThrow().queued()).isZero();
+    assertThat(assignedPartitions.find(FIRST).orElseThrow().load().queued()).isZero();
   }
 
   @Test
@@ -304,7 +304,7 @@ class TransactionBuilderTest {
     transactionBuilder.pending.requeueAbortedBatches();
 
     assertThat(next(0).orElseThrow().batches()).isEqualTo(alone.batches());
-    assertThat(assignedPartitions.find(FIRST).orElseThrow().queued()).isZero();
+    assertThat(assignedPartitions.find(FIRST).orElseThrow().load().queued()).isZero();
   }
 
   @Test
@@ -402,7 +402,7 @@ class TransactionBuilderTest {
   void withoutGroupCommitATransactionWithOnlyPositionsDoesNotGrow() {
     transactionBuilder = builder(GroupCommit.OFF, true);
     assign(FIRST);
-    assignedPartitions.find(FIRST).orElseThrow().moveTo(Position.at(5));
+    TestPartitions.fetch(assignedPartitions.find(FIRST).orElseThrow(), List.of(), 5);
     var open = next(10_000).orElseThrow();
     assign(SECOND);
 
@@ -548,8 +548,7 @@ class TransactionBuilderTest {
       batch.add(new SimulatedRecord(partition, nextOffset++, new byte[0]));
     }
     var partitionState = assignedPartitions.find(partition).orElseThrow();
-    partitionState.enqueue(batch, 0);
-    partitionState.moveTo(Position.at(nextOffset));
+    TestPartitions.fetch(partitionState, batch, nextOffset);
     return TestPartitions.firstBatch(partitionState, records);
   }
 

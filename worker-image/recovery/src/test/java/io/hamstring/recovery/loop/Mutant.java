@@ -111,7 +111,7 @@ enum Mutant {
       "oneQueueUsesOnlyAPartOfTheMemory",
       new Edit(
           "loop/Backpressure",
-          "|| partitionState.backlogBytes() >= maxQueueBytes / divisor;",
+          "|| partitionState.load().backlogBytes() >= maxQueueBytes / divisor;",
           ";")),
   WORK_IS_ACCEPTED_WHILE_STOPPING(
       SlowBatchesTest.class,

@@ -178,7 +178,7 @@ final class SimulatedProgram<S> implements StageProcessor<S> {
         partitions.scheduler.intake() == Intake.GAPS
             && partitions
                 .find(batch.partition())
-                .filter(state -> state.lanes.outcomeBytes() > 0)
+                .filter(state -> state.load().outcomeBytes() > 0)
                 .isPresent();
     simulation.paths.countIf(fillsGap, PathCounts.CorePath.LEAVING_FILLS_A_GAP);
     worker.takes(

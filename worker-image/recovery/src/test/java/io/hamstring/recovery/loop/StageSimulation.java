@@ -297,7 +297,7 @@ public final class StageSimulation implements SimulatedStage.Programs {
       paths.countIf(
           isDraining && partitions.scheduler.intake() == Intake.ALL,
           CorePath.CALL_OUTLIVES_ITS_RECORDS);
-      paths.countIf(partition.lanes.running() > 1, CorePath.CALLS_OF_A_PARTITION_OVERLAP);
+      paths.countIf(partition.load().runningCalls() > 1, CorePath.CALLS_OF_A_PARTITION_OVERLAP);
       paths.countIf(partition.waitsForService(), CorePath.SERVICE_IS_AWAITED);
       var wait = partition.waiting();
       paths.countIf(

@@ -2,6 +2,7 @@ package io.hamstring.recovery.partition;
 
 import io.hamstring.contract.records.WorkerVersion;
 import io.hamstring.recovery.client.Position;
+import io.hamstring.stage.InputRecord;
 import java.time.Duration;
 import java.util.List;
 
@@ -44,9 +45,18 @@ public final class TestPartitions {
     partition.offsetCommitted(partition.commits.offsetToCommit().orElseThrow());
   }
 
+  /** Adds records as a poll does. */
+  public static void fetch(PartitionState partition, List<InputRecord> records, long nextOffset) {
+    if (!records.isEmpty()) {
+      partition.enqueue(records, 0);
+    }
+    partition.moveTo(Position.at(nextOffset));
+  }
+
   /** The first records of the queue, as if a call had returned them. */
   public static InFlightBatch firstBatch(PartitionState partition, int size) {
-    return partition.firstBatch(new Call(List.of(partition.queuedRecord(0)), 0, null), size, 0);
+    return partition.firstBatch(
+        new Call(List.of(partition.load().queuedRecord(0)), 0, null), size, 0);
   }
 
   /** Starts the next call, or returns null. */

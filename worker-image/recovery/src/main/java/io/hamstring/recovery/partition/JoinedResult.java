@@ -1,4 +1,4 @@
-package io.hamstring.recovery.loop;
+package io.hamstring.recovery.partition;
 
 import io.hamstring.stage.OutputRecord;
 import io.hamstring.stage.RecordWithoutOutput;
@@ -8,18 +8,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Joins the results of consecutive calls of the stage, in order. */
-final class JoinedResult {
+public final class JoinedResult {
 
   private final List<OutputRecord> outputs;
   private final List<RecordWithoutOutput> withoutOutput = new ArrayList<>();
   private final List<RejectedRecord> rejected = new ArrayList<>();
   private Object state;
 
-  JoinedResult(int records) {
+  public JoinedResult(int records) {
     outputs = new ArrayList<>(records);
   }
 
-  JoinedResult add(Result<?> next) {
+  public JoinedResult add(Result<?> next) {
     outputs.addAll(next.outputs());
     withoutOutput.addAll(next.recordsWithoutOutput());
     rejected.addAll(next.rejectedRecords());
@@ -27,7 +27,7 @@ final class JoinedResult {
     return this;
   }
 
-  Result<?> build() {
+  public Result<?> build() {
     return new Result<>(outputs, withoutOutput, rejected, state);
   }
 }
