@@ -80,6 +80,10 @@ public final class FailureHistory {
         : Optional.ofNullable(records.get(record.offset()));
   }
 
+  boolean isFailing(long offset) {
+    return records.containsKey(offset);
+  }
+
   /** The offset of the next failing record behind this one, so that it gets a call of its own. */
   long nextFailingAfter(InputRecord record) {
     var next = records.isEmpty() ? null : records.higherKey(record.offset());

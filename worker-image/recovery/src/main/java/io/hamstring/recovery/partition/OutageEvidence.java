@@ -125,10 +125,15 @@ public final class OutageEvidence {
         .anyMatch(run -> !run.isExplained() && run.latestAt() - latestSuccess > 0);
   }
 
-  /** Forgets the lanes that have not failed within the tolerance. */
+  /** Forgets the lanes that have not failed within the tolerance, unless they are still tried. */
   public void expire(long now) {
     for (var partition : partitions.all()) {
-      partition.failures().runs.values().removeIf(run -> now - run.latestAt() > toleranceNanos);
+      var history = partition.failures();
+      history
+          .runs
+          .values()
+          .removeIf(
+              run -> now - run.latestAt() > toleranceNanos && !history.isFailing(run.offset()));
     }
   }
 }
