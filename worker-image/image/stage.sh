@@ -123,6 +123,9 @@ arguments() {
   printf '%s\n' "-XX:Flags=jvm.flags" -cp "$(class_path)$jars/*" "$main" >"$app/java.args"
   # Defaults, which JDK_JAVA_OPTIONS can override.
   printf '%s\n' MaxRAMPercentage=66 -UsePerfData +ExitOnOutOfMemoryError +ErrorFileToStderr >"$app/jvm.flags"
+  # A third of the initial heap is the young generation, which would otherwise stay too small for records in flight.
+  # With more, a small pod would have no room for the rest of the JVM, because an initial heap is used before it is collected.
+  [[ $main != io.hamstring.worker.* ]] || echo InitialRAMPercentage=40 >>"$app/jvm.flags"
   [ "$archive" != true ] || echo SharedArchiveFile=classes.jsa >>"$app/jvm.flags"
 }
 

@@ -11,6 +11,9 @@ import java.util.ArrayList;
 /** Applies the pod settings of a spec to the defaults of the operator. */
 final class PodSpecMerger {
 
+  private static final String JVM_OPTIONS = "_JAVA_OPTIONS";
+  private static final String JVM_DEFAULT_HEAP = "-XX:InitialRAMPercentage=1.5625";
+
   private PodSpecMerger() {}
 
   /** The complete pod. It has the sidecar only if the spec has one. */
@@ -38,7 +41,25 @@ final class PodSpecMerger {
     if (own.getResources() != null) {
       merged.setResources(resources(defaults.getResources(), own.getResources()));
     }
-    return merged;
+    return merged.getResources().getLimits().containsKey("memory")
+        ? merged
+        : withSmallFirstHeap(merged);
+  }
+
+  /**
+   * The image's heap begins with a large share of the memory limit. Without a limit, that would be
+   * a share of the node. This variable leaves the usual two to the spec and to the image.
+   */
+  private static Container withSmallFirstHeap(Container worker) {
+    return worker.getEnv().stream().anyMatch(variable -> variable.getName().equals(JVM_OPTIONS))
+        ? worker
+        : worker
+            .edit()
+            .addNewEnv()
+            .withName(JVM_OPTIONS)
+            .withValue(JVM_DEFAULT_HEAP)
+            .endEnv()
+            .build();
   }
 
   /**

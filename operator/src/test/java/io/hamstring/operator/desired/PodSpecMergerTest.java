@@ -35,6 +35,19 @@ class PodSpecMergerTest {
     assertThat(new TreeMap<>(resources.getLimits())).hasToString(limits);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "'{limits: {memory: 1Gi}}', false",
+    "'{requests: {memory: 1Gi}}', true",
+    "'{}', true"
+  })
+  void workerWithoutAMemoryLimitBeginsWithASmallHeap(String own, boolean isSmall) {
+    var variables = pod("template: {resources: " + own + "}").getContainers().get(0).getEnv();
+
+    assertThat(variables.stream().anyMatch(each -> each.getName().equals("_JAVA_OPTIONS")))
+        .isEqualTo(isSmall);
+  }
+
   @Test
   void processorWithRestartPolicyAlwaysIsTheLastInitContainer() {
     var pod =

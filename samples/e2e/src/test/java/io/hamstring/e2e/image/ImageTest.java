@@ -157,6 +157,7 @@ class ImageTest {
             "-version");
 
     assertThat(result.output()).containsPattern("MaxHeapSize += 26[0-9]{7} ");
+    assertThat(result.output()).containsPattern("InitialHeapSize += 16[0-9]{7} ");
   }
 
   @Test

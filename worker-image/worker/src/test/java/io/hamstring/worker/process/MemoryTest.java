@@ -3,6 +3,7 @@ package io.hamstring.worker.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.hamstring.contract.names.ChangelogTopics;
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
 import io.hamstring.kafka.SharedKafkaExtension;
 import io.hamstring.kafka.TestKafka;
@@ -10,6 +11,10 @@ import io.hamstring.kafka.TestWorkerSettings;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.RecordOutput;
 import io.hamstring.stage.RecordProcessor;
+import io.hamstring.stage.StateStore;
+import io.hamstring.stage.StatefulRecordProcessor;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -37,6 +42,8 @@ class MemoryTest {
   /** The performance page has the measured values; a busy machine needs more time. */
   private static final long BOUND_MILLIS = Long.getLong("hamstring.memory.bound", 20_000);
 
+  private static final long POD_BYTES = 384 << 20;
+
   @TempDir Path folder;
   private final TestKafka kafka;
 
@@ -47,6 +54,10 @@ class MemoryTest {
   enum Backlog {
     MANY_PARTITIONS(GroupProtocol.CONSUMER, 200, 1_000, 2_000, 1),
     LARGE_RECORDS(GroupProtocol.CLASSIC, 36, 300, 30_000, 1),
+
+    /** The stores take nearly all the memory that they may use. */
+    FULL_STATE(GroupProtocol.CONSUMER, 36, 3_000, 2_500, 1),
+
     /** About twenty records of this size fit into a batch of 1 MB. */
     COMPRESSED(GroupProtocol.CONSUMER, 36, 12, 900_000, 20);
 
@@ -78,7 +89,11 @@ class MemoryTest {
     var settings =
         TestWorkerSettings.readingFrom(kafka.broker().bootstrapServers(), backlog.protocol, in)
             .writingTo(out)
-            .withProcessor(TimestampProcessor.class);
+            .withProcessor(
+                backlog == Backlog.FULL_STATE ? StoringProcessor.class : TimestampProcessor.class);
+    if (backlog == Backlog.FULL_STATE) {
+      kafka.createTopicNamed(ChangelogTopics.name(settings.group(), in), backlog.partitions + 1);
+    }
     var writer = Executors.newSingleThreadScheduledExecutor();
     try (var worker = TestWorkerProcess.of("w-0", folder, settings.settings()).start()) {
       await()
@@ -99,6 +114,13 @@ class MemoryTest {
       writer.shutdownNow();
       assertThat(writer.awaitTermination(30, TimeUnit.SECONDS)).isTrue();
       assertThat(worker.process().isAlive()).as(worker.output()).isTrue();
+      long resident = peakResidentBytes(worker);
+      System.out.println(backlog + ": up to " + (resident >> 20) + " MiB were resident");
+      assertThat(resident).isLessThan(POD_BYTES);
+      if (backlog == Backlog.FULL_STATE) {
+        var state = worker.report().at("/diagnostics/state");
+        assertThat(state.get("bytes").asLong()).isGreaterThan(state.get("limit").asLong() * 9 / 10);
+      }
       worker.process().terminate();
       assertThat(worker.awaitExitValue()).isZero();
     } finally {
@@ -145,6 +167,14 @@ class MemoryTest {
     }
   }
 
+  private static long peakResidentBytes(TestWorkerProcess worker) throws IOException {
+    var status = Path.of("/proc", Long.toString(worker.process().pid()), "status");
+    return Files.readAllLines(status).stream()
+        .filter(line -> line.startsWith("VmHWM:"))
+        .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) << 10)
+        .sum();
+  }
+
   private static boolean isProcessing(TestWorkerProcess worker) throws Exception {
     return worker.report().get("counters").get("commits").asLong() > 0;
   }
@@ -168,6 +198,22 @@ class MemoryTest {
       output.send(
           TestKafka.bytes(record.partition().number() + "/" + record.offset()),
           String.valueOf(record.timestamp()));
+    }
+  }
+
+  /** Also stores 400 bytes for each record of the backlog. */
+  public static final class StoringProcessor implements StatefulRecordProcessor {
+
+    private static final int STORED_BYTES = 400;
+
+    private final TimestampProcessor timestamps = new TimestampProcessor();
+
+    @Override
+    public void process(InputRecord record, StateStore store, RecordOutput output) {
+      if (record.value().length > STORED_BYTES) {
+        store.put("customer-" + record.offset(), new byte[STORED_BYTES]);
+      }
+      timestamps.process(record, output);
     }
   }
 }

@@ -36,6 +36,7 @@ public final class TestWorkerProcess implements AutoCloseable {
       List.of(
           "-XX:MaxRAM=384m",
           "-XX:MaxRAMPercentage=66",
+          "-XX:InitialRAMPercentage=40",
           "-XX:+UseSerialGC",
           "-XX:+ExitOnOutOfMemoryError",
           "-XX:TieredStopAtLevel=1",
