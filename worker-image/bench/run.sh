@@ -40,7 +40,8 @@ build() {
 
 [ "${BENCH_BUILD:-}" = no ] || up_to_date || build
 
-# The candidates have the heap of a worker in a pod with the default memory limit.
+# The candidates have the JVM flags of a worker in a pod with the default memory limit.
 # shellcheck disable=SC2086
-exec "$java" -XX:MaxRAM=384m -XX:MaxRAMPercentage=66 -XX:+UseSerialGC -XX:-UsePerfData ${BENCH_JAVA_OPTIONS:-} \
+exec "$java" -XX:MaxRAM=384m -XX:MaxRAMPercentage=66 -XX:InitialRAMPercentage=40 -XX:+UseSerialGC -XX:-UsePerfData \
+  ${BENCH_JAVA_OPTIONS:-} \
   -Dlogback.configurationFile=logback-bench.xml -cp "$bench/target/classes:$(cat "$path")" io.hamstring.bench.BenchmarkMain "$@"

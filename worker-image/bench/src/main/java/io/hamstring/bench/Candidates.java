@@ -29,16 +29,18 @@ import java.util.stream.Stream;
  */
 record Candidates(List<Candidate> standard, List<Candidate> optional) {
 
-  /** The default of Streams with {@code exactly_once_v2}, and of parallel-consumer. */
+  /**
+   * The default of the worker, of Streams with {@code exactly_once_v2}, and of parallel-consumer.
+   */
   private static final Duration COMMIT_INTERVAL = Duration.ofMillis(100);
 
   private static final Duration LOW_LATENCY_COMMIT_INTERVAL = Duration.ofMillis(10);
 
   static Candidates of(Workload workload, ClientSettings clients) {
     return switch (workload) {
-      case TRANSFORM -> transforming(COMMIT_INTERVAL, clients).withBareLoops();
-      case LARGE -> transforming(COMMIT_INTERVAL, clients);
-      case LATENCY -> transforming(LOW_LATENCY_COMMIT_INTERVAL, clients);
+      case TRANSFORM -> transforming(clients).withBareLoops();
+      case LARGE -> transforming(clients);
+      case LATENCY -> withBothIntervals(clients);
       case STATEFUL -> counting(clients);
       case SLOW -> calling(SlowService.even(), clients);
       case SKEWED -> calling(SlowService.skewed(), clients);
@@ -73,13 +75,34 @@ record Candidates(List<Candidate> standard, List<Candidate> optional) {
     return names.isEmpty() ? standard : all().filter(one -> names.contains(one.name())).toList();
   }
 
-  private static Candidates transforming(Duration commitInterval, ClientSettings clients) {
+  private static Candidates transforming(ClientSettings clients) {
     var standard = new ArrayList<>(List.of(LibraryCandidate.mapping(Work::transform)));
     standard.addAll(
-        streams("", commitInterval, StreamsCandidate.mapping(Work::transform), clients));
+        streams("", COMMIT_INTERVAL, StreamsCandidate.mapping(Work::transform), clients));
     var optional = new ArrayList<>(List.of(LibraryCandidate.nonBlocking()));
     threadCounts().forEach(threads -> optional.add(PlainLoop.serial100(threads, clients)));
     optional.addAll(List.of(PlainLoop.serial50(clients), PlainLoop.atLeastOnce(clients)));
+    return new Candidates(standard, optional);
+  }
+
+  /** One thread is enough at this rate, and more threads of Streams would commit more often. */
+  private static Candidates withBothIntervals(ClientSettings clients) {
+    var oneThread = StreamsCandidate.PREFIX + 1;
+    var usual = transforming(clients);
+    var standard = new ArrayList<>(usual.select(List.of(LibraryCandidate.DEFAULT, oneThread)));
+    var optional = usual.all().filter(one -> !standard.contains(one)).toList();
+    standard.add(
+        LibraryCandidate.mapping(
+            LibraryCandidate.FAST + LibraryCandidate.DEFAULT,
+            LOW_LATENCY_COMMIT_INTERVAL,
+            Work::transform));
+    standard.add(
+        new StreamsCandidate(
+            LibraryCandidate.FAST + oneThread,
+            1,
+            LOW_LATENCY_COMMIT_INTERVAL,
+            StreamsCandidate.mapping(Work::transform),
+            clients));
     return new Candidates(standard, optional);
   }
 

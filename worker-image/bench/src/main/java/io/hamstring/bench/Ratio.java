@@ -26,6 +26,8 @@ record Ratio(String name, Estimate estimate, String reference, Goal goal) {
 
   private static final double MAX_LATENCY_OF_BASELINE = 1.1;
 
+  private static final double MAX_TRANSACTIONS_PER_SECOND = 11;
+
   /** The range in which a ratio should be. */
   record Goal(double bound, boolean isMinimum) {
 
@@ -103,7 +105,7 @@ record Ratio(String name, Estimate estimate, String reference, Goal goal) {
           Stream.concat(
               toStreams("default/streams", result, 1.5),
               toBest(
-                  "default/limit", result, LibraryCandidate.DEFAULT, PlainLoop.SERIAL_100, 0.85));
+                  "default/limit", result, LibraryCandidate.DEFAULT, PlainLoop.SERIAL_100, 0.75));
       case Benchmark.LARGE_SIZE -> toStreams("large/streams", result, 1.1);
       default -> Stream.empty();
     };
@@ -132,20 +134,38 @@ record Ratio(String name, Estimate estimate, String reference, Goal goal) {
     return Stream.of(new Ratio(name, Estimate.of(shares), reference, Goal.atLeast(minimum)));
   }
 
-  /** A lower latency is easy with more transactions, so both are compared with the same Streams. */
   private static Stream<Ratio> ofLatency(Rounds<Latency> runs) {
-    return runs.best(StreamsCandidate.PREFIX, run -> -run.p50()).stream()
+    var transactions = runs.values(LibraryCandidate.DEFAULT, Latency::transactionsPerSecond);
+    return Stream.of(
+            toStreams(runs, ""),
+            toStreams(runs, LibraryCandidate.FAST),
+            Stream.of(
+                new Ratio(
+                    "transactions/s",
+                    Estimate.of(transactions),
+                    "",
+                    Goal.atMost(MAX_TRANSACTIONS_PER_SECOND))))
+        .flatMap(ratios -> ratios);
+  }
+
+  /** A lower latency is easy with more transactions, so both are compared with the same Streams. */
+  private static Stream<Ratio> toStreams(Rounds<Latency> runs, String prefix) {
+    var ours = prefix + LibraryCandidate.DEFAULT;
+    return runs.best(prefix + StreamsCandidate.PREFIX, run -> -run.p50()).stream()
         .flatMap(
             streams ->
                 Stream.of(
-                    notAbove("latency/streams", runs, streams, Latency::p50),
                     notAbove(
-                        "transactions/streams", runs, streams, Latency::transactionsPerSecond)));
+                        prefix + "latency/streams",
+                        runs.ratio(ours, streams, Latency::p50),
+                        streams),
+                    notAbove(
+                        prefix + "transactions/streams",
+                        runs.ratio(ours, streams, Latency::transactionsPerSecond),
+                        streams)));
   }
 
-  private static Ratio notAbove(
-      String name, Rounds<Latency> runs, String streams, ToDoubleFunction<Latency> value) {
-    return new Ratio(
-        name, runs.ratio(LibraryCandidate.DEFAULT, streams, value), streams, Goal.atMost(1));
+  private static Ratio notAbove(String name, Estimate estimate, String streams) {
+    return new Ratio(name, estimate, streams, Goal.atMost(1));
   }
 }

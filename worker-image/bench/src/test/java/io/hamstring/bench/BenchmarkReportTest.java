@@ -43,7 +43,9 @@ class BenchmarkReportTest {
               List.of(
                   new Latency("default", 2_000, 5, 40, 150),
                   new Latency("streams1", 2_000, 10, 50, 100),
-                  new Latency("streams2", 2_000, 20, 30, 200))));
+                  new Latency("streams2", 2_000, 20, 30, 200),
+                  new Latency("10ms-default", 2_000, 3, 9, 80),
+                  new Latency("10ms-streams1", 2_000, 4, 9, 100))));
 
   private static Throughput run(String candidate, double rate) {
     return new Throughput(candidate, rate, 0.5, 320, 2, 1);
@@ -83,6 +85,8 @@ class BenchmarkReportTest {
             "| `slow/limit` | 0.50 |  | 12,800 records/s | at least 0.85 | undecided |",
             "| `skewed/limit` | 0.78 |  | 10,323 records/s | at least 0.7 | undecided |",
             "| `latency/streams` | 0.50 |  | streams1 | at most 1.0 | undecided |",
+            "| `10ms-latency/streams` | 0.75 |  | 10ms-streams1 | at most 1.0 | undecided |",
+            "| `transactions/s` | 150.00 |  |  | at most 11.0 | undecided |",
             "| `transactions/streams` | 1.50 |  | streams1 | at most 1.0 | undecided |");
   }
 

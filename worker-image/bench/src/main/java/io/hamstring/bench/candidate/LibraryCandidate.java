@@ -9,14 +9,18 @@ import io.hamstring.stage.RecordProcessor;
 import io.hamstring.stage.Result;
 import io.hamstring.stage.StageProcessor;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.function.UnaryOperator;
 
-/** The recovery core, through the public API of the library. */
+/** The recovery core, through the public API of the library, with a pod's group protocol. */
 public record LibraryCandidate(String name, Starter starter) implements Candidate {
 
   public static final String DEFAULT = "default";
   public static final String PARALLEL = "parallel";
   public static final String CORE = "core";
+
+  /** The names of candidates that commit every 10 ms begin with it. */
+  public static final String FAST = "10ms-";
 
   /** Starts a processor whose topics are set. */
   public interface Starter {
@@ -26,6 +30,12 @@ public record LibraryCandidate(String name, Starter starter) implements Candidat
   /** A {@link RecordProcessor} with default settings. */
   public static Candidate mapping(UnaryOperator<byte[]> function) {
     return new LibraryCandidate(DEFAULT, (builder, task) -> builder.start(processor(function)));
+  }
+
+  /** A {@link RecordProcessor} with another commit interval. */
+  public static Candidate mapping(String name, Duration interval, UnaryOperator<byte[]> function) {
+    return new LibraryCandidate(
+        name, (builder, task) -> builder.commitInterval(interval).start(processor(function)));
   }
 
   /** A {@link RecordProcessor} that processes up to {@code records} records at the same time. */
@@ -51,8 +61,7 @@ public record LibraryCandidate(String name, Starter starter) implements Candidat
   public static Candidate nonBlocking() {
     return new LibraryCandidate(
         CORE,
-        (builder, task) ->
-            builder.consumerProtocol().startBatches(new NonBlockingTransform(task.outputTopic())));
+        (builder, task) -> builder.startBatches(new NonBlockingTransform(task.outputTopic())));
   }
 
   private static RecordProcessor processor(UnaryOperator<byte[]> function) {
@@ -65,6 +74,7 @@ public record LibraryCandidate(String name, Starter starter) implements Candidat
         ExactlyOnceProcessor.builder(task.bootstrapServers(), task.group())
             .from(task.inputTopic())
             .to(task.outputTopic())
+            .consumerProtocol()
             .stateFolder(task.folder());
     var processor = starter.start(builder, task);
     return () -> {

@@ -11,6 +11,7 @@ public record WorkerJvm(List<String> options, String classPath) {
           List.of(
               "-XX:MaxRAM=384m",
               "-XX:MaxRAMPercentage=66",
+              "-XX:InitialRAMPercentage=40",
               "-XX:+UseSerialGC",
               "-XX:+ExitOnOutOfMemoryError",
               "-XX:-UsePerfData"),

@@ -21,6 +21,9 @@ public record Input(int valueSize, int keys) {
   /** A value begins with its position. */
   public static final int MIN_VALUE_SIZE = 2 * Integer.BYTES;
 
+  /** Real keys often begin alike, which makes them harder to tell apart. */
+  private static final String KEY_PREFIX = "customer-";
+
   /** Where a record is in the input topic. */
   public record Position(int partition, int offset) {
 
@@ -46,7 +49,7 @@ public record Input(int valueSize, int keys) {
   }
 
   byte[] key(Position position) {
-    return keys == 0 ? null : String.valueOf(keyNumber(position)).getBytes(US_ASCII);
+    return keys == 0 ? null : (KEY_PREFIX + keyNumber(position)).getBytes(US_ASCII);
   }
 
   /** Each key belongs to one partition. */
@@ -57,7 +60,7 @@ public record Input(int valueSize, int keys) {
   }
 
   static int keyNumber(byte[] key) {
-    return Integer.parseInt(new String(key, US_ASCII));
+    return Integer.parseInt(new String(key, US_ASCII).substring(KEY_PREFIX.length()));
   }
 
   byte[] value(Position position) {
