@@ -17,6 +17,9 @@ record Schedule(WarmUp.Length warmUpRounds, int rounds, Duration warmUp, Duratio
   /** The worker of a sidecar is a new JVM in each run. */
   private static final Duration NEW_JVM = Duration.ofSeconds(25);
 
+  /** Two such workers that are compared with each other need not be fully compiled. */
+  private static final Duration NEW_JVMS_OF_EQUALS = Duration.ofSeconds(10);
+
   private static final WarmUp.Length UNTIL_STEADY = new WarmUp.Length(2, 4);
 
   /** The first workload also compiles the code that all of them share. */
@@ -30,7 +33,9 @@ record Schedule(WarmUp.Length warmUpRounds, int rounds, Duration warmUp, Duratio
       case TRANSFORM, LARGE -> new Schedule(steady, rounds, FIRST_COMMITS, window);
       case STATEFUL, LATENCY -> new Schedule(steady, rounds, STEADY_STATE, window);
       case SLOW, SKEWED -> new Schedule(steady, fewer, STEADY_STATE, window.multipliedBy(2));
-      case SIDECAR, KEYS ->
+      case KEYS ->
+          new Schedule(WarmUp.Length.exactly(0), fewer, NEW_JVMS_OF_EQUALS, window.multipliedBy(2));
+      case SIDECAR ->
           new Schedule(WarmUp.Length.exactly(0), fewer, NEW_JVM, window.multipliedBy(2));
     };
   }
