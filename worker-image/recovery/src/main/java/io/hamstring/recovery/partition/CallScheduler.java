@@ -160,6 +160,11 @@ public final class CallScheduler {
     if (timestampOrder != null && suspect == null) {
       return oldest(maxRecords, now);
     }
+    return inTurn(freeThreads, maxRecords, maxReach, now);
+  }
+
+  private Turn inTurn(
+      int freeThreads, int maxRecords, ToIntFunction<PartitionState> maxReach, long now) {
     if (lastChosen != null) {
       candidates.add(lastChosen);
       lastChosen = null;

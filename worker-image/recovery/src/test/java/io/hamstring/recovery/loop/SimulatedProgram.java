@@ -110,8 +110,8 @@ final class SimulatedProgram<S> implements StageProcessor<S> {
   public PartialResult<S> processUntilStopped(Batch batch, S state, BooleanSupplier shouldStop)
       throws Exception {
     boolean namesRecord = simulation.traits.processesSingleRecords();
-    if (namesRecord && batch.size() > 1 && !isNonBlocking() && random.nextInt(10) == 0) {
-      beginSlowly(shouldStop);
+    if (namesRecord && batch.size() > 1) {
+      sometimesBeginSlowly(shouldStop);
     }
     var lane = enterLane(batch);
     // A request can be full before the batch ends.
@@ -135,8 +135,14 @@ final class SimulatedProgram<S> implements StageProcessor<S> {
     simulation.paths.countIf(
         failure == null && passed < batch.size(), PathCounts.CorePath.CALL_ENDS_BETWEEN_RECORDS);
     var part = new Batch(batch.partition(), batch.records().subList(0, passed), batch.topicId());
+    return process(part, state, failure);
+  }
+
+  /** Lets the workload process the records whose calls have succeeded. */
+  private PartialResult<S> process(Batch part, S state, Exception failure) throws Exception {
+    int passed = part.size();
     var partial =
-        namesRecord
+        simulation.traits.processesSingleRecords()
             ? stage.processUntilFailure(part, state)
             : new PartialResult<>(stage.process(part, state), passed, null);
     if (!partial.result().outputs().isEmpty()) {
@@ -148,8 +154,8 @@ final class SimulatedProgram<S> implements StageProcessor<S> {
   }
 
   /** Lets the loop run while the first record takes long. The call must then be asked to stop. */
-  private void beginSlowly(BooleanSupplier shouldStop) {
-    if (!worker.canRunLoopInCall()) {
+  private void sometimesBeginSlowly(BooleanSupplier shouldStop) {
+    if (isNonBlocking() || random.nextInt(10) != 0 || !worker.canRunLoopInCall()) {
       return;
     }
     simulation.kafka.advanceTime(SLOW_RECORD);
