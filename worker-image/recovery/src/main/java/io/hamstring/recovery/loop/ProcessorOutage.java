@@ -44,7 +44,7 @@ final class ProcessorOutage {
 
   /** Handles a call that has failed because the processor is unavailable. */
   void postpone(PartitionState partitionState, CallOutcome outcome) {
-    partitionState.waitForService();
+    partitionState.waitForService(outcome.failedRecords());
     var reason = FailureCause.describeOutage(outcome.failure());
     if (outcome.processorReady()) {
       postponed.add(partitionState);

@@ -121,6 +121,14 @@ public final class CallSize {
                 SLOW_CEILING_FACTOR * slowNanos, records > batchSize ? GROWN_CEILING_NANOS : 0);
   }
 
+  /**
+   * A call with this many records has met an outage. No record is searched, but a service with a
+   * quota may never take them all at once.
+   */
+  void refused(int records) {
+    size = records > 1 ? Math.min(size, records / 2) : size;
+  }
+
   /** A single record is the cause, and not the size. */
   void endSearch() {
     ceiling = maxSize;

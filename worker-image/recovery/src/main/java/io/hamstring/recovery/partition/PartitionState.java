@@ -317,7 +317,8 @@ public final class PartitionState {
   }
 
   /** Something that the stage calls is unavailable, so one call tries again after a delay. */
-  public void waitForService() {
+  public void waitForService(int refusedRecords) {
+    callSize.refused(refusedRecords);
     lifecycle.waitFor(WaitSource.SERVICE, null);
   }
 

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -244,6 +245,25 @@ class FailureRuleTest {
     scenario.runUntilNoLag();
 
     assertThat(scenario.texts(Scenario.DEAD)).isEmpty();
+  }
+
+  @Test
+  void requestsShrinkUntilTheyFitIntoAQuota() {
+    var used = new AtomicInteger();
+    service =
+        batch -> {
+          if (used.addAndGet(batch.size()) >= 16) {
+            used.set(0);
+            throw new ProcessorUnavailableException("too many requests", null);
+          }
+        };
+    scenario.writeNumbers(0, 200);
+    var worker = start(0);
+
+    scenario.runUntilNoLag();
+
+    assertThat(scenario.outputs()).isEqualTo(numbers(200));
+    assertThat(worker.loggedFailures).isEmpty();
   }
 
   @Test
