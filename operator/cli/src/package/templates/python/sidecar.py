@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import errno
 import json
+import marshal
 import math
 import os
 import re
@@ -92,10 +93,9 @@ class Output:
         """
         source = self._source
         if source is not None and value is source.value and _is_unchanged(source):
-            value = source.value_bytes
+            value = source._value_bytes
         if key is not None and not (isinstance(key, str) and key.isascii()):
-            encoded_key = _bytes_of(key, "a key")
-            key = key if isinstance(key, str) else encoded_key
+            key = _bytes_of(key, "a key") if not isinstance(key, str) else key.encode().decode()  # refuses surrogates
         self._sent.append((to, key, _encode(value), _header_list(headers) if headers else ()))
 
     def send_text(self, key: TextOrBytes, text: str | None, to: str | None = None, headers: Headers = ()) -> None:
@@ -143,12 +143,13 @@ def serve(stage: Stage) -> None:
             self.reply(200 if self.path == "/ready" else 404, "")
 
         def do_POST(self) -> None:
-            request = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
-            result = answer(request, stage)
-            if "stop" in result and "stopAfter" not in request:  # an older worker
-                self.reply(500 if result["stop"]["cause"] == "failed" else 503, result["stop"]["reason"])
-            else:
-                self.reply(200, _JSON(result))
+            body = self.rfile.read(int(self.headers["Content-Length"]))
+            try:
+                status, text = _respond(json.loads(body), stage)
+            except Exception as failure:  # such as a destination that is no text; the worker finds the record
+                traceback.print_exc()
+                status, text = 500, repr(failure)
+            self.reply(status, text)
 
         def reply(self, status: int, text: str) -> None:
             body = text.encode(errors="replace")
@@ -169,6 +170,13 @@ def serve(stage: Stage) -> None:
 
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))  # the first process of a container would ignore it
     Server(("127.0.0.1", int(os.environ["HAMSTRING_SIDECAR_PORT"])), Handler).serve_forever()
+
+
+def _respond(request: dict[str, Any], stage: Stage) -> tuple[int, str]:
+    result = answer(request, stage)
+    if "stop" in result and "stopAfter" not in request:  # an older worker
+        return 500 if result["stop"]["cause"] == "failed" else 503, result["stop"]["reason"]
+    return 200, "".join(_JSON(result, 0))
 
 
 def answer(request: dict[str, Any], stage: Stage) -> dict[str, Any]:
@@ -209,13 +217,13 @@ class _Answer:
     def record_of(self, item: dict[str, Any]) -> Record | None:
         """Returns None if the state may have expired within this request. Only the worker can decide that."""
         key = a2b_base64(item["keyBase64"]) if "keyBase64" in item else item.get("key")
-        value = _field(item, "value", "valueBase64")
+        value = a2b_base64(item["valueBase64"]) if "valueBase64" in item else _inline(item.get("value"))
         if key in self._changes:
             state, lasts_until = self._changes[key]
             if item["timestamp"] >= lasts_until:
                 return None
         else:
-            state = _field(item, "state", "stateBase64")
+            state = a2b_base64(item["stateBase64"]) if "stateBase64" in item else _inline(item.get("state"))
         headers = [_header_of(header) for header in item["headers"]] if item.get("headers") else []
         record = Record(key, _decode(value), _decode(state), self._topic, item["timestamp"], item["uniqueId"], headers)
         record._value_bytes = value
@@ -287,48 +295,60 @@ def _refuse(constant: str) -> NoReturn:
     raise ValueError(f"{constant} is not JSON")
 
 
-_JSON = json.JSONEncoder(separators=(",", ":"), allow_nan=False).encode
-_PARSE = json.JSONDecoder(parse_constant=_refuse).decode
-_MAY_BE_JSON = re.compile(rb'[ \t\r\n]*[-{\["0-9tf]').match  # not null, which would look like a tombstone
+def _json_encoder() -> Callable[[Any, int], Iterable[str]]:
+    """json.dumps builds an encoder for each value, which takes longer than encoding a small one."""
+    plain = json.JSONEncoder(separators=(",", ":"), allow_nan=False)
+    try:
+        quote = json.encoder.encode_basestring_ascii
+        return json.encoder.c_make_encoder(None, plain.default, quote, None, ":", ",", False, False, False)
+    except (AttributeError, TypeError):  # another implementation of Python
+        return lambda value, _: plain.iterencode(value)
+
+
+_JSON = _json_encoder()
+_PARSE = json.JSONDecoder(parse_constant=_refuse).raw_decode
+_JSON_STARTS = frozenset(b' \t\r\n-{["0123456789tf')  # not null, which would look like a tombstone
 _UNITS = {"h": 3_600_000, "m": 60_000, "s": 1_000, "ms": 1}
+_BYTES = (bytes, bytearray, memoryview)
 
 
 def _encode(value: Any) -> bytes | None:
     """The result is a copy, so the stage may change its objects after it has passed them."""
     if value is None:
         return None
-    return bytes(value) if isinstance(value, (bytes, bytearray, memoryview)) else _JSON(value).encode()
+    return bytes(value) if isinstance(value, _BYTES) else "".join(_JSON(value, 0)).encode()
 
 
 def _decode(data: bytes | None) -> Any:
-    if data is None or not _MAY_BE_JSON(data):
+    if not data or data[0] not in _JSON_STARTS:
         return data
     try:
-        return _PARSE(data.decode())
+        text = data.decode().strip(" \t\r\n")
+        value, end = _PARSE(text)
     except (ValueError, RecursionError):
         return data
+    return value if end == len(text) and value is not None else data
 
 
 def _is_unchanged(record: Record) -> bool:
-    """Compares texts, because 1 == 1.0 == True."""
-    return record._value_bytes is not None and (
-        record.value is record._value_bytes or repr(record.value) == repr(_decode(record._value_bytes))
-    )
+    """Does not use ==, because 1 == 1.0 == True."""
+    value, original = record.value, record._value_bytes
+    try:
+        return value is original or marshal.dumps(value, 2) == marshal.dumps(_decode(original), 2)
+    except ValueError:  # the stage has added an object of its own
+        return False
 
 
 def _bytes_of(data: TextOrBytes, what: str) -> bytes | None:
     if isinstance(data, str):
         return data.encode()
-    if data is None or isinstance(data, (bytes, bytearray, memoryview)):
+    if data is None or isinstance(data, _BYTES):
         return _encode(data)
     raise TypeError(f"{what} must be str, bytes or None, but is {type(data).__name__}")
 
 
-def _field(item: dict[str, Any], name: str, base64_name: str) -> bytes | None:
+def _inline(value: Any) -> bytes | None:
     """An older worker sends JSON as part of the request, which loses its spaces."""
-    if base64_name in item:
-        return a2b_base64(item[base64_name])
-    value = item.get(name)
     return None if value is None else json.dumps(value, separators=(",", ":")).encode()
 
 

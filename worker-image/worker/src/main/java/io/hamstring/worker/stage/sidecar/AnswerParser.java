@@ -122,9 +122,11 @@ final class AnswerParser {
   private static Exception failure(String cause, String reason) throws InvalidResponseException {
     return switch (cause) {
       case "failed" -> new SidecarFailedException("the sidecar failed" + reason);
-      case "undecided" -> new UndecidedFailureException("the sidecar got no result" + reason, null);
+      case "undecided" ->
+          new UndecidedFailureException("a call of the sidecar has no clear result" + reason, null);
       case "unavailable" ->
-          new ProcessorUnavailableException("the sidecar waits for a service" + reason, null);
+          new ProcessorUnavailableException(
+              "a service that the stage needs is unavailable" + reason, null);
       default ->
           throw new InvalidResponseException(
               "the cause of stop is unknown; use failed, undecided or unavailable");
