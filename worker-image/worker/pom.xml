@@ -143,6 +143,13 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- A test compiles the Java project of "hamstring new". -->
+      <groupId>com.google.code.gson</groupId>
+      <artifactId>gson</artifactId>
+      <version>2.13.2</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>

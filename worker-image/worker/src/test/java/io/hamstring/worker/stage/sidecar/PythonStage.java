@@ -7,6 +7,7 @@ import io.hamstring.broker.ChildProcess;
 import io.hamstring.contract.names.WorkerPodConstants;
 import io.hamstring.contract.settings.SidecarSettings;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -15,6 +16,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** Runs a stage in Python as a user's project does: beside a copy of {@code sidecar.py}. */
 public final class PythonStage implements AutoCloseable {
@@ -28,6 +31,7 @@ public final class PythonStage implements AutoCloseable {
   private final Path folder;
   private final int port;
   private volatile ChildProcess process;
+  private volatile boolean isClosed;
 
   /**
    * Writes a project into a new folder below {@code parent}.
@@ -62,11 +66,29 @@ public final class PythonStage implements AutoCloseable {
     return this;
   }
 
+  /** Starts the process again whenever it ends, as Kubernetes does. */
+  public PythonStage restarting() {
+    process
+        .ended()
+        .thenRunAsync(
+            () -> {
+              try {
+                if (!isClosed) {
+                  start().restarting();
+                }
+              } catch (IOException failure) {
+                throw new UncheckedIOException(failure);
+              }
+            },
+            CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS));
+    return this;
+  }
+
   public int port() {
     return port;
   }
 
-  public boolean isAlive() {
+  boolean isAlive() {
     return process.isAlive();
   }
 
@@ -91,6 +113,7 @@ public final class PythonStage implements AutoCloseable {
 
   @Override
   public void close() {
+    isClosed = true;
     process.kill();
   }
 }

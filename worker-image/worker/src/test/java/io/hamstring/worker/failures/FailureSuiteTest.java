@@ -1,0 +1,105 @@
+package io.hamstring.worker.failures;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.hamstring.broker.PostgresServer;
+import io.hamstring.kafka.SharedKafkaExtension;
+import io.hamstring.kafka.TestKafka;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.regex.Pattern;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.opentest4j.TestAbortedException;
+
+/**
+ * Runs each of the {@link FailureCases} against each {@link StageKind}, with a real broker, Python
+ * and PostgreSQL. The cases mostly wait, so they run side by side. {@code
+ * -Dhamstring.failures='outage: SQL'} selects some by a regular expression.
+ */
+@ExtendWith(SharedKafkaExtension.class)
+@Tag("slow")
+class FailureSuiteTest {
+
+  private static final Pattern SELECTED =
+      Pattern.compile(System.getProperty("hamstring.failures", ""));
+  private static final int AT_ONCE = Integer.getInteger("hamstring.failures.atOnce", 16);
+
+  @TempDir private Path folder;
+  private final ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);
+  private final StageRun.Servers servers;
+
+  FailureSuiteTest(TestKafka kafka) throws IOException {
+    Map<String, Object> client = Map.of("bootstrap.servers", kafka.broker().bootstrapServers());
+    servers =
+        new StageRun.Servers(
+            kafka,
+            Admin.create(client),
+            new KafkaProducer<>(client, new StringSerializer(), new StringSerializer()),
+            PostgresServer.programs().isPresent() ? new Database() : null);
+  }
+
+  @TestFactory
+  List<DynamicTest> eachKindOfStageFollowsTheRuleForFailures() {
+    var tests = new ArrayList<DynamicTest>();
+    for (var failure : FailureCases.ALL) {
+      for (var kind : StageKind.values()) {
+        var name = failure.name() + ": " + kind;
+        if (failure.kinds().test(kind) && SELECTED.matcher(name).find()) {
+          var run = threads.submit(() -> run(failure, kind));
+          tests.add(DynamicTest.dynamicTest(name, () -> join(name, run)));
+        }
+      }
+    }
+    return tests;
+  }
+
+  private Void run(FailureCases.Case failure, StageKind kind) throws Exception {
+    assumeTrue(kind != StageKind.SQL || servers.database() != null, "there is no PostgreSQL");
+    var run =
+        new StageRun(servers, kind, failure.settings(), Files.createTempDirectory(folder, ""));
+    try {
+      failure.steps().run(run);
+    } finally {
+      run.close();
+    }
+    return null;
+  }
+
+  /** Reports of the build show only the number of a dynamic test, so the error has its name. */
+  private static void join(String name, Future<Void> run) throws InterruptedException {
+    try {
+      run.get();
+    } catch (ExecutionException failed) {
+      if (failed.getCause() instanceof TestAbortedException skipped) {
+        throw skipped;
+      }
+      throw new AssertionError(name + ": " + failed.getCause().getMessage(), failed.getCause());
+    }
+  }
+
+  @AfterEach
+  void stop() {
+    threads.shutdownNow();
+    servers.producer().close();
+    servers.admin().close();
+    if (servers.database() != null) {
+      servers.database().close();
+    }
+  }
+}
