@@ -19,6 +19,7 @@ import traceback
 from binascii import a2b_base64, b2a_base64
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
+from decimal import Decimal
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any, NoReturn, Optional, Union
 
@@ -67,6 +68,16 @@ class Record:
         return _encode(self.state) if self._state_bytes is None else self._state_bytes
 
     @property
+    def exact_value(self) -> Any:
+        """The value with a Decimal in place of each float, which has only 15 exact digits. Use it for money."""
+        return _decode(self.value_bytes, _PARSE_EXACTLY)
+
+    @property
+    def exact_state(self) -> Any:
+        """The state with a Decimal in place of each float."""
+        return _decode(self.state_bytes, _PARSE_EXACTLY)
+
+    @property
     def text(self) -> str | None:
         """The value as text, such as a line of CSV. It rejects the record if the value is not UTF-8."""
         value = self.value_bytes
@@ -89,7 +100,7 @@ class Output:
         """Writes a record to an output topic or a following stage; by default to all of them.
 
         Bytes are written as they are, None as a tombstone, and any other value as JSON, so a str gets quotes.
-        The record's own value keeps its exact bytes unless you have changed it.
+        A Decimal keeps its digits. The record's own value keeps its exact bytes unless you have changed it.
         """
         source = self._source
         if source is not None and value is source.value and _is_unchanged(source):
@@ -307,6 +318,7 @@ def _json_encoder() -> Callable[[Any, int], Iterable[str]]:
 
 _JSON = _json_encoder()
 _PARSE = json.JSONDecoder(parse_constant=_refuse).raw_decode
+_PARSE_EXACTLY = json.JSONDecoder(parse_constant=_refuse, parse_float=Decimal).raw_decode
 _JSON_STARTS = frozenset(b' \t\r\n-{["0123456789tf')  # not null, which would look like a tombstone
 _UNITS = {"h": 3_600_000, "m": 60_000, "s": 1_000, "ms": 1}
 _BYTES = (bytes, bytearray, memoryview)
@@ -316,16 +328,34 @@ def _encode(value: Any) -> bytes | None:
     """The result is a copy, so the stage may change its objects after it has passed them."""
     if value is None:
         return None
-    return bytes(value) if isinstance(value, _BYTES) else "".join(_JSON(value, 0)).encode()
+    if isinstance(value, _BYTES):
+        return bytes(value)
+    try:
+        return "".join(_JSON(value, 0)).encode()
+    except TypeError:
+        return _with_decimals(value).encode()
 
 
-def _decode(data: bytes | None) -> Any:
+def _with_decimals(value: Any) -> str:
+    """Python's encoder cannot write a Decimal as a number."""
+    if isinstance(value, Decimal):
+        return str(value) if value.is_finite() else _refuse(str(value))
+    if isinstance(value, dict):
+        # The encoder turns each name into text: {"name":0} without its brace and its value.
+        fields = ("".join(_JSON({name: 0}, 0))[1:-2] + _with_decimals(item) for name, item in value.items())
+        return "{" + ",".join(fields) + "}"
+    if isinstance(value, (list, tuple)):
+        return "[" + ",".join(map(_with_decimals, value)) + "]"
+    return "".join(_JSON(value, 0))
+
+
+def _decode(data: bytes | None, parse: Callable[[str], tuple[Any, int]] = _PARSE) -> Any:
     if not data or data[0] not in _JSON_STARTS:
         return data
     try:
         text = data.decode().strip(" \t\r\n")
-        value, end = _PARSE(text)
-    except (ValueError, RecursionError):
+        value, end = parse(text)
+    except (ValueError, ArithmeticError, RecursionError):
         return data
     return value if end == len(text) and value is not None else data
 

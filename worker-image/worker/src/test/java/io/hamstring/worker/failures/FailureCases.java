@@ -47,8 +47,7 @@ final class FailureCases {
           new Case("handover", SHORT_HANDOVER, FailureCases::aHandoverRepeatsNoCall),
           new Case("slow records", SHORT_TIMEOUT, FailureCases::slowRecordsAreAllProcessed),
           new Case("parallel scale-out", DEFAULT.parallel(), FailureCases::aScaleOutRepeatsNoCall),
-          // An outage rolls back the whole transaction, and does not make it smaller.
-          new Case("quota", DEFAULT, kind -> kind != StageKind.SQL, FailureCases::aQuotaOnlyDelays),
+          new Case("quota", DEFAULT, FailureCases::aQuotaOnlyDelays),
           new Case("outage", SHORT_TOLERANCE, FailureCases::anOutageBlamesNoRecord),
           new Case("timeouts", SHORT_TOLERANCE, FailureCases::anOutageResetsTheAttempts),
           new Case(

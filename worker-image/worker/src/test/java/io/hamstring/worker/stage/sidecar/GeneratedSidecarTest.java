@@ -111,6 +111,28 @@ class GeneratedSidecarTest {
   }
 
   @Test
+  void decimalsKeepTheirDigits() throws Exception {
+    var body =
+        """
+        total = (record.exact_state or 0) + record.exact_value["amount"]
+        output.set_state(total)
+        output.send(None, {"ä": [total, 0.5, None], 1: True})
+        """;
+    var amount = bytes("{\"amount\": 1234567890123456.10}");
+    var records =
+        List.of(
+            TestRecords.record(0, bytes("k"), amount), TestRecords.record(1, bytes("k"), amount));
+    try (var python = PythonStage.of(folder, body)) {
+      var stage = new StatefulSidecarProcessor(python.processor(STATE, "out"));
+
+      assertThat(texts(stage.process(batch(records), StateSnapshot.EMPTY)))
+          .containsExactly(
+              "{\"\\u00e4\":[1234567890123456.10,0.5,null],\"1\":true}",
+              "{\"\\u00e4\":[2469135780246912.20,0.5,null],\"1\":true}");
+    }
+  }
+
+  @Test
   void aValueThatIsNoTextIsRejectedIfItIsReadAsText() throws Exception {
     try (var python = PythonStage.of(folder, "output.send_text(None, record.text)")) {
       var result =
