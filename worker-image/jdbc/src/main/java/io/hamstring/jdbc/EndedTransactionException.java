@@ -32,8 +32,8 @@ final class EndedTransactionException extends Exception {
     return new ProcessorUnavailableException(
         DatabaseFailure.MISCONFIGURED.describe(
             ("%s, so the offsets %d to %d of %s may be applied in part. Remove its COMMIT, ROLLBACK"
-                    + " or DDL, set next_offset in %s to the first of these records that the"
-                    + " database lacks, and delete their row from %s")
+                    + " or DDL. Then undo what the database has of these records, set next_offset"
+                    + " in %s to %2$d, and delete their row from %s")
                 .formatted(
                     REASON,
                     stop.firstOffset(),

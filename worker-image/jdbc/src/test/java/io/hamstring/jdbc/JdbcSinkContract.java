@@ -578,12 +578,15 @@ abstract class JdbcSinkContract {
 
     assertThatThrownBy(() -> deliver(newSink(committing), batch))
         .isInstanceOf(ProcessorUnavailableException.class)
-        .hasMessageContainingAll("has ended the transaction", "offsets 0 to 4 of payments-0");
+        .hasMessageContainingAll(
+            "has ended the transaction",
+            "offsets 0 to 4 of payments-0",
+            "next_offset in hamstring_offsets to 0,");
     assertWaits(newSink(), batch, "has ended the transaction");
     assertThat(booked()).containsExactly(0L, 1L);
 
     database.execute(
-        "UPDATE hamstring_offsets SET next_offset = 2; DELETE FROM hamstring_rejections");
+        "DELETE FROM booked; UPDATE hamstring_offsets SET next_offset = 0; DELETE FROM hamstring_rejections");
     assertThat(rejected(deliver(newSink(), batch))).containsExactly(2L);
     assertThat(booked()).containsExactly(0L, 1L, 3L, 4L);
   }

@@ -22,8 +22,8 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.UnknownMemberIdException;
 
 /** Moves the offsets of a program's group back to where its restored database is. */
 record DatabaseResume(Admin admin, WorkerSettings.Stage stage, OffsetStoringProcessor sink) {
@@ -99,10 +99,12 @@ record DatabaseResume(Admin admin, WorkerSettings.Stage stage, OffsetStoringProc
   private void commit(Map<TopicPartition, OffsetAndMetadata> offsets) {
     try {
       await(admin.alterConsumerGroupOffsets(stage.group(), offsets).all());
-    } catch (UnknownMemberIdException hasMembers) {
+    } catch (KafkaException refused) {
+      if (!KafkaErrorClassifier.isUnknownMemberOrGroup(refused)) {
+        throw refused;
+      }
       throw new IllegalStateException(
-          "the group %s has members; stop all instances first".formatted(stage.group()),
-          hasMembers);
+          "the group %s has members; stop all instances first".formatted(stage.group()), refused);
     }
   }
 }

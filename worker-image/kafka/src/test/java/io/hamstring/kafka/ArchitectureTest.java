@@ -49,6 +49,7 @@ class ArchitectureTest {
                       PredecessorCleanup.class,
                       PartitionHandover.class,
                       ChangelogAdmin.class,
+                      DatabaseResume.class,
                       ClientProperties.class)))
           .should()
           .dependOnClassesThat()
