@@ -20,6 +20,7 @@
     <module>crds</module>
     <module>worker-image/contract</module>
     <module>worker-image/stage-api</module>
+    <module>worker-image/deprecated-api</module>
     <module>worker-image/recovery</module>
     <module>worker-image/broker</module>
     <module>worker-image/older-brokers/3.9</module>
