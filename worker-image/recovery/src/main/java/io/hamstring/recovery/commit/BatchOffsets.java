@@ -25,7 +25,8 @@ record BatchOffsets(AssignedPartitions partitions) {
             inFlight.nextPosition(), metadata(transaction, partition, batch).encoded());
     var state = batch.result().state();
     boolean isPoison = batch.hasPoisonRecord() && inFlight.batch().size() == 1;
-    var described = partition.withState(offset, state, isPoison ? inFlight.lastOffset() : -1);
+    var described =
+        partition.commits.withState(offset, state, isPoison ? inFlight.lastOffset() : -1);
     var update = partition.checkpoint.updateTo(state);
     if (!transaction.add(batch, described, update)) {
       return false;
@@ -33,7 +34,7 @@ record BatchOffsets(AssignedPartitions partitions) {
     if (update != null) {
       partition.checkpoint.writeStarted();
     }
-    if (partition.isRecordByRecord()) {
+    if (partition.commits.isRecordByRecord()) {
       // Its next record is processed after the commit.
       transaction.close();
     }

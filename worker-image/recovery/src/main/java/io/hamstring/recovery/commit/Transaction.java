@@ -156,10 +156,10 @@ public final class Transaction {
   public void add(PartitionState partitionState, CommittedOffset offset) {
     changesOffsets |= !partitionState.commits.isStored(offset);
 
-    var update = partitionState.changelogUpdate();
+    var update = partitionState.commits.changelogUpdate();
     add(
         partitionState.partition,
-        partitionState.withState(offset),
+        partitionState.commits.withState(offset),
         partitionState.epoch,
         null,
         update);

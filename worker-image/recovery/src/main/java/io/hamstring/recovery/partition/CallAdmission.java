@@ -88,7 +88,7 @@ public final class CallAdmission {
     int size = batchLimit(Math.min(settings.batchSize(), maxRecords));
     boolean isHealthy =
         !partition.isReplaying()
-            && !partition.isRecordByRecord()
+            && !partition.commits.isRecordByRecord()
             && !partition.failures().isRetrying();
     int most = settings.growsBatches() ? callSize.records() : MAX_CALL_RECORDS;
     return isHealthy
@@ -171,7 +171,7 @@ public final class CallAdmission {
   }
 
   boolean isAtLimit() {
-    return (partition.isRecordByRecord() && partition.hasUncommittedBatches())
+    return (partition.commits.isRecordByRecord() && partition.hasUncommittedBatches())
         || uncommittedLimit() <= 0;
   }
 

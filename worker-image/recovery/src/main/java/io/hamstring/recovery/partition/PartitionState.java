@@ -115,7 +115,7 @@ public final class PartitionState {
     return (hasState() || isReplaying())
         && committed != null
         && !isWaiting()
-        && !changelogIsBehind();
+        && !commits.changelogIsBehind();
   }
 
   /** Whether nothing prevents the partition from processing its records. */
@@ -551,11 +551,6 @@ public final class PartitionState {
     moveTo(next);
   }
 
-  /** Whether the next record is processed only after the previous one was committed. */
-  public boolean isRecordByRecord() {
-    return crashTracker.isSuspect() || failures.awaitsEachCommit();
-  }
-
   // Commits
 
   /** Null until the group has an offset that this worker can use. */
@@ -605,35 +600,5 @@ public final class PartitionState {
   /** The offset to which the committed state belongs. */
   public long stateOffset() {
     return (committed == null ? commits.start() : committed).offset();
-  }
-
-  /** What the changelog lacks of the committed state, or null. */
-  public ChangelogUpdate changelogUpdate() {
-    return hasState() && !isStoppedByState() ? checkpoint.stepTo(committedStageState) : null;
-  }
-
-  boolean changelogIsBehind() {
-    return hasState()
-        && committed != null
-        && !isStoppedByState()
-        && checkpoint.mustCatchUp(committedStageState);
-  }
-
-  /** Adds the metadata of the committed state to an offset that is committed without a batch. */
-  public CommittedOffset withState(CommittedOffset offset) {
-    if (!hasState()) {
-      return checkpoint.describe(offset, null, -1);
-    }
-    var state = checkpoint.described(committedStageState, !isStoppedByState());
-    return checkpoint.describe(offset, state, -1);
-  }
-
-  /**
-   * Adds the metadata of the state after a batch.
-   *
-   * @param poisonOffset offset of the batch's only record if that is a poison record, otherwise -1
-   */
-  public CommittedOffset withState(CommittedOffset offset, Object state, long poisonOffset) {
-    return checkpoint.describe(offset, state, state == committedStageState ? poisonOffset : -1);
   }
 }

@@ -4,7 +4,10 @@ import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.Position;
 import java.util.Optional;
 
-/** Decides which offset a partition commits without a batch. Used by the loop thread only. */
+/**
+ * Says what a partition has to commit: an offset without a batch, the metadata of each offset, and
+ * the changes of its state. Other packages can only ask it. Used by the loop thread only.
+ */
 public final class PositionCommits {
 
   /** With this many queued records, the next owner has to catch up. */
@@ -64,7 +67,7 @@ public final class PositionCommits {
     if (crashTracker.mustWithdrawAttempt()) {
       return Optional.of(atCommitted(crashTracker.startMetadata()));
     }
-    if (partition.changelogIsBehind()) {
+    if (changelogIsBehind()) {
       return partition.hasUncommittedBatches() ? Optional.empty() : Optional.of(storedOffset());
     }
     var changed = changedOffset();
@@ -116,8 +119,7 @@ public final class PositionCommits {
       return crashTracker.metadataToCommit().map(this::atCommitted);
     }
     var position = partition.position();
-    return position.offset() != partition.committed().offset()
-            || partition.changelogUpdate() != null
+    return position.offset() != partition.committed().offset() || changelogUpdate() != null
         ? Optional.of(
             new CommittedOffset(position, crashTracker.metadataAt(position.offset()).encoded()))
         : Optional.empty();
@@ -126,7 +128,7 @@ public final class PositionCommits {
   /** Whether the partition cannot continue before an offset is committed. */
   public boolean awaitsOwnCommit() {
     return start != null
-        || partition.changelogIsBehind()
+        || changelogIsBehind()
         || (partition.hasState()
             && partition.isActive()
             && hasRecords()
@@ -161,5 +163,45 @@ public final class PositionCommits {
     return mayCommitAgain() && (leavesGroup || (crashTracker.hasCommittedStart() && hasBacklog))
         ? Optional.of(atCommitted(crashTracker.metadataOnRevocation()))
         : Optional.empty();
+  }
+
+  /** Whether the next record is processed only after the previous one was committed. */
+  public boolean isRecordByRecord() {
+    return crashTracker.isSuspect() || partition.failures().awaitsEachCommit();
+  }
+
+  /** What the changelog lacks of the committed state, or null. */
+  public ChangelogUpdate changelogUpdate() {
+    return partition.hasState() && !partition.isStoppedByState()
+        ? partition.checkpoint.stepTo(partition.committedStageState())
+        : null;
+  }
+
+  boolean changelogIsBehind() {
+    return partition.hasState()
+        && partition.committed() != null
+        && !partition.isStoppedByState()
+        && partition.checkpoint.mustCatchUp(partition.committedStageState());
+  }
+
+  /** Adds the metadata of the committed state to an offset that is committed without a batch. */
+  public CommittedOffset withState(CommittedOffset offset) {
+    if (!partition.hasState()) {
+      return partition.checkpoint.describe(offset, null, -1);
+    }
+    var state =
+        partition.checkpoint.described(
+            partition.committedStageState(), !partition.isStoppedByState());
+    return partition.checkpoint.describe(offset, state, -1);
+  }
+
+  /**
+   * Adds the metadata of the state after a batch.
+   *
+   * @param poisonOffset offset of the batch's only record if that is a poison record, otherwise -1
+   */
+  public CommittedOffset withState(CommittedOffset offset, Object state, long poisonOffset) {
+    return partition.checkpoint.describe(
+        offset, state, state == partition.committedStageState() ? poisonOffset : -1);
   }
 }
