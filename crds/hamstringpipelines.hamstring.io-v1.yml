@@ -140,7 +140,7 @@ spec:
                         minLength: 2
                         type: string
                         x-kubernetes-validations:
-                        - message: "use a number and a unit from 0s to 1s, for example 30s"
+                        - message: "use a number and a unit from 0s to 1s, for example 1s"
                           rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('0s') && duration(self) <= duration('1s')"
                       maxBytes:
                         default: 16Mi

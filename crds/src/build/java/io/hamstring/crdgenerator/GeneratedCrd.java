@@ -182,13 +182,18 @@ final class GeneratedCrd {
           .addObject()
           .put(
               "message",
-              "use a number and a unit from %s to %s, for example 30s"
-                  .formatted(range.group(1), range.group(2)))
+              "use a number and a unit from %s to %s, for example %s"
+                  .formatted(range.group(1), range.group(2), exampleUpTo(range.group(2))))
           .put(
               "rule",
               "self.matches('%s') && duration(self) >= duration('%s') && duration(self) <= duration('%s')"
                   .formatted(DURATION, range.group(1), range.group(2)));
     }
+  }
+
+  /** Every range contains 30s, unless it ends earlier. */
+  private static String exampleUpTo(String maximum) {
+    return maximum.matches("\\d{1,4}ms|[12]?\\ds") ? maximum : "30s";
   }
 
   private static void finishDurationOrder(JsonNode rule) {

@@ -51,6 +51,7 @@ class CelRulesTest {
       stages/onPoison/outageTolerance   | 25h                                        | use a number and a unit from 0s to 24h
       batch/timeout                     | 2h                                         | use a number and a unit from 0s to 1h
       batch/groupCommit/maxDelay        | 2m                                         | use a number and a unit from 0s to 1m
+      batch/groupCommit/interval        | 2s                                         | use a number and a unit from 0s to 1s, for example 1s
       alerts/outputSilence              | 1s                                         | use a number and a unit from 10s to 24h
       monitoring/clickhouse/connectTimeout | 11m                                     | use a number and a unit from 100ms to 10m
       kafka/authentication              | {type: tls}                                | type tls needs certificateSecret
