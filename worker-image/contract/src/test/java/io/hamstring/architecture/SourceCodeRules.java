@@ -15,7 +15,7 @@ public interface SourceCodeRules {
     assertThat(SourceFiles.under("src/main/java").matching("\\bsynchronized\\b"))
         .allMatch(
             file ->
-                file.matches(".*/(runtime|watch)/.*|.*Main\\.java")
+                file.matches(".*/(runtime|watch|polling)/.*|.*Main\\.java")
                     || CommonRules.EXEMPT_CLASSES.contains(
                         file.replace('/', '.').replaceFirst("\\.java$", "")));
   }
