@@ -41,10 +41,11 @@ record CommitProgress(
         memory.committedSum());
   }
 
-  /** The oldest stall for the next operator, or null. */
+  /** The oldest stall for the next operator; null if there is none, or the whole stage has it. */
   PersistedWindow.Stall stallToPersist(Instant now) {
     return stalledSince.entrySet().stream()
         .filter(stall -> !stall.getValue().plus(MIN_PERSISTED_STALL).isAfter(now))
+        .filter(stall -> noCommitSince == null || stall.getValue().isBefore(noCommitSince))
         .min(Map.Entry.<Partition, Instant>comparingByValue().thenComparing(Map.Entry::getKey))
         .map(
             oldest ->
