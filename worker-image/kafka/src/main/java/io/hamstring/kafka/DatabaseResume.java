@@ -28,8 +28,17 @@ import org.apache.kafka.common.TopicPartition;
 /** Moves the offsets of a program's group back to where its restored database is. */
 record DatabaseResume(Admin admin, WorkerSettings.Stage stage, OffsetStoringProcessor sink) {
 
+  /** Returns the new offsets. If it refuses one partition, it changes none. */
+  static SortedMap<Partition, Long> run(
+      WorkerSettings settings, OffsetStoringProcessor sink, boolean isDryRun)
+      throws ProcessorUnavailableException {
+    try (var admin = connect(settings)) {
+      return new DatabaseResume(admin, settings.stage(), sink).move(isDryRun);
+    }
+  }
+
   /** Connects as the program's consumer does. */
-  static Admin connect(WorkerSettings settings) {
+  private static Admin connect(WorkerSettings settings) {
     var incarnation = new Incarnation("library", "library", "library", "resume", 1);
     var memory = new MemoryBudget(Runtime.getRuntime().maxMemory());
     var properties =
@@ -38,8 +47,7 @@ record DatabaseResume(Admin admin, WorkerSettings.Stage stage, OffsetStoringProc
     return Admin.create(properties.admin());
   }
 
-  /** Returns the new offsets. If it refuses one partition, it changes none. */
-  SortedMap<Partition, Long> run(boolean isDryRun) throws ProcessorUnavailableException {
+  private SortedMap<Partition, Long> move(boolean isDryRun) throws ProcessorUnavailableException {
     var committed = committed();
     var positions = new ArrayList<InputPosition>();
     committed.forEach(

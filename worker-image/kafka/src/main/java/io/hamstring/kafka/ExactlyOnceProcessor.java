@@ -466,10 +466,7 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
     public Map<Partition, Long> continueFromDatabase(OffsetStoringProcessor sink, boolean dryRun)
         throws ProcessorUnavailableException {
       requireInputs();
-      var settings = settings();
-      try (var admin = DatabaseResume.connect(settings)) {
-        return new DatabaseResume(admin, settings.stage(), sink).run(dryRun);
-      }
+      return DatabaseResume.run(settings(), sink, dryRun);
     }
 
     private void requireInputs() {
