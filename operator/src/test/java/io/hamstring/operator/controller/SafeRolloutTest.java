@@ -33,9 +33,10 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class SafeRolloutTest {
 
+  /** No Kafka client can be created for this protocol, so each poll ends at once. */
   private static final String SPEC =
       """
-      kafka: {bootstrapServers: '127.0.0.1:1'}
+      kafka: {bootstrapServers: '127.0.0.1:1', tls: {}, consumerConfig: {ssl.protocol: none}}
       stages:
         - {name: a, type: alerter, inputs: {topics: [in]}, replicas: %d, concurrency: %d}
       """;
