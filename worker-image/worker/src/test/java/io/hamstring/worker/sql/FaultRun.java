@@ -155,7 +155,8 @@ final class FaultRun implements AutoCloseable {
     var lock = bank.dataSource().getConnection();
     lock.setAutoCommit(false);
     try (var statement = lock.createStatement()) {
-      statement.execute("LOCK TABLE accounts IN SHARE MODE");
+      // A lock of the table would also fail the check of the statement, and the worker would leave.
+      statement.execute("SELECT FROM accounts FOR UPDATE");
     }
     write(increments);
     var waiting =
