@@ -4,6 +4,7 @@ import static io.hamstring.kafka.TestKafka.bytes;
 import static io.hamstring.kafka.TestKafka.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.hamstring.broker.BrokerCluster;
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
@@ -27,7 +28,6 @@ import org.apache.kafka.clients.producer.ProducerInterceptor;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
-import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
@@ -98,10 +98,9 @@ class LostMarkersOnBrokersTest {
       setLeaders(true);
       await().atMost(TIMEOUT).until(() -> aborting.records() == 1 && committing.records() == 2);
 
-      var softly = new SoftAssertions();
-      softly.assertThat(kafka.values(aborting.out)).containsExactly("a", DURING_OUTAGE);
-      softly.assertThat(kafka.values(committing.out)).containsExactly("a", "b");
-      softly.check(
+      assertAll(
+          () -> assertThat(kafka.values(aborting.out)).containsExactly("a", DURING_OUTAGE),
+          () -> assertThat(kafka.values(committing.out)).containsExactly("a", "b"),
           () ->
               await()
                   .atMost(Duration.ofSeconds(45))
@@ -111,7 +110,6 @@ class LostMarkersOnBrokersTest {
                         assertThat(kafka.committedOffsets(idle.group, idle.in))
                             .hasEntrySatisfying(0, at -> assertThat(at.offset()).isOne());
                       }));
-      softly.assertAll();
     }
   }
 
