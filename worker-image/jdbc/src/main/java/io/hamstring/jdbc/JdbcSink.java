@@ -3,9 +3,12 @@ package io.hamstring.jdbc;
 import io.hamstring.stage.Batch;
 import io.hamstring.stage.DeliveryGap;
 import io.hamstring.stage.InputPosition;
+import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.OffsetStoringProcessor;
 import io.hamstring.stage.PartialResult;
 import io.hamstring.stage.ProcessorUnavailableException;
+import io.hamstring.stage.RecordConflictException;
+import io.hamstring.stage.RecordRejectedException;
 import io.hamstring.stage.Result;
 import io.hamstring.stage.StageContext;
 import java.sql.SQLException;
@@ -133,13 +136,39 @@ public final class JdbcSink implements OffsetStoringProcessor {
     }
   }
 
+  /**
+   * Writes a batch without a worker, as in a test. It finds the records that a worker would reject,
+   * and applies the others. A worker calls {@link #processUntilFailure}, and decides itself.
+   */
   @Override
   public Result<Void> process(Batch batch, Void state) throws Exception {
-    var partial = processUntilFailure(batch, state);
-    if (partial.failure() != null) {
-      throw partial.failure();
+    var result = new Result.Builder();
+    writeInHalves(batch, batch.records(), result);
+    return result.build();
+  }
+
+  private void writeInHalves(
+      Batch batch, List<? extends InputRecord> records, Result.Builder result) throws Exception {
+    var part =
+        new Batch(batch.partition(), records, batch.topicId(), batch.position(), batch.mayReject());
+    var partial = processUntilFailure(part, null);
+    var failure = partial.failure();
+    boolean isRejection =
+        failure instanceof RecordRejectedException || failure instanceof RecordConflictException;
+    if (failure == null) {
+      var written = partial.result();
+      written
+          .recordsWithoutOutput()
+          .forEach(one -> result.withoutOutput(one.record(), one.outcome(), one.rule()));
+      written.rejectedRecords().forEach(one -> result.reject(one.record(), one.reason()));
+    } else if (records.size() > 1 && !(failure instanceof ProcessorUnavailableException)) {
+      writeInHalves(batch, records.subList(0, records.size() / 2), result);
+      writeInHalves(batch, records.subList(records.size() / 2, records.size()), result);
+    } else if (isRejection && batch.mayReject()) {
+      result.reject(records.get(0), String.valueOf(failure.getMessage()));
+    } else {
+      throw failure;
     }
-    return partial.result();
   }
 
   @Override

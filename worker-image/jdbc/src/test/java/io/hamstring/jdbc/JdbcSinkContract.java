@@ -1,6 +1,5 @@
 package io.hamstring.jdbc;
 
-import static io.hamstring.jdbc.Calls.deliver;
 import static io.hamstring.jdbc.Payment.afterDeadLetter;
 import static io.hamstring.jdbc.Payment.batch;
 import static io.hamstring.jdbc.Payment.begunAt;
@@ -22,6 +21,7 @@ import io.hamstring.stage.RecordConflictException;
 import io.hamstring.stage.RecordOutcome;
 import io.hamstring.stage.RejectedRecord;
 import io.hamstring.stage.Result;
+import io.hamstring.stage.StageProcessor;
 import io.hamstring.stage.UndecidedFailureException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -100,6 +100,10 @@ abstract class JdbcSinkContract {
         .filter(each -> each.outcome() == RecordOutcome.DELIVERED)
         .map(each -> each.record().offset())
         .toList();
+  }
+
+  static Result<?> deliver(StageProcessor<?> stage, Batch batch) throws Exception {
+    return stage.process(batch, null);
   }
 
   static List<Long> leftOut(Result<?> result) {
@@ -220,6 +224,18 @@ abstract class JdbcSinkContract {
   }
 
   @Test
+  void aDirectCallReturnsTheRejectedRecords() throws Exception {
+    var batch = new Batch(Payment.PARTITION, withThird("-1"), Payment.TOPIC_ID);
+
+    var result = newSink().process(batch, null);
+
+    assertThat(rejected(result)).containsExactly(2L);
+    assertThat(result.rejectedRecords().get(0).reason()).contains("SQL state 235");
+    assertThat(delivered(result)).containsExactly(0L, 1L, 3L, 4L);
+    assertThat(booked()).containsExactly(0L, 1L, 3L, 4L);
+  }
+
+  @Test
   void markersOfTransactionsAreNotKept() throws Exception {
     var sink = newSink();
     for (long offset = 0; offset < 12; offset += 2) {
@@ -305,13 +321,15 @@ abstract class JdbcSinkContract {
         ALTER TABLE booked ADD FOREIGN KEY (amount) REFERENCES accounts (id)""");
     var sink = newSink();
     var early = batch(position(0, 0), List.of(Payment.of(0, "7")));
-    assertThatThrownBy(() -> sink.process(early, null)).isInstanceOf(RecordConflictException.class);
+    assertThat(sink.processUntilFailure(early, null).failure())
+        .isInstanceOf(RecordConflictException.class);
 
     database.execute("INSERT INTO accounts VALUES (7)");
     assertThat(delivered(sink.process(early, null))).containsExactly(0L);
 
     var twice = batch(position(1, 1), List.of(Payment.of(1, "7")));
-    assertThatThrownBy(() -> sink.process(twice, null)).isInstanceOf(RecordConflictException.class);
+    assertThat(sink.processUntilFailure(twice, null).failure())
+        .isInstanceOf(RecordConflictException.class);
   }
 
   @Test

@@ -1,6 +1,5 @@
 package io.hamstring.jdbc;
 
-import static io.hamstring.jdbc.Calls.deliver;
 import static io.hamstring.jdbc.Payment.batch;
 import static io.hamstring.jdbc.Payment.position;
 import static io.hamstring.jdbc.Payment.range;

@@ -7,7 +7,6 @@ import io.hamstring.jdbc.JdbcRecordWriter;
 import io.hamstring.jdbc.JdbcSink;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.ProcessorUnavailableException;
-import io.hamstring.stage.RecordRejectedException;
 import io.hamstring.stage.Result;
 import io.hamstring.stage.StageContext;
 import jakarta.persistence.Entity;
@@ -166,11 +165,7 @@ class SinkTransactionTest {
   }
 
   private void assertExact(JdbcRecordWriter writer) throws Exception {
-    assertThatThrownBy(() -> write(writer, "a", "b", "bad", "c"))
-        .isInstanceOf(RecordRejectedException.class);
-    assertThat(rows()).isEmpty();
-
-    write(writer, "a", "b", "c");
+    assertThat(write(writer, "a", "b", "bad", "c").rejectedRecords()).hasSize(1);
     assertThat(rows()).containsExactly("a", "b", "c");
   }
 
