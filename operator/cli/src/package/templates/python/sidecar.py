@@ -19,7 +19,9 @@ import traceback
 from binascii import a2b_base64, b2a_base64
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
+from datetime import timedelta
 from decimal import Decimal
+from functools import lru_cache
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any, NoReturn, Optional, Union
 
@@ -41,7 +43,7 @@ class Unavailable(Exception):
 
 @dataclass
 class Record:
-    """An input record."""
+    """An input record. In a test, pass text that is not JSON as bytes: Record("ada", b"1,book")."""
 
     key: TextOrBytes  # text if it is UTF-8, otherwise bytes; None if the record has no key
     value: Any  # parsed if it is JSON, otherwise bytes; None for a tombstone
@@ -94,7 +96,7 @@ class Output:
         self.rejection: str | None = None
         self._source = source
         self._sent: list[tuple[str | None, TextOrBytes, bytes | None, Sequence[Header]]] = []
-        self._state: tuple[bytes | None, str | None] | None = None
+        self._state: tuple[bytes | None, str | None, float] | None = None  # also the time to live in ms
 
     def send(self, key: TextOrBytes, value: Any, to: str | None = None, headers: Headers = ()) -> None:
         """Writes a record to an output topic or a following stage; by default to all of them.
@@ -102,6 +104,8 @@ class Output:
         Bytes are written as they are, None as a tombstone, and any other value as JSON, so a str gets quotes.
         A Decimal keeps its digits. The record's own value keeps its exact bytes unless you have changed it.
         """
+        if to is not None and not isinstance(to, str):
+            raise TypeError(f"to must be one name, but is {to!r}; call send for each destination")
         source = self._source
         if source is not None and value is source.value and _is_unchanged(source):
             value = source._value_bytes
@@ -113,9 +117,13 @@ class Output:
         """Writes a text as it is, without quotes."""
         self.send(key, _bytes_of(text, "a text"), to, headers)
 
-    def set_state(self, value: Any, time_to_live: str | None = None) -> None:
-        """Stores JSON or bytes for the record's key, for ever or for a time such as "24h". None deletes the state."""
-        self._state = (_encode(value), time_to_live)
+    def set_state(self, value: Any, time_to_live: str | timedelta | None = None) -> None:
+        """Stores JSON or bytes for the record's key. None deletes the state.
+
+        It lasts for ever, or for a timedelta or a time such as "1h30m", with the units d, h, m, s and ms.
+        """
+        duration, millis = (None, math.inf) if time_to_live is None else _duration(time_to_live)
+        self._state = (_encode(value), duration, millis)
 
     def reject(self, reason: str) -> None:
         """Sends the input record to the dead-letter topic, and discards its outputs and its change of the state."""
@@ -127,6 +135,16 @@ class Output:
         return [(to, key, _decode(value)) for to, key, value, _ in self._sent]
 
     @property
+    def sent_bytes(self) -> list[tuple[str | None, bytes | None, bytes | None]]:
+        """For tests: the same, exactly as it is written. Use it for text, bytes and decimals."""
+        return [(to, _bytes_of(key, "a key"), value) for to, key, value, _ in self._sent]
+
+    @property
+    def stored_bytes(self) -> bytes | None:
+        """For tests: the value that set_state has got, exactly as it is stored."""
+        return None if self._state is None else self._state[0]
+
+    @property
     def sent_headers(self) -> list[list[Header]]:
         """For tests: the headers of each output."""
         return [list(headers) for *_, headers in self._sent]
@@ -136,7 +154,7 @@ class Output:
         """For tests: the value that set_state has got, and its timeToLive if it has one."""
         if self._state is None:
             return None
-        value, time_to_live = self._state
+        value, time_to_live, _ = self._state
         return {"value": _decode(value), **({} if time_to_live is None else {"timeToLive": time_to_live})}
 
 
@@ -263,15 +281,13 @@ class _Answer:
         if len(outputs) == count:
             self.fields["drops"].append({"id": record_id, "rule": "no output"})
         if output._state is not None:
-            state, time_to_live = output._state
+            state, time_to_live, millis = output._state
             change = {"id": record_id, "valueBase64": self._base64(state)}
-            lasts_until = math.inf
             if time_to_live is not None:
                 change["timeToLive"] = time_to_live
-                lasts_until = item["timestamp"] + _millis(time_to_live)
             self.fields["states"].append(change)
             if key is not None:
-                self._changes[key] = (state, lasts_until)
+                self._changes[key] = (state, item["timestamp"] + millis)
 
     def _base64(self, data: bytes | None) -> str | None:
         if data is None:
@@ -320,7 +336,10 @@ _JSON = _json_encoder()
 _PARSE = json.JSONDecoder(parse_constant=_refuse).raw_decode
 _PARSE_EXACTLY = json.JSONDecoder(parse_constant=_refuse, parse_float=Decimal).raw_decode
 _JSON_STARTS = frozenset(b' \t\r\n-{["0123456789tf')  # not null, which would look like a tombstone
-_UNITS = {"h": 3_600_000, "m": 60_000, "s": 1_000, "ms": 1}
+_DURATION = re.compile(r"(?:(\d+)d)?(?:(\d+)h)?(?:(\d+)m)?(?:(\d+)s)?(?:(\d+)ms)?", re.ASCII)
+_WORKER_DURATION = re.compile(r"(\d{1,5}h)?(\d{1,5}m)?(\d{1,6}s)?(\d{1,9}ms)?")
+_HOUR = 3_600_000
+_UNITS = (24 * _HOUR, _HOUR, 60_000, 1_000, 1)
 _BYTES = (bytes, bytearray, memoryview)
 
 
@@ -387,10 +406,26 @@ def _header_of(item: dict[str, Any]) -> Header:
 
 
 def _header_list(headers: Headers) -> list[Header]:
-    pairs = headers.items() if isinstance(headers, Mapping) else headers
+    pairs = list(headers.items() if isinstance(headers, Mapping) else headers)
+    for name, _ in pairs:
+        if not isinstance(name, str):
+            raise TypeError(f"the name of a header must be str, but is {name!r}")
     return [(name, _bytes_of(value, f"the header {name}")) for name, value in pairs]
 
 
-def _millis(duration: str) -> int:
-    """The worker checks the format."""
-    return sum(int(amount) * _UNITS[unit] for amount, unit in re.findall(r"(\d+)(ms|h|m|s)", str(duration)))
+@lru_cache(maxsize=64)
+def _duration(given: str | timedelta) -> tuple[str, int]:
+    """Returns a time to live as the worker reads it, and in milliseconds."""
+    parts = _DURATION.fullmatch(given) if isinstance(given, str) else None
+    if parts:
+        millis = sum(int(amount or 0) * unit for amount, unit in zip(parts.groups(), _UNITS))
+        if millis > 0 and _WORKER_DURATION.fullmatch(parts[0]):
+            return parts[0], millis
+    elif isinstance(given, timedelta):
+        millis = math.ceil(given / timedelta(milliseconds=1))
+    else:
+        raise ValueError(f'time_to_live is {given!r}; use a timedelta, or the units d, h, m, s and ms as in "1h30m"')
+    if not 0 < millis < 100_000 * _HOUR:
+        raise ValueError(f"time_to_live is {given!r}; it must be above zero and below 100,000 hours, or None for ever")
+    hours, rest = divmod(millis, _HOUR)
+    return f"{hours}h{rest}ms" if rest else f"{hours}h", millis

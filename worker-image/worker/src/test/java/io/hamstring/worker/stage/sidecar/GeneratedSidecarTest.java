@@ -133,6 +133,40 @@ class GeneratedSidecarTest {
   }
 
   @Test
+  void aUnitTestSeesExactResultsAndTheMistakesThatTheWorkerWouldRefuse() throws Exception {
+    var body =
+        """
+        import datetime, decimal
+        own = sidecar.Output()
+        output.send_text(None, str(eval(record.text)))
+        """;
+    var results =
+        Map.of(
+            "own.set_state(1, '7d') or own.state_change['timeToLive']", "168h",
+            "own.set_state(1, datetime.timedelta(seconds=90)) or own.state_change['timeToLive']",
+                "0h90000ms",
+            "own.set_state(decimal.Decimal('1.10')) or own.stored_bytes", "b'1.10'",
+            "own.send('k', b'1') or own.sent_bytes", "[(None, b'k', b'1')]");
+    var mistakes =
+        Map.of(
+            "own.set_state(1, 3600)", "use a timedelta",
+            "own.set_state(1, '0s')", "above zero",
+            "own.send('k', 1, to=['a', 'b'])", "call send for each destination",
+            "own.send('k', 1, headers={1: 'v'})", "must be str");
+    try (var python = PythonStage.of(folder, body)) {
+      var stage = python.processor(Map.of(), "out");
+      for (var result : results.entrySet()) {
+        assertThat(texts(stage.process(batchAt(0, result.getKey()), null)))
+            .containsExactly(result.getValue());
+      }
+      for (var mistake : mistakes.entrySet()) {
+        var call = stage.processUntilStopped(batchAt(0, mistake.getKey()), null, () -> false);
+        assertThat(call.failure()).hasMessageContaining(mistake.getValue());
+      }
+    }
+  }
+
+  @Test
   void aValueThatIsNoTextIsRejectedIfItIsReadAsText() throws Exception {
     try (var python = PythonStage.of(folder, "output.send_text(None, record.text)")) {
       var result =
