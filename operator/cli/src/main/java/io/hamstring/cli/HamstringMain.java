@@ -90,7 +90,14 @@ public final class HamstringMain implements Callable<Integer> {
 
   @Command(
       header = "Converts a configuration of HAMSTRING into a pipeline.",
-      description = "Prints the pipeline, and to the standard error what you have to decide.")
+      description = "Prints the pipeline, and to the standard error what you have to decide.",
+      exitCodeListHeading = "%nExit codes:%n",
+      exitCodeList = {
+        "0:the pipeline was printed",
+        "2:the command line is invalid",
+        "64:the name or the namespace is invalid",
+        "66:the file is unreadable or cannot be converted"
+      })
   int convert(
       @Parameters(paramLabel = "FILE", description = "config.yaml; - is the standard input.")
           String file,

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.net.HttpURLConnection;
+import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -156,6 +157,9 @@ public final class StatusCommand implements Callable<Integer> {
 
   /** The client's own messages contain the URL, which for a local run is a secret. */
   private String explain(KubernetesClientException failure) {
+    if (Throwables.getRootCause(failure) instanceof FileSystemException unreadable) {
+      return "cannot read %s, which the kubeconfig names".formatted(unreadable.getFile());
+    }
     return switch (failure.getCode()) {
       case HttpURLConnection.HTTP_UNAUTHORIZED ->
           "the API server rejects your credentials; log in to the cluster again";

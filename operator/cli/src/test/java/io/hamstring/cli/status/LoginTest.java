@@ -67,6 +67,12 @@ class LoginTest {
   }
 
   @Test
+  void aMissingCertificateIsNamed() throws IOException {
+    assertThat(status("{client-certificate: gone.crt, client-key: gone.key}"))
+        .contains("cannot read " + folder + "/gone.");
+  }
+
+  @Test
   void aPluginMayPrintAWarning() throws IOException {
     plugin(
         """

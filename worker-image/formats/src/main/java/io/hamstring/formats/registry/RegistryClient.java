@@ -33,6 +33,8 @@ import javax.net.ssl.SSLException;
 public final class RegistryClient {
 
   /** For each answer, and for a schema together with its references. */
+  private static final int NO_SUCH_SUBJECT = 40401;
+
   private static final int MAX_SCHEMA_BYTES = 2 << 20;
 
   private static final int MAX_REFERENCES = 200;
@@ -165,13 +167,21 @@ public final class RegistryClient {
     }
     if (status == 404) {
       throw RegistryException.ofSchema(
-          name()
-              + " has no "
-              + what
-              + "; check that spec.schemaRegistry.url is the right registry, and that it is up to"
-              + " date");
+          name() + " has no " + what + "; " + remedyOf(answer.path("error_code").asInt()));
     }
     throw refused(response);
+  }
+
+  /** A registry says what it lacks by a code in its answer. Another server has none. */
+  private static String remedyOf(int errorCode) {
+    return switch (errorCode) {
+      case 0 ->
+          "its answer is not that of a registry, so check the path of spec.schemaRegistry.url";
+      case NO_SUCH_SUBJECT ->
+          "it does not know the subject, so check the names of the topic and the subject, whether keys or values use the registry, and spec.schemaRegistry.url";
+      default ->
+          "check that spec.schemaRegistry.url is the right registry, and that it is up to date";
+    };
   }
 
   /** The Secret is read for each request, so a new password needs no restart. */
