@@ -55,7 +55,7 @@ public record EventRecorder(KubernetesClient client, Clock clock) {
       if (isNews(before.get(condition.type), condition)) {
         record(
             pipeline,
-            condition.type + condition.status + condition.lastTransitionTime,
+            condition.type + condition.status + condition.reason + condition.lastTransitionTime,
             isBad(condition) || isStalledBy(condition, fresh) ? "Warning" : "Normal",
             condition.reason,
             condition.type + " is " + condition.status + ": " + condition.message);
@@ -69,6 +69,10 @@ public record EventRecorder(KubernetesClient client, Clock clock) {
     }
     if (was == null) {
       return isBad(is);
+    }
+    // After a rollout without traffic, the condition is False already when the version fails.
+    if (is.type.equals("Progressing") && is.reason.equals("RolloutFailed")) {
+      return !is.reason.equals(was.reason);
     }
     // Symptoms become unknown and known again whenever information is missing for a while.
     return !was.status.equals(is.status)
