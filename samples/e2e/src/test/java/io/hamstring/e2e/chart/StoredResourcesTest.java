@@ -151,10 +151,10 @@ class StoredResourcesTest {
   }
 
   private static HamstringPipeline withOldAndNewFields() {
-    var pipeline = pipeline(1, "guard: {}\n  fencing: {}");
+    // No released CRD has the interval.
+    var pipeline =
+        pipeline(1, "guard: {}\n  fencing: {}\n  batch: {groupCommit: {interval: 10ms}}");
     pipeline.getMetadata().setName("probe");
-    // No released CRD has this field.
-    pipeline.getSpec().stages.get(0).oldestFirst = true;
     return pipeline;
   }
 
