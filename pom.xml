@@ -162,7 +162,12 @@
         <artifactId>h2</artifactId>
         <version>2.3.232</version>
       </dependency>
-      <!-- In the package, worker and operator share their jars, so both need the same version of these two. -->
+      <!-- In the package, worker and operator share their jars, so both need the same version of these three. -->
+      <dependency>
+        <groupId>com.google.errorprone</groupId>
+        <artifactId>error_prone_annotations</artifactId>
+        <version>2.50.0</version>
+      </dependency>
       <dependency>
         <groupId>org.yaml</groupId>
         <artifactId>snakeyaml</artifactId>
