@@ -162,7 +162,8 @@ case_return() {
 }
 
 remedy_case() {
-  trap '[ $? = 0 ] || collect_evidence "$name"' EXIT
+  current_case=$1
+  trap '[ $? = 0 ] || collect_evidence "$current_case"' EXIT
   "case_${1//-/_}" "$1"
 }
 
