@@ -143,13 +143,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- A test compiles the Java project of "hamstring new". -->
-      <groupId>com.google.code.gson</groupId>
-      <artifactId>gson</artifactId>
-      <version>2.13.2</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
@@ -222,6 +215,25 @@
             <configuration>
               <includeScope>test</includeScope>
               <outputFile>${project.build.directory}/scenario-classpath.txt</outputFile>
+            </configuration>
+          </execution>
+          <!-- A test compiles the Java project of "hamstring new", whose library must stay off the worker's class path. -->
+          <execution>
+            <id>template-library</id>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <phase>process-test-classes</phase>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>com.google.code.gson</groupId>
+                  <artifactId>gson</artifactId>
+                  <version>2.13.2</version>
+                  <destFileName>gson.jar</destFileName>
+                </artifactItem>
+              </artifactItems>
+              <outputDirectory>${project.build.directory}/template-library</outputDirectory>
             </configuration>
           </execution>
         </executions>

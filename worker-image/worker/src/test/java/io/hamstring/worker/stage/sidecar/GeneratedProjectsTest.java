@@ -14,6 +14,7 @@ import io.hamstring.stage.StateSnapshot;
 import io.hamstring.stage.StatefulRecordProcessor;
 import io.hamstring.stage.StatefulStageProcessor;
 import io.hamstring.support.TestRecords;
+import java.io.File;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -37,6 +38,7 @@ class GeneratedProjectsTest {
   private static final long SEED = Long.getLong("hamstring.seed", 1);
   private static final int RECORDS = 1_000;
   private static final String TOTALS = "customer-totals";
+  private static final Path GSON = Path.of("target/template-library/gson.jar");
 
   @TempDir private Path folder;
 
@@ -72,12 +74,12 @@ class GeneratedProjectsTest {
   @Test
   void theJavaProjectKeepsTotalsForEachKey() throws Exception {
     var source = PythonStage.TEMPLATES.resolve("java/src/main/java/org/example/OrderTotals.java");
-    var classPath = System.getProperty("java.class.path");
+    var classPath = System.getProperty("java.class.path") + File.pathSeparator + GSON;
     String[] options = {"-proc:none", "-cp", classPath, "-d", folder.toString(), source.toString()};
     assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, options)).isZero();
 
-    try (var classes =
-        new URLClassLoader(new URL[] {folder.toUri().toURL()}, getClass().getClassLoader())) {
+    URL[] project = {folder.toUri().toURL(), GSON.toUri().toURL()};
+    try (var classes = new URLClassLoader(project, getClass().getClassLoader())) {
       var totals = classes.loadClass("org.example.OrderTotals").getConstructor().newInstance();
       var stage = StatefulStageProcessor.of((StatefulRecordProcessor) totals);
       stage.init(new StageContext("x", List.of(TOTALS), Map.of()));
