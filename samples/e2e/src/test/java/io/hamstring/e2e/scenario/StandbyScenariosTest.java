@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,6 +48,10 @@ class StandbyScenariosTest {
         "fencing: {enabled: true}",
         "kafka: {topics: {partitions: %d, replicationFactor: 1}}".formatted(PARTITIONS),
         "stage: {replicas: 2, standby: 1}");
+  }
+
+  @BeforeEach
+  void awaitDesiredRoles() {
     awaitWorkers(2, 1);
   }
 
@@ -59,7 +64,6 @@ class StandbyScenariosTest {
 
   @Test
   void workerDiesWhileTheOperatorIsDown() {
-    awaitWorkers(2, 1);
     var victim = podsWithRole("active").get(0);
     sendRecords();
     scenarioCluster.cluster().stopOperator();
@@ -71,8 +75,9 @@ class StandbyScenariosTest {
 
     scenarioCluster.cluster().startOperator();
 
-    awaitWorkers(2, 1);
+    // Until then, the status can still be that of the previous operator.
     awaitEachRecordProcessedOnce();
+    awaitWorkers(2, 1);
   }
 
   @Test
