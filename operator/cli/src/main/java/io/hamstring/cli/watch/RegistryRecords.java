@@ -78,7 +78,12 @@ public final class RegistryRecords implements AutoCloseable {
     }
     try {
       return part.encode(json, schemas.byVersion(topic + "-" + part, "latest"));
-    } catch (MismatchException | RegistryException failure) {
+    } catch (MismatchException mismatch) {
+      var remedy =
+          "; give the %s as JSON that fits, or as %1$sBase64 with the magic byte and a schema ID"
+              .formatted(part);
+      throw new UncheckedIOException(new IOException(mismatch.getMessage() + remedy, mismatch));
+    } catch (RegistryException failure) {
       throw new UncheckedIOException(new IOException(failure.getMessage(), failure));
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
