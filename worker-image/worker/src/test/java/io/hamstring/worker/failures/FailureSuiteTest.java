@@ -81,7 +81,7 @@ class FailureSuiteTest {
     return null;
   }
 
-  /** Reports of the build show only the number of a dynamic test, so the error has its name. */
+  /** Summaries of the build show only a dynamic test's number and the first line of its error. */
   private static void join(String name, Future<Void> run) throws InterruptedException {
     try {
       run.get();
@@ -89,7 +89,8 @@ class FailureSuiteTest {
       if (failed.getCause() instanceof TestAbortedException skipped) {
         throw skipped;
       }
-      throw new AssertionError(name + ": " + failed.getCause().getMessage(), failed.getCause());
+      var message = String.valueOf(failed.getCause().getMessage()).replaceAll("\\s+", " ");
+      throw new AssertionError(name + ": " + message, failed.getCause());
     }
   }
 
