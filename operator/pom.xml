@@ -15,6 +15,7 @@
     <hamstring.image.name>hamstring-operator</hamstring.image.name>
     <hamstring.image.main>io.hamstring.operator.OperatorMain</hamstring.image.main>
     <hamstring.image.training>io.hamstring.operator.controller.ImageTraining</hamstring.image.training>
+    <test.processes>3</test.processes>
   </properties>
 
   <dependencies>

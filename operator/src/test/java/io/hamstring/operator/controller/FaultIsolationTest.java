@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Pipelines with unreachable clusters or invalid specs do not affect others. */
-@Tag("slow")
+@Tag("nightly")
 class FaultIsolationTest {
 
   private static final int GOOD = 50;

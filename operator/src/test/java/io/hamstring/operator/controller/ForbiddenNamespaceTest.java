@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The operator has no permissions in one of several watched namespaces. */
-@Tag("slow")
+@Tag("nightly")
 class ForbiddenNamespaceTest {
 
   private static final String CLOSED = "closed";

@@ -164,6 +164,7 @@ class OperatorScenariosTest {
 
   /** Ten minutes of a clock that runs twenty times faster than real time. */
   @Test
+  @Tag("nightly")
   void healthyPipelineCausesNoWritesAndReconciliationsForTenMinutes() throws Exception {
     operator.close();
     var clock = new AcceleratedClock(20);
@@ -396,6 +397,7 @@ class OperatorScenariosTest {
   }
 
   @Test
+  @Tag("nightly")
   void stageWithAnotherInputReadsItsFormerTopicToTheEnd() throws Exception {
     var first = "name: first, inputs: {topics: [" + topic() + "]}}";
     api.apply(name, chain(first, "name: last, topicName: old, inputs: {stages: [first]}}"));

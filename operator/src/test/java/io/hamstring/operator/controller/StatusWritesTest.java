@@ -60,6 +60,7 @@ class StatusWritesTest {
   }
 
   @Test
+  @Tag("nightly")
   void statusIsStoredWithoutTheFieldsThatAnOlderCrdLacks() throws Exception {
     api.dispatcher.lacksStatusField("roles");
     api.dispatcher.lacksStatusField("replicas");

@@ -25,7 +25,7 @@ class AlertsAfterKillTest {
   @TempDir private Path folder;
 
   @Test
-  @Tag("slow")
+  @Tag("nightly")
   void killingTheTunnelDetectorAndTheAlerterChangesNoAlert() throws IOException {
     assertOneAlertPerIncident("--kill=alerter@22", "--kill=domainator@25");
   }

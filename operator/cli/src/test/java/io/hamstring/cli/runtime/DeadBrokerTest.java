@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-@Tag("slow")
+@Tag("nightly")
 class DeadBrokerTest {
 
   @TempDir private Path folder;

@@ -142,6 +142,7 @@ class LeaderChangeTest {
   }
 
   @Test
+  @Tag("nightly")
   void operatorExitsWhenItLosesTheLease() throws Exception {
     var one = startOperator("one");
     awaitLeader("one");

@@ -105,6 +105,7 @@ class ScalingScenariosTest {
 
   /** The new worker commits its start offset, but it never completes a batch. */
   @Test
+  @Tag("nightly")
   void rolloutHaltsUntilNewWorkersCommitRecords() {
     rolled.awaitConditionFalse("TopicMissing");
     awaitAssertion(() -> assertThat(workers(rolled)).isEqualTo("2/2"));

@@ -119,6 +119,7 @@ class StandbyScenariosTest {
   }
 
   @Test
+  @Tag("nightly")
   void scalingUpAndDownThenARollout() {
     var standby = podsWithRole("standby").get(0);
     sendRecords();

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs workers on a broker with ACLs, each with one missing permission. */
-@Tag("slow")
+@Tag("nightly")
 class AuthorizationTest {
 
   private static final int RECORDS = 50;

@@ -46,6 +46,7 @@ class BrokerOutageTest {
    * original bootstrap address.
    */
   @ParameterizedTest
+  @Tag("nightly")
   @EnumSource
   void aWorkerReconnectsToBrokersWithNewAddresses(GroupProtocol protocol) throws Exception {
     var options = BrokerOptions.forTests(folder.resolve("broker"));

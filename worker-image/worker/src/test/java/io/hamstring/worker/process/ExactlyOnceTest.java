@@ -73,6 +73,7 @@ class ExactlyOnceTest {
   }
 
   @ParameterizedTest
+  @Tag("nightly")
   @EnumSource
   void aRebalanceDuringALongBatchCompletesWithoutLosingTheMembership(GroupProtocol protocol)
       throws Exception {

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a stage whose outputs need far more memory than their content, with the default heap. */
 @ExtendWith(SharedKafkaExtension.class)
-@Tag("slow")
+@Tag("nightly")
 class SmallOutputsTest {
 
   private static final int RECORDS = 10_000;

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Measures how soon a killed worker commits again after a restart in the same pod. */
-@Tag("slow")
+@Tag("nightly")
 class RestartTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(90);

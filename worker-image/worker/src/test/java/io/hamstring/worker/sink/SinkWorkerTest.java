@@ -96,6 +96,7 @@ class SinkWorkerTest {
   }
 
   @Test
+  @Tag("nightly")
   void theWorkerLeavesItsGroupDuringAnOutageAndLosesNoRow() throws Exception {
     try (var worker =
         environment.worker("w-0", Map.of()).withJvmOptions(List.of("-Xmx96m")).start()) {
@@ -143,6 +144,7 @@ class SinkWorkerTest {
   }
 
   @Test
+  @Tag("nightly")
   void aServerKilledDuringInsertsLosesNoRow() throws Exception {
     try (var worker = environment.worker("w-0", Map.of("batchSize", 5)).start()) {
       environment.write(2, 0, 3_000);
