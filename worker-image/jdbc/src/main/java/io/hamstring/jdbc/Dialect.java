@@ -101,6 +101,11 @@ enum Dialect {
       connection.commit();
     }
 
+    @Override
+    boolean canStore(String text) {
+      return text.indexOf(0) < 0;
+    }
+
     /** The server then reads the text as the type that the statement needs there. */
     @Override
     void bind(PreparedStatement statement, int index, Object value) throws SQLException {
@@ -137,6 +142,11 @@ enum Dialect {
   /** Commits the transaction, or throws. */
   void commit(Connection connection) throws SQLException {
     connection.commit();
+  }
+
+  /** The server's own refusal would name only the number of a parameter. */
+  boolean canStore(String text) {
+    return true;
   }
 
   /**

@@ -44,6 +44,25 @@ final class RecordValues {
     };
   }
 
+  /**
+   * The failure of a parameter, with a remedy if its part of the record may be Avro or the like.
+   */
+  InvalidRecordException invalid(Parameter parameter, String reason) {
+    var hint =
+        switch (parameter.source()) {
+          case VALUE -> formatHint(record.value(), "value");
+          case KEY -> formatHint(record.decodedKey(), "key");
+          default -> "";
+        };
+    return new InvalidRecordException(parameter.text() + " " + reason + hint);
+  }
+
+  private static String formatHint(byte[] bytes, String part) {
+    return bytes != null && bytes.length > Integer.BYTES && bytes[0] == 0
+        ? "; if a schema registry describes it, set inputs.%sFormat to registry".formatted(part)
+        : "";
+  }
+
   private JsonNode value() {
     value = value == null ? parse(record.value(), "value") : value;
     return value;
@@ -60,7 +79,9 @@ final class RecordValues {
         : Json.document(bytes)
             .filter(JsonNode::isContainerNode)
             .orElseThrow(
-                () -> new InvalidRecordException("the " + part + " is no JSON object or array"));
+                () ->
+                    new InvalidRecordException(
+                        "the " + part + " is no JSON object or array" + formatHint(bytes, part)));
   }
 
   private Object header(Parameter parameter) {
@@ -94,11 +115,11 @@ final class RecordValues {
     throw new InvalidRecordException("the record has nothing for " + parameter.text());
   }
 
-  private static String text(byte[] bytes, Parameter parameter) {
+  private String text(byte[] bytes, Parameter parameter) {
     try {
       return bytes == null ? null : UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
     } catch (CharacterCodingException malformed) {
-      throw new InvalidRecordException(parameter.text() + " is not text in UTF-8");
+      throw invalid(parameter, "is not text in UTF-8");
     }
   }
 

@@ -38,7 +38,11 @@ record StatementWriter(NamedStatement statement, boolean preparesForEachBatch)
         var values = new RecordValues(record);
         int index = 1;
         for (var parameter : statement.parameters()) {
-          dialect.bind(prepared, index++, values.of(parameter));
+          var value = values.of(parameter);
+          if (value instanceof String text && !dialect.canStore(text)) {
+            throw values.invalid(parameter, "has the character NUL, which the database refuses");
+          }
+          dialect.bind(prepared, index++, value);
         }
         if (isQuery) {
           readAllRows(prepared);

@@ -157,6 +157,22 @@ class PostgresSinkTest extends JdbcSinkContract {
   }
 
   @Test
+  void aRecordInTheFormatOfARegistryNamesTheMissingSetting() throws Exception {
+    database.execute("CREATE TABLE notes (id text, note text)");
+    var avro = "\0\0\0\0\2\6ada";
+    var records = List.of(Payment.of(0, "[1]").withKey(avro), Payment.of(1, avro).withKey("a"));
+    var statement = "INSERT INTO notes VALUES (:key, :value.0)";
+
+    try (var stage = database.builtInStage(secrets, Map.of("statement", statement))) {
+      stage.prepare();
+      var rejected = deliver(stage, batch(position(0, 0), records)).rejectedRecords();
+
+      assertThat(rejected.get(0).reason()).startsWith(":key has").contains("inputs.keyFormat");
+      assertThat(rejected.get(1).reason()).contains("inputs.valueFormat");
+    }
+  }
+
+  @Test
   void aProcedureCanRejectARecord() throws Exception {
     database.execute(
         """
@@ -340,6 +356,16 @@ class PostgresSinkTest extends JdbcSinkContract {
     assertThat(
             database.rows("SELECT began AT TIME ZONE 'UTC', ended AT TIME ZONE 'UTC' FROM visits"))
         .containsExactly("2026-03-01 08:00:00|2026-03-01 08:00:00.123");
+  }
+
+  @Test
+  void theRecipeForBytes() throws Exception {
+    database.execute("CREATE TABLE files (id text, content bytea)");
+
+    follow("Bytes", "", "a={\"content\": \"3q2+7w==\"}");
+
+    assertThat(database.rows("SELECT encode(content, 'hex') FROM files"))
+        .containsExactly("deadbeef");
   }
 
   @Test
