@@ -32,9 +32,10 @@ import javax.net.ssl.SSLException;
 /** Reads schemas through the API of Confluent's Schema Registry, and changes none. Thread-safe. */
 public final class RegistryClient {
 
-  /** For each answer, and for a schema together with its references. */
   private static final int NO_SUCH_SUBJECT = 40401;
+  private static final int NO_SUCH_VERSION = 40402;
 
+  /** For each answer, and for a schema together with its references. */
   private static final int MAX_SCHEMA_BYTES = 2 << 20;
 
   private static final int MAX_REFERENCES = 200;
@@ -172,13 +173,14 @@ public final class RegistryClient {
     throw refused(response);
   }
 
-  /** A registry says what it lacks by a code in its answer. Another server has none. */
+  /** A registry says what it lacks by a code in its answer. A wrong path has none, or only 404. */
   private static String remedyOf(int errorCode) {
     return switch (errorCode) {
-      case 0 ->
+      case 0, 404 ->
           "its answer is not that of a registry, so check the path of spec.schemaRegistry.url";
       case NO_SUCH_SUBJECT ->
           "it does not know the subject, so check the names of the topic and the subject, whether keys or values use the registry, and spec.schemaRegistry.url";
+      case NO_SUCH_VERSION -> "check the name of the subject, and that it has this version";
       default ->
           "check that spec.schemaRegistry.url is the right registry, and that it is up to date";
     };
