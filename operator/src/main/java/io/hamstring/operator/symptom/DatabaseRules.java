@@ -70,8 +70,8 @@ public final class DatabaseRules {
             "RecordsLeftOut",
             records,
             "stage %s left out %s of its records within %s, because its database has passed them"
-                + " already. That is right for repeated dead letters. Offsets that Kafka's tools"
-                + " have moved back apply nothing again; a request in spec.replays does",
+                + " already. That is right for repeated dead letters; to apply records again, add a"
+                + " request to spec.replays instead of moving offsets with Kafka's tools",
             records,
             StageEvidence.text(window)));
   }

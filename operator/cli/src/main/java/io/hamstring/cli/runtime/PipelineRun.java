@@ -408,7 +408,8 @@ final class PipelineRun implements AutoCloseable {
     return Stream.of(
             ProgressDisplay.problems(pipelineMonitor.conditions()),
             workerWaits.containers(),
-            workerWaits.partitions())
+            workerWaits.partitions(),
+            workerWaits.problems())
         .flatMap(List::stream)
         .map("%n  %s"::formatted)
         .collect(Collectors.joining());

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Describes the status of a pipeline for people. Any release may have written that status. */
@@ -26,6 +27,8 @@ record StatusScreen(HamstringPipeline pipeline, Instant now) {
   private static final int SHOWN_COMPLETED_REPLAYS = 3;
 
   /** The conditions that summarize the others. Any other one is a problem while it is true. */
+  private static final Pattern OTHER_STAGES = Pattern.compile("; (?=and \\d+ other stage)");
+
   private static final Set<String> SUMMARIES =
       Set.of("Ready", "Healthy", "Progressing", "Stalled", "SpecValid");
 
@@ -152,11 +155,15 @@ record StatusScreen(HamstringPipeline pipeline, Instant now) {
   private Stream<String> describe(PipelineCondition problem) {
     var message = requireNonNullElse(problem.message, "");
     var heading = "%s, for %s".formatted(title(problem), age(problem.lastTransitionTime));
-    int end = endOfCause(message);
-    return end < 0
-        ? Stream.of(heading, "  " + message)
-        : Stream.of(
-            heading, "  " + message.substring(0, end), "  -> " + message.substring(end + 2));
+    var parts = OTHER_STAGES.split(message, 2);
+    var others = Stream.of(parts).skip(1);
+    // The message of Ready lists stages, and has no remedy.
+    int end = problem.type.equals("Ready") ? -1 : endOfCause(parts[0]);
+    var first =
+        end < 0
+            ? Stream.of(parts[0])
+            : Stream.of(parts[0].substring(0, end), "-> " + parts[0].substring(end + 2));
+    return Stream.concat(Stream.of(heading), Stream.concat(first, others).map("  "::concat));
   }
 
   /** A message says what is wrong, and after a semicolon outside of parentheses what to do. */

@@ -61,6 +61,22 @@ public record WorkerWaits(KubernetesClient client, String namespace) {
         .toList();
   }
 
+  /** A line for each problem of a worker, such as a record that it is trying again. */
+  public List<String> problems() {
+    return pods()
+        .flatMap(
+            pod ->
+                reportOf(pod)
+                    .at("/diagnostics/problems")
+                    .valueStream()
+                    .limit(MAX_LINES_PER_POD)
+                    .map(
+                        one -> "stage %s: %s".formatted(stageOf(pod), one.path("detail").asText())))
+        .map(PrintableText::of)
+        .distinct()
+        .toList();
+  }
+
   private static String describe(Pod pod, JsonNode partition) {
     var detail = partition.at("/waiting/detail").asText("");
     return "stage %s waits in %s-%s (%s)%s"

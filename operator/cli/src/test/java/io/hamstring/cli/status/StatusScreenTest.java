@@ -86,6 +86,24 @@ class StatusScreenTest {
         .doesNotContain("\u001b");
   }
 
+  @Test
+  void otherStagesAreNoRemedy() {
+    var screen =
+        screen(
+            """
+            metadata: {name: p, namespace: security, generation: 1}
+            spec: {stages: []}
+            status:
+              conditions:
+                - {type: Ready, status: "False", reason: RolloutInProgress, message: "a: 0/1; b: 0/1"}
+                - {type: PoisonRecords, status: "True", reason: RecordsSkipped, message: "a fails; and 1 other stage: b"}
+            """);
+
+    assertThat(screen)
+        .contains("a fails\n    and 1 other stage: b", "a: 0/1; b: 0/1")
+        .doesNotContain("->");
+  }
+
   private static String screen(String resource) {
     var pipeline = new KubernetesSerialization().unmarshal(resource, HamstringPipeline.class);
     return String.join("\n", new StatusScreen(pipeline, NOW).lines(stage -> Optional.empty()));

@@ -14,7 +14,8 @@ class WorkerWaitsTest {
 
   private static final String REPORT =
       """
-      {"partitions": [{"topic": "in", "partition": 0, "waiting": null},
+      {"diagnostics": {"problems": [{"kind": "NO_RECORD_SUCCEEDS", "detail": "the record at offset 3 fails"}]},
+       "partitions": [{"topic": "in", "partition": 0, "waiting": null},
         {"topic": "in", "partition": 1, "waiting": {"reason": "POISON_RECORD", "detail": "no topic ledger"}}]}
       """;
 
@@ -54,6 +55,7 @@ class WorkerWaitsTest {
           .containsExactly("stage merge: container processor cannot start: no file");
       assertThat(waits.partitions())
           .containsExactly("stage merge waits in in-1 (POISON_RECORD): no topic ledger");
+      assertThat(waits.problems()).containsExactly("stage merge: the record at offset 3 fails");
     } finally {
       worker.stop(0);
     }
