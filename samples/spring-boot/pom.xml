@@ -51,6 +51,9 @@
     <repository>
       <id>hamstring</id>
       <url>file://${project.basedir}/repository</url>
+      <snapshots>
+        <updatePolicy>always</updatePolicy>
+      </snapshots>
     </repository>
   </repositories>
 
