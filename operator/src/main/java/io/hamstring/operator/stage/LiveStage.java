@@ -80,6 +80,14 @@ public record LiveStage(
     return podsOf(version).filter(StagePod::isReady).count();
   }
 
+  /** Whether a worker of this version is in its trial, which ends by itself. */
+  public boolean hasWorkerOnTrial(String version) {
+    return podsOf(version)
+        .filter(pod -> !pod.isReady())
+        .flatMap(pod -> pod.report().stream())
+        .anyMatch(report -> report.diagnostics().trial() != null);
+  }
+
   boolean hasReadyPods() {
     return pods.stream().anyMatch(StagePod::isReady)
         || deployment.filter(Deployment::hasReadyPods).isPresent();

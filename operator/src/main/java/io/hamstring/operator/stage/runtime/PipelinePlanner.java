@@ -208,8 +208,7 @@ public final class PipelinePlanner {
     }
     long ready = live.readyPodsOf(plan.version());
     if (plan.rollout() == StagePhase.ROLLING_OUT && ready < plan.replicas().count()) {
-
-      slots.occupy(key, ready, now);
+      slots.occupy(key, ready, live.hasWorkerOnTrial(plan.version()), now);
     } else {
       slots.release(key);
     }

@@ -47,12 +47,15 @@ public final class RolloutSlots {
     return now.isBefore(slot.progressedAt().plus(STUCK_AFTER));
   }
 
-  /** Notes a rollout in progress, also one that did not have to wait for a slot. */
-  public synchronized void occupy(StageKey stage, long readyPods, Instant now) {
+  /**
+   * Notes a rollout in progress, also one that did not have to wait for a slot. A trial is
+   * progress, because it takes longest when further rollouts would do most harm.
+   */
+  public synchronized void occupy(StageKey stage, long readyPods, boolean isOnTrial, Instant now) {
     slots.merge(
         stage,
         new Slot(readyPods, now),
-        (old, fresh) -> fresh.readyPods() > old.readyPods() ? fresh : old);
+        (old, fresh) -> isOnTrial || fresh.readyPods() > old.readyPods() ? fresh : old);
   }
 
   public synchronized void release(StageKey stage) {

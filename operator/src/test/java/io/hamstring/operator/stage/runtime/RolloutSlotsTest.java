@@ -34,11 +34,20 @@ class RolloutSlotsTest {
   @Test
   void stuckRolloutDoesNotHoldUpTheOthers() {
     grantedOf(2, T0);
-    slots.occupy(PIPELINE.stage("0"), 0, T0.plusSeconds(80));
-    slots.occupy(PIPELINE.stage("1"), 1, T0.plusSeconds(80));
+    slots.occupy(PIPELINE.stage("0"), 0, false, T0.plusSeconds(80));
+    slots.occupy(PIPELINE.stage("1"), 1, false, T0.plusSeconds(80));
 
     assertThat(slots.tryAcquire(PIPELINE.stage("2"), T0.plusSeconds(100))).isTrue();
     assertThat(slots.tryAcquire(PIPELINE.stage("3"), T0.plusSeconds(100))).isFalse();
+  }
+
+  @Test
+  void slowTrialsKeepTheirSlots() {
+    grantedOf(2, T0);
+    slots.occupy(PIPELINE.stage("0"), 0, true, T0.plusSeconds(80));
+    slots.occupy(PIPELINE.stage("1"), 0, true, T0.plusSeconds(80));
+
+    assertThat(slots.tryAcquire(PIPELINE.stage("2"), T0.plusSeconds(150))).isFalse();
   }
 
   private long grantedOf(int stages, Instant now) {
