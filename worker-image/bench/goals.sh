@@ -1,5 +1,5 @@
 #!/bin/sh
-# Measures the ratios of the performance page in about twelve minutes, with the fewest rounds that give an interval.
+# Measures the ratios of the performance page in about 17 minutes, with few rounds.
 # The arguments go to the first part, for example --report FOLDER.
 set -eu
 
