@@ -26,9 +26,9 @@ record StatusScreen(HamstringPipeline pipeline, Instant now) {
   private static final String UNKNOWN = "?";
   private static final int SHOWN_COMPLETED_REPLAYS = 3;
 
-  /** The conditions that summarize the others. Any other one is a problem while it is true. */
   private static final Pattern OTHER_STAGES = Pattern.compile("; (?=and \\d+ other stage)");
 
+  /** The conditions that summarize the others. Any other one is a problem while it is true. */
   private static final Set<String> SUMMARIES =
       Set.of("Ready", "Healthy", "Progressing", "Stalled", "SpecValid");
 
