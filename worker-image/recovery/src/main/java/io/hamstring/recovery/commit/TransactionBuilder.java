@@ -142,7 +142,7 @@ public final class TransactionBuilder {
 
   private static ProcessedBatch accept(PartitionState partition, ProcessedBatch finished) {
     var batch = finished.withChangesSince(partition.stageState());
-    partition.batchFinished(batch.inFlight(), batch.result().state());
+    partition.batchFinished(batch.inFlight(), batch.result().state(), batch.hasPoisonRecord());
     return batch;
   }
 

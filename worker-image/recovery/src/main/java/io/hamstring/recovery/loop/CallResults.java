@@ -6,11 +6,10 @@ import io.hamstring.recovery.commit.TransactionBuilder;
 import io.hamstring.recovery.partition.AssignedPartitions;
 import io.hamstring.recovery.partition.Call;
 import io.hamstring.recovery.partition.CallOutcome;
+import io.hamstring.recovery.partition.FailurePolicy;
 import io.hamstring.recovery.partition.InFlightBatch;
 import io.hamstring.recovery.partition.OutcomeHandler;
 import io.hamstring.recovery.partition.PartitionState;
-import io.hamstring.recovery.poison.FailureCause;
-import io.hamstring.recovery.poison.FailurePolicy;
 import io.hamstring.recovery.poison.PoisonRecordHandler;
 import io.hamstring.recovery.state.StateManager;
 import io.hamstring.stage.Result;
@@ -55,40 +54,14 @@ final class CallResults implements OutcomeHandler {
 
   /** Handles a call that has returned. */
   void callEnded(PartitionState partition, Call call, CallOutcome outcome, long now) {
-    policy.evidence().callEnded(partition, call, outcome);
-    boolean isOutage = isOutage(outcome);
-    if (isOutage || call.isProbe()) {
-      partition.failures().forgive();
-    }
-    if (!isOutage && call.isProbe()) {
+    if (call.isProbe() && !policy.isOutage(outcome)) {
       outage.resume(partition);
     }
-    var next = isOutage ? Next.AWAIT_SERVICE : count(partition, call, outcome);
+    var next = policy.callEnded(partition, call, outcome);
     partition.callEnded(call, outcome, next, this, now);
-    // The calls that were running when the outage began count as one attempt.
-    if (isOutage && (call.isProbe() || !partition.waitsForService())) {
-      policy.postpone(partition);
+    if (next == Next.AWAIT_SERVICE && policy.postpone(partition, call, outcome)) {
       outage.postpone(partition, outcome);
     }
-  }
-
-  /** A grown batch may only have been too large for a service, so a smaller one comes first. */
-  private boolean isOutage(CallOutcome outcome) {
-    return outcome.failure() != null
-        && FailureCause.of(outcome.failure()) == FailureCause.OUTAGE
-        && (outcome.failedRecords() <= partitions.settings.batchSize()
-            || !outcome.processorReady());
-  }
-
-  /** Counts the failure of a single record. */
-  private Next count(PartitionState partition, Call call, CallOutcome outcome) {
-    if (outcome.failedRecords() != 1 || outcome.failure() instanceof StateLimitException) {
-      return Next.KEEP_OUTCOME;
-    }
-    var record = call.records.get(outcome.finishedRecords());
-    return policy.count(partition, call, record, outcome.failure())
-        ? Next.KEEP_OUTCOME
-        : Next.RETRY;
   }
 
   /** Whether {@link #collect} has something to do. */
@@ -133,7 +106,7 @@ final class CallResults implements OutcomeHandler {
   public void failed(PartitionState partition, InFlightBatch batch, CallOutcome outcome) {
     if (outcome.failure() instanceof StateLimitException) {
       stateManager.limitReached(partition, outcome.failedRecords());
-    } else if (!isOutage(outcome)) {
+    } else if (!policy.isOutage(outcome)) {
       policy.decide(partition, batch, outcome.failure(), outcome.lastBatchNanos());
     }
   }

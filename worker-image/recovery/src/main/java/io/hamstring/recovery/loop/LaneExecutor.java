@@ -10,10 +10,9 @@ import io.hamstring.recovery.partition.AssignedPartitions;
 import io.hamstring.recovery.partition.Call;
 import io.hamstring.recovery.partition.CallOutcome;
 import io.hamstring.recovery.partition.CallScheduler;
-import io.hamstring.recovery.partition.OutageEvidence;
+import io.hamstring.recovery.partition.FailurePolicy;
 import io.hamstring.recovery.partition.PartitionSettings;
 import io.hamstring.recovery.partition.PartitionState;
-import io.hamstring.recovery.poison.FailurePolicy;
 import io.hamstring.recovery.poison.PoisonRecordHandler;
 import io.hamstring.recovery.state.StateManager;
 import io.hamstring.stage.Batch;
@@ -41,7 +40,7 @@ final class LaneExecutor implements RunningBatches {
   private final StateManager stateManager;
   private final LoopMetrics metrics;
   private final PoisonRecordHandler poisonRecords;
-  private final OutageEvidence evidence;
+  private final FailurePolicy policy;
   private final RateLimit rateLimit;
   private final ResultMemory memory;
   private final RunningCalls running;
@@ -67,7 +66,7 @@ final class LaneExecutor implements RunningBatches {
     this.stateManager = stateManager;
     this.metrics = metrics;
     this.poisonRecords = poisonRecords;
-    this.evidence = policy.evidence();
+    this.policy = policy;
     this.rateLimit =
         new RateLimit(worker.stage().recordLimits().maxRecordsPerSecond(), context.nanos());
     this.memory = new ResultMemory(partitions, context.memoryBudget());
@@ -132,7 +131,7 @@ final class LaneExecutor implements RunningBatches {
       if (turn == null) {
         return;
       }
-      if (!poisonRecords.giveUpIfProven(turn.partition(), turn.call())) {
+      if (!policy.giveUpIfProven(turn.partition(), turn.call())) {
         start(turn.partition(), turn.call(), now);
       }
       if (!settings.isBlocking()) {
@@ -163,7 +162,7 @@ final class LaneExecutor implements RunningBatches {
             name, call.records, position.topicId(), position, poisonRecords.canGiveUp(partition));
     var state = stateManager.stateForBatch(partition);
     long maxBytes = memory.maxOutputBytesOfCall(transactions.sizeLimit().groupCommit());
-    evidence.callStarted(call);
+    policy.callStarted(call);
     if (!settings.isBlocking()) {
       callEnded(name, call, caller.call(call, batch, state, maxBytes));
       return;

@@ -5,9 +5,9 @@ import io.hamstring.recovery.context.LoopContext;
 import io.hamstring.recovery.context.RecoveryTracker;
 import io.hamstring.recovery.partition.AssignedPartitions;
 import io.hamstring.recovery.partition.CallOutcome;
+import io.hamstring.recovery.partition.FailureCause;
 import io.hamstring.recovery.partition.PartitionState;
 import io.hamstring.recovery.plan.OngoingRecovery;
-import io.hamstring.recovery.poison.FailureCause;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Delays and reports partitions that wait for something that the stage depends on. Used by the loop
- * thread only.
+ * Reports partitions that wait for something that the stage depends on. Used by the loop thread
+ * only.
  *
  * <p>The worker leaves its group only if the stage's {@code prepare} fails too. Then another worker
  * may have what this one lacks; otherwise a rebalance would only disturb healthy partitions.
@@ -44,7 +44,6 @@ final class ProcessorOutage {
 
   /** Handles a call that has failed because the processor is unavailable. */
   void postpone(PartitionState partitionState, CallOutcome outcome) {
-    partitionState.waitForService(outcome.failedRecords());
     var reason = FailureCause.describeOutage(outcome.failure());
     if (outcome.processorReady()) {
       postponed.add(partitionState);
@@ -57,7 +56,6 @@ final class ProcessorOutage {
 
   /** The processor was available for this partition. */
   void resume(PartitionState partitionState) {
-    partitionState.serviceIsBack();
     postponed.remove(partitionState);
     endIfNothingWaits();
   }

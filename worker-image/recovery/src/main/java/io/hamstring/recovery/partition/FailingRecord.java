@@ -3,7 +3,7 @@ package io.hamstring.recovery.partition;
 import java.time.Duration;
 
 /** What is known about a record that has failed on its own. Times are monotonic. */
-public final class FailingRecord {
+final class FailingRecord {
 
   private final long firstStartedAt;
   private long latestStartedAt;
@@ -29,7 +29,7 @@ public final class FailingRecord {
   }
 
   /** Counts a failure that can lead to giving the record up. */
-  public void failed(boolean isProven, boolean isTimeout, int maxAttempts) {
+  void failed(boolean isProven, boolean isTimeout, int maxAttempts) {
     // Attempts without any success around them may all have been those of an outage.
     attempts = isProven && isBeyondAttempts && !hasBeenAtFault ? 1 : attempts + 1;
     failures++;
@@ -42,7 +42,7 @@ public final class FailingRecord {
   }
 
   /** Counts a failure that says nothing against the record. */
-  public void failedUndecided(boolean isCrash) {
+  void failedUndecided(boolean isCrash) {
     failures++;
     crashes = isCrash ? crashes + 1 : 0;
     attempts = 0;
@@ -54,31 +54,31 @@ public final class FailingRecord {
   }
 
   /** How often it has failed, for whatever reason. */
-  public int failures() {
+  int failures() {
     return failures;
   }
 
   /** How many of its failures count against it. */
-  public int attempts() {
+  int attempts() {
     return attempts;
   }
 
   /** How many of its latest calls in a row have ended the stage's process. */
-  public int crashes() {
+  int crashes() {
     return crashes;
   }
 
   /** Whether its latest failure is proven to be no outage. */
-  public boolean isAtFault() {
+  boolean isAtFault() {
     return isAtFault;
   }
 
-  public boolean timesOut() {
+  boolean timesOut() {
     return timesOut;
   }
 
   /** Whether it has used its attempts, and is still tried because there may be an outage. */
-  public boolean isBeyondAttempts() {
+  boolean isBeyondAttempts() {
     return isBeyondAttempts;
   }
 
@@ -86,7 +86,7 @@ public final class FailingRecord {
     return isUndecided;
   }
 
-  public boolean hasFailedFor(Duration time, long now) {
+  boolean hasFailedFor(Duration time, long now) {
     return now - firstStartedAt >= time.toNanos();
   }
 
@@ -94,18 +94,18 @@ public final class FailingRecord {
    * Starts its tolerance unless that runs, and returns whether a call that began after its end has
    * failed. Only the first record of a partition is asked, so that a long outage costs few.
    */
-  public boolean useTolerance(Duration tolerance, long now) {
+  boolean useTolerance(Duration tolerance, long now) {
     toleratedSince = hasTolerance ? toleratedSince : now;
     hasTolerance = true;
     return tolerance.isZero() || latestStartedAt - toleratedSince >= tolerance.toNanos();
   }
 
-  public long retryAt() {
+  long retryAt() {
     return retryAt;
   }
 
   /** It is not tried again before this time. */
-  public void delayUntil(long time) {
+  void delayUntil(long time) {
     retryAt = time - retryAt > 0 ? time : retryAt;
   }
 }

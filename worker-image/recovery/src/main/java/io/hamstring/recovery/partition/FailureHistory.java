@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * next assignment. A record that was in a sidecar's crash is tried while no other call runs,
  * because all running calls fail with it.
  */
-public final class FailureHistory {
+final class FailureHistory {
 
   /** The delays between the attempts of a record that blocks its partition. */
   private static final Duration FIRST_BLOCKED_DELAY = Duration.ofSeconds(5);
@@ -59,14 +59,14 @@ public final class FailureHistory {
   private PartitionWait suspendedWait;
 
   /** The delay in nanoseconds after this many failures in a row. */
-  public static long delay(Duration first, Duration max, int failures) {
+  static long delay(Duration first, Duration max, int failures) {
     return (long) Math.min(first.toNanos() * Math.pow(2, failures - 1), max.toNanos());
   }
 
   // Records
 
   /** The entry of a record whose call, begun at {@code startedAt}, has failed. */
-  public FailingRecord failed(InputRecord record, long startedAt) {
+  FailingRecord failed(InputRecord record, long startedAt) {
     isRetrying = true;
     var failing = records.computeIfAbsent(record.offset(), offset -> new FailingRecord(startedAt));
     failing.callFailed(startedAt);
@@ -74,7 +74,7 @@ public final class FailureHistory {
   }
 
   /** Empty if the record is null, has not failed, or an outage has ended since. */
-  public Optional<FailingRecord> of(InputRecord record) {
+  Optional<FailingRecord> of(InputRecord record) {
     return record == null || records.isEmpty()
         ? Optional.empty()
         : Optional.ofNullable(records.get(record.offset()));
@@ -116,7 +116,7 @@ public final class FailureHistory {
    *
    * @param lastOffset the last record that shares the attempts, if they begin now
    */
-  public int countConflict(long offset, long lastOffset) {
+  int countConflict(long offset, long lastOffset) {
     if (offset > conflictEnd) {
       conflictEnd = lastOffset;
       conflicts = 0;
@@ -127,12 +127,12 @@ public final class FailureHistory {
   // Outages
 
   /** Counts a call that has met an outage, and returns how many have in a row. */
-  public int countOutage() {
+  int countOutage() {
     return ++outages;
   }
 
   /** Forgets attempts, tolerance and proof, because an outage may have caused the failures. */
-  public void forgive() {
+  void forgive() {
     records.values().removeIf(record -> !record.isUndecided());
     runs.clear();
     conflictEnd = NONE;
@@ -141,7 +141,7 @@ public final class FailureHistory {
   // Delays
 
   /** Starts no call before this time, unless records pass meanwhile. */
-  public void pauseUntil(long time) {
+  void pauseUntil(long time) {
     isRetrying = true;
     isPaused = true;
     pausedUntil = time;
@@ -178,7 +178,7 @@ public final class FailureHistory {
   // Outputs that Kafka refuses
 
   /** This record is given up without another call. */
-  public void refused(RecordFailure failure) {
+  void refused(RecordFailure failure) {
     refused = failure;
   }
 
@@ -193,7 +193,7 @@ public final class FailureHistory {
    * A refusal is only known at the commit. Until its record is found, each batch waits for the
    * commit of the previous one.
    */
-  public void awaitEachCommit(boolean awaits) {
+  void awaitEachCommit(boolean awaits) {
     awaitsEachCommit = awaits;
   }
 

@@ -13,7 +13,7 @@ import java.time.Duration;
  * begun to fail since the last success. That success must be within the tolerance, or of a later
  * record. If a record succeeds after it has used its attempts, there was an outage.
  */
-public final class OutageEvidence {
+final class OutageEvidence {
 
   private final AssignedPartitions partitions;
   private final long toleranceNanos;
@@ -46,7 +46,7 @@ public final class OutageEvidence {
       long latestAt,
       boolean isExplained) {}
 
-  public OutageEvidence(
+  OutageEvidence(
       AssignedPartitions partitions, Duration tolerance, boolean stageHasOutputs, long now) {
     this.partitions = partitions;
     this.toleranceNanos = tolerance.toNanos();
@@ -55,16 +55,16 @@ public final class OutageEvidence {
   }
 
   /** Changes whenever a result shows that there is no outage. */
-  public long latestSuccess() {
+  long latestSuccess() {
     return latestSuccess;
   }
 
-  public void callStarted(Call call) {
+  void callStarted(Call call) {
     call.successBefore = latestSuccess;
   }
 
   /** Notes the results of a call. */
-  public void callEnded(PartitionState partition, Call call, CallOutcome outcome) {
+  void callEnded(PartitionState partition, Call call, CallOutcome outcome) {
     var history = partition.failures();
     int done = outcome.finishedRecords();
     for (int i = 0; i < done && !history.runs.isEmpty(); i++) {
@@ -101,7 +101,7 @@ public final class OutageEvidence {
    *
    * @param exception equal for failures of the same kind
    */
-  public boolean isAtFault(
+  boolean isAtFault(
       PartitionState partition, Call call, InputRecord record, String exception, long now) {
     var runs = partition.failures().runs;
     var known = runs.get(Lane.of(record));
@@ -126,7 +126,7 @@ public final class OutageEvidence {
   }
 
   /** Forgets the lanes that have not failed within the tolerance, unless they are still tried. */
-  public void expire(long now) {
+  void expire(long now) {
     for (var partition : partitions.all()) {
       var history = partition.failures();
       history

@@ -12,7 +12,6 @@ import io.hamstring.stage.Partition;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 
 /**
  * One assigned partition. It owns the queue of fetched records, the calls for them, the committed
@@ -316,23 +315,31 @@ public final class PartitionState {
     return lifecycle.waitsFor(WaitSource.STATE);
   }
 
-  /** Something that the stage calls is unavailable, so one call tries again after a delay. */
-  public void waitForService(int refusedRecords) {
+  /**
+   * Something that the stage calls is unavailable, so one call tries again after a delay. Returns
+   * false for the other calls that were running when the outage began: they count as one attempt.
+   */
+  boolean waitForService(Call refused, int refusedRecords) {
+    if (!refused.isProbe() && waitsForService()) {
+      return false;
+    }
     callSize.refused(refusedRecords);
     lifecycle.waitFor(WaitSource.SERVICE, null);
+    return true;
   }
 
-  public boolean waitsForService() {
+  boolean waitsForService() {
     return lifecycle.waitsFor(WaitSource.SERVICE);
   }
 
-  public void serviceIsBack() {
+  void serviceIsBack() {
+    failures.forgive();
     lifecycle.endWait(WaitSource.SERVICE);
   }
 
   // Failures and the size of calls
 
-  public FailureHistory failures() {
+  FailureHistory failures() {
     return failures;
   }
 
@@ -341,7 +348,7 @@ public final class PartitionState {
    *
    * @param slowNanos how long the call took if it may have been too slow, otherwise 0
    */
-  public void narrow(InFlightBatch failed, long slowNanos, long now) {
+  void narrow(InFlightBatch failed, long slowNanos, long now) {
     callSize.failed(failed.batch().size(), failed.lastOffset(), slowNanos, now);
   }
 
@@ -351,8 +358,28 @@ public final class PartitionState {
   }
 
   /** Each call gets one record, until one fails or this offset is reached. */
-  public void passSinglyUpTo(long lastOffset) {
+  void passSinglyUpTo(long lastOffset) {
     callSize.singleRecordsUpTo(lastOffset);
+  }
+
+  /**
+   * Kafka has refused a dead letter, so the next call gets one record.
+   *
+   * @param wasAlone whether the record had its own batch; it is then given up without another call
+   */
+  public void deadLetterRefused(RecordFailure failure, boolean wasAlone) {
+    passSingly();
+    if (wasAlone) {
+      failures.refused(failure);
+    }
+  }
+
+  /**
+   * Like {@link #deadLetterRefused}, and each batch waits for its commit until the record is found.
+   */
+  public void outputRefused(RecordFailure failure, boolean wasAlone) {
+    deadLetterRefused(failure, wasAlone);
+    failures.awaitEachCommit(true);
   }
 
   // The queue
@@ -470,20 +497,18 @@ public final class PartitionState {
 
   /**
    * Takes a call back before it starts if its only record is known to fail: it crashes the worker,
-   * or Kafka has refused its output. Returns whether the handler got the record and the reason.
+   * or Kafka has refused its output. Returns that failure.
    */
-  public boolean withdrawIfHopeless(
-      Call call, BiConsumer<InFlightBatch, RecordFailure> handler, long now) {
+  Optional<RecordFailure> withdrawIfHopeless(Call call) {
     if (lanes.records() > 1 || !hasState()) {
-      return false;
+      return Optional.empty();
     }
     var record = call.firstRecord();
     var failure = crashTracker.failureOf(record).or(() -> failures.takeRefusal(record));
     if (failure.isPresent()) {
       dropCalls();
-      handler.accept(firstBatch(call, 1, now), failure.get());
     }
-    return failure.isPresent();
+    return failure;
   }
 
   /** Forgets all calls. The partition drains until those that run have returned. */
@@ -518,7 +543,10 @@ public final class PartitionState {
   /**
    * Takes the records of a {@link #firstBatch} from the queue, because their result is accepted.
    */
-  public void batchFinished(InFlightBatch finished, Object nextState) {
+  public void batchFinished(InFlightBatch finished, Object nextState, boolean hasPoisonRecord) {
+    if (hasPoisonRecord) {
+      failures.awaitEachCommit(false);
+    }
     queue.removeFirst(finished.batch().size());
     failures.passed(finished.lastOffset());
     stageState = nextState;

@@ -17,7 +17,8 @@ import io.hamstring.recovery.commit.TransactionBuilder;
 import io.hamstring.recovery.context.LoopContext;
 import io.hamstring.recovery.context.LoopMetrics;
 import io.hamstring.recovery.partition.AssignedPartitions;
-import io.hamstring.recovery.partition.Call;
+import io.hamstring.recovery.partition.FailureLog;
+import io.hamstring.recovery.partition.FailurePolicy;
 import io.hamstring.recovery.partition.InFlightBatch;
 import io.hamstring.recovery.partition.PartitionState;
 import io.hamstring.recovery.partition.RecordFailure;
@@ -40,7 +41,7 @@ import java.util.stream.Stream;
  * blocks their partition. A missing dead-letter topic blocks only partitions with poison records.
  * Used by the loop thread only.
  */
-public final class PoisonRecordHandler implements AbortHandler {
+public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.PoisonRecords {
 
   private static final Duration TOPIC_CHECK_INTERVAL = Duration.ofSeconds(5);
   private static final Duration TOPIC_CHECK_VALID_FOR = Duration.ofMinutes(5);
@@ -85,23 +86,15 @@ public final class PoisonRecordHandler implements AbortHandler {
     this.nextTopicCheckAt = context.nanos();
   }
 
-  /** Whether a poison record is passed now, and does not block its partition. */
+  @Override
   public boolean canGiveUp(PartitionState partition) {
     return (onPoison.deadLetterTopic() != null || onPoison.then() == OnPoison.Then.SKIP)
         && partition.checkpoint.unprovenSuccessor().isEmpty()
         && context.mayGiveUpRecords(partition.partition);
   }
 
-  /**
-   * Gives up the only record of a call without another attempt if it is known to fail, and says so.
-   */
-  public boolean giveUpIfProven(PartitionState partition, Call call) {
-    return partition.withdrawIfHopeless(
-        call, (batch, failure) -> giveUp(partition, batch, failure), context.nanos());
-  }
-
-  /** Gives up the only record of a batch, or blocks the partition. */
-  void giveUp(PartitionState partitionState, InFlightBatch batch, RecordFailure failure) {
+  @Override
+  public void giveUp(PartitionState partitionState, InFlightBatch batch, RecordFailure failure) {
     var nothing = new Result.Builder().build(partitionState.stageState());
     if (batch.isReplay()) {
       log.log(failure, "is left out of the look-back");
@@ -138,7 +131,6 @@ public final class PoisonRecordHandler implements AbortHandler {
       block(partitionState, failures.get(0));
       return;
     }
-    partitionState.failures().awaitEachCommit(false);
     var processedBatch = withDeadLetters(batch, result, failures);
     if (isTopicAvailable()) {
       transactions.add(partitionState, processedBatch);
@@ -260,10 +252,7 @@ public final class PoisonRecordHandler implements AbortHandler {
           partitionState -> {
             var failure = firstFailure(aborted, inFlightBatch.firstRecord(), reason);
             transactions.reprocess(partitionState);
-            partitionState.passSingly();
-            if (inFlightBatch.batch().size() == 1) {
-              partitionState.failures().refused(failure);
-            }
+            partitionState.deadLetterRefused(failure, inFlightBatch.batch().size() == 1);
           });
     }
   }
@@ -282,12 +271,8 @@ public final class PoisonRecordHandler implements AbortHandler {
             .filter(first -> first.batch().size() == 1 && first.firstRecord().equals(source))
             .isPresent();
     transactions.reprocess(partitionState);
-    partitionState.passSingly();
-    partitionState.failures().awaitEachCommit(true);
     var failure = firstFailure(aborted, source, rejected.getMessage());
-    if (isSingleRecord) {
-      partitionState.failures().refused(failure);
-    }
+    partitionState.outputRefused(failure, isSingleRecord);
     var deadLetterTopic = onPoison.deadLetterTopic();
     boolean isDeadLetter = deadLetterTopic != null && deadLetterTopic.equals(rejected.topic());
     if (isDeadLetter && !deadLetters.shrink(failure)) {

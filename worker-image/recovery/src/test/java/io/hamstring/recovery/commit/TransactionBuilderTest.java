@@ -465,7 +465,7 @@ class TransactionBuilderTest {
   @Test
   void aPartitionWithSingleRecordsClosesTheTransaction() {
     assign(FIRST);
-    assignedPartitions.find(FIRST).orElseThrow().failures().awaitEachCommit(true);
+    assignedPartitions.find(FIRST).orElseThrow().outputRefused(null, false);
     addProcessedBatch(FIRST, 1);
 
     assertThat(next(0).orElseThrow().isOpen()).isFalse();

@@ -162,16 +162,16 @@ enum Mutant {
       new Edit("membership/Revocation", "      awaitCalls(leaving);\n", "")),
   A_CALL_IS_INTERRUPTED_EARLY(new Edit("loop/RunningCalls", "age >= deadline.toNanos() &&", "")),
   A_WRAPPED_OUTAGE_COUNTS_AGAINST_THE_RECORD(
-      new Edit("poison/FailureCause", "MAX_CAUSES = 20;", "MAX_CAUSES = 1;")),
+      new Edit("partition/FailureCause", "MAX_CAUSES = 20;", "MAX_CAUSES = 1;")),
   A_VERSION_ON_TRIAL_GIVES_UP_RECORDS(
       new Edit(
           "poison/PoisonRecordHandler", "&& context.mayGiveUpRecords(partition.partition);", ";")),
   A_WAIT_FOR_A_SERVICE_IS_NOT_REPORTED(
       new Edit("loop/ProcessorOutage", "      report(reason);\n", "")),
   THERE_IS_NO_TOLERANCE(
-      new Edit("poison/FailurePolicy", "|| isToleranceOver ||", "|| failing != null ||")),
+      new Edit("partition/FailurePolicy", "|| isToleranceOver ||", "|| failing != null ||")),
   NOTHING_PROVES_A_FAULT(
-      new Edit("poison/FailurePolicy", "(failing.isAtFault() || isTol", "(isTol")),
+      new Edit("partition/FailurePolicy", "(failing.isAtFault() || isTol", "(isTol")),
   ANY_FAILURE_PROVES_A_FAULT(
       new Edit("partition/OutageEvidence", "call.successBefore - since > 0;", "true;")),
   A_CALL_IS_NEVER_INTERRUPTED(

@@ -1,6 +1,7 @@
 package io.hamstring.recovery.loop;
 
 import io.hamstring.recovery.partition.Intake;
+import io.hamstring.recovery.partition.TestPartitions;
 import io.hamstring.stage.Batch;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.PartialResult;
@@ -237,7 +238,7 @@ final class SimulatedProgram<S> implements StageProcessor<S> {
             .processingLoop
             .partitions()
             .find(record.partition())
-            .flatMap(partition -> partition.failures().of(record))
+            .filter(partition -> TestPartitions.hasFailedAlone(partition, record))
             .isPresent();
     var known = hasFailedAlone && !worker.isOnTrial ? proofs.get(record.id()) : null;
     int times = known == null ? 0 : known.times() + (known.successes() < successes ? 1 : 0);

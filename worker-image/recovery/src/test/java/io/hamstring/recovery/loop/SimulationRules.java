@@ -5,6 +5,7 @@ import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.recovery.partition.PartitionPhase;
+import io.hamstring.recovery.partition.TestPartitions;
 import io.hamstring.recovery.simulation.SimulatedKafka;
 import io.hamstring.stage.OutputRecord;
 import io.hamstring.stage.Partition;
@@ -76,9 +77,9 @@ final class SimulationRules {
     for (var partition : worker.processingLoop.partitions().all()) {
       var wait = partition.waiting();
       boolean isReported =
-          wait != null || (partition.waitsForService() && report.recovery() != null);
+          wait != null || (TestPartitions.waitsForService(partition) && report.recovery() != null);
       require(
-          partition.phase() != PartitionPhase.WAITING || isReported,
+          TestPartitions.phase(partition) != PartitionPhase.WAITING || isReported,
           () -> partition.partition + " waits without a report");
       require(
           wait == null || isTrue(worker, partition.partition, wait),

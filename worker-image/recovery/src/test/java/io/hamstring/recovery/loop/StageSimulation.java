@@ -15,6 +15,7 @@ import io.hamstring.recovery.loop.PathCounts.CorePath;
 import io.hamstring.recovery.partition.Intake;
 import io.hamstring.recovery.partition.OffsetMetadata;
 import io.hamstring.recovery.partition.PartitionPhase;
+import io.hamstring.recovery.partition.TestPartitions;
 import io.hamstring.recovery.simulation.RebalanceProtocol;
 import io.hamstring.recovery.simulation.SimulatedKafka;
 import io.hamstring.stage.Batch;
@@ -292,13 +293,13 @@ public final class StageSimulation implements SimulatedStage.Programs {
     worker.client.repeatedReads = 0;
     var partitions = worker.processingLoop.partitions();
     for (var partition : partitions.all()) {
-      boolean isDraining = partition.phase() == PartitionPhase.DRAINING;
-      paths.count(partition.phase());
+      boolean isDraining = TestPartitions.phase(partition) == PartitionPhase.DRAINING;
+      paths.count(TestPartitions.phase(partition));
       paths.countIf(
           isDraining && partitions.scheduler.intake() == Intake.ALL,
           CorePath.CALL_OUTLIVES_ITS_RECORDS);
       paths.countIf(partition.load().runningCalls() > 1, CorePath.CALLS_OF_A_PARTITION_OVERLAP);
-      paths.countIf(partition.waitsForService(), CorePath.SERVICE_IS_AWAITED);
+      paths.countIf(TestPartitions.waitsForService(partition), CorePath.SERVICE_IS_AWAITED);
       var wait = partition.waiting();
       paths.countIf(
           wait != null && wait.cause() == null && wait.reason() == WaitReason.POISON_RECORD,

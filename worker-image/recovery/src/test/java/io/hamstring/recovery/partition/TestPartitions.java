@@ -6,7 +6,7 @@ import io.hamstring.stage.InputRecord;
 import java.time.Duration;
 import java.util.List;
 
-/** Drives partitions without a loop. */
+/** Drives partitions without a loop, and shows the simulation what their reports lack. */
 public final class TestPartitions {
 
   private TestPartitions() {}
@@ -73,8 +73,20 @@ public final class TestPartitions {
   static InFlightBatch finish(AssignedPartitions partitions, CallScheduler.Turn turn) {
     var partition = partitions.callReturned(turn.partition().partition, turn.call()).orElseThrow();
     var batch = partition.firstBatch(turn.call(), turn.call().records.size(), 0);
-    partition.batchFinished(batch, null);
+    partition.batchFinished(batch, null, false);
     partition.dropCalls();
     return batch;
+  }
+
+  public static PartitionPhase phase(PartitionState partition) {
+    return partition.phase();
+  }
+
+  public static boolean waitsForService(PartitionState partition) {
+    return partition.waitsForService();
+  }
+
+  public static boolean hasFailedAlone(PartitionState partition, InputRecord record) {
+    return partition.failures().of(record).isPresent();
   }
 }

@@ -1,8 +1,7 @@
-package io.hamstring.recovery.poison;
+package io.hamstring.recovery.partition;
 
 import io.hamstring.recovery.context.LoopContext;
 import io.hamstring.recovery.context.WorkerEvent;
-import io.hamstring.recovery.partition.RecordFailure;
 import java.time.Duration;
 import java.util.function.Consumer;
 
@@ -24,7 +23,7 @@ public final class FailureLog {
     this.periodEndsAt = context.nanos();
   }
 
-  void log(RecordFailure failure, String reaction) {
+  public void log(RecordFailure failure, String reaction) {
     if (context.nanos() - periodEndsAt >= 0) {
       periodEndsAt = context.nanos() + PERIOD.toNanos();
       logged = 0;

@@ -1,4 +1,4 @@
-package io.hamstring.recovery.poison;
+package io.hamstring.recovery.partition;
 
 import io.hamstring.contract.DurationFormat;
 import io.hamstring.contract.report.WaitCause;
@@ -8,15 +8,9 @@ import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.contract.settings.WorkerSettings.OnPoison;
 import io.hamstring.recovery.client.UnreadableRecords;
 import io.hamstring.recovery.context.LoopContext;
-import io.hamstring.recovery.partition.AssignedPartitions;
-import io.hamstring.recovery.partition.Call;
-import io.hamstring.recovery.partition.FailingRecord;
-import io.hamstring.recovery.partition.FailureHistory;
-import io.hamstring.recovery.partition.InFlightBatch;
-import io.hamstring.recovery.partition.OutageEvidence;
-import io.hamstring.recovery.partition.PartitionState;
-import io.hamstring.recovery.partition.RecordFailure;
+import io.hamstring.recovery.partition.OutcomeHandler.Next;
 import io.hamstring.stage.InputRecord;
+import io.hamstring.stage.StateLimitException;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -51,11 +45,21 @@ public final class FailurePolicy {
   private final LoopContext context;
   private final AssignedPartitions partitions;
   private final OutageEvidence evidence;
-  private final PoisonRecordHandler poisonRecords;
+  private final PoisonRecords poisonRecords;
   private final FailureLog log;
   private WorkerProblem problem;
   private long reportedAt;
   private long successAtReport;
+
+  /** Takes the records that get no further attempt. */
+  public interface PoisonRecords {
+
+    /** Whether a poison record is passed now, and does not block its partition. */
+    boolean canGiveUp(PartitionState partition);
+
+    /** Gives up the only record of a batch, or blocks the partition. */
+    void giveUp(PartitionState partition, InFlightBatch batch, RecordFailure failure);
+  }
 
   /** A stage that never blocks calls nothing, and so has no outages. */
   public FailurePolicy(
@@ -63,7 +67,7 @@ public final class FailurePolicy {
       boolean isNonBlocking,
       LoopContext context,
       AssignedPartitions partitions,
-      PoisonRecordHandler poisonRecords,
+      PoisonRecords poisonRecords,
       FailureLog log) {
     this.onPoison = stage.onPoison();
     this.tolerance = isNonBlocking ? Duration.ZERO : onPoison.retry().outageTolerance();
@@ -75,15 +79,56 @@ public final class FailurePolicy {
         new OutageEvidence(partitions, tolerance, !stage.outputs().isEmpty(), context.nanos());
   }
 
-  /** It must be told of each call. */
-  public OutageEvidence evidence() {
-    return evidence;
+  /** Must be called for each call, because its result may show that there is no outage. */
+  public void callStarted(Call call) {
+    evidence.callStarted(call);
   }
 
-  /** Delays the next call of a partition that has met an outage. */
-  public void postpone(PartitionState partition) {
+  /** Adds a call that has returned to the partition's history, and says what follows it. */
+  public Next callEnded(PartitionState partition, Call call, CallOutcome outcome) {
+    evidence.callEnded(partition, call, outcome);
+    if (isOutage(outcome)) {
+      partition.failures().forgive();
+      return Next.AWAIT_SERVICE;
+    }
+    if (call.isProbe()) {
+      partition.serviceIsBack();
+    }
+    if (outcome.failedRecords() != 1 || outcome.failure() instanceof StateLimitException) {
+      return Next.KEEP_OUTCOME;
+    }
+    var record = call.records.get(outcome.finishedRecords());
+    return count(partition, call, record, outcome.failure()) ? Next.KEEP_OUTCOME : Next.RETRY;
+  }
+
+  /** A grown batch may only have been too large for a service, so a smaller one comes first. */
+  public boolean isOutage(CallOutcome outcome) {
+    return outcome.failure() != null
+        && FailureCause.of(outcome.failure()) == FailureCause.OUTAGE
+        && (outcome.failedRecords() <= partitions.settings.batchSize()
+            || !outcome.processorReady());
+  }
+
+  /** Delays the next call after one has met an outage. Returns whether that was a new attempt. */
+  public boolean postpone(PartitionState partition, Call call, CallOutcome outcome) {
+    if (!partition.waitForService(call, outcome.failedRecords())) {
+      return false;
+    }
     var history = partition.failures();
     history.pauseUntil(context.nanos() + delayAfter(history.countOutage()));
+    return true;
+  }
+
+  /**
+   * Gives up the only record of a call without another attempt if it is known to fail, and says so.
+   */
+  public boolean giveUpIfProven(PartitionState partition, Call call) {
+    var failure = partition.withdrawIfHopeless(call);
+    if (failure.isPresent()) {
+      poisonRecords.giveUp(
+          partition, partition.firstBatch(call, 1, context.nanos()), failure.get());
+    }
+    return failure.isPresent();
   }
 
   /**
@@ -92,7 +137,7 @@ public final class FailurePolicy {
    *
    * @return whether further attempts cannot change what {@link #decide} will do
    */
-  public boolean count(PartitionState partition, Call call, InputRecord record, Throwable thrown) {
+  private boolean count(PartitionState partition, Call call, InputRecord record, Throwable thrown) {
     var cause = FailureCause.of(thrown);
     if (cause == FailureCause.RECORD) {
       return true;
@@ -124,7 +169,7 @@ public final class FailurePolicy {
 
   /**
    * Handles a failure of the first records of a partition. They stay in the queue, unless the only
-   * one is given up. The failure of a single record must have been {@link #count counted}.
+   * one is given up. The failure of a single record must have been {@link #callEnded counted}.
    *
    * @param nanos how long the call took
    */

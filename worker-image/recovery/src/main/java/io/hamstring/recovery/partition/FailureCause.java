@@ -1,4 +1,4 @@
-package io.hamstring.recovery.poison;
+package io.hamstring.recovery.partition;
 
 import io.hamstring.stage.ProcessorUnavailableException;
 import io.hamstring.stage.RecordConflictException;

@@ -1,4 +1,4 @@
-package io.hamstring.recovery.poison;
+package io.hamstring.recovery.partition;
 
 import java.util.stream.Stream;
 
