@@ -32,7 +32,7 @@ record BatchOffsets(AssignedPartitions partitions) {
       return false;
     }
     if (update != null) {
-      partition.checkpoint.writeStarted();
+      partition.changelogWriteStarted();
     }
     if (partition.commits.isRecordByRecord()) {
       // Its next record is processed after the commit.
@@ -59,7 +59,7 @@ record BatchOffsets(AssignedPartitions partitions) {
   void transactionEnded(Transaction ended, boolean isCommitted) {
     for (var update : ended.updates()) {
       find(ended, update.input())
-          .ifPresent(partition -> partition.checkpoint.writeEnded(update, isCommitted));
+          .ifPresent(partition -> partition.changelogWriteEnded(update, isCommitted));
     }
     if (!isCommitted) {
       return;

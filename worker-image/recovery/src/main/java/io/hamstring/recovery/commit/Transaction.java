@@ -164,7 +164,7 @@ public final class Transaction {
         null,
         update);
     if (update != null) {
-      partitionState.checkpoint.writeStarted();
+      partitionState.changelogWriteStarted();
     }
   }
 

@@ -4,7 +4,6 @@ import io.hamstring.contract.report.DeliveryReport;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.recovery.context.LoopContext;
 import io.hamstring.recovery.partition.AssignedPartitions;
-import io.hamstring.recovery.partition.PartitionState;
 import io.hamstring.stage.DeliveryGap;
 import io.hamstring.stage.InputPosition;
 import io.hamstring.stage.OffsetStoringProcessor;
@@ -51,7 +50,7 @@ final class DeliveryCheck {
     var positions =
         partitions.all().stream()
             .filter(state -> !state.isNew())
-            .map(PartitionState::inputPosition)
+            .map(state -> state.commits.inputPosition())
             .toList();
     if (!positions.isEmpty()) {
       isRunning = true;

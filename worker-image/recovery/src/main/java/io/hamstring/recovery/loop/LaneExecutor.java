@@ -156,7 +156,7 @@ final class LaneExecutor implements RunningBatches {
     partition.callStarted(call, now);
     rateLimit.started(call.records.size());
     var name = partition.partition;
-    var position = partition.inputPosition();
+    var position = partition.commits.inputPosition();
     var batch =
         new Batch(
             name, call.records, position.topicId(), position, poisonRecords.canGiveUp(partition));

@@ -213,7 +213,7 @@ final class LatestWorkerReport {
         partitionState.epoch,
         partitionState.assignedAt,
         offset(partitionState.position()),
-        offset(partitionState.committed()),
+        offset(partitionState.commits.committed()),
         partitionState.load().queued() - started,
         started,
         partitionState.isPaused(),

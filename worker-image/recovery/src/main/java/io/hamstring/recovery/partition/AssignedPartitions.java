@@ -93,11 +93,10 @@ public final class AssignedPartitions {
               latestEpoch,
               now,
               settings,
-              initialState.get(),
               failures.computeIfAbsent(partition, first -> new FailureHistory()),
               callSizes.computeIfAbsent(partition, first -> newCallSize.get()),
               newCrashTracker.get(),
-              new StateCheckpoint(partition, version));
+              new StateCheckpoint(partition, version, initialState.get(), settings.hasLookBack()));
       state.setIntake(scheduler.intake());
       var earlier = unassigned.remove(partition);
       if (earlier != null) {
@@ -140,10 +139,10 @@ public final class AssignedPartitions {
   }
 
   private void rememberOffset(PartitionState state) {
-    if (state.committed() != null) {
+    if (state.commits.committed() != null) {
       formerOffsets.put(
           state.partition,
-          new KnownOffset(state.committed().offset(), state.crashTracker.topicId()));
+          new KnownOffset(state.commits.committed().offset(), state.crashTracker.topicId()));
     }
   }
 

@@ -19,6 +19,7 @@ import java.time.Duration;
  * @param isBlocking whether calls run on processing threads, because they may wait for something
  * @param oldestFirst whether the partition with the oldest record comes next
  * @param storesDeliveries whether each offset says how far the stage has delivered its records
+ * @param hasLookBack whether earlier records are replayed to fill the state
  * @param threads how many calls the worker runs at the same time
  */
 public record PartitionSettings(
@@ -31,6 +32,7 @@ public record PartitionSettings(
     boolean isBlocking,
     boolean oldestFirst,
     boolean storesDeliveries,
+    boolean hasLookBack,
     int threads) {
 
   /** Chooses them from the worker's settings and what the stage requires. */
@@ -58,6 +60,7 @@ public record PartitionSettings(
         hasKeyLanes || !processor.isNonBlocking(),
         !hasKeyLanes && (stage.oldestFirst() || stage.type() == StageType.LOGSERVER),
         processor instanceof OffsetStoringProcessor,
+        processor.lookBack() > 0,
         hasKeyLanes ? stage.recordLimits().parallelRecords() : stage.concurrency());
   }
 

@@ -6,12 +6,13 @@ import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.Position;
 import io.hamstring.recovery.client.UnreadableRecords;
 import io.hamstring.stage.Batch;
-import io.hamstring.stage.InputPosition;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.Partition;
+import io.hamstring.stage.StateSnapshot;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * One assigned partition. It owns the queue of fetched records, the calls for them, the committed
@@ -41,14 +42,6 @@ public final class PartitionState {
 
   private Position position;
 
-  /** Null until the group has an offset that this worker can use. */
-  private Position committed;
-
-  /** Describes {@link #committed} to the stage; null until that is needed. */
-  private InputPosition inputPosition;
-
-  private Object committedStageState;
-  private Object stageState;
   private boolean paused;
 
   /** Which records the worker still starts in any partition, and in this one. */
@@ -61,7 +54,6 @@ public final class PartitionState {
       long epoch,
       Instant assignedAt,
       PartitionSettings settings,
-      Object initialState,
       FailureHistory failures,
       CallSize callSize,
       CrashTracker crashTracker,
@@ -70,8 +62,6 @@ public final class PartitionState {
     this.epoch = epoch;
     this.assignedAt = assignedAt;
     this.settings = settings;
-    this.committedStageState = initialState;
-    this.stageState = initialState;
     this.failures = failures;
     this.callSize = callSize;
     this.crashTracker = crashTracker;
@@ -81,7 +71,7 @@ public final class PartitionState {
     this.outcomes = new OrderedOutcomes(this, settings, callSize);
     this.load = new PartitionLoad(queue, lanes, uncommitted, settings.hasKeyLanes());
     this.admission = new CallAdmission(this, settings, lifecycle, callSize);
-    this.commits = new PositionCommits(this, crashTracker);
+    this.commits = new PositionCommits(this, settings.group(), crashTracker);
   }
 
   // Phases
@@ -112,7 +102,7 @@ public final class PartitionState {
   /** Whether it has all that it needs to process records and to accept their results. */
   boolean isActive() {
     return (hasState() || isReplaying())
-        && committed != null
+        && commits.committed() != null
         && !isWaiting()
         && !commits.changelogIsBehind();
   }
@@ -122,23 +112,13 @@ public final class PartitionState {
     return isActive() && !failures.isRetrying();
   }
 
-  /** Whether no batch is running or uncommitted, so that the committed state may be replaced. */
-  public boolean isAtRest() {
-    return hasState()
-        && committed != null
-        && !isWaiting()
-        && lanes.isEmpty()
-        && uncommitted.isEmpty();
-  }
-
   /**
    * Continues from the committed offset and keeps records that were already fetched.
    *
    * @param end where the readable records end; the start is committed while they are fetched
    */
   void continueFrom(Position committedAt, OffsetMetadata offsetMetadata, long end) {
-    committed = committedAt;
-    commits.continued(end > committedAt.offset());
+    commits.continueFrom(committedAt, end);
     position = position == null ? committedAt : position;
     crashTracker.continueFrom(offsetMetadata, committedAt.offset(), end);
     located();
@@ -169,15 +149,6 @@ public final class PartitionState {
     lifecycle.advanceTo(PartitionPhase.RESTORING);
   }
 
-  /** Sets the committed state: after a restore, or while the partition {@link #isAtRest}. */
-  public void stateRestored(Object state) {
-    committedStageState = state;
-    stageState = state;
-    if (!isAtRest()) {
-      lifecycle.advanceTo(PartitionPhase.RUNNING);
-    }
-  }
-
   /** Replays the records up to the committed offset, then continues there. */
   void startReplay() {
     lifecycle.advanceTo(PartitionPhase.REPLAYING);
@@ -186,13 +157,14 @@ public final class PartitionState {
 
   private void dropRecordsThatWereGivenUp() {
     var givenUp = checkpoint.replayLimits().skipped().stream();
-    queue.drop(givenUp.filter(offset -> offset < committed.offset()).toList());
+    queue.drop(givenUp.filter(offset -> offset < commits.committed().offset()).toList());
   }
 
   /** Ends the replay when all records before the committed offset were processed. */
   public void endReplayIfDone() {
     if (isReplaying()
-        && (queue.isEmpty() ? position.offset() : queue.peek().offset()) >= committed.offset()) {
+        && (queue.isEmpty() ? position.offset() : queue.peek().offset())
+            >= commits.committed().offset()) {
       lifecycle.advanceTo(PartitionPhase.RUNNING);
     }
   }
@@ -225,8 +197,8 @@ public final class PartitionState {
 
   /** The partition is no longer assigned. It is released when its running calls have returned. */
   void unassigned() {
-    if (!isNew() && committed != null) {
-      failures.suspend(committed.offset(), lifecycle.reason(WaitSource.RECORD));
+    if (!isNew() && commits.committed() != null) {
+      failures.suspend(commits.committed().offset(), lifecycle.reason(WaitSource.RECORD));
     }
     callSize.suspend();
     queue.clear();
@@ -409,11 +381,6 @@ public final class PartitionState {
     return isWaiting() || fetchRetry.isDelayed();
   }
 
-  /** The topic ID of the committed offset, or empty if it is unknown. */
-  public String topicId() {
-    return crashTracker.topicId();
-  }
-
   void enqueue(List<InputRecord> records, long now) {
     queue.add(records, lanes.records(), now);
     if (isReplaying()) {
@@ -517,14 +484,6 @@ public final class PartitionState {
     updateDraining();
   }
 
-  /** What the group has committed. The start must be known. */
-  public InputPosition inputPosition() {
-    if (inputPosition == null) {
-      inputPosition = crashTracker.stored().positionAt(settings.group(), partition, stateOffset());
-    }
-    return inputPosition;
-  }
-
   /** The first records of the queue, beginning with some of this call. They stay in the queue. */
   InFlightBatch firstBatch(Call call, int size, long createdAt) {
     boolean isWholeCall = size == call.records.size() && queue.peek() == call.firstRecord();
@@ -549,9 +508,9 @@ public final class PartitionState {
     }
     queue.removeFirst(finished.batch().size());
     failures.passed(finished.lastOffset());
-    stageState = nextState;
+    checkpoint.advance(nextState);
     if (finished.isReplay()) {
-      committedStageState = nextState;
+      checkpoint.commit(nextState);
       endReplayIfDone();
     } else {
       uncommitted.add(finished);
@@ -569,7 +528,7 @@ public final class PartitionState {
       queue.putBack(batches.get(i).batch().records());
     }
     uncommitted.clear();
-    stageState = committedStageState;
+    checkpoint.rollBack();
     deadLetterTopicFound();
   }
 
@@ -581,11 +540,6 @@ public final class PartitionState {
 
   // Commits
 
-  /** Null until the group has an offset that this worker can use. */
-  public Position committed() {
-    return committed;
-  }
-
   public boolean hasUncommittedBatches() {
     return !uncommitted.isEmpty();
   }
@@ -595,38 +549,62 @@ public final class PartitionState {
   }
 
   public void batchCommitted(InFlightBatch inFlightBatch, Object newStageState) {
-    committed = inFlightBatch.nextPosition();
-    committedStageState = newStageState;
+    checkpoint.commit(newStageState);
     uncommitted.removeFirst(inFlightBatch);
-    commits.batchCommitted();
-    crashTracker.recordsCommitted(inFlightBatch.batch().size());
+    commits.batchCommitted(inFlightBatch);
   }
 
   public void offsetCommitted(CommittedOffset to) {
-    committed = to.position();
-    inputPosition = null;
+    commits.offsetCommitted(to);
     checkpoint.offsetCommitted(to);
     var blockedAt = lifecycle.reason(WaitSource.RECORD);
-    if (blockedAt != null && committed.offset() > blockedAt.offset()) {
+    if (blockedAt != null && commits.committed().offset() > blockedAt.offset()) {
       lifecycle.endWait(WaitSource.RECORD);
       failures.unblocked();
     }
-    commits.committed();
-    crashTracker.committed(OffsetMetadata.parse(to.metadata()));
   }
 
   // The stage's state
 
-  public Object stageState() {
-    return stageState;
+  /** Starts to run with this committed state. */
+  public void stateRestored(Object state) {
+    checkpoint.reset(state);
+    lifecycle.advanceTo(PartitionPhase.RUNNING);
   }
 
-  public Object committedStageState() {
-    return committedStageState;
+  /**
+   * Replaces the store with a smaller one, unless a batch is running or uncommitted. The next
+   * commit writes the tombstones. Returns the freed bytes.
+   */
+  public long shrinkState(UnaryOperator<StateSnapshot> shrink) {
+    boolean isAtRest =
+        hasState()
+            && commits.committed() != null
+            && !isWaiting()
+            && lanes.isEmpty()
+            && uncommitted.isEmpty();
+    return isAtRest ? checkpoint.shrink(shrink) : 0;
   }
 
-  /** The offset to which the committed state belongs. */
-  public long stateOffset() {
-    return (committed == null ? commits.start() : committed).offset();
+  /** Notes that a decision about the state is open, so that the next owner finds the same. */
+  public void doubtState() {
+    checkpoint.doubt();
+  }
+
+  /** Lets the next transactions update a changelog that has this content now. */
+  public void startLogging(String topic, StateSnapshot content) {
+    checkpoint.startLogging(topic, content);
+  }
+
+  public void stopLogging() {
+    checkpoint.stopLogging();
+  }
+
+  public void changelogWriteStarted() {
+    checkpoint.writeStarted();
+  }
+
+  public void changelogWriteEnded(ChangelogUpdate update, boolean isCommitted) {
+    checkpoint.writeEnded(update, isCommitted);
   }
 }

@@ -2,11 +2,13 @@ package io.hamstring.recovery.partition;
 
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.Position;
+import io.hamstring.stage.InputPosition;
 import java.util.Optional;
 
 /**
- * Says what a partition has to commit: an offset without a batch, the metadata of each offset, and
- * the changes of its state. Other packages can only ask it. Used by the loop thread only.
+ * Holds the committed offset of a partition, and says what it has to commit: an offset without a
+ * batch, the metadata of each offset, and the changes of its state. Other packages can only ask it.
+ * Used by the loop thread only.
  */
 public final class PositionCommits {
 
@@ -14,7 +16,14 @@ public final class PositionCommits {
   private static final int BACKLOG = 100;
 
   private final PartitionState partition;
+  private final String group;
   private final CrashTracker crashTracker;
+
+  /** Null until the group has an offset that this worker can use. */
+  private Position committed;
+
+  /** Describes {@link #committed} to the stage; null until that is needed. */
+  private InputPosition inputPosition;
 
   /** Where a partition without a usable offset starts, until that is committed; otherwise null. */
   private Position start;
@@ -27,30 +36,56 @@ public final class PositionCommits {
 
   private boolean hasCommittedBatch;
 
-  PositionCommits(PartitionState partition, CrashTracker crashTracker) {
+  PositionCommits(PartitionState partition, String group, CrashTracker crashTracker) {
     this.partition = partition;
+    this.group = group;
     this.crashTracker = crashTracker;
   }
 
-  void continued(boolean hasMoreRecords) {
-    startNotCommitted = hasMoreRecords;
+  void continueFrom(Position committedAt, long end) {
+    committed = committedAt;
+    startNotCommitted = end > committedAt.offset();
   }
 
   void startAt(Position chosen) {
     start = chosen;
   }
 
-  Position start() {
-    return start;
+  /** Null until the group has an offset that this worker can use. */
+  public Position committed() {
+    return committed;
   }
 
-  void committed() {
+  /** The offset to which the committed state belongs. */
+  public long stateOffset() {
+    return (committed == null ? start : committed).offset();
+  }
+
+  /** The topic ID of the committed offset, or empty if it is unknown. */
+  public String topicId() {
+    return crashTracker.topicId();
+  }
+
+  /** What the group has committed. The start must be known. */
+  public InputPosition inputPosition() {
+    if (inputPosition == null) {
+      inputPosition = crashTracker.stored().positionAt(group, partition.partition, stateOffset());
+    }
+    return inputPosition;
+  }
+
+  void offsetCommitted(CommittedOffset to) {
+    committed = to.position();
+    inputPosition = null;
+    crashTracker.committed(OffsetMetadata.parse(to.metadata()));
     start = null;
     startNotCommitted = false;
     refreshDue = false;
   }
 
-  void batchCommitted() {
+  void batchCommitted(InFlightBatch batch) {
+    committed = batch.nextPosition();
+    crashTracker.recordsCommitted(batch.batch().size());
     hasCommittedBatch = true;
   }
 
@@ -89,7 +124,7 @@ public final class PositionCommits {
   }
 
   private CommittedOffset atCommitted(OffsetMetadata metadata) {
-    return new CommittedOffset(partition.committed(), metadata.encoded());
+    return new CommittedOffset(committed, metadata.encoded());
   }
 
   /** Whether a commit of this offset would change nothing. */
@@ -102,7 +137,7 @@ public final class PositionCommits {
   }
 
   private boolean mayCommitAgain() {
-    return partition.committed() != null && !partition.isReplaying();
+    return committed != null && !partition.isReplaying();
   }
 
   private Optional<CommittedOffset> changedOffset() {
@@ -119,7 +154,7 @@ public final class PositionCommits {
       return crashTracker.metadataToCommit().map(this::atCommitted);
     }
     var position = partition.position();
-    return position.offset() != partition.committed().offset() || changelogUpdate() != null
+    return position.offset() != committed.offset() || changelogUpdate() != null
         ? Optional.of(
             new CommittedOffset(position, crashTracker.metadataAt(position.offset()).encoded()))
         : Optional.empty();
@@ -173,15 +208,15 @@ public final class PositionCommits {
   /** What the changelog lacks of the committed state, or null. */
   public ChangelogUpdate changelogUpdate() {
     return partition.hasState() && !partition.isStoppedByState()
-        ? partition.checkpoint.stepTo(partition.committedStageState())
+        ? partition.checkpoint.stepTo()
         : null;
   }
 
   boolean changelogIsBehind() {
     return partition.hasState()
-        && partition.committed() != null
+        && committed != null
         && !partition.isStoppedByState()
-        && partition.checkpoint.mustCatchUp(partition.committedStageState());
+        && partition.checkpoint.mustCatchUp();
   }
 
   /** Adds the metadata of the committed state to an offset that is committed without a batch. */
@@ -189,9 +224,7 @@ public final class PositionCommits {
     if (!partition.hasState()) {
       return partition.checkpoint.describe(offset, null, -1);
     }
-    var state =
-        partition.checkpoint.described(
-            partition.committedStageState(), !partition.isStoppedByState());
+    var state = partition.checkpoint.described(!partition.isStoppedByState());
     return partition.checkpoint.describe(offset, state, -1);
   }
 
@@ -202,6 +235,6 @@ public final class PositionCommits {
    */
   public CommittedOffset withState(CommittedOffset offset, Object state, long poisonOffset) {
     return partition.checkpoint.describe(
-        offset, state, state == partition.committedStageState() ? poisonOffset : -1);
+        offset, state, state == partition.checkpoint.committedState() ? poisonOffset : -1);
   }
 }

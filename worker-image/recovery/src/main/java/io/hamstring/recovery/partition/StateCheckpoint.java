@@ -9,10 +9,12 @@ import io.hamstring.stage.StateSnapshot;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
- * What Kafka holds of a partition's state, so that its next owner can restore it: the content of
- * the changelog, and a part of the offset's metadata. Used by the loop thread only.
+ * A partition's state, and what Kafka holds of it so that its next owner can restore it: the
+ * content of the changelog, and a part of the offset's metadata. Other packages can only ask it.
+ * Used by the loop thread only.
  */
 public final class StateCheckpoint {
 
@@ -21,6 +23,9 @@ public final class StateCheckpoint {
 
   private final Partition partition;
   private final Supplier<WorkerVersion> version;
+  private final boolean storesReplayLimits;
+  private Object committedState;
+  private Object latestState;
   private FoundState found = FoundState.NOTHING;
   private byte[] inputTag;
   private Optional<WorkerVersion> unprovenWriter = Optional.empty();
@@ -28,7 +33,6 @@ public final class StateCheckpoint {
   private boolean isAddedPartition;
   private long logStart;
   private ReplayLimits replayLimits = ReplayLimits.NONE;
-  private boolean storesReplayLimits;
   private String changelogTopic;
 
   /** The content of the changelog, or null while the worker does not write to it. */
@@ -40,9 +44,58 @@ public final class StateCheckpoint {
   private boolean writing;
   private long committedWrites;
 
-  StateCheckpoint(Partition partition, Supplier<WorkerVersion> version) {
+  /**
+   * @param storesReplayLimits whether each offset carries them, for a stage with a look-back
+   */
+  StateCheckpoint(
+      Partition partition,
+      Supplier<WorkerVersion> version,
+      Object initialState,
+      boolean storesReplayLimits) {
     this.version = version;
     this.partition = partition;
+    this.storesReplayLimits = storesReplayLimits;
+    reset(initialState);
+  }
+
+  /** The state after the last processed batch. */
+  public Object latestState() {
+    return latestState;
+  }
+
+  public Object committedState() {
+    return committedState;
+  }
+
+  void reset(Object state) {
+    committedState = state;
+    latestState = state;
+  }
+
+  void advance(Object state) {
+    latestState = state;
+  }
+
+  void commit(Object state) {
+    committedState = state;
+  }
+
+  void rollBack() {
+    latestState = committedState;
+  }
+
+  /** Shrinks a store unless its changelog is behind or being written. Returns the freed bytes. */
+  long shrink(UnaryOperator<StateSnapshot> shrink) {
+    if (!(committedState instanceof StateSnapshot store)
+        || writing
+        || (logged != null && logged != store)) {
+      return 0;
+    }
+    var smaller = shrink.apply(store);
+    if (smaller != store) {
+      reset(smaller);
+    }
+    return store.totals().bytes() - smaller.totals().bytes();
   }
 
   /** Takes over what the previous owner has committed; {@code committed} is null without one. */
@@ -102,8 +155,7 @@ public final class StateCheckpoint {
         : !Arrays.equals(loggedTag, inputTag);
   }
 
-  /** Notes that a decision about the state is open, so that the next owner finds the same. */
-  public void doubt() {
+  void doubt() {
     isInDoubt = true;
   }
 
@@ -121,24 +173,18 @@ public final class StateCheckpoint {
     return new ReplayLimits(Math.max(logStart, replayLimits.floor()), replayLimits.skipped());
   }
 
-  /** Stores the limits with each offset, for a stage with a look-back. */
-  public void storeReplayLimits() {
-    storesReplayLimits = true;
-  }
-
   /** The content of the changelog; empty while the worker does not write to it. */
   public Optional<StateSnapshot> logged() {
     return Optional.ofNullable(logged);
   }
 
-  /** Lets the next transactions update a changelog that has this content now. */
-  public void startLogging(String topic, StateSnapshot content) {
+  void startLogging(String topic, StateSnapshot content) {
     changelogTopic = topic;
     logged = content;
     caughtUp = false;
   }
 
-  public void stopLogging() {
+  void stopLogging() {
     logged = null;
   }
 
@@ -152,12 +198,12 @@ public final class StateCheckpoint {
     return committedWrites;
   }
 
-  public void writeStarted() {
+  void writeStarted() {
     writing = true;
   }
 
   /** Reports the end of the transaction that contained {@code update}. */
-  public void writeEnded(ChangelogUpdate update, boolean committed) {
+  void writeEnded(ChangelogUpdate update, boolean committed) {
     writing = false;
     if (committed && logged == update.from()) {
       logged = update.to();
@@ -166,14 +212,14 @@ public final class StateCheckpoint {
   }
 
   /** Whether the changelog has to be brought to the committed state before a batch starts. */
-  boolean mustCatchUp(Object committedState) {
+  boolean mustCatchUp() {
     caughtUp |= logged == committedState;
     return logged != null && !caughtUp;
   }
 
   /** The next part of what the changelog lacks of the committed state, or null. */
-  ChangelogUpdate stepTo(Object committedState) {
-    return mustCatchUp(committedState) && committedState instanceof StateSnapshot target
+  ChangelogUpdate stepTo() {
+    return mustCatchUp() && committedState instanceof StateSnapshot target
         ? new ChangelogUpdate(
             partition, inputTag, changelogTopic, logged, logged.towards(target, CATCH_UP_BYTES))
         : updateTo(committedState);
@@ -192,9 +238,9 @@ public final class StateCheckpoint {
    *
    * @param isUpdated whether the commit has the update of {@link #stepTo}
    */
-  Object described(Object committedState, boolean isUpdated) {
+  Object described(boolean isUpdated) {
     if (isTrimmedTo(committedState)) {
-      return isUpdated ? stepTo(committedState).to() : logged;
+      return isUpdated ? stepTo().to() : logged;
     }
     return !isUpdated && caughtUp && logged != null ? logged : committedState;
   }
@@ -240,7 +286,7 @@ public final class StateCheckpoint {
         : metadata;
   }
 
-  public void offsetCommitted(CommittedOffset offset) {
+  void offsetCommitted(CommittedOffset offset) {
     unprovenWriter = ReplayMetadata.unprovenWriterIn(offset.metadata());
     if (storesReplayLimits) {
       var text = offset.metadata();

@@ -95,7 +95,7 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
 
   @Override
   public void giveUp(PartitionState partitionState, InFlightBatch batch, RecordFailure failure) {
-    var nothing = new Result.Builder().build(partitionState.stageState());
+    var nothing = new Result.Builder().build(partitionState.checkpoint.latestState());
     if (batch.isReplay()) {
       log.log(failure, "is left out of the look-back");
       transactions.add(partitionState, new ProcessedBatch(batch, nothing, List.of(), false));
@@ -199,7 +199,7 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
             batch ->
                 partitions
                     .find(batch)
-                    .filter(state -> state.committed().offset() <= batch.lastOffset())
+                    .filter(state -> state.commits.committed().offset() <= batch.lastOffset())
                     .isEmpty());
     if (transactions.pending.hasHeldBatches() && !checkingTopic && now - nextTopicCheckAt >= 0) {
       checkingTopic = true;

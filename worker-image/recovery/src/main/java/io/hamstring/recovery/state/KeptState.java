@@ -12,8 +12,8 @@ import io.hamstring.recovery.partition.PartitionState;
 record KeptState(Object state, String topicId, long offset, String changelogId, long since) {
 
   boolean belongsTo(PartitionState partition) {
-    return offset == partition.stateOffset()
-        && topicId.equals(partition.topicId())
+    return offset == partition.commits.stateOffset()
+        && topicId.equals(partition.commits.topicId())
         && partition.checkpoint.foundState().mark().map(mark -> mark.matches(state)).orElse(true);
   }
 }

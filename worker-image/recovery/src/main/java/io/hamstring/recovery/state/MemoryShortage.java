@@ -34,22 +34,8 @@ record MemoryShortage(long bytes, boolean isUrgent) {
     return exists() ? store.withoutExpired(Math.min(bytes, BYTES_PER_STEP), isUrgent) : store;
   }
 
-  /**
-   * Shrinks the store of a partition that has no batch. Its next commit writes the tombstones.
-   *
-   * @return the remaining shortage
-   */
+  /** Shrinks the store of a partition that has no batch, and returns the remaining shortage. */
   MemoryShortage shrinkIfAtRest(PartitionState partition) {
-    if (!partition.isAtRest()
-        || !(partition.committedStageState() instanceof StateSnapshot store)
-        || partition.checkpoint.isWriting()
-        || partition.checkpoint.logged().orElse(store) != store) {
-      return this;
-    }
-    var smaller = shrink(store);
-    if (smaller != store) {
-      partition.stateRestored(smaller);
-    }
-    return new MemoryShortage(bytes - store.totals().bytes() + smaller.totals().bytes(), isUrgent);
+    return new MemoryShortage(bytes - partition.shrinkState(this::shrink), isUrgent);
   }
 }

@@ -155,7 +155,7 @@ final class PartitionChangelog {
     boolean wasLogging = request.knownId() != null && !restorer.needsSource();
     if (wasLogging && response.content() != null) {
       // The topic was recreated. Transactions have written to it while it was read.
-      checkpoint.stopLogging();
+      partition.stopLogging();
       return;
     }
     retryDelay = FIRST_RETRY_DELAY;
@@ -182,7 +182,7 @@ final class PartitionChangelog {
             : Optional.<StateMismatch>empty();
     if (mismatch.isEmpty()) {
       topicId = response.topic().id();
-      checkpoint.startLogging(topic, content);
+      partition.startLogging(topic, content);
     }
     return mismatch;
   }
@@ -237,7 +237,7 @@ final class PartitionChangelog {
       reporter.log(partition, problem);
     }
     if (isOptional) {
-      checkpoint.stopLogging();
+      partition.stopLogging();
       if (restorer.needsSource()) {
         restorer.restore(StateSnapshot.EMPTY, null);
       }
@@ -276,7 +276,7 @@ final class PartitionChangelog {
 
   /** The ID of the topic if it has exactly the committed state, otherwise null. */
   String idIfUpToDate() {
-    boolean isUpToDate = checkpoint.logged().orElse(null) == partition.committedStageState();
+    boolean isUpToDate = checkpoint.logged().orElse(null) == checkpoint.committedState();
     return isUpToDate ? topicId : null;
   }
 }

@@ -47,9 +47,6 @@ final class PartitionRestorer {
     this.onMismatch = onMismatch;
     this.reporter = reporter;
     this.assignedAt = now;
-    if (lookBack > 0) {
-      partition.checkpoint.storeReplayLimits();
-    }
   }
 
   /** Whether the start offset is known, and the source of the state is not chosen yet. */
@@ -81,7 +78,7 @@ final class PartitionRestorer {
   /** Lets the next owner see that there was no offset, if the state may have to be kept then. */
   void beforeRead() {
     if (onMismatch == StateDecision.KEEP && partition.checkpoint.foundState().offset() < 0) {
-      partition.checkpoint.doubt();
+      partition.doubtState();
     }
   }
 
@@ -119,7 +116,7 @@ final class PartitionRestorer {
       use(proven.get());
       return Optional.empty();
     }
-    var mismatch = new StateMismatch(partition.stateOffset(), found, logged);
+    var mismatch = new StateMismatch(partition.commits.stateOffset(), found, logged);
     boolean isOfEarlierInput =
         mismatch.offset() == 0
             && logged.totals().entries() > 0
@@ -131,7 +128,7 @@ final class PartitionRestorer {
     } else if (!needsDecision || decision() == StateDecision.DISCARD) {
       discard(mismatch);
     } else {
-      partition.checkpoint.doubt();
+      partition.doubtState();
       return Optional.of(mismatch);
     }
     return Optional.empty();
@@ -161,10 +158,10 @@ final class PartitionRestorer {
     needsLookBack =
         lookBack > 0
             && partition.checkpoint.hadOffset()
-            && partition.committed() != null
-            && partition.checkpoint.replayLimits().floor() < partition.committed().offset();
+            && partition.commits.committed() != null
+            && partition.checkpoint.replayLimits().floor() < partition.commits.committed().offset();
     if (!needsLookBack) {
-      use(partition.stageState());
+      use(partition.checkpoint.latestState());
     }
   }
 
@@ -183,7 +180,8 @@ final class PartitionRestorer {
       search = null;
     }
     partition.endReplayIfDone();
-    if (partition.hasState() && partition.committedStageState() instanceof StateSnapshot store) {
+    if (partition.hasState()
+        && partition.checkpoint.committedState() instanceof StateSnapshot store) {
       if (finished) {
         reporter.count(
             store.totals().evictions() - countedEvictions, store.lateEvents() - countedLateEvents);

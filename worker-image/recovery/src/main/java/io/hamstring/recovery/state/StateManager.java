@@ -115,7 +115,7 @@ public final class StateManager {
     boolean mayFitNow(long now) {
       boolean mayChange =
           restorer.needsSource()
-              || partition.stageState() instanceof StateSnapshot store
+              || partition.checkpoint.latestState() instanceof StateSnapshot store
                   && store.hasExpiringEntries();
       return mayChange && now - waitsSince > MEMORY_RETRY_DELAY.toNanos();
     }
@@ -153,9 +153,9 @@ public final class StateManager {
     }
     return Optional.of(
         new KeptState(
-            partition.committedStageState(),
-            partition.topicId(),
-            partition.stateOffset(),
+            partition.checkpoint.committedState(),
+            partition.commits.topicId(),
+            partition.commits.stateOffset(),
             gone.changelog.idIfUpToDate(),
             now));
   }
@@ -260,7 +260,7 @@ public final class StateManager {
 
   /** The state for the partition's next batch. A store may grow by a share of the free memory. */
   public Object stateForBatch(PartitionState partition) {
-    if (partition.stageState() instanceof StateSnapshot store) {
+    if (partition.checkpoint.latestState() instanceof StateSnapshot store) {
       int parallelBatches = Math.max(1, Math.min(stage.concurrency(), assigned.size()));
       long free = freeBytes();
       var one = assigned.get(partition.partition);
@@ -271,7 +271,7 @@ public final class StateManager {
           .withRecordLimit(one.changelog.maxRecordBytes())
           .at(context.nanos());
     }
-    return partition.stageState();
+    return partition.checkpoint.latestState();
   }
 
   /** Stops a partition whose store has no room for a single record, until more memory is free. */
@@ -321,7 +321,11 @@ public final class StateManager {
     long used = 0;
     for (var one : assigned.values()) {
       used +=
-          totals(one.restorer.kept().map(KeptState::state).orElse(one.partition.stageState()))
+          totals(
+                  one.restorer
+                      .kept()
+                      .map(KeptState::state)
+                      .orElse(one.partition.checkpoint.latestState()))
               .bytes();
       used += one.changelog.heldBytes();
     }
@@ -346,7 +350,7 @@ public final class StateManager {
     }
     long entries =
         assigned.values().stream()
-            .mapToLong(one -> totals(one.partition.committedStageState()).entries())
+            .mapToLong(one -> totals(one.partition.checkpoint.committedState()).entries())
             .sum();
     var problem =
         assigned.values().stream().flatMap(one -> one.changelog.problem().stream()).findFirst();

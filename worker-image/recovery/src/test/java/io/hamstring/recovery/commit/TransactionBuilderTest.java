@@ -214,7 +214,8 @@ class TransactionBuilderTest {
     assertThat(open.batches()).hasSize(2);
     transactionBuilder.transactionCommitted(0);
     assertThat(transactionBuilder.isEmpty()).isTrue();
-    assertThat(assignedPartitions.find(FIRST).orElseThrow().committed()).isEqualTo(Position.at(31));
+    assertThat(assignedPartitions.find(FIRST).orElseThrow().commits.committed())
+        .isEqualTo(Position.at(31));
   }
 
   @Test

@@ -107,7 +107,17 @@ class BatchGrowthTest {
     var records = Collections.nCopies(100, record);
     var settings =
         new PartitionSettings(
-            "g", 50, Duration.ZERO, Duration.ofMillis(50), true, false, true, false, false, 1);
+            "g",
+            50,
+            Duration.ZERO,
+            Duration.ofMillis(50),
+            true,
+            false,
+            true,
+            false,
+            false,
+            false,
+            1);
     var caller = new StageCaller(null, null, settings, () -> false);
 
     assertThat(caller.batchSize(records, 0, Long.MAX_VALUE)).isEqualTo(100);

@@ -69,11 +69,7 @@ enum Mutant {
           "commit/TransactionBuilder",
           "if (batch.inFlight().isReplay()) {",
           "if (batch == null) {")),
-  THE_STATE_IS_NOT_RESET(
-      new Edit(
-          "partition/PartitionState",
-          "    uncommitted.clear();\n    stageState = committedStageState;\n",
-          "    uncommitted.clear();\n")),
+  THE_STATE_IS_NOT_RESET(new Edit("partition/PartitionState", "checkpoint.rollBack();", "")),
   A_SUSPECTED_RECORD_IS_PROCESSED_LIKE_ANY_OTHER(
       new Edit(
           "partition/CrashTracker",
@@ -94,11 +90,11 @@ enum Mutant {
   STATE_IS_NOT_KEPT(
       LookBackTest.class,
       "workerThatJoinsAgainKeepsItsState",
-      new Edit("state/KeptState", "offset == partition.stateOffset()", "offset < 0")),
+      new Edit("state/KeptState", "offset == partition.commits.stateOffset()", "offset < 0")),
   A_REJECTED_RECORD_ENDS_THE_LOOK_BACK(
       LookBackTest.class,
       "rejectedRecordDoesNotCutItOff",
-      new Edit("state/PartitionRestorer", "partition.checkpoint.storeReplayLimits();", "")),
+      new Edit("partition/AssignedPartitions", "settings.hasLookBack()", "false")),
   MEMORY_IS_NOT_LIMITED(
       BackpressureTest.class,
       "aStageThatKeepsUpStopsAtTheLimitWhileCommitsWait",

@@ -239,7 +239,7 @@ final class StoreWorkload implements Workload {
           Path.RESTORE_DROPS_EXPIRED_ENTRIES);
       if (inheritsState
           && partition.hasState()
-          && partition.committedStageState() instanceof StateSnapshot store) {
+          && partition.checkpoint.committedState() instanceof StateSnapshot store) {
         if (store.open().get(INHERITED) == null) {
           throw new SimulationError(
               partition.partition + " has lost the state that it should keep");

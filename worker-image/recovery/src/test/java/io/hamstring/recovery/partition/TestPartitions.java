@@ -24,6 +24,7 @@ public final class TestPartitions {
             false,
             oldestFirst,
             false,
+            false,
             1);
     return new AssignedPartitions(
         settings,
