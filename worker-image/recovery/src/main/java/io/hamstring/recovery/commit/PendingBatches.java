@@ -197,12 +197,11 @@ public final class PendingBatches {
    */
   void reprocess(PartitionState partition) {
     var batches = remove(batch -> batch.inFlight().partition().equals(partition.partition));
-    partition.requeue(batches.stream().map(ProcessedBatch::inFlight).toList());
-    if (!batches.stream().allMatch(ProcessedBatch::hasInputs)) {
-      var position = batches.get(0).inFlight().afterFirstRecord();
-      partition.readAgainFrom(position);
-      seek.accept(partition.partition, position);
-    }
+    partition
+        .requeue(
+            batches.stream().map(ProcessedBatch::inFlight).toList(),
+            batches.stream().allMatch(ProcessedBatch::hasInputs))
+        .ifPresent(position -> seek.accept(partition.partition, position));
   }
 
   /** Drops everything, and returns the number of batches. */

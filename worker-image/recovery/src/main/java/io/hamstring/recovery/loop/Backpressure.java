@@ -146,11 +146,9 @@ final class Backpressure {
    */
   private void dropRecordsThatWait(ConsumerClient consumerClient) {
     for (var partitionState : assignedPartitions.all()) {
-      if (!partitionState.canProcess()) {
-        partitionState
-            .cutQueue()
-            .ifPresent(next -> consumerClient.seek(partitionState.partition, next));
-      }
+      partitionState
+          .cutQueue()
+          .ifPresent(next -> consumerClient.seek(partitionState.partition, next));
     }
   }
 }

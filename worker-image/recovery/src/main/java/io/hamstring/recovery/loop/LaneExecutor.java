@@ -15,7 +15,6 @@ import io.hamstring.recovery.partition.PartitionSettings;
 import io.hamstring.recovery.partition.PartitionState;
 import io.hamstring.recovery.poison.PoisonRecordHandler;
 import io.hamstring.recovery.state.StateManager;
-import io.hamstring.stage.Batch;
 import io.hamstring.stage.Partition;
 
 /**
@@ -153,13 +152,9 @@ final class LaneExecutor implements RunningBatches {
   }
 
   private void start(PartitionState partition, Call call, long now) {
-    partition.callStarted(call, now);
+    var batch = partition.startCall(call, poisonRecords.canGiveUp(partition), now);
     rateLimit.started(call.records.size());
     var name = partition.partition;
-    var position = partition.commits.inputPosition();
-    var batch =
-        new Batch(
-            name, call.records, position.topicId(), position, poisonRecords.canGiveUp(partition));
     var state = stateManager.stateForBatch(partition);
     long maxBytes = memory.maxOutputBytesOfCall(transactions.sizeLimit().groupCommit());
     policy.callStarted(call);

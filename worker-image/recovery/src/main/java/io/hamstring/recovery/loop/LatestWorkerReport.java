@@ -4,13 +4,11 @@ import io.hamstring.contract.report.Diagnostics;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.Memory;
-import io.hamstring.contract.report.WorkerReport.PartitionReport;
 import io.hamstring.contract.report.WorkerReport.RecoveryInProgress;
 import io.hamstring.contract.report.WorkerReport.WorkerState;
 import io.hamstring.contract.report.WorkerRole;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.recovery.client.ConsumerClient;
-import io.hamstring.recovery.client.Position;
 import io.hamstring.recovery.context.ConsumerHolder;
 import io.hamstring.recovery.context.LoopContext;
 import io.hamstring.recovery.context.LoopMetrics;
@@ -142,7 +140,7 @@ final class LatestWorkerReport {
         partitions.latestEpoch(),
         membership.map(m -> m.memberId()).orElse(null),
         membership.map(m -> m.generation()).orElse(-1),
-        partitions.all().stream().map(this::partitionReport).toList(),
+        partitions.all().stream().map(PartitionState::report).toList(),
         metrics.rebalances(),
         metrics.latencies(publishedAt),
         metrics.counters(),
@@ -203,29 +201,5 @@ final class LatestWorkerReport {
         recovery.steps().stream().map(RecoveryStep::label).toList(),
         recovery.attempt(),
         recovery.since().wallClock());
-  }
-
-  private PartitionReport partitionReport(PartitionState partitionState) {
-    int started = partitionState.load().inCalls();
-    return new PartitionReport(
-        partitionState.partition.topic(),
-        partitionState.partition.number(),
-        partitionState.epoch,
-        partitionState.assignedAt,
-        offset(partitionState.position()),
-        offset(partitionState.commits.committed()),
-        partitionState.load().queued() - started,
-        started,
-        partitionState.isPaused(),
-        partitionState
-            .load()
-            .oldestUncommitted()
-            .map(record -> Instant.ofEpochMilli(record.timestamp()))
-            .orElse(null),
-        partitionState.waiting());
-  }
-
-  private static long offset(Position position) {
-    return position == null ? -1 : position.offset();
   }
 }

@@ -1,5 +1,6 @@
 package io.hamstring.recovery.partition;
 
+import io.hamstring.contract.report.WorkerReport.PartitionReport;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.recovery.client.CommittedOffset;
@@ -23,7 +24,7 @@ public final class PartitionState {
 
   public final Partition partition;
   public final long epoch;
-  public final Instant assignedAt;
+  private final Instant assignedAt;
   final CrashTracker crashTracker;
   final FetchRetry fetchRetry = new FetchRetry();
   public final StateCheckpoint checkpoint;
@@ -74,9 +75,32 @@ public final class PartitionState {
     this.commits = new PositionCommits(this, settings.group(), crashTracker);
   }
 
+  /** An immutable view for the report of the worker. */
+  public PartitionReport report() {
+    int started = load.inCalls();
+    return new PartitionReport(
+        partition.topic(),
+        partition.number(),
+        epoch,
+        assignedAt,
+        offset(position),
+        offset(commits.committed()),
+        load.queued() - started,
+        started,
+        paused,
+        load.oldestUncommitted()
+            .map(record -> Instant.ofEpochMilli(record.timestamp()))
+            .orElse(null),
+        waiting());
+  }
+
+  private static long offset(Position position) {
+    return position == null ? -1 : position.offset();
+  }
+
   // Phases
 
-  public PartitionPhase phase() {
+  PartitionPhase phase() {
     return lifecycle.phase();
   }
 
@@ -229,13 +253,13 @@ public final class PartitionState {
   // Waits
 
   /** The reason to report, or null. */
-  public PartitionWait waiting() {
+  PartitionWait waiting() {
     var reason = lifecycle.reason();
     return reason == null ? fetchRetry.waiting() : reason;
   }
 
   /** Whether it waits for something that no call can end. */
-  public boolean isWaiting() {
+  boolean isWaiting() {
     return lifecycle.isStopped();
   }
 
@@ -360,7 +384,7 @@ public final class PartitionState {
     return queue;
   }
 
-  public Position position() {
+  Position position() {
     return position;
   }
 
@@ -403,14 +427,14 @@ public final class PartitionState {
   }
 
   /**
-   * Frees memory. The first record stays, because it may be the reason why the partition waits, and
-   * so do all that have calls while one of these runs.
+   * Frees memory if the partition cannot process now. The first record stays, because it may be the
+   * reason why the partition waits, and so do all that have calls while one of these runs.
    *
    * @return the position from which to read on; empty if nothing was dropped
    */
   public Optional<Position> cutQueue() {
     int kept = Math.max(1, lanes.running() > 0 ? lanes.records() : 0);
-    if (queue.size() <= kept) {
+    if (canProcess() || queue.size() <= kept) {
       return Optional.empty();
     }
     if (lanes.records() > kept) {
@@ -424,13 +448,15 @@ public final class PartitionState {
 
   // Calls and batches
 
-  /** Starts the call that {@link CallScheduler} has chosen. */
-  public void callStarted(Call call, long now) {
+  /** Starts the call that {@link CallScheduler} has chosen, and returns what the stage gets. */
+  public Batch startCall(Call call, boolean canGiveUp, long now) {
     if (phase() == PartitionPhase.DRAINING || !isActive()) {
       throw new IllegalStateException(partition + " cannot start a call while it is " + phase());
     }
     lanes.started(call, waitsForService(), now);
     queue.restartWait();
+    var committed = commits.inputPosition();
+    return new Batch(partition, call.records, committed.topicId(), committed, canGiveUp);
   }
 
   /** Returns whether the outcome of the call is still of use. */
@@ -521,8 +547,11 @@ public final class PartitionState {
    * Puts the records of all uncommitted batches, given in order, back into the queue, and resets
    * the state to the last committed one. A blocked partition continues up to its poison record,
    * because the records before it are good.
+   *
+   * @param haveInputs false if records were freed; all behind the first are then read again
+   * @return the position from which to read on; empty if the consumer need not move
    */
-  public void requeue(List<InFlightBatch> batches) {
+  public Optional<Position> requeue(List<InFlightBatch> batches, boolean haveInputs) {
     dropCalls();
     for (int i = batches.size() - 1; i >= 0; i--) {
       queue.putBack(batches.get(i).batch().records());
@@ -530,12 +559,12 @@ public final class PartitionState {
     uncommitted.clear();
     checkpoint.rollBack();
     deadLetterTopicFound();
-  }
-
-  /** Drops the requeued records behind the first, which are read again from {@code next}. */
-  public void readAgainFrom(Position next) {
+    if (haveInputs) {
+      return Optional.empty();
+    }
     queue.keepFirst(1);
-    moveTo(next);
+    moveTo(batches.get(0).afterFirstRecord());
+    return Optional.of(position);
   }
 
   // Commits

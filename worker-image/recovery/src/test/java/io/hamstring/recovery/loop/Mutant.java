@@ -147,7 +147,7 @@ enum Mutant {
       "recordsFetchedBeforeAnOffsetBecameUnstableAreProcessedOnce",
       new Edit("partition/StartOffsetResolver", "partitionState.dropFetched();", "")),
   FREED_RECORDS_ARE_NOT_READ_AGAIN(
-      new Edit("commit/PendingBatches", "seek.accept(partition.partition, position);", "")),
+      new Edit("commit/PendingBatches", "seek.accept(partition.partition, position)", "{}")),
   A_RECORD_OVERTAKES_ITS_KEY(
       new Edit("partition/Lanes", "if (previous == null) {", "if (call != null) {")),
   RESULTS_BEHIND_A_SLOW_RECORD_HAVE_NO_LIMIT(

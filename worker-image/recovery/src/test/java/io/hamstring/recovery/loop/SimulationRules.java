@@ -75,7 +75,7 @@ final class SimulationRules {
         report.recovery() != null && report.recovery().cause() == FailureKind.PROCESSOR_UNAVAILABLE;
     require(!reportsOutage || program.hasSeenOutage(), () -> "an outage is reported without one");
     for (var partition : worker.processingLoop.partitions().all()) {
-      var wait = partition.waiting();
+      var wait = partition.report().waiting();
       boolean isReported =
           wait != null || (TestPartitions.waitsForService(partition) && report.recovery() != null);
       require(

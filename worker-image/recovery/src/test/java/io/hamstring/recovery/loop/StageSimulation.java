@@ -300,7 +300,7 @@ public final class StageSimulation implements SimulatedStage.Programs {
           CorePath.CALL_OUTLIVES_ITS_RECORDS);
       paths.countIf(partition.load().runningCalls() > 1, CorePath.CALLS_OF_A_PARTITION_OVERLAP);
       paths.countIf(TestPartitions.waitsForService(partition), CorePath.SERVICE_IS_AWAITED);
-      var wait = partition.waiting();
+      var wait = partition.report().waiting();
       paths.countIf(
           wait != null && wait.cause() == null && wait.reason() == WaitReason.POISON_RECORD,
           CorePath.TRIAL_BLOCKS_A_RECORD);

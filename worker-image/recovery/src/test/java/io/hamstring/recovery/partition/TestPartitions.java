@@ -65,7 +65,7 @@ public final class TestPartitions {
     partitions.scheduler.beginRound();
     var turn = partitions.scheduler.next(1, Integer.MAX_VALUE, partition -> 1, now);
     if (turn != null) {
-      turn.partition().callStarted(turn.call(), now);
+      turn.partition().startCall(turn.call(), true, now);
     }
     return turn;
   }
