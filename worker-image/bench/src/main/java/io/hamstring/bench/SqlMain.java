@@ -9,10 +9,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
-import java.util.stream.DoubleStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -45,13 +45,30 @@ final class SqlMain implements Callable<Integer> {
   @Option(names = "--records", description = "Number of records that each run copies.")
   private int records = 300_000;
 
-  @Option(names = "--batch-size", description = "Rows per transaction, for both candidates.")
+  @Option(names = "--batch-size", description = "The most rows per transaction.")
   private int batchSize = 2_000;
 
   @Option(names = "--rounds", description = "Number of measured rounds. An interval needs five.")
   private int rounds = 9;
 
   @Spec private CommandSpec command;
+
+  /**
+   * The runs of one round. The sink's batches are not always full, because they have a timeout.
+   *
+   * @param equal the plain consumer with the mean batch size of the sink's latest run
+   * @param full the plain consumer with full batches
+   */
+  private record Round(SqlRuns.Speed sink, SqlRuns.Speed equal, SqlRuns.Speed full) {
+
+    double ratioToEqual() {
+      return sink.rowsPerSecond() / equal.rowsPerSecond();
+    }
+
+    double ratioToFull() {
+      return sink.rowsPerSecond() / full.rowsPerSecond();
+    }
+  }
 
   @Override
   public Integer call() throws IOException, SQLException {
@@ -85,18 +102,24 @@ final class SqlMain implements Callable<Integer> {
     var clients =
         ClientSettings.ofLibrary(
             broker.servers(), broker.newTopic("empty", 1), folder.resolve("settings"));
-    var ratios = DoubleStream.builder();
-    for (int round = -WARM_UP_ROUNDS; round < rounds; round++) {
-      double ratio = round(runs, clients, round);
-      if (round >= 0) {
-        ratios.add(ratio);
+    var measured = new ArrayList<Round>();
+    int sinkBatchSize = batchSize;
+    for (int number = -WARM_UP_ROUNDS; number < rounds; number++) {
+      var round = round(runs, clients, number, sinkBatchSize);
+      sinkBatchSize = round.sink().rowsPerBatch();
+      if (number >= 0) {
+        measured.add(round);
       }
     }
-    var ratio = new Ratio("sql/plain", Estimate.of(ratios.build()), "plain", GOAL);
-    var estimate = ratio.estimate();
+    var estimate = Estimate.of(measured.stream().mapToDouble(Round::ratioToEqual));
+    var ratio = new Ratio("sql/plain", estimate, "plain", GOAL);
     print(
         "%s: %.2f (90 %% interval %.2f to %.2f); goal %s: %s",
         ratio.name(), estimate.median(), estimate.low(), estimate.high(), GOAL, ratio.verdict());
+    var toFull = Estimate.of(measured.stream().mapToDouble(Round::ratioToFull));
+    print(
+        "sql/plain-full: %.2f (90 %% interval %.2f to %.2f)",
+        toFull.median(), toFull.low(), toFull.high());
     compareOptions(runs);
     long memory = runs.builtInStageMemory("built-in");
     print("memory of the built-in stage: %d of %d MiB", memory, POD_MEBIBYTES);
@@ -104,25 +127,32 @@ final class SqlMain implements Callable<Integer> {
   }
 
   /** The candidates take turns at being first, so that a drift of the machine favours neither. */
-  private double round(SqlRuns runs, ClientSettings clients, int round)
+  private Round round(SqlRuns runs, ClientSettings clients, int number, int sinkBatchSize)
       throws IOException, SQLException {
-    SqlRuns.Speed plain;
+    SqlRuns.Speed equal;
     SqlRuns.Speed sink;
-    if (round % 2 == 0) {
-      plain = runs.plain("plain" + round, clients);
-      sink = runs.sink("sink" + round);
+    SqlRuns.Speed full;
+    if (number % 2 == 0) {
+      equal = runs.plain("plain" + number, clients, sinkBatchSize);
+      sink = runs.sink("sink" + number);
+      full = runs.plain("full" + number, clients, batchSize);
     } else {
-      sink = runs.sink("sink" + round);
-      plain = runs.plain("plain" + round, clients);
+      full = runs.plain("full" + number, clients, batchSize);
+      sink = runs.sink("sink" + number);
+      equal = runs.plain("plain" + number, clients, sink.rowsPerBatch());
     }
     print(
-        "sql %,9.0f rows/s in batches of %,d, plain %,9.0f rows/s in batches of %,d%s",
-        sink.rowsPerSecond(),
-        sink.rowsPerBatch(),
-        plain.rowsPerSecond(),
-        plain.rowsPerBatch(),
-        round < 0 ? " (warm-up)" : "");
-    return sink.rowsPerSecond() / plain.rowsPerSecond();
+        "sql %s, plain %s, plain-full %s%s",
+        describe(sink), describe(equal), describe(full), number < 0 ? " (warm-up)" : "");
+    return new Round(sink, equal, full);
+  }
+
+  private static String describe(SqlRuns.Speed speed) {
+    return String.format(
+        Locale.ROOT,
+        "%,9.0f rows/s in batches of %,d",
+        speed.rowsPerSecond(),
+        speed.rowsPerBatch());
   }
 
   /** The first pass warms up. */

@@ -27,7 +27,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
@@ -85,24 +84,23 @@ public record SqlRuns(
   }
 
   /** The speed of a consumer that commits its offsets in the background. */
-  public Speed plain(String group, ClientSettings clients) throws SQLException {
+  public Speed plain(String group, ClientSettings clients, int rowsPerBatch) throws SQLException {
     var properties = new HashMap<String, Object>(clients.consumer());
     properties.put("bootstrap.servers", broker.servers());
     properties.put("group.id", group);
     properties.put("auto.offset.reset", "earliest");
     properties.put("max.poll.records", batchSize);
     var inserts = new TimedInserts(records);
+    var batches = new FullBatches(rowsPerBatch, records);
     var bytes = new ByteArrayDeserializer();
     try (var consumer = new KafkaConsumer<>(properties, bytes, bytes);
         var connection = pool.getConnection()) {
       connection.setAutoCommit(false);
       consumer.subscribe(List.of(TOPIC));
       while (!inserts.isDone()) {
-        var polled = consumer.poll(Duration.ofMillis(100));
         // Like the sink, it writes one partition in each transaction.
-        for (var partition : polled.partitions()) {
-          inserts.insert(
-              polled.records(partition).stream().map(ConsumerRecord::value).toList(), connection);
+        for (var batch : batches.add(consumer.poll(Duration.ofMillis(100)))) {
+          inserts.insert(batch, connection);
           connection.commit();
         }
       }

@@ -17,6 +17,7 @@ final class TimedInserts implements JdbcBatchWriter {
   private int rows;
   private int batches;
   private int rowsAtStart;
+  private int batchesAtStart;
   private long startedAt;
   private volatile double rowsPerSecond = Double.NaN;
 
@@ -42,6 +43,7 @@ final class TimedInserts implements JdbcBatchWriter {
     batches++;
     if (rowsAtStart == 0 && rows >= total / 10) {
       rowsAtStart = rows;
+      batchesAtStart = batches;
       startedAt = System.nanoTime();
     } else if (rows >= total) {
       rowsPerSecond = (rows - rowsAtStart) * 1e9 / (System.nanoTime() - startedAt);
@@ -54,6 +56,6 @@ final class TimedInserts implements JdbcBatchWriter {
 
   /** Valid when it {@link #isDone}. */
   SqlRuns.Speed speed() {
-    return new SqlRuns.Speed(rowsPerSecond, rows / batches);
+    return new SqlRuns.Speed(rowsPerSecond, (rows - rowsAtStart) / (batches - batchesAtStart));
   }
 }
