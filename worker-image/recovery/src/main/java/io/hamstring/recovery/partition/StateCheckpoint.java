@@ -110,6 +110,8 @@ public final class StateCheckpoint {
     var metadata = OffsetMetadata.parse(committed.metadata());
     if (!metadata.isOfAnotherTopic(snapshot.clusterId(), topic.id())) {
       found = FoundState.of(committed);
+      // This owner may also hand the partition over before it reads the changelog.
+      isInDoubt |= found.offset() < 0;
       unprovenWriter = ReplayMetadata.unprovenWriterIn(committed.metadata());
       long afterPoison =
           metadata.inTopic(snapshot.clusterId(), topic.id(), topic.partitions()).lookBackFrom();
