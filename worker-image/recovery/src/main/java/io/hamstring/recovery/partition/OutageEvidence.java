@@ -68,7 +68,10 @@ final class OutageEvidence {
     var history = partition.failures();
     int done = outcome.finishedRecords();
     for (int i = 0; i < done && !history.runs.isEmpty(); i++) {
-      history.runs.remove(Lane.of(call.records.get(i)));
+      var record = call.records.get(i);
+      // The success of a repeated record does not end the failures of a later one.
+      history.runs.computeIfPresent(
+          Lane.of(record), (lane, run) -> run.offset() > record.offset() ? run : null);
     }
     if (done > 0
         && history.succeeded(call.firstRecord().offset(), call.records.get(done - 1).offset())) {
