@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.hamstring.broker.PgBouncerServer;
 import io.hamstring.broker.PostgresServer;
 import io.hamstring.stage.Batch;
+import io.hamstring.stage.RecordConflictException;
 import io.hamstring.stage.RecordHeader;
 import io.hamstring.stage.StageProcessor;
 import io.hamstring.stage.UndecidedFailureException;
@@ -308,6 +309,22 @@ class PostgresSinkTest extends JdbcSinkContract {
     }
 
     assertThat(booked()).containsExactly(0L, 1L, 2L);
+  }
+
+  @Test
+  void anExclusionConstraintIsAConflict() throws Exception {
+    database.execute("ALTER TABLE booked ADD EXCLUDE (amount WITH =)");
+    database.execute("INSERT INTO booked VALUES (7)");
+    var overlapping = batch(position(0, 0), List.of(Payment.of(0, "7")));
+
+    try (var stage = stageWith("INSERT INTO booked VALUES (:value)", database.url())) {
+      assertThat(stage.processUntilFailure(overlapping, null).failure())
+          .isInstanceOf(RecordConflictException.class);
+      database.execute("DELETE FROM booked");
+      stage.process(overlapping, null);
+    }
+
+    assertThat(booked()).containsExactly(7L);
   }
 
   /** The statement of the manual that follows this comment. */
