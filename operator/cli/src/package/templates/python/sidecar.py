@@ -209,14 +209,11 @@ def _respond(request: dict[str, Any], stage: Stage) -> tuple[int, str]:
 
 
 def answer(request: dict[str, Any], stage: Stage) -> dict[str, Any]:
-    """Calls the stage for the records of a request, until one fails or the worker needs the answer.
-
-    It uses up the request's list of records.
-    """
+    """Calls the stage for the records of a request, until one fails or the worker needs the answer."""
     limits = request.get("stopAfter", {"millis": math.inf, "bytes": math.inf})
     deadline = time.monotonic() + limits["millis"] / 1000
     result = _Answer(request)
-    for number, item in enumerate(_drain(request["records"])):
+    for number, item in enumerate(request["records"]):
         record = result.record_of(item)
         if record is None or (number > 0 and (time.monotonic() > deadline or result.size > limits["bytes"])):
             return {**result.fields, "stop": {"id": item["id"]}}
@@ -233,13 +230,6 @@ def answer(request: dict[str, Any], stage: Stage) -> dict[str, Any]:
             return {**result.fields, "stop": {"id": item["id"], "cause": cause, "reason": reason}}
         result.add(item, key, output)
     return result.fields
-
-
-def _drain(items: list[dict[str, Any]]) -> Iterator[dict[str, Any]]:
-    """Frees each item after its use. The garbage collector then runs less often while the answer grows."""
-    items.reverse()
-    while items:
-        yield items.pop()
 
 
 class _Answer:

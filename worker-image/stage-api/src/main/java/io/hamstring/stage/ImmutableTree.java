@@ -13,34 +13,10 @@ import java.util.function.Predicate;
  */
 final class ImmutableTree<E> {
 
-  /** A power of two. */
   private static final int MAX_SLOTS = 32;
 
   /** Only the root can have fewer. */
   private static final int MIN_SLOTS = MAX_SLOTS / 4;
-
-  /** An index needs this many bits, so a path has room for 12 levels: billions of elements. */
-  private static final int INDEX_BITS = Integer.numberOfTrailingZeros(MAX_SLOTS);
-
-  /**
-   * An element and its position, so that replacing it needs no second search.
-   *
-   * @param path the index in each node from the root on; the lowest bits are for the leaf
-   */
-  record Match<E>(ImmutableTree<E> tree, E element, long path) {
-
-    /** A copy of the tree with another element that has the same place in the order. */
-    ImmutableTree<E> replaceWith(E other) {
-      return new ImmutableTree<>(tree.order, replaceIn(tree.root, other));
-    }
-
-    private TreeNode<E> replaceIn(TreeNode<E> node, E other) {
-      int index = (int) (path >>> (node.height() * INDEX_BITS)) & (MAX_SLOTS - 1);
-      return node.isLeaf()
-          ? node.withElement(index, other)
-          : node.withChild(index, replaceIn(node.child(index), other), tree.order);
-    }
-  }
 
   private final TreeOrder<E> order;
   private final TreeNode<E> root;
@@ -77,21 +53,12 @@ final class ImmutableTree<E> {
 
   /** The element that has the place of {@code probe}, or null. */
   E find(E probe) {
-    var match = search(probe);
-    return match == null ? null : match.element();
-  }
-
-  /** Like {@link #find}, but with the element's position. */
-  Match<E> search(E probe) {
     var node = root;
-    long path = 0;
     while (!node.isLeaf()) {
-      int child = childFor(node, probe);
-      path = (path | child) << INDEX_BITS;
-      node = node.child(child);
+      node = node.child(childFor(node, probe));
     }
     int index = node.search(probe, order);
-    return index < 0 ? null : new Match<>(this, node.firstOf(index), path | index);
+    return index < 0 ? null : node.firstOf(index);
   }
 
   private int childFor(TreeNode<E> parent, E probe) {

@@ -307,16 +307,7 @@ public final class StateSnapshot {
   }
 
   StateSnapshot with(StateEntry written) {
-    return with(written, byKey.search(written));
-  }
-
-  /**
-   * This content with an entry whose key was already searched.
-   *
-   * @param match from this snapshot's {@link #byKey}; null if the key is new
-   */
-  StateSnapshot with(StateEntry written, ImmutableTree.Match<StateEntry> match) {
-    var old = match == null ? null : match.element();
+    var old = byKey.find(written);
     if (old != null && Arrays.equals(old.value(), written.value())) {
       return this;
     }
@@ -325,7 +316,7 @@ public final class StateSnapshot {
     var expiring = old != null && old.expires() ? byExpiry.without(old) : byExpiry;
     var rest = old == null ? totals : totals.plus(old, -1);
     return new StateSnapshot(
-        match == null ? byKey.with(entry) : match.replaceWith(entry),
+        byKey.with(entry),
         entry.expires() ? expiring.with(entry) : expiring,
         rest.plus(entry, 1),
         limits,

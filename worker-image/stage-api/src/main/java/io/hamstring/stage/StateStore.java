@@ -2,7 +2,6 @@ package io.hamstring.stage;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.function.BiConsumer;
 
 /**
@@ -21,7 +20,6 @@ public final class StateStore {
   private InputRecord current;
   private boolean currentIsTooLate;
   private boolean full;
-  private ImmutableTree.Match<StateEntry> lastMatch;
 
   StateStore(StateSnapshot content, LossyKeys lossyKeys) {
     this.lossyKeys = lossyKeys;
@@ -38,7 +36,8 @@ public final class StateStore {
    * for a stage that reads the values for several records before it changes them.
    */
   public byte[] getFor(InputRecord record, byte[] key) {
-    var entry = find(storedKey(key));
+    var stored = storedKey(key);
+    var entry = content.find(stored);
     return entry != null && isVisible(entry, record) ? entry.content() : null;
   }
 
@@ -100,7 +99,7 @@ public final class StateStore {
   private void putExpiring(byte[] key, byte[] value, long timeToLive) {
     long writtenAt = current.timestamp();
     long expiresAt = writtenAt + timeToLive;
-    var old = find(key);
+    var old = content.find(key);
     if (old != null && old.expires()) {
       // Earlier releases did not store that time. Most stages always use the same time to live.
       long oldWrittenAt = old.written() == null ? old.expiresAt() - timeToLive : old.written().at();
@@ -245,23 +244,8 @@ public final class StateStore {
     return stored;
   }
 
-  private StateEntry find(byte[] key) {
-    var match = search(key);
-    return match == null ? null : match.element();
-  }
-
-  /** Most stages write the key that they have just read, so one search serves both. */
-  private ImmutableTree.Match<StateEntry> search(byte[] key) {
-    if (lastMatch == null
-        || lastMatch.tree() != content.byKey()
-        || !Arrays.equals(lastMatch.element().key(), key)) {
-      lastMatch = content.byKey().search(StateEntry.probe(key));
-    }
-    return lastMatch;
-  }
-
   private void write(StateEntry entry) {
-    var changed = content.with(entry, search(entry.key()));
+    var changed = content.with(entry);
     long lacking = lackingBytes(changed);
     if (lacking > 0) {
       long timestamp = current == null ? -1 : current.timestamp();

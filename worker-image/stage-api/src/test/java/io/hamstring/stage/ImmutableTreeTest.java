@@ -54,9 +54,7 @@ class ImmutableTreeTest {
         assertThat(tree.find(new Item(key, 0))).isSameAs(expected.get(key));
         if (random.nextInt(10) >= (shrinks ? 10 : 2)) {
           expected.put(key, new Item(key, round));
-          var item = expected.get(key);
-          var match = tree.search(item);
-          tree = match == null || i % 2 == 0 ? tree.with(item) : match.replaceWith(item);
+          tree = tree.with(expected.get(key));
         } else if (!expected.isEmpty()) {
           var next = expected.ceilingKey(key);
           tree = tree.without(expected.remove(next == null ? expected.firstKey() : next));

@@ -104,29 +104,6 @@ class StateStoreTest {
   }
 
   @Test
-  void aReadDoesNotHideLaterChanges() {
-    var changed = StateSnapshot.EMPTY.open();
-    changed.putText("a", "1");
-    changed.putText("b", "2");
-    var earlier = changed.snapshot();
-
-    assertThat(changed.getText("b")).isEqualTo("2");
-    changed.delete("a");
-    changed.putText("b", "3");
-    assertThat(changed.getText("a")).isNull();
-    assertThat(changed.getText("b")).isEqualTo("3");
-
-    changed.rollBackTo(earlier);
-    assertThat(changed.getText("b")).isEqualTo("2");
-    changed.putText("a", "4");
-    assertThat(changed.getText("a")).isEqualTo("4");
-    assertThat(changed.getText("b")).isEqualTo("2");
-
-    changed.delete("b");
-    assertThat(changed.getText("b")).isNull();
-  }
-
-  @Test
   void failedAndRejectedRecordsChangeNothing() throws Exception {
     var records =
         Stream.of("good", "throw", "reject", "good").map(value -> driver.record("a", value));
