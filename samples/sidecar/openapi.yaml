@@ -144,6 +144,8 @@ components:
           enum: [failed, undecided, unavailable]
           description: How the call for this record has ended, like the status 500, a timeout or the status 503. Leave it out if there was no call.
         reason: {type: string, description: 'The reason, for people. At most 1,000 characters.'}
+        exception: {type: string, description: 'With the cause failed: the type of the exception, for the dead letter. The worker keeps the first 200 characters.'}
+        stackTrace: {type: string, description: 'With the cause failed: the stack trace, for the dead letter. The worker keeps the first 8,000 characters.'}
     Output:
       type: object
       required: [sources]

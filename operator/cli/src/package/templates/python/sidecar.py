@@ -224,10 +224,9 @@ def answer(request: dict[str, Any], stage: Stage) -> dict[str, Any]:
         except Rejected as rejection:
             output.reject(str(rejection))
         except Exception as failure:
-            cause, reason = _describe(failure)
             if not isinstance(failure, Unavailable):
                 traceback.print_exc()
-            return {**result.fields, "stop": {"id": item["id"], "cause": cause, "reason": reason}}
+            return {**result.fields, "stop": {"id": item["id"], **_failure_fields(failure)}}
         result.add(item, key, output)
     return result.fields
 
@@ -296,6 +295,19 @@ class _Answer:
         return b2a_base64(data, newline=False).decode()
 
 
+def _failure_fields(failure: Exception) -> dict[str, str]:
+    """Describes a failure for the worker and the dead letter. A long traceback keeps its end, where it has failed."""
+    cause, reason = _describe(failure)
+    fields = {"cause": cause, "reason": reason[:_MAX_MESSAGE]}
+    if cause == "failed":
+        kind = type(failure)
+        module = "" if kind.__module__ in ("builtins", "__main__") else f"{kind.__module__}."
+        parts = traceback.format_exception(kind, failure, failure.__traceback__)
+        fields["exception"] = module + kind.__qualname__
+        fields["stackTrace"] = "\n".join(part[:_MAX_MESSAGE].rstrip() for part in parts)[-_MAX_TRACEBACK:]
+    return fields
+
+
 def _describe(failure: Exception) -> tuple[str, str]:
     """Returns how the call has ended, and why. Libraries wrap exceptions, so all causes count."""
     causes = list(_causes(failure))
@@ -338,6 +350,8 @@ _PARSE_EXACTLY = json.JSONDecoder(parse_constant=_refuse, parse_float=Decimal).r
 _JSON_STARTS = frozenset(b' \t\r\n-{["0123456789tf')  # not null, which would look like a tombstone
 _DURATION = re.compile(r"(?:(\d+)d)?(?:(\d+)h)?(?:(\d+)m)?(?:(\d+)s)?(?:(\d+)ms)?", re.ASCII)
 _WORKER_DURATION = re.compile(r"(\d{1,5}h)?(\d{1,5}m)?(\d{1,6}s)?(\d{1,9}ms)?")
+_MAX_MESSAGE = 1_000
+_MAX_TRACEBACK = 8_000
 _HOUR = 3_600_000
 _UNITS = (24 * _HOUR, _HOUR, 60_000, 1_000, 1)
 _BYTES = (bytes, bytearray, memoryview)

@@ -1,5 +1,6 @@
 package io.hamstring.recovery.partition;
 
+import io.hamstring.contract.RemoteFailure;
 import io.hamstring.stage.ProcessorUnavailableException;
 import io.hamstring.stage.RecordConflictException;
 import io.hamstring.stage.RecordRejectedException;
@@ -91,12 +92,30 @@ public enum FailureCause {
     return statedIn(thrown).map(Throwable::getMessage).orElseGet(thrown::toString);
   }
 
-  /** The classes of all causes and where they were thrown. Messages often name the record. */
+  /** The type of what the user's code or a database has thrown; empty for a stage's rejection. */
+  static Optional<String> exceptionType(Throwable thrown) {
+    var stated = statedIn(thrown).orElse(null);
+    if (stated == null) {
+      return Optional.of(typeOf(thrown));
+    }
+    if (stated.getCause() != null && isSqlException(stated.getCause())) {
+      return Optional.of(typeOf(stated.getCause()));
+    }
+    return stated instanceof RecordRejectedException
+        ? Optional.empty()
+        : Optional.of(typeOf(stated));
+  }
+
+  private static String typeOf(Throwable thrown) {
+    return thrown instanceof RemoteFailure remote
+        ? remote.remoteType()
+        : thrown.getClass().getName();
+  }
+
+  /** The types of all causes and where they were thrown. Messages often name the record. */
   static String signature(Throwable thrown) {
     return causes(thrown)
-        .map(
-            cause ->
-                cause.getClass().getName() + Stream.of(cause.getStackTrace()).limit(1).toList())
+        .map(cause -> typeOf(cause) + Stream.of(cause.getStackTrace()).limit(1).toList())
         .collect(Collectors.joining());
   }
 
@@ -158,8 +177,12 @@ public enum FailureCause {
   }
 
   private static boolean hasSqlState(Throwable cause, Pattern states) {
-    return classNames(cause).anyMatch("java.sql.SQLException"::equals)
+    return isSqlException(cause)
         && states.matcher(String.valueOf(((SQLException) cause).getSQLState())).matches();
+  }
+
+  private static boolean isSqlException(Throwable cause) {
+    return classNames(cause).anyMatch("java.sql.SQLException"::equals);
   }
 
   private static Stream<String> classNames(Throwable cause) {

@@ -1,5 +1,6 @@
 package io.hamstring.recovery.poison;
 
+import io.hamstring.contract.RemoteFailure;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.records.DeadLetterHeaders;
 import io.hamstring.contract.settings.WorkerSettings;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -46,7 +48,7 @@ final class DeadLetters {
   /** Makes the next dead letter of this record smaller. Returns false if that is impossible. */
   boolean shrink(RecordFailure failure) {
     var id = failure.record().id();
-    return (failure.thrown() != null && withoutStackTrace.add(id)) || withoutBody.add(id);
+    return (stackTraceOf(failure).isPresent() && withoutStackTrace.add(id)) || withoutBody.add(id);
   }
 
   /**
@@ -72,7 +74,7 @@ final class DeadLetters {
     addHeader(headers, DeadLetterHeaders.OFFSET, record.offset());
     addHeader(headers, DeadLetterHeaders.TIMESTAMP, record.timestamp());
     addHeader(headers, DeadLetterHeaders.PREFIX + "attempts", failure.attempts());
-    addHeader(headers, DeadLetterHeaders.PREFIX + "exception", kindOf(failure));
+    addHeader(headers, DeadLetterHeaders.PREFIX + "exception", shortened(failure.type()));
     addHeader(headers, DeadLetterHeaders.PREFIX + "message", shortened(reason));
     addHeader(headers, DeadLetterHeaders.PIPELINE, pipeline);
     addHeader(headers, DeadLetterHeaders.GROUP, group);
@@ -81,8 +83,9 @@ final class DeadLetters {
           new OriginalRecord(group, record.topicId(), record.partition().number(), record.offset());
       addHeader(headers, DeadLetterHeaders.ORIGINAL, record.original().orElse(own).encoded());
     }
-    if (failure.thrown() != null && !withoutStackTrace.contains(record.id())) {
-      addHeader(headers, DeadLetterHeaders.STACK_TRACE, stackTrace(failure.thrown()));
+    if (!withoutStackTrace.contains(record.id())) {
+      stackTraceOf(failure)
+          .ifPresent(trace -> addHeader(headers, DeadLetterHeaders.STACK_TRACE, trace));
     }
     var key = includeBody ? record.key() : null;
     var value = includeBody ? record.value() : null;
@@ -92,13 +95,10 @@ final class DeadLetters {
         .withTimestamp(OutputRecord.TIME_OF_WRITING);
   }
 
-  /** The reason of an exception without a message is only its class. */
-  private static String kindOf(RecordFailure failure) {
-    int length = failure.reason().indexOf(':');
-    if (length > 0) {
-      return failure.reason().substring(0, length);
-    }
-    return failure.thrown() == null ? "rejected" : failure.thrown().getClass().getName();
+  private static Optional<String> stackTraceOf(RecordFailure failure) {
+    return failure.thrown() instanceof RemoteFailure remote
+        ? remote.remoteStackTrace()
+        : Optional.ofNullable(failure.thrown()).map(DeadLetters::stackTrace);
   }
 
   private static void addHeader(List<RecordHeader> headers, String name, Object value) {

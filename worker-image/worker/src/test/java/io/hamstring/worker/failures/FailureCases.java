@@ -95,6 +95,14 @@ final class FailureCases {
     run.startWorker();
 
     run.assertEndsWith(isBad);
+    assertThat(run.deadLetterHeader("message")).contains("the service says no");
+    assertThat(run.deadLetterHeader("exception"))
+        .isEqualTo(
+            switch (run.kind()) {
+              case JAVA, LIBRARY, PYTHON, PYTHON_WITH_STATE -> "rejected";
+              case PLAIN_SIDECAR -> "the sidecar rejected the batch";
+              case SQL -> "org.postgresql.util.PSQLException";
+            });
   }
 
   private static void aFailureGetsItsTolerance(StageRun run) throws Exception {
@@ -105,6 +113,23 @@ final class FailureCases {
 
     run.assertEndsWith(record -> record == 7);
     assertThat(run.service().attempts(7)).isGreaterThanOrEqualTo(3);
+    assertDeadLetterShowsTheUsersCode(run);
+  }
+
+  private static void assertDeadLetterShowsTheUsersCode(StageRun run) {
+    var exception = run.deadLetterHeader("exception");
+    var stackTrace = run.deadLetterHeader("stack-trace");
+    assertThat(run.deadLetterHeader("message")).contains("the service says no");
+    if (run.kind() == StageKind.PLAIN_SIDECAR) {
+      assertThat(exception).isEqualTo("the sidecar returned status 500");
+      assertThat(stackTrace).isNull();
+    } else if (run.kind().hasSidecar()) {
+      assertThat(exception).isEqualTo("ValueError");
+      assertThat(stackTrace).contains("stage.py", "in copy").doesNotContain(".java");
+    } else {
+      assertThat(exception).isEqualTo("java.lang.IllegalStateException");
+      assertThat(stackTrace).contains("JavaStages.end");
+    }
   }
 
   /** The other records show that there is no outage. */

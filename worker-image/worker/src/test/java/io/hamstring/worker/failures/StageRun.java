@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.names.ChangelogSettings;
 import io.hamstring.contract.names.ChangelogTopics;
+import io.hamstring.contract.records.DeadLetterHeaders;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
 import io.hamstring.kafka.TestKafka;
@@ -159,6 +160,13 @@ final class StageRun {
                   .containsExactlyInAnyOrderElementsOf(deadLetters);
               assertThat(results()).as("results").containsExactlyInAnyOrderElementsOf(expected);
             });
+  }
+
+  /** A header of the first dead letter, named without its prefix; null if it is missing. */
+  String deadLetterHeader(String name) {
+    var first = servers.kafka().records(workers.topics().deadLetters()).get(0);
+    var header = first.headers().lastHeader(DeadLetterHeaders.PREFIX + name);
+    return header == null ? null : new String(header.value(), UTF_8);
   }
 
   void close() throws Exception {

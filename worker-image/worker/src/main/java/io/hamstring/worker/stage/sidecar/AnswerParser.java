@@ -107,21 +107,28 @@ final class AnswerParser {
     String id = null;
     String cause = null;
     String reason = "";
+    String exception = null;
+    String stackTrace = null;
     for (var field = nextField(); field != null; field = nextField()) {
       switch (field) {
         case "id" -> id = textOrNull();
         case "cause" -> cause = text(field);
         case "reason" -> reason = ": " + SidecarRequest.shortReason(text(field));
+        case "exception" -> exception = textOrNull();
+        case "stackTrace" -> stackTrace = textOrNull();
         default -> json.skipChildren();
       }
     }
     return new Answer.Stop(
-        required(id, "stop", "id"), cause == null ? null : failure(cause, reason));
+        required(id, "stop", "id"),
+        cause == null ? null : failure(cause, reason, exception, stackTrace));
   }
 
-  private static Exception failure(String cause, String reason) throws InvalidResponseException {
+  private static Exception failure(String cause, String reason, String exception, String stackTrace)
+      throws InvalidResponseException {
     return switch (cause) {
-      case "failed" -> new SidecarFailedException("the sidecar failed" + reason);
+      case "failed" ->
+          new SidecarFailedException("the sidecar failed" + reason, exception, stackTrace);
       case "undecided" ->
           new UndecidedFailureException("a call of the sidecar has no clear result" + reason, null);
       case "unavailable" ->

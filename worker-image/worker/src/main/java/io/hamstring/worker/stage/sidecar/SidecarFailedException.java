@@ -1,12 +1,44 @@
 package io.hamstring.worker.stage.sidecar;
 
+import io.hamstring.contract.RemoteFailure;
+import java.util.Optional;
+
 /** The sidecar's code has failed for a request. It counts like an exception of a Java stage. */
-class SidecarFailedException extends Exception {
+class SidecarFailedException extends Exception implements RemoteFailure {
 
   private static final long serialVersionUID = 1L;
 
+  private static final int MAX_TYPE_LENGTH = 200;
+  private static final int MAX_STACK_TRACE_LENGTH = 8_000;
+
+  private final String remoteType;
+  private final String remoteStackTrace;
+
   SidecarFailedException(String message) {
+    this(message, null, null);
+  }
+
+  /** The type and the stack trace are null if the sidecar has not reported them. */
+  SidecarFailedException(String message, String type, String stackTrace) {
     super(message);
+    this.remoteType = shortened(type, MAX_TYPE_LENGTH);
+    this.remoteStackTrace = shortened(stackTrace, MAX_STACK_TRACE_LENGTH);
+  }
+
+  private static String shortened(String text, int length) {
+    return text == null || text.isBlank()
+        ? null
+        : text.substring(0, Math.min(text.length(), length));
+  }
+
+  @Override
+  public String remoteType() {
+    return remoteType == null ? getMessage().split(":", 2)[0] : remoteType;
+  }
+
+  @Override
+  public Optional<String> remoteStackTrace() {
+    return Optional.ofNullable(remoteStackTrace);
   }
 
   /** This becomes the reason of a dead letter, where the name of a Java class would not help. */

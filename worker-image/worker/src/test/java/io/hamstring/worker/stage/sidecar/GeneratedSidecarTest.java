@@ -255,6 +255,29 @@ class GeneratedSidecarTest {
   }
 
   @Test
+  void aLongTracebackKeepsTheLineThatFailed() throws Exception {
+    var body =
+        """
+        import decimal
+        def fail(depth):
+            if depth == 0:
+                raise decimal.InvalidOperation("x" * 100_000)
+            (lambda: fail(depth - 1))()
+        fail(200)
+        """;
+    try (var python = PythonStage.of(folder, body)) {
+      var stage = python.processor(Map.of(), "out");
+
+      var call = stage.processUntilStopped(batchAt(0, "1"), null, () -> false);
+
+      var failure = (SidecarFailedException) call.failure();
+      assertThat(failure.remoteType()).isEqualTo("decimal.InvalidOperation");
+      assertThat(failure.remoteStackTrace().orElseThrow())
+          .contains("raise decimal.InvalidOperation(", "decimal.InvalidOperation: xxx");
+    }
+  }
+
+  @Test
   void aRequestThatHasTimedOutDoesNotRunOn() throws Exception {
     var calls = folder.resolve("calls");
     var body =
