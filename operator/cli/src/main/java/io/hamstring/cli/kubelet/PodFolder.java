@@ -40,7 +40,11 @@ final class PodFolder {
 
   /** Returns the log file of a container's process. The first process has the number 0. */
   Path log(String container, int run) {
-    return logs.resolve(container + "-" + run + ".log");
+    return logs.resolve(logName(container, run));
+  }
+
+  static String logName(String container, int run) {
+    return container + "-" + run + ".log";
   }
 
   /** Writes the volumes of the container, and an empty termination log. */

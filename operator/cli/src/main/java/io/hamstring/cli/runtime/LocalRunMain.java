@@ -280,6 +280,7 @@ public final class LocalRunMain implements Callable<Integer> {
   private ExitStatus write(AuditReport report, Path folder, PipelineRun run) throws IOException {
     var lines = report.lines();
     lines.forEach(out::println);
+    run.processorLogs(report).forEach(log -> out.println("processor log: " + log));
     for (var file : Arrays.asList(folder.resolve("report.json"), options.report)) {
       if (file != null) {
         report.writeTo(file);

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.hamstring.broker.ChildProcess;
 import io.hamstring.broker.ClickHouseServer;
 import io.hamstring.cli.audit.Audit;
+import io.hamstring.cli.audit.AuditReport;
 import io.hamstring.cli.audit.AuditScope;
 import io.hamstring.cli.userkafka.UserKafka;
 import io.hamstring.cli.validation.ConfigEntries;
@@ -76,6 +77,7 @@ final class PipelineRun implements AutoCloseable {
   private final Takeovers takeovers = new Takeovers(page);
   private final UserKafka userKafka;
   private final WorkerShutdown workerShutdown;
+  private final ProcessorLogs processorLogs;
   private PipelineSettings settings;
   private RunStart start = RunStart.EMPTY;
   private Duration duration;
@@ -91,6 +93,7 @@ final class PipelineRun implements AutoCloseable {
       UserKafka userKafka) {
     this.userKafka = userKafka;
     workerShutdown = new WorkerShutdown(cluster, file, userKafka);
+    processorLogs = new ProcessorLogs(file.object());
     this.options = options;
     this.cluster = cluster;
     this.progressDisplay = progressDisplay;
@@ -178,6 +181,7 @@ final class PipelineRun implements AutoCloseable {
                 : new StateFiles(asWorker(), settings.stages(), options.output)) {
       watch(feed, total, outputs, files, state);
       duration = feed.elapsed();
+      processorLogs.addPods(cluster.kubelet().pods());
       var scope = AuditScope.EVERYTHING;
       if (userKafka != null) {
         progressDisplay.print("stopping the workers …");
@@ -317,6 +321,11 @@ final class PipelineRun implements AutoCloseable {
         && (userKafka == null
             ? state == CompletionDetector.State.COMPLETED
             : inputComplete && catchUpDetector.update(snapshot));
+  }
+
+  /** The logs of the sidecars whose stages had dead letters. */
+  List<Path> processorLogs(AuditReport report) {
+    return processorLogs.ofDeadLetters(report);
   }
 
   private void killDueWorker(RecordFeed feed, PipelineProgressSnapshot snapshot) {
