@@ -5,6 +5,7 @@ import io.hamstring.stage.InputRecord;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -31,8 +32,11 @@ final class FailureHistory {
 
   private static final long NONE = -1;
 
-  /** The latest failure of each lane, also if its record was given up. */
-  final Map<OutageEvidence.Lane, OutageEvidence.Run> runs = new HashMap<>();
+  /**
+   * The latest failure of each lane by its offset, also if its record was given up. A lane has
+   * several only while earlier records are repeated.
+   */
+  final Map<OutageEvidence.Lane, NavigableMap<Long, OutageEvidence.Run>> runs = new HashMap<>();
 
   /** By offset. */
   private final TreeMap<Long, FailingRecord> records = new TreeMap<>();

@@ -3,6 +3,9 @@ package io.hamstring.recovery.partition;
 import io.hamstring.stage.InputRecord;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 /**
  * Tells a bad record from an outage by what the other records of the worker do. Used by the loop
@@ -71,7 +74,11 @@ final class OutageEvidence {
       var record = call.records.get(i);
       // The success of a repeated record does not end the failures of a later one.
       history.runs.computeIfPresent(
-          Lane.of(record), (lane, run) -> run.offset() > record.offset() ? run : null);
+          Lane.of(record),
+          (lane, runs) -> {
+            runs.headMap(record.offset(), true).clear();
+            return runs.isEmpty() ? null : runs;
+          });
     }
     if (done > 0
         && history.succeeded(call.firstRecord().offset(), call.records.get(done - 1).offset())) {
@@ -106,25 +113,36 @@ final class OutageEvidence {
    */
   boolean isAtFault(
       PartitionState partition, Call call, InputRecord record, String exception, long now) {
-    var runs = partition.failures().runs;
-    var known = runs.get(Lane.of(record));
+    var runs = partition.failures().runs.computeIfAbsent(Lane.of(record), lane -> new TreeMap<>());
+    var known = nearest(runs, record.offset());
     boolean isKnown = known != null && known.offset() == record.offset();
     boolean continuesRun = known != null && known.exception().equals(exception);
     long since = isKnown ? known.since() : now;
     long runSince = continuesRun ? known.runSince() : since;
     boolean isProven = call.successBefore - since > 0;
     boolean followsFailure = since - runSince > 0 && latestSuccess - runSince > 0;
+    // The failure of a repeated record does not replace that of a later one.
+    runs.headMap(record.offset()).clear();
     runs.put(
-        Lane.of(record),
+        record.offset(),
         new Run(record.offset(), exception, since, runSince, now, isProven || followsFailure));
     boolean isSuccessRecent =
         partition.lanes.hasResultBehind(call) || now - latestSuccess < toleranceNanos;
     return isProven || (followsFailure && isSuccessRecent && !haveOthersBegunToFail());
   }
 
+  /** The run of this record, or else of the previous one, or else of the next; null without any. */
+  private static Run nearest(NavigableMap<Long, Run> runs, long offset) {
+    if (runs.isEmpty()) {
+      return null;
+    }
+    return runs.floorEntry(Math.max(offset, runs.firstKey())).getValue();
+  }
+
   private boolean haveOthersBegunToFail() {
     return partitions.all().stream()
         .flatMap(partition -> partition.failures().runs.values().stream())
+        .flatMap(runs -> runs.values().stream())
         .anyMatch(run -> !run.isExplained() && run.latestAt() - latestSuccess > 0);
   }
 
@@ -132,11 +150,12 @@ final class OutageEvidence {
   void expire(long now) {
     for (var partition : partitions.all()) {
       var history = partition.failures();
-      history
-          .runs
-          .values()
-          .removeIf(
-              run -> now - run.latestAt() > toleranceNanos && !history.isFailing(run.offset()));
+      for (var runs : history.runs.values()) {
+        runs.values()
+            .removeIf(
+                run -> now - run.latestAt() > toleranceNanos && !history.isFailing(run.offset()));
+      }
+      history.runs.values().removeIf(Map::isEmpty);
     }
   }
 }
