@@ -312,6 +312,58 @@ class PostgresSinkTest extends JdbcSinkContract {
   }
 
   @Test
+  void anInvalidLtreeIsUndecidedAndCanBeSkipped() throws Exception {
+    database.execute("CREATE EXTENSION ltree; ALTER TABLE booked ADD path ltree");
+    var records = withKeys("shop.books", "shop.toys", "shop..games", "shop.music");
+
+    try (var stage =
+        stageWith(
+            "INSERT INTO booked (amount, path) VALUES (:value, CAST(:key AS ltree))",
+            database.url())) {
+      assertThatThrownBy(() -> deliver(stage, batch(position(0, 0), records)))
+          .isInstanceOf(UndecidedFailureException.class)
+          .hasMessageContaining("SQL state 42601");
+      assertThat(booked()).containsExactly(0L, 1L);
+
+      deliver(stage, batch(position(3, 2), records.subList(3, 4)));
+    }
+
+    assertThat(booked()).containsExactly(0L, 1L, 3L);
+  }
+
+  @Test
+  void aDateOutsideThePartitionsOfATableIsUndecidedUntilItsPartitionExists() throws Exception {
+    database.execute(
+        """
+        DROP TABLE booked;
+        CREATE TABLE booked (amount bigint, day date) PARTITION BY RANGE (day);
+        CREATE TABLE may PARTITION OF booked FOR VALUES FROM ('2026-05-01') TO ('2026-06-01')""");
+    var records = withKeys("2026-05-01", "2026-05-31", "2026-06-01", "2026-05-02");
+
+    try (var stage =
+        stageWith("INSERT INTO booked VALUES (:value, CAST(:key AS date))", database.url())) {
+      assertThatThrownBy(() -> deliver(stage, batch(position(0, 0), records)))
+          .isInstanceOf(UndecidedFailureException.class)
+          .hasMessageContaining("SQL state 23514");
+      assertThat(booked()).containsExactly(0L, 1L);
+
+      database.execute("CREATE TABLE other_months PARTITION OF booked DEFAULT");
+      deliver(stage, batch(position(2, 2), records.subList(2, 4)));
+    }
+
+    assertThat(booked()).containsExactly(0L, 1L, 2L, 3L);
+  }
+
+  /** The value of each record is its offset. */
+  private static List<Payment> withKeys(String... keys) {
+    var records = new ArrayList<Payment>();
+    for (var key : keys) {
+      records.add(Payment.of(records.size(), String.valueOf(records.size())).withKey(key));
+    }
+    return records;
+  }
+
+  @Test
   void anExclusionConstraintIsAConflict() throws Exception {
     database.execute("ALTER TABLE booked ADD EXCLUDE (amount WITH =)");
     database.execute("INSERT INTO booked VALUES (7)");
