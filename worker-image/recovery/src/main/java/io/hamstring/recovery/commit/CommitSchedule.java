@@ -135,7 +135,7 @@ final class CommitSchedule {
     for (var partition : partitions.all()) {
       if (partition.commits.awaitsOwnCommit()
           || partition.commits.awaitsCommitOfBatches()
-          || (partition.hasUncommittedBatches() && isOnTrial.test(partition.partition))) {
+          || (partition.load().hasUncommittedBatches() && isOnTrial.test(partition.partition))) {
         return true;
       }
     }

@@ -198,9 +198,7 @@ public final class PendingBatches {
   void reprocess(PartitionState partition) {
     var batches = remove(batch -> batch.inFlight().partition().equals(partition.partition));
     partition
-        .requeue(
-            batches.stream().map(ProcessedBatch::inFlight).toList(),
-            batches.stream().allMatch(ProcessedBatch::hasInputs))
+        .requeue(batches.stream().map(ProcessedBatch::inFlight).toList())
         .ifPresent(position -> seek.accept(partition.partition, position));
   }
 

@@ -57,10 +57,6 @@ public record ProcessedBatch(
         outputBytes);
   }
 
-  boolean hasInputs() {
-    return hasOutputs || !isQuick;
-  }
-
   /** The memory of a quick batch's records and outputs; 0 for other batches. */
   long quickBytes() {
     return isQuick ? inFlight.bytes() + outputBytes : 0;

@@ -147,7 +147,7 @@ public final class CallAdmission {
         && !partition.crashTracker.hasNoAttemptsLeft()
         && !partition.isReplaying()
         && !partition.queue().isEmpty()
-        && !partition.hasUncommittedBatches()
+        && !partition.load().hasUncommittedBatches()
         && isFree(now);
   }
 
@@ -171,7 +171,7 @@ public final class CallAdmission {
   }
 
   boolean isAtLimit() {
-    return (partition.commits.isRecordByRecord() && partition.hasUncommittedBatches())
+    return (partition.commits.isRecordByRecord() && partition.load().hasUncommittedBatches())
         || uncommittedLimit() <= 0;
   }
 
@@ -190,7 +190,7 @@ public final class CallAdmission {
   }
 
   private int uncommittedLimit() {
-    return partition.crashTracker.maxUncommittedRecords() - partition.processedRecords();
+    return partition.crashTracker.maxUncommittedRecords() - partition.load().processedRecords();
   }
 
   /** The records behind the first were dropped. They would be dropped again after each call. */

@@ -13,9 +13,26 @@ import java.util.Collections;
  * @param isReplay whether it only rebuilds the state and its output is not written
  * @param bytes memory that its records use
  * @param createdAt monotonic time in nanoseconds
+ * @param hasRecords false for the copy {@link #withoutRecords}
  */
 public record InFlightBatch(
-    Batch batch, long epoch, Position nextPosition, boolean isReplay, long bytes, long createdAt) {
+    Batch batch,
+    long epoch,
+    Position nextPosition,
+    boolean isReplay,
+    long bytes,
+    long createdAt,
+    boolean hasRecords) {
+
+  public InFlightBatch(
+      Batch batch,
+      long epoch,
+      Position nextPosition,
+      boolean isReplay,
+      long bytes,
+      long createdAt) {
+    this(batch, epoch, nextPosition, isReplay, bytes, createdAt, true);
+  }
 
   public InputRecord firstRecord() {
     return batch.records().get(0);
@@ -34,7 +51,8 @@ public record InFlightBatch(
         nextPosition,
         isReplay,
         bytes,
-        createdAt);
+        createdAt,
+        false);
   }
 
   /** Where the records after the first one begin. */

@@ -58,6 +58,15 @@ public final class PartitionLoad {
     return queue.bytes() + uncommitted.bytes() + lanes.outcomeBytes();
   }
 
+  public boolean hasUncommittedBatches() {
+    return !uncommitted.isEmpty();
+  }
+
+  /** The number of records in uncommitted batches. */
+  int processedRecords() {
+    return uncommitted.records();
+  }
+
   /** The oldest record in memory that is not committed. */
   public Optional<InputRecord> oldestUncommitted() {
     return Optional.ofNullable(uncommitted.isEmpty() ? queue.peek() : uncommitted.first());

@@ -358,24 +358,15 @@ public final class PartitionState {
     callSize.singleRecordsUpTo(lastOffset);
   }
 
-  /**
-   * Kafka has refused a dead letter, so the next call gets one record.
-   *
-   * @param wasAlone whether the record had its own batch; it is then given up without another call
-   */
-  public void deadLetterRefused(RecordFailure failure, boolean wasAlone) {
+  /** Like {@link #passSingly}, and each batch waits for its commit until a record is given up. */
+  public void commitSingly() {
     passSingly();
-    if (wasAlone) {
-      failures.refused(failure);
-    }
+    failures.awaitEachCommit(true);
   }
 
-  /**
-   * Like {@link #deadLetterRefused}, and each batch waits for its commit until the record is found.
-   */
-  public void outputRefused(RecordFailure failure, boolean wasAlone) {
-    deadLetterRefused(failure, wasAlone);
-    failures.awaitEachCommit(true);
+  /** Gives this record up at its next turn, because Kafka has refused its output or dead letter. */
+  public void giveUpWithoutCall(RecordFailure failure) {
+    failures.refused(failure);
   }
 
   // The queue
@@ -546,12 +537,12 @@ public final class PartitionState {
   /**
    * Puts the records of all uncommitted batches, given in order, back into the queue, and resets
    * the state to the last committed one. A blocked partition continues up to its poison record,
-   * because the records before it are good.
+   * because the records before it are good. If records were freed, all behind the first are read
+   * again.
    *
-   * @param haveInputs false if records were freed; all behind the first are then read again
    * @return the position from which to read on; empty if the consumer need not move
    */
-  public Optional<Position> requeue(List<InFlightBatch> batches, boolean haveInputs) {
+  public Optional<Position> requeue(List<InFlightBatch> batches) {
     dropCalls();
     for (int i = batches.size() - 1; i >= 0; i--) {
       queue.putBack(batches.get(i).batch().records());
@@ -559,7 +550,7 @@ public final class PartitionState {
     uncommitted.clear();
     checkpoint.rollBack();
     deadLetterTopicFound();
-    if (haveInputs) {
+    if (batches.stream().allMatch(InFlightBatch::hasRecords)) {
       return Optional.empty();
     }
     queue.keepFirst(1);
@@ -568,14 +559,6 @@ public final class PartitionState {
   }
 
   // Commits
-
-  public boolean hasUncommittedBatches() {
-    return !uncommitted.isEmpty();
-  }
-
-  int processedRecords() {
-    return uncommitted.records();
-  }
 
   public void batchCommitted(InFlightBatch inFlightBatch, Object newStageState) {
     checkpoint.commit(newStageState);

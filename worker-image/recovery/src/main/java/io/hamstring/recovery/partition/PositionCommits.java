@@ -103,7 +103,9 @@ public final class PositionCommits {
       return Optional.of(atCommitted(crashTracker.startMetadata()));
     }
     if (changelogIsBehind()) {
-      return partition.hasUncommittedBatches() ? Optional.empty() : Optional.of(storedOffset());
+      return partition.load().hasUncommittedBatches()
+          ? Optional.empty()
+          : Optional.of(storedOffset());
     }
     var changed = changedOffset();
     return changed.isEmpty() && refreshDue ? Optional.of(storedOffset()) : changed;
@@ -147,7 +149,9 @@ public final class PositionCommits {
           ? Optional.of(new CommittedOffset(start, crashTracker.startMetadata().encoded()))
           : Optional.empty();
     }
-    if (!partition.hasState() || partition.isWaiting() || partition.hasUncommittedBatches()) {
+    if (!partition.hasState()
+        || partition.isWaiting()
+        || partition.load().hasUncommittedBatches()) {
       return Optional.empty();
     }
     if (hasRecords()) {
@@ -175,7 +179,7 @@ public final class PositionCommits {
    * process more before that.
    */
   public boolean awaitsCommitOfBatches() {
-    return partition.hasUncommittedBatches()
+    return partition.load().hasUncommittedBatches()
         && (!hasCommittedBatch
             || partition.phase() == PartitionPhase.DRAINING
             || partition.admission.isAtLimit());

@@ -252,7 +252,10 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
           partitionState -> {
             var failure = firstFailure(aborted, inFlightBatch.firstRecord(), reason);
             transactions.reprocess(partitionState);
-            partitionState.deadLetterRefused(failure, inFlightBatch.batch().size() == 1);
+            partitionState.passSingly();
+            if (inFlightBatch.batch().size() == 1) {
+              partitionState.giveUpWithoutCall(failure);
+            }
           });
     }
   }
@@ -272,7 +275,10 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
             .isPresent();
     transactions.reprocess(partitionState);
     var failure = firstFailure(aborted, source, rejected.getMessage());
-    partitionState.outputRefused(failure, isSingleRecord);
+    partitionState.commitSingly();
+    if (isSingleRecord) {
+      partitionState.giveUpWithoutCall(failure);
+    }
     var deadLetterTopic = onPoison.deadLetterTopic();
     boolean isDeadLetter = deadLetterTopic != null && deadLetterTopic.equals(rejected.topic());
     if (isDeadLetter && !deadLetters.shrink(failure)) {

@@ -466,7 +466,7 @@ class TransactionBuilderTest {
   @Test
   void aPartitionWithSingleRecordsClosesTheTransaction() {
     assign(FIRST);
-    assignedPartitions.find(FIRST).orElseThrow().outputRefused(null, false);
+    assignedPartitions.find(FIRST).orElseThrow().commitSingly();
     addProcessedBatch(FIRST, 1);
 
     assertThat(next(0).orElseThrow().isOpen()).isFalse();

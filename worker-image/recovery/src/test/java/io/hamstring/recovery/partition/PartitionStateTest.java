@@ -55,9 +55,9 @@ class PartitionStateTest {
     fetch(1);
     partition.block(new PartitionWait(WaitReason.POISON_RECORD, 1, "poison", Instant.EPOCH), 0);
 
-    partition.requeue(List.of(), true);
+    partition.requeue(List.of());
     assertThat(TestPartitions.startCall(partitions, 0)).as("no record was requeued").isNull();
-    partition.requeue(List.of(batch), true);
+    partition.requeue(List.of(batch));
 
     assertThat(TestPartitions.startCall(partitions, 0).call().records).containsExactly(good);
   }
