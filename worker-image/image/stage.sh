@@ -34,7 +34,7 @@ for jar in "$target"/*.jar; do
 done
 
 modules=java.base,java.logging,java.management,java.naming,java.net.http,java.security.jgss,java.security.sasl,java.sql,java.xml
-modules=$modules,jdk.crypto.ec,jdk.httpserver,jdk.jfr,jdk.management,jdk.naming.dns,jdk.security.jgss,jdk.unsupported,jdk.zipfs
+modules=$modules,jdk.crypto.ec,jdk.httpserver,jdk.jfr,jdk.management,jdk.naming.dns,jdk.net,jdk.security.jgss,jdk.unsupported,jdk.zipfs
 
 # Security providers that are in Java's list but not in the modules above. Java would search for them on the class path and
 # create every provider there. BouncyCastle's took the operator two seconds.

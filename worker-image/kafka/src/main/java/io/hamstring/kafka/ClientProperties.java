@@ -193,7 +193,12 @@ record ClientProperties(
     properties.put("bootstrap.servers", worker.kafka().bootstrapServers());
     properties.put("client.id", incarnation.instanceId());
     if (ConnectTimeouts.SETTINGS.keySet().stream().noneMatch(properties::containsKey)) {
+      // A user who sets one of these has a network that needs more patience.
       properties.putAll(ConnectTimeouts.SETTINGS);
+      properties.merge(
+          "metric.reporters",
+          KeepAliveProbes.class.getName(),
+          (own, probes) -> own.toString().isBlank() ? probes : own + "," + probes);
     }
     if (worker.kafka().security().credentials().tokens() != null) {
       // The client would wait for the token endpoint for ever.

@@ -70,7 +70,14 @@ class ClientPropertiesTest {
     assertThat(consumerWith(REQUEST, "60000")).containsEntry(REQUEST, "60000");
     assertThat(consumerWith("socket.connection.setup.timeout.ms", "20000"))
         .containsEntry("socket.connection.setup.timeout.ms", "20000")
+        .containsEntry("metric.reporters", "")
         .doesNotContainKey("socket.connection.setup.timeout.max.ms");
+  }
+
+  @Test
+  void aUsersOwnReportersStayBesideTheProbes() {
+    assertThat(consumerWith("metric.reporters", "example.Own"))
+        .containsEntry("metric.reporters", "example.Own," + KeepAliveProbes.class.getName());
   }
 
   private Map<String, Object> consumerWith(String name, String value) {
