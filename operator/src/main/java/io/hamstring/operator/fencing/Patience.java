@@ -14,7 +14,8 @@ import java.util.Set;
 /**
  * How long each worker of a stage may be unresponsive. That is {@code unresponsiveAfter}, but twice
  * as long until a report shows that it has started, and twice as long as it was recently
- * unresponsive before it came back.
+ * unresponsive before it came back. An absence that no patience would have outlasted, such as that
+ * of a lost node, earns none.
  */
 final class Patience {
 
@@ -30,6 +31,9 @@ final class Patience {
   private record Absence(Duration length, Instant at) {}
 
   private final Map<String, Absence> longestAbsences = new HashMap<>();
+
+  /** The first poll that each pod has missed since its last answer. */
+  private final Map<String, Instant> awaySince = new HashMap<>();
 
   /** Pods whose silence proves nothing until they have answered again. */
   private final Set<String> leftToKafka = new HashSet<>();
@@ -57,6 +61,26 @@ final class Patience {
     longestAbsences.values().removeIf(absence -> absence.at().plus(MEMORY).isBefore(snapshot.at()));
     leftToKafka.removeIf(
         pod -> !snapshot.pods().containsKey(pod) || snapshot.reportOf(pod).isPresent());
+    forgetLongAbsences(snapshot);
+  }
+
+  private void forgetLongAbsences(StageSnapshot snapshot) {
+    awaySince.keySet().retainAll(snapshot.pods().keySet());
+    for (var pod : snapshot.runningPods()) {
+      if (snapshot.reportOf(pod).isPresent()) {
+        var since = awaySince.remove(pod);
+        if (since != null && since.plus(limit(snapshot)).isBefore(snapshot.at())) {
+          longestAbsences.computeIfPresent(
+              pod, (same, absence) -> absence.length().equals(ENDLESS) ? absence : null);
+        }
+      } else if (snapshot.wasPolled(pod)) {
+        awaySince.putIfAbsent(pod, snapshot.at());
+      }
+    }
+  }
+
+  private static Duration limit(StageSnapshot snapshot) {
+    return snapshot.stage().settings().unresponsiveAfter().multipliedBy(MAX_FACTOR);
   }
 
   /** Whether only Kafka's session timeout may remove the worker. */
@@ -78,7 +102,7 @@ final class Patience {
             List.of(
                 hasStarted ? usual : usual.multipliedBy(2),
                 absence.orElse(Duration.ZERO).multipliedBy(2)));
-    return Collections.min(List.of(wanted, usual.multipliedBy(MAX_FACTOR)));
+    return Collections.min(List.of(wanted, limit(snapshot)));
   }
 
   /**

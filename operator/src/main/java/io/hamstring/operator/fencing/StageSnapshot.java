@@ -127,8 +127,12 @@ public record StageSnapshot(
         .findFirst();
   }
 
-  /** The input partitions that the group or the worker's latest report assigns to a pod. */
+  /**
+   * The input partitions that the group or the worker's latest report assigns to a pod. A poll that
+   * has asked a lost broker knows no partition, and so rules none out.
+   */
   public Set<Partition> partitionsOf(String pod) {
+    var existing = observation.partitions().keySet();
     return Stream.concat(
             workerMembers().stream()
                 .filter(worker -> worker.pod().equals(pod))
@@ -136,7 +140,7 @@ public record StageSnapshot(
             lastReportOf(pod).stream()
                 .flatMap(report -> report.partitions().stream())
                 .map(Partition::of))
-        .filter(observation.partitions()::containsKey)
+        .filter(partition -> existing.isEmpty() || existing.contains(partition))
         .collect(Collectors.toSet());
   }
 

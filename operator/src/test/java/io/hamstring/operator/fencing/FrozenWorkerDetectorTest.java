@@ -191,6 +191,35 @@ class FrozenWorkerDetectorTest {
   }
 
   @Test
+  void fencedWorkerThatWasSoonBackGetsMoreTime() {
+    assertThat(secondFencingAfterAReturnAt(12)).containsExactly("110 dns-0 FROZEN");
+  }
+
+  @Test
+  void absenceThatNoPatienceWouldHaveOutlastedEarnsNone() {
+    assertThat(secondFencingAfterAReturnAt(35)).containsExactly("105 dns-0 FROZEN");
+  }
+
+  private List<String> secondFencingAfterAReturnAt(long back) {
+    watch(1, 5, s -> oneFrozen(s));
+    watch(
+        6,
+        back - 1,
+        s -> at(s).pod(0, ContainerPhase.RUNNING, 0, true).unresponsive(0).healthy(1, 1));
+    watch(back, 100, s -> bothHealthy(s));
+    return watch(101, 130, s -> oneFrozen(s));
+  }
+
+  @Test
+  void checksKeepTheirPartitionsAfterAPollThatKafkaHasNotAnswered() {
+    var unanswered = at(1).groupUnknown().unresponsive(0, report(0).owning(0).report()).build();
+
+    assertThat(unanswered.partitionsOf(pod(0)))
+        .hasSize(1)
+        .isEqualTo(oneFrozen(1).build().partitionsOf(pod(0)));
+  }
+
+  @Test
   void noWorkerIsFencedIfNoneAnswers() {
     assertThat(watch(1, 120, s -> at(s).frozen(0, 1).frozen(1, 1).frozen(2, 1))).isEmpty();
   }
