@@ -374,7 +374,9 @@ final class PipelineRun implements AutoCloseable {
   static boolean staysBlocked(String type, String reason, Duration idle) {
     return switch (type) {
       case "ProcessorUnavailable" -> "StageCannotRun".equals(reason);
-      case "PoisonRecords", "NotAuthorized" -> idle.compareTo(BLOCKED_TIMEOUT) > 0;
+      case "PoisonRecords" ->
+          "PartitionBlocked".equals(reason) && idle.compareTo(BLOCKED_TIMEOUT) > 0;
+      case "NotAuthorized" -> idle.compareTo(BLOCKED_TIMEOUT) > 0;
       default -> false;
     };
   }

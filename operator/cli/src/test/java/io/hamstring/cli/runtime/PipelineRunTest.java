@@ -12,8 +12,10 @@ class PipelineRunTest {
   @CsvSource({
     "ProcessorUnavailable, StageCannotRun, 0, true",
     "ProcessorUnavailable, NoRecordSucceeds, 130, false",
-    "PoisonRecords, any, 60, false",
-    "PoisonRecords, any, 90, true"
+    "PoisonRecords, RecordsSkipped, 130, false",
+    "PoisonRecords, PartitionBlocked, 60, false",
+    "PoisonRecords, PartitionBlocked, 90, true",
+    "NotAuthorized, any, 90, true"
   })
   void aRunOutlastsAnOutageButEndsOnAMissingClass(
       String type, String reason, int idleSeconds, boolean ends) {
