@@ -60,7 +60,7 @@ public record AuditReport(
    *
    * @param in records of its input topics
    * @param out records it wrote to its output topics
-   * @param rejected input records that were invalid, dead-lettered or skipped, by reason
+   * @param rejected rejected input records, by reason
    * @param dropped input records that a rule filtered out, by rule
    * @param delivered input records whose result was delivered outside Kafka, by rule
    * @param lookBack earlier input records that its outputs repeat on purpose
@@ -164,7 +164,7 @@ public record AuditReport(
     int width = stages.stream().mapToInt(s -> s.name().length()).max().orElse(0);
     var row = "%-" + Math.max(width, "stage".length()) + "s  %-10s %9s %9s %9s %9s %7s %7s";
     lines.add(
-        String.format(row, "stage", "type", "in", "out", "given-up", "dropped", "lost", "doubled"));
+        String.format(row, "stage", "type", "in", "out", "rejected", "dropped", "lost", "doubled"));
     for (var stage : stages) {
       lines.add(
           String.format(
@@ -179,7 +179,7 @@ public record AuditReport(
               stage.doubled()));
     }
     for (var stage : stages) {
-      stage.rejected().forEach((reason, count) -> lines.add(givenUp(stage, reason, count)));
+      reasons(lines, stage.name() + " rejected", stage.rejected());
       if (stage.deadLetters() != null) {
         var letters = stage.deadLetters();
         reasons(lines, "  in topic " + letters.topic(), letters.reasons());
@@ -222,17 +222,6 @@ public record AuditReport(
             poisonRecords(SKIPPED, "failed and got skipped")));
     // Reasons and clients come from records.
     return lines.stream().map(PrintableText::of).toList();
-  }
-
-  /** The audit topic does not say whether a poison record has failed or was rejected. */
-  private static String givenUp(StageResult stage, String reason, long count) {
-    for (var outcome : List.of(DEAD_LETTERED, SKIPPED)) {
-      if (reason.startsWith(outcome)) {
-        var rule = reason.substring(outcome.length());
-        return "  " + stage.name() + " " + outcome + count + " (" + rule + ")";
-      }
-    }
-    return "  " + stage.name() + " rejected: " + count + " (" + reason + ")";
   }
 
   private String poisonRecords(String reason, String outcome) {

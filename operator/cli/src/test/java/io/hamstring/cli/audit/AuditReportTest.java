@@ -83,15 +83,6 @@ class AuditReportTest {
   }
 
   @Test
-  void recordsThatMayHaveFailedAreNotCalledRejected() {
-    var lines = report(0, 0, 0, Map.of("dead-lettered: poison", 2L, "skipped: poison", 1L)).lines();
-
-    assertThat(lines)
-        .contains("  filter dead-lettered: 2 (poison)", "  filter skipped: 1 (poison)")
-        .noneMatch(line -> line.contains("rejected"));
-  }
-
-  @Test
   void aReasonThatQuotesARecordStaysOneLine() {
     assertThat(report(0, 0, 0, Map.of("bad \u001b[31m\nforged", 3L)).lines())
         .contains("  filter rejected: 3 (bad \\x1b[31m\\nforged)");

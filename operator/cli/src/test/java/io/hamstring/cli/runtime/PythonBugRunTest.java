@@ -50,7 +50,7 @@ class PythonBugRunTest {
 
     var text = printed.toString(UTF_8);
     assertThat(code).as(text).isZero();
-    assertThat(text).contains("totals dead-lettered: 1", "KeyError('cents')", "processor log: ");
+    assertThat(text).contains("totals rejected: 1", "KeyError('cents')", "processor log: ");
     var log = text.split("processor log: ", 2)[1].lines().findFirst().orElseThrow();
     assertThat(Path.of(log)).content(UTF_8).contains("order_totals.py", "KeyError: 'cents'");
   }
