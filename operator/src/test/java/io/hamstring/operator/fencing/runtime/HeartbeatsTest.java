@@ -69,7 +69,7 @@ class HeartbeatsTest {
     }
   }
 
-  /** Prints what heartbeats cost the operator. operator/docs/performance.md has the figure. */
+  /** Prints what heartbeats cost the operator. */
   @Test
   @Tag("nightly")
   void costOfHeartbeats() throws IOException {
