@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Says what an exception of a database means. The only place that knows SQL states. */
+/** Says what an exception of a database means for a SQL stage. */
 final class SqlFailures {
 
   private static final int MAX_CAUSES = 20;
