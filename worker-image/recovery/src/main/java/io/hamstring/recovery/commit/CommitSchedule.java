@@ -116,11 +116,15 @@ final class CommitSchedule {
     }
   }
 
-  /** After an early commit, the interval counts from now. After a slow one, half of it is left. */
+  /**
+   * After an early commit, the interval counts from now. After a slow one, half of it is left. A
+   * backlog gets all of it, because each commit writes the changed keys of the state again.
+   */
   void transactionEnded(boolean hasCommittedBatches, long now) {
     lastEndedAt = now;
     long left = Math.min(interval, Math.max(0, dueAt - now));
-    dueAt = now + (hasCommittedBatches ? Math.max(interval / 2, left) : left);
+    long least = hasBacklog() ? interval : interval / 2;
+    dueAt = now + (hasCommittedBatches ? Math.max(least, left) : left);
   }
 
   private boolean mayWait() {

@@ -21,9 +21,10 @@ public final class TransactionBuilder {
 
   /**
    * Maximum memory of quick batches that are not sent yet. A stage that is faster than the producer
-   * would pile up records, and the garbage collector would copy each of them.
+   * would pile up records, and the garbage collector would copy each of them. It has room for
+   * several calls with their changes of the state, or stage and producer would take turns.
    */
-  private static final long MAX_UNSENT_BYTES = 1L << 20;
+  private static final long MAX_UNSENT_BYTES = 4L << 20;
 
   public final PendingBatches pending;
 

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests when processed batches are committed. */
@@ -94,6 +95,43 @@ class TransactionBuilderTest {
     addProcessedBatch(FIRST, 1);
     assertThat(next(1_109)).isEmpty();
     assertThat(next(1_110)).isPresent();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100, 50", "200000, 100"})
+  void afterASlowCommitOnlyABacklogGetsAWholeInterval(int waitingBytes, long millisToCommit) {
+    assign(FIRST);
+    committed(FIRST, 1, 0);
+    addProcessedBatch(FIRST, 1);
+    next(1_000).orElseThrow().close();
+    addQuickBatch(waitingBytes);
+
+    transactionBuilder.transactionCommitted(nanos(1_080));
+
+    long shortlyBefore = 1_080 + millisToCommit - 5;
+    assertThat(next(shortlyBefore)).isPresent();
+    assertThat(transactionBuilder.lingerNanos(nanos(shortlyBefore))).isEqualTo(nanos(5));
+  }
+
+  @Test
+  void aQuickStageRunsFourMebibytesAheadOfTheProducer() {
+    assign(FIRST);
+    committed(FIRST, 1, 0);
+    addQuickBatch(3 << 20);
+    var transaction = next(1_000).orElseThrow();
+    assertThat(transactionBuilder.isFull()).isFalse();
+
+    addQuickBatch(1 << 20);
+    assertThat(transactionBuilder.isFull()).isTrue();
+
+    transaction.takeAddedBatches().orElseThrow().forEach(transaction::batchSent);
+    assertThat(transactionBuilder.isFull()).isFalse();
+  }
+
+  private void addQuickBatch(int outputBytes) {
+    transactionBuilder.add(
+        assignedPartitions.find(FIRST).orElseThrow(),
+        processed(cut(FIRST, 1), new byte[outputBytes]).asQuick());
   }
 
   private void assertCommittedAtOnce(long atMillis) {
