@@ -24,7 +24,6 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import io.javaoperatorsdk.operator.processing.event.source.informer.TransformingItemStore;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -33,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The resources that the operator created for pipelines, from one informer per kind. A change by
@@ -156,23 +156,22 @@ public final class OwnedResourceCache {
 
   /** The Deployments of a pipeline, including those of removed stages. */
   public List<Deployment> deploymentsOf(HamstringPipeline owner) {
-    return ownedBy(owner).stream()
-        .filter(Deployment.class::isInstance)
-        .map(Deployment.class::cast)
-        .toList();
+    return ownedBy(owner, informer(Deployment.class)).toList();
   }
 
   List<HasMetadata> ownedBy(HamstringPipeline owner) {
-    var owned = new ArrayList<HasMetadata>();
-    for (var informer : informers.values()) {
-      informer.getSecondaryResources(owner).stream()
-          .filter(
-              child ->
-                  child.getMetadata().getOwnerReferences().stream()
-                      .anyMatch(ref -> ref.getUid().equals(owner.getMetadata().getUid())))
-          .forEach(owned::add);
-    }
-    return owned;
+    return informers.values().stream()
+        .<HasMetadata>flatMap(informer -> ownedBy(owner, informer))
+        .toList();
+  }
+
+  private static <R extends HasMetadata> Stream<R> ownedBy(
+      HamstringPipeline owner, InformerEventSource<R, HamstringPipeline> informer) {
+    return informer.getSecondaryResources(owner).stream()
+        .filter(
+            child ->
+                child.getMetadata().getOwnerReferences().stream()
+                    .anyMatch(ref -> ref.getUid().equals(owner.getMetadata().getUid())));
   }
 
   /** Adds the operator's own write to the cache before the watch event arrives. */

@@ -51,6 +51,7 @@ public final class WorkerPodCache implements PodLookup, StagePodSource {
   public static final String PREDECESSOR = "predecessor";
 
   private static final String BY_STAGE = "stage";
+  private static final String BY_PIPELINE = "pipeline";
 
   private final KubernetesClient client;
   private final OwnedResourceCache ownedResourceCache;
@@ -92,8 +93,17 @@ public final class WorkerPodCache implements PodLookup, StagePodSource {
             listeners.forEach(listener -> listener.onPodDeleted(state));
           }
         };
-    source.addIndexers(Map.of(BY_STAGE, pod -> List.of(WorkerPodReader.labelsOf(pod).toString())));
+    source.addIndexers(
+        Map.of(
+            BY_STAGE,
+            pod -> List.of(WorkerPodReader.labelsOf(pod).toString()),
+            BY_PIPELINE,
+            pod -> List.of(pipelineOf(WorkerPodReader.labelsOf(pod)))));
     return source;
+  }
+
+  private static String pipelineOf(StagePodLabels labels) {
+    return labels.namespace() + "/" + labels.pipelineLabel();
   }
 
   /** Whether the caches of the pods and of their Deployments are still filled. */
@@ -107,6 +117,11 @@ public final class WorkerPodCache implements PodLookup, StagePodSource {
 
   private List<Pod> of(StageKey stage) {
     return source.byIndex(BY_STAGE, StagePodLabels.of(stage).toString());
+  }
+
+  private List<Pod> of(PipelineKey pipeline) {
+    return source.byIndex(
+        BY_PIPELINE, pipeline.namespace() + "/" + KubernetesNames.ofPipeline(pipeline.name()));
   }
 
   /** After a rename, the pods with the former name are in the stage's group until it is proven. */
@@ -186,10 +201,7 @@ public final class WorkerPodCache implements PodLookup, StagePodSource {
       }
       deploymentOf(pipeline, stage).map(WorkerPodCache::templateOf).ifPresent(templates::add);
     }
-    var label = KubernetesNames.ofPipeline(pipeline.name());
-    return source
-        .list(pipeline.namespace())
-        .filter(pod -> WorkerPodReader.labelsOf(pod).pipelineLabel().equals(label))
+    return of(PipelineKey.of(pipeline)).stream()
         .map(WorkerPodReader::read)
         // Kubernetes keeps evicted pods for a while.
         .filter(pod -> !pod.phase().equals("Failed") && !pod.phase().equals("Succeeded"))
@@ -231,6 +243,10 @@ public final class WorkerPodCache implements PodLookup, StagePodSource {
    */
   public Set<String> namesOfEarlierWorkers(HamstringPipeline owner) {
     var key = ManagedPipelines.keyOf(owner);
+    // Each new pipeline asks this about all others, and few of them are in a rollout.
+    if (of(key).stream().allMatch(pod -> hasVersionOfItsDeployment(key, pod))) {
+      return Set.of();
+    }
     var deployments = ownedResourceCache.deploymentsOf(owner);
     var earlier =
         deployments.stream()
@@ -255,6 +271,15 @@ public final class WorkerPodCache implements PodLookup, StagePodSource {
     return earlier.stream()
         .flatMap(worker -> ExclusiveResources.ofWorker(worker, read::contains).stream())
         .collect(Collectors.toSet());
+  }
+
+  private boolean hasVersionOfItsDeployment(PipelineKey pipeline, Pod pod) {
+    var stage = pipeline.stage(WorkerPodReader.labelsOf(pod).stage());
+    return ownedResourceCache
+        .find(Deployment.class, pipeline.namespace(), objectNameOf(stage))
+        .map(WorkerPodCache::templateOf)
+        .filter(ReservedPodNames.templateOf(pod.getMetadata())::equals)
+        .isPresent();
   }
 
   private static int replicasOf(Deployment deployment) {
