@@ -98,12 +98,15 @@ public final class WorkerPodCache implements PodLookup, StagePodSource {
             BY_STAGE,
             pod -> List.of(WorkerPodReader.labelsOf(pod).toString()),
             BY_PIPELINE,
-            pod -> List.of(pipelineOf(WorkerPodReader.labelsOf(pod)))));
+            pod -> {
+              var labels = WorkerPodReader.labelsOf(pod);
+              return List.of(pipelineIndexKey(labels.namespace(), labels.pipelineLabel()));
+            }));
     return source;
   }
 
-  private static String pipelineOf(StagePodLabels labels) {
-    return labels.namespace() + "/" + labels.pipelineLabel();
+  private static String pipelineIndexKey(String namespace, String pipelineLabel) {
+    return namespace + "/" + pipelineLabel;
   }
 
   /** Whether the caches of the pods and of their Deployments are still filled. */
@@ -120,8 +123,8 @@ public final class WorkerPodCache implements PodLookup, StagePodSource {
   }
 
   private List<Pod> of(PipelineKey pipeline) {
-    return source.byIndex(
-        BY_PIPELINE, pipeline.namespace() + "/" + KubernetesNames.ofPipeline(pipeline.name()));
+    var label = KubernetesNames.ofPipeline(pipeline.name());
+    return source.byIndex(BY_PIPELINE, pipelineIndexKey(pipeline.namespace(), label));
   }
 
   /** After a rename, the pods with the former name are in the stage's group until it is proven. */
