@@ -33,3 +33,6 @@ spec:
           state: true
       onPoison:
         deadLetterTopic: invalid-orders
+        # While no other record succeeds, an exception looks like an outage, and its record is tried
+        # for two minutes. If your stage calls no service, give such a record up sooner:
+        # outageTolerance: 0s

@@ -236,7 +236,8 @@ final class RecordRules {
                     WorkerProblem.Kind.NO_RECORD_SUCCEEDS,
                     "NoRecordSucceeds",
                     "stage %s: every record fails in %s: %s; check the services that the stage"
-                        + " calls. The workers try each record for a while before onPoison applies"));
+                        + " calls, and its code. The workers try each record for"
+                        + " onPoison.outageTolerance before they give it up"));
   }
 
   /** The rows stay in Kafka until they are older than the retention. */

@@ -50,6 +50,14 @@ class DiagnosticSymptomsTest {
   }
 
   @Test
+  void waitForAFailingRecordNamesItsSetting() {
+    assertThat(alertsOf(withProblem(WorkerProblem.Kind.NO_RECORD_SUCCEEDS)))
+        .singleElement()
+        .asString()
+        .contains("onPoison.outageTolerance");
+  }
+
+  @Test
   void missingAnswersAloneRaiseNoAlertBecauseARebalanceCausesThemToo() {
     assertThat(alertsOf(withProblem(WorkerProblem.Kind.NO_BROKER_ANSWERS))).isEmpty();
   }
