@@ -66,7 +66,7 @@ spec:
                     minLength: 2
                     type: string
                     x-kubernetes-validations:
-                    - message: "use a number and a unit from 10s to 24h, for example 30s"
+                    - message: "use a whole number and a unit from 10s to 24h, for example 30s"
                       rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('10s') && duration(self) <= duration('24h')"
                   lagGrowthWindow:
                     default: 5m
@@ -75,7 +75,7 @@ spec:
                     minLength: 2
                     type: string
                     x-kubernetes-validations:
-                    - message: "use a number and a unit from 10s to 24h, for example 30s"
+                    - message: "use a whole number and a unit from 10s to 24h, for example 30s"
                       rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('10s') && duration(self) <= duration('24h')"
                   membershipLoss:
                     default: {}
@@ -94,7 +94,7 @@ spec:
                         minLength: 2
                         type: string
                         x-kubernetes-validations:
-                        - message: "use a number and a unit from 10s to 24h, for example 30s"
+                        - message: "use a whole number and a unit from 10s to 24h, for example 30s"
                           rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('10s') && duration(self) <= duration('24h')"
                     type: object
                   outputSilence:
@@ -104,7 +104,7 @@ spec:
                     minLength: 2
                     type: string
                     x-kubernetes-validations:
-                    - message: "use a number and a unit from 10s to 24h, for example 30s"
+                    - message: "use a whole number and a unit from 10s to 24h, for example 30s"
                       rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('10s') && duration(self) <= duration('24h')"
                 type: object
               audit:
@@ -140,7 +140,7 @@ spec:
                         minLength: 2
                         type: string
                         x-kubernetes-validations:
-                        - message: "use a number and a unit from 0s to 1s, for example 1s"
+                        - message: "use a whole number and a unit from 0s to 1s, for example 1s"
                           rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('0s') && duration(self) <= duration('1s')"
                       maxBytes:
                         default: 16Mi
@@ -156,7 +156,7 @@ spec:
                         minLength: 2
                         type: string
                         x-kubernetes-validations:
-                        - message: "use a number and a unit from 0s to 1m, for example 30s"
+                        - message: "use a whole number and a unit from 0s to 1m, for example 30s"
                           rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('0s') && duration(self) <= duration('1m')"
                       maxRecords:
                         default: 150000
@@ -185,7 +185,7 @@ spec:
                           minLength: 2
                           type: string
                           x-kubernetes-validations:
-                          - message: "use a number and a unit from 0s to 1h, for example 30s"
+                          - message: "use a whole number and a unit from 0s to 1h, for example 30s"
                             rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('0s') && duration(self) <= duration('1h')"
                       type: object
                     default:
@@ -203,7 +203,7 @@ spec:
                     minLength: 2
                     type: string
                     x-kubernetes-validations:
-                    - message: "use a number and a unit from 0s to 1h, for example 30s"
+                    - message: "use a whole number and a unit from 0s to 1h, for example 30s"
                       rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('0s') && duration(self) <= duration('1h')"
                   topics:
                     additionalProperties:
@@ -219,7 +219,7 @@ spec:
                           minLength: 2
                           type: string
                           x-kubernetes-validations:
-                          - message: "use a number and a unit from 0s to 1h, for example 30s"
+                          - message: "use a whole number and a unit from 0s to 1h, for example 30s"
                             rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('0s') && duration(self) <= duration('1h')"
                       type: object
                     description: "Size and timeout for stages that read a topic. A key is the full name of the topic. Values here win over those in stages. If a stage reads several of these topics, the smallest values apply."
@@ -245,7 +245,7 @@ spec:
                     minLength: 2
                     type: string
                     x-kubernetes-validations:
-                    - message: "use a number and a unit from 1s to 1h, for example 30s"
+                    - message: "use a whole number and a unit from 1s to 1h, for example 30s"
                       rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('1s') && duration(self) <= duration('1h')"
                 type: object
               guard:
@@ -263,7 +263,7 @@ spec:
                     minLength: 2
                     type: string
                     x-kubernetes-validations:
-                    - message: "use a number and a unit from 1s to 1h, for example 30s"
+                    - message: "use a whole number and a unit from 1s to 1h, for example 30s"
                       rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('1s') && duration(self) <= duration('1h')"
                 type: object
               kafka:
@@ -910,7 +910,7 @@ spec:
                         minLength: 2
                         type: string
                         x-kubernetes-validations:
-                        - message: "use a number and a unit from 100ms to 10m, for example 30s"
+                        - message: "use a whole number and a unit from 100ms to 10m, for example 30s"
                           rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('100ms') && duration(self) <= duration('10m')"
                       credentialsSecret:
                         description: "Deprecated: use usernameSecret and passwordSecret."
@@ -938,7 +938,7 @@ spec:
                         minLength: 2
                         type: string
                         x-kubernetes-validations:
-                        - message: "use a number and a unit from 100ms to 10m, for example 30s"
+                        - message: "use a whole number and a unit from 100ms to 10m, for example 30s"
                           rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('100ms') && duration(self) <= duration('10m')"
                       passwordSecret:
                         description: "Secret entry with the password. By default, the workers send no password."
@@ -1284,7 +1284,7 @@ spec:
                           minLength: 2
                           type: string
                           x-kubernetes-validations:
-                          - message: "use a number and a unit from 1s to 24h, for example 30s"
+                          - message: "use a whole number and a unit from 1s to 24h, for example 30s"
                             rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('1s') && duration(self) <= duration('24h')"
                       required:
                       - maxReplicas
@@ -1306,7 +1306,7 @@ spec:
                           minLength: 2
                           type: string
                           x-kubernetes-validations:
-                          - message: "use a number and a unit from 0s to 1h, for example 30s"
+                          - message: "use a whole number and a unit from 0s to 1h, for example 30s"
                             rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('0s') && duration(self) <= duration('1h')"
                       type: object
                     concurrency:
@@ -1398,7 +1398,7 @@ spec:
                           minLength: 2
                           type: string
                           x-kubernetes-validations:
-                          - message: "use a number and a unit from 1ms to 1h, for example 30s"
+                          - message: "use a whole number and a unit from 1ms to 1h, for example 30s"
                             rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('1ms') && duration(self) <= duration('1h')"
                         outageTolerance:
                           default: 2m
@@ -1407,7 +1407,7 @@ spec:
                           minLength: 2
                           type: string
                           x-kubernetes-validations:
-                          - message: "use a number and a unit from 0s to 24h, for example 30s"
+                          - message: "use a whole number and a unit from 0s to 24h, for example 30s"
                             rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('0s') && duration(self) <= duration('24h')"
                         retryDelay:
                           default: 100ms
@@ -1416,7 +1416,7 @@ spec:
                           minLength: 2
                           type: string
                           x-kubernetes-validations:
-                          - message: "use a number and a unit from 1ms to 1h, for example 30s"
+                          - message: "use a whole number and a unit from 1ms to 1h, for example 30s"
                             rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('1ms') && duration(self) <= duration('1h')"
                         then:
                           default: stop
@@ -1910,7 +1910,7 @@ spec:
                     minLength: 2
                     type: string
                     x-kubernetes-validations:
-                    - message: "use a number and a unit from 0s to 1h, for example 30s"
+                    - message: "use a whole number and a unit from 0s to 1h, for example 30s"
                       rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('0s') && duration(self) <= duration('1h')"
                   maxPollInterval:
                     default: 5m
@@ -1919,7 +1919,7 @@ spec:
                     minLength: 2
                     type: string
                     x-kubernetes-validations:
-                    - message: "use a number and a unit from 1s to 24h, for example 30s"
+                    - message: "use a whole number and a unit from 1s to 24h, for example 30s"
                       rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('1s') && duration(self) <= duration('24h')"
                   message:
                     default: 20s
@@ -1928,7 +1928,7 @@ spec:
                     minLength: 2
                     type: string
                     x-kubernetes-validations:
-                    - message: "use a number and a unit from 100ms to 15m, for example 30s"
+                    - message: "use a whole number and a unit from 100ms to 15m, for example 30s"
                       rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('100ms') && duration(self) <= duration('15m')"
                   session:
                     default: 45s
@@ -1937,7 +1937,7 @@ spec:
                     minLength: 2
                     type: string
                     x-kubernetes-validations:
-                    - message: "use a number and a unit from 1s to 30m, for example 30s"
+                    - message: "use a whole number and a unit from 1s to 30m, for example 30s"
                       rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('1s') && duration(self) <= duration('30m')"
                   shutdown:
                     default: 30s
@@ -1946,7 +1946,7 @@ spec:
                     minLength: 2
                     type: string
                     x-kubernetes-validations:
-                    - message: "use a number and a unit from 1s to 1h, for example 30s"
+                    - message: "use a whole number and a unit from 1s to 1h, for example 30s"
                       rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('1s') && duration(self) <= duration('1h')"
                   transaction:
                     default: 30s
@@ -1955,7 +1955,7 @@ spec:
                     minLength: 2
                     type: string
                     x-kubernetes-validations:
-                    - message: "use a number and a unit from 1s to 15m, for example 30s"
+                    - message: "use a whole number and a unit from 1s to 15m, for example 30s"
                       rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('1s') && duration(self) <= duration('15m')"
                   transactionApi:
                     default: 15s
@@ -1964,7 +1964,7 @@ spec:
                     minLength: 2
                     type: string
                     x-kubernetes-validations:
-                    - message: "use a number and a unit from 100ms to 15m, for example 30s"
+                    - message: "use a whole number and a unit from 100ms to 15m, for example 30s"
                       rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('100ms') && duration(self) <= duration('15m')"
                 type: object
                 x-kubernetes-validations:

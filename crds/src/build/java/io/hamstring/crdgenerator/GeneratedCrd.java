@@ -182,7 +182,7 @@ final class GeneratedCrd {
           .addObject()
           .put(
               "message",
-              "use a number and a unit from %s to %s, for example %s"
+              "use a whole number and a unit from %s to %s, for example %s"
                   .formatted(range.group(1), range.group(2), exampleUpTo(range.group(2))))
           .put(
               "rule",

@@ -42,18 +42,18 @@ class CelRulesTest {
       """
       timeouts                          | {message: 30s, transaction: 30s}           | message must be shorter than transaction
       timeouts                          | {transactionApi: 5m, maxPollInterval: 299s} | transactionApi must be shorter than maxPollInterval
-      timeouts/maxPollInterval          | 999ms                                      | use a number and a unit from 1s to 24h
-      timeouts/session                  | 31m                                        | use a number and a unit from 1s to 30m
-      timeouts/transaction              | 15m1ms                                     | use a number and a unit from 1s to 15m
-      timeouts/transactionApi           | 99ms                                       | use a number and a unit from 100ms to 15m
-      timeouts/shutdown                 | 1h1s                                       | use a number and a unit from 1s to 1h
-      stages/onPoison/retryDelay        | 0s                                         | use a number and a unit from 1ms to 1h
-      stages/onPoison/outageTolerance   | 25h                                        | use a number and a unit from 0s to 24h
-      batch/timeout                     | 2h                                         | use a number and a unit from 0s to 1h
-      batch/groupCommit/maxDelay        | 2m                                         | use a number and a unit from 0s to 1m
-      batch/groupCommit/interval        | 2s                                         | use a number and a unit from 0s to 1s, for example 1s
-      alerts/outputSilence              | 1s                                         | use a number and a unit from 10s to 24h
-      monitoring/clickhouse/connectTimeout | 11m                                     | use a number and a unit from 100ms to 10m
+      timeouts/maxPollInterval          | 999ms                                      | use a whole number and a unit from 1s to 24h
+      timeouts/session                  | 31m                                        | use a whole number and a unit from 1s to 30m
+      timeouts/transaction              | 15m1ms                                     | use a whole number and a unit from 1s to 15m
+      timeouts/transactionApi           | 99ms                                       | use a whole number and a unit from 100ms to 15m
+      timeouts/shutdown                 | 1h1s                                       | use a whole number and a unit from 1s to 1h
+      stages/onPoison/retryDelay        | 0s                                         | use a whole number and a unit from 1ms to 1h
+      stages/onPoison/outageTolerance   | 25h                                        | use a whole number and a unit from 0s to 24h
+      batch/timeout                     | 2h                                         | use a whole number and a unit from 0s to 1h
+      batch/groupCommit/maxDelay        | 2m                                         | use a whole number and a unit from 0s to 1m
+      batch/groupCommit/interval        | 2s                                         | use a whole number and a unit from 0s to 1s, for example 1s
+      alerts/outputSilence              | 1s                                         | use a whole number and a unit from 10s to 24h
+      monitoring/clickhouse/connectTimeout | 11m                                     | use a whole number and a unit from 100ms to 10m
       kafka/authentication              | {type: tls}                                | type tls needs certificateSecret
       kafka/authentication              | {type: plain, username: a}                 | types plain and scram need username
       kafka/authentication              | {type: oauthbearer, clientId: a}           | type oauthbearer needs either
@@ -76,7 +76,7 @@ class CelRulesTest {
       stages                            | {type: alerter, inputs: {topics: [a]}, onPoison: {deadLetterTopic: a}} | onPoison.deadLetterTopic must not be one of inputs.topics
       ''                                | {kafka: {}, stages: [{name: a, type: monitoring}]} | a stage of type monitoring needs
       stages[]                          | []                                         | add at least one stage
-      timeouts/session                  | 1d                                         | use a number and a unit from 1s to 30m
+      timeouts/session                  | 1d                                         | use a whole number and a unit from 1s to 30m
       ''                                | {stages: [{name: a, inputs: {stages: [b]}}]} | inputs.stages must contain names
       ''                                | {kafka: {groupProtocol: classic}, stages: [{name: a, standby: 1}]} | standby workers need kafka.groupProtocol
       """;

@@ -136,9 +136,15 @@ public final class SpecResolver {
 
   private void warnOfLimitedInterval() {
     var commit = spec.batch.groupCommit;
-    if (commit.interval != null && parse(commit.interval).compareTo(parse(commit.maxDelay)) > 0) {
+    if (commit.interval == null) {
+      return;
+    }
+    var path = "spec.batch.groupCommit.interval";
+    if (!commit.enabled) {
+      problems.warn(path, "has no effect while enabled is false; remove one of the two");
+    } else if (parse(commit.interval).compareTo(parse(commit.maxDelay)) > 0) {
       problems.warn(
-          "spec.batch.groupCommit.interval",
+          path,
           "is %s, but maxDelay limits it to %s; raise maxDelay too"
               .formatted(commit.interval, commit.maxDelay));
     }

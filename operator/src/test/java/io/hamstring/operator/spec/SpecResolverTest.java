@@ -139,6 +139,17 @@ class SpecResolverTest {
   }
 
   @Test
+  void intervalWithoutGroupCommitIsAWarning() {
+    var resolution = TestSpecs.with("/batch/groupCommit", "{enabled: false, interval: 1s}");
+
+    assertThat(resolution.warnings())
+        .filteredOn(warning -> warning.contains("groupCommit.interval"))
+        .singleElement()
+        .asString()
+        .contains("has no effect while enabled is false");
+  }
+
+  @Test
   void logserverAndAlerterHaveDefaultTopics() {
     var stages = TestSpecs.resolve(TestSpecs.GOOD).pipeline().orElseThrow().stages();
 

@@ -8,8 +8,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Checks a custom resource as {@code kubectl apply} would, but without a server, and adds remedies.
@@ -58,18 +59,40 @@ public final class ResourceValidator {
 
   private String alternatives(String field) {
     int dot = field.lastIndexOf('.');
-    var given = field.substring(dot + 1).toLowerCase(Locale.ROOT);
+    var given = field.substring(dot + 1);
     var known = Json.names(schemaOf(field.substring(0, dot)).path("properties"));
-    var similar =
-        known.stream().filter(name -> isSimilar(name.toLowerCase(Locale.ROOT), given)).toList();
-    if (similar.size() == 1) {
-      return "did you mean " + similar.get(0) + "?";
+    var similar = only(known.stream().filter(name -> isSimilar(name, given)));
+    var elsewhere = only(pathsBelow("spec").filter(path -> path.endsWith("." + given)));
+    if (similar.isPresent()) {
+      return "did you mean " + similar.get() + elsewhere.map(" or "::concat).orElse("") + "?";
     }
-    return known.isEmpty() ? "remove it" : "the fields here are " + String.join(", ", known);
+    if (known.isEmpty()) {
+      return "remove it";
+    }
+    var fields = String.join(", ", known);
+    return elsewhere
+        .map(path -> "did you mean " + path + "? The fields here are " + fields)
+        .orElse("the fields here are " + fields);
   }
 
+  private static Optional<String> only(Stream<String> candidates) {
+    var all = candidates.toList();
+    return all.size() == 1 ? Optional.of(all.get(0)) : Optional.empty();
+  }
+
+  private Stream<String> pathsBelow(String path) {
+    var field = schemaOf(path);
+    if (field.has("items")) {
+      return pathsBelow(path + "[]");
+    }
+    return Json.names(field.path("properties")).stream()
+        .map(name -> path + "." + name)
+        .flatMap(child -> Stream.concat(Stream.of(child), pathsBelow(child)));
+  }
+
+  /** Whether one name begins with the other, in any case. */
   private static boolean isSimilar(String one, String other) {
-    return one.startsWith(other) || other.startsWith(one);
+    return one.regionMatches(true, 0, other, 0, Math.min(one.length(), other.length()));
   }
 
   private String explain(FieldError error) {
@@ -81,20 +104,24 @@ public final class ResourceValidator {
           + (values.isEmpty() ? "add it" : "set it to one of " + String.join(", ", values));
     }
     boolean needsText = message.endsWith("must be of type string");
-    if (needsText && isDuration(field)) {
-      return "must be a duration with a unit, such as 50ms or 30s";
-    }
     if (needsText) {
-      return message + "; write one value in quotes";
+      return durationRemedy(field)
+          .map(remedy -> "must be a duration with a unit; " + remedy)
+          .orElse(message + "; write one value in quotes");
     }
     return message.endsWith("must be of type array")
         ? message + "; write a list, such as [a, b]"
         : message;
   }
 
-  private static boolean isDuration(JsonNode field) {
-    return field.path("x-kubernetes-validations").findValuesAsText("rule").stream()
-        .anyMatch(rule -> rule.contains("duration(self)"));
+  /** The field's own rule knows its range. Empty if the field is no duration. */
+  private static Optional<String> durationRemedy(JsonNode field) {
+    return field
+        .path("x-kubernetes-validations")
+        .valueStream()
+        .filter(check -> check.path("rule").asText().contains("duration(self)"))
+        .map(check -> check.path("message").asText())
+        .findFirst();
   }
 
   private JsonNode schemaOf(String path) {

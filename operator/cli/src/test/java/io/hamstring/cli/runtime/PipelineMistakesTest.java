@@ -46,8 +46,12 @@ class PipelineMistakesTest {
           """
           outputs:       | output:           | :11: spec.stages[0].output: is unknown; did you mean outputs?
           type: custom   | ''                | :7: spec.stages[0].type: is missing; set it to one of
-          50ms           | 50                | :12: spec.stages[0].batch.timeout: must be a duration with a unit
-          50ms           | 5 seconds         | :12: spec.stages[0].batch.timeout: Invalid value: use a number and a unit
+          50ms           | 50                | :12: spec.stages[0].batch.timeout: must be a duration with a unit; use a whole number and a unit from 0s to 1h
+          batch:         | groupCommit:      | :12: spec.stages[0].groupCommit: is unknown; did you mean group or spec.batch.groupCommit?
+          '{timeout:'    | '{groupCommit:'   | is unknown; did you mean spec.batch.groupCommit? The fields here are size, timeout
+          '{timeout:'    | '{onPoison:'      | is unknown; did you mean spec.stages[].onPoison?
+          '{timeout:'    | '{name:'          | is unknown; the fields here are size, timeout
+          50ms           | 5 seconds         | :12: spec.stages[0].batch.timeout: Invalid value: use a whole number and a unit
           [checked]      | checked           | must be of type array; write a list
           name: second   | name: no          | :15: spec.stages[1].name: Invalid value: false: must be of type string; write
           ' batch:'      | batch:            | line 12:

@@ -193,7 +193,7 @@ abstract class CrdContract {
       quoteCharacter = '`',
       textBlock =
           """
-          timeouts: {session: 1d} | [{name: a, type: logserver}] | spec.timeouts.session: Invalid value: use a number and a unit from 1s to 30m, for example 30s
+          timeouts: {session: 1d} | [{name: a, type: logserver}] | spec.timeouts.session: Invalid value: use a whole number and a unit from 1s to 30m, for example 30s
           suspend: false | [] | spec.stages: Invalid value: add at least one stage
           suspend: false | [{name: a, type: logserver}, {name: b, type: collector, inputs: {stages: [c]}}] | spec: Invalid value: inputs.stages must contain names of stages in this pipeline
           suspend: false | [{name: a, type: logserver}, {name: a, type: logserver}] | spec.stages[1]: Duplicate value: {"name":"a"}
