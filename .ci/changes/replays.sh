@@ -10,12 +10,12 @@ create_replay_case() {
   wait_until 180 is_settled "$1"
 }
 
-# run_page CASE TEXT: runs the block of operations.md that contains the text, for the pipeline of this case.
+# run_page CASE TEXT: runs the block of the manual that contains the text, for the pipeline of this case.
 run_page() {
   awk -v text="$2" '/^```sh$/ { block = ""; next } /^```$/ && index(block, text) { printf "%s", block; exit } { block = block $0 "\n" }' \
-    operator/docs/operations.md |
+    operator/docs/{replays,unblock,dead-letters}.md |
     sed -E "s/minimal|polyglot/$1/g; s/alerter|odd-names/work/; s/detections/$1-in/; s/2026-03-01T00:00:00Z/$rewind_to/" >"$work/$1.sh"
-  [ -s "$work/$1.sh" ] || fail "operations.md has no command with $2"
+  [ -s "$work/$1.sh" ] || fail "the manual has no command with $2"
   bash -euo pipefail "$work/$1.sh"
 }
 

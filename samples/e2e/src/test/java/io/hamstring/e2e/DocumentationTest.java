@@ -30,6 +30,7 @@ class DocumentationTest {
   private static final Pattern TYPE_NAME = Pattern.compile("\\b[A-Z][a-z]\\w+");
   private static final Pattern BLOCK = Pattern.compile("(?ms)^( *)```(\\w*)\\R(.*?)^\\1```$");
   private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)");
+  private static final Pattern INDEX_ENTRY = Pattern.compile("(?m)^- \\[.+?" + LINK);
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
   private static final Pattern PROJECT_FILE =
       Pattern.compile("(?<![\\w./-])(?:samples|helm|operator|worker-image|crds)/[\\w./-]+");
@@ -114,14 +115,17 @@ class DocumentationTest {
   }
 
   @Test
-  void readmeLinksToEveryPageOfTheManual() throws IOException {
-    var links =
-        pages().stream()
-            .filter(page -> page.startsWith(MANUAL))
-            .map(page -> "](" + ROOT.relativize(page) + ")")
+  void indexListsEveryPageOfTheManualOnce() throws IOException {
+    var index = MANUAL.resolve("README.md");
+    var listed =
+        findAll(INDEX_ENTRY, Files.readString(index)).stream()
+            .map(entry -> MANUAL.resolve(entry.group(1)))
             .toList();
 
-    assertThat(Files.readString(ROOT.resolve("README.md"))).contains(links);
+    assertThat(listed).doesNotHaveDuplicates();
+    assertThat(pages())
+        .filteredOn(page -> page.startsWith(MANUAL) && !page.equals(index))
+        .isSubsetOf(listed);
   }
 
   @Test
