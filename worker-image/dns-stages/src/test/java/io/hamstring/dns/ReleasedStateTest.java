@@ -18,16 +18,22 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** A stage continues from the changelog of b779c243 as that release would have. */
+/** A stage continues from the changelog of a release as that release would have. */
 class ReleasedStateTest {
 
+  static Stream<String> recordings() {
+    return Stream.of(
+            "inspector", "dga-detector", "tunnel-detector", "detector-for-alerter", "alerter")
+        .flatMap(stage -> Stream.of("b779c243/" + stage, "3aeccc53/" + stage));
+  }
+
   @ParameterizedTest
-  @ValueSource(
-      strings = {"inspector", "dga-detector", "tunnel-detector", "detector-for-alerter", "alerter"})
+  @MethodSource("recordings")
   void aStageOpensItsWholeStateAndContinues(String stage) throws Exception {
     var recording = Recording.of(stage);
     var changelog = recording.changelog();
@@ -43,7 +49,7 @@ class ReleasedStateTest {
   private record Recording(List<List<String>> lines) {
 
     static Recording of(String stage) throws IOException {
-      var file = Path.of("src/test/resources/released/b779c243", stage + ".tsv.gz");
+      var file = Path.of("src/test/resources/released", stage + ".tsv.gz");
       try (var in = new GZIPInputStream(Files.newInputStream(file))) {
         var text = new String(in.readAllBytes(), UTF_8);
         return new Recording(text.lines().map(line -> List.of(line.split("\t"))).toList());
@@ -61,7 +67,11 @@ class ReleasedStateTest {
       var base64 = Base64.getDecoder();
       return rows("changelog").stream()
           .map(
-              row -> new StateSnapshot.Change(base64.decode(row.get(0)), base64.decode(row.get(1))))
+              row ->
+                  new StateSnapshot.Change(
+                      base64.decode(row.get(0)),
+                      base64.decode(row.get(1)),
+                      row.size() > 2 ? Long.parseLong(row.get(2)) : -1))
           .toList();
     }
 

@@ -25,20 +25,36 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Opens the status and the rollout ConfigMap that the operator of 755dffd0 has written. */
+/** Opens the status and the rollout ConfigMap that the operator of a release has written. */
+@ParameterizedClass(name = "{0}")
+@CsvSource({
+  "755dffd0, 70076eaf0bab8a31, a4adb77bef06134a",
+  "3aeccc53, b93ad8e0e5f19129, 41c4fe2c11025119"
+})
 class ReleasedObjectsTest {
 
   private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
   private static final KubernetesSerialization KUBERNETES = new KubernetesSerialization();
-  private static final String PROVEN = "70076eaf0bab8a31";
-  private static final String FAILED = "a4adb77bef06134a";
+
+  @Parameter(0)
+  private String release;
+
+  @Parameter(1)
+  private String proven;
+
+  @Parameter(2)
+  private String failed;
 
   private List<JsonNode> objects;
 
   @BeforeEach
   void read() throws IOException {
-    try (var file = getClass().getResourceAsStream("/released/755dffd0/failed-rollout.yaml")) {
+    try (var file =
+        getClass().getResourceAsStream("/released/" + release + "/failed-rollout.yaml")) {
       objects = YAML.readerFor(JsonNode.class).<JsonNode>readValues(file).readAll();
     }
   }
@@ -65,16 +81,16 @@ class ReleasedObjectsTest {
 
   @Test
   void failureIsRemembered() {
-    var memory = configMap().memory(FAILED, Instant.EPOCH).orElseThrow();
+    var memory = configMap().memory(failed, Instant.EPOCH).orElseThrow();
 
     assertThat(memory.state()).isEqualTo(VersionState.FAILED);
-    assertThat(memory.proven()).isEqualTo(PROVEN);
-    assertThat(memory.trial().version()).isEqualTo(FAILED);
+    assertThat(memory.proven()).isEqualTo(proven);
+    assertThat(memory.trial().version()).isEqualTo(failed);
     assertThat(memory.hasOutdatedProof()).isFalse();
     assertThat(memory.failures())
         .containsExactly(
             new StageMemory.Failure(
-                FAILED,
+                failed,
                 StageMemory.Failure.Kind.RECORDS,
                 "the setting stage.concurrency",
                 "the new worker p-a-new fails: HTTP 500"));
@@ -87,7 +103,7 @@ class ReleasedObjectsTest {
     var fallback = configMap().fallbackWith(hash.asText()).orElseThrow();
     var secret = SecretContent.of(Map.of("ADDRESS", "example.org".getBytes(UTF_8)));
 
-    assertThat(PodTemplates.versionOf(fallback)).isEqualTo(PROVEN);
+    assertThat(PodTemplates.versionOf(fallback)).isEqualTo(proven);
     assertThat(
             SecretResolver.hashOf(
                 "security", fallback.getSpec(), Map.of(Source.secret("service"), secret)))
@@ -105,7 +121,7 @@ class ReleasedObjectsTest {
     assertThat(
             PodTemplates.versionOf(
                 PodTemplates.withVersion(desired, Optional.of(live), Optional.empty())))
-        .isEqualTo(FAILED);
+        .isEqualTo(failed);
   }
 
   private RolloutConfigMap configMap() {

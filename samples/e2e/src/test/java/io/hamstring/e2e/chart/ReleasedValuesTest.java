@@ -60,7 +60,7 @@ class ReleasedValuesTest {
     var alerts =
         Chart.findOnly(Chart.render(Chart.WITH_MONITORING), "PrometheusRule").findValues("alert");
 
-    assertThat(release.tree("names.yaml").get("alerts")).isNotEmpty().isSubsetOf(alerts);
+    assertThat(release.tree("names.yaml").required("alerts")).isSubsetOf(alerts);
   }
 
   private static Map<String, String> variables(String values) {

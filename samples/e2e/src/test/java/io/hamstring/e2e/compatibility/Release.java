@@ -20,7 +20,8 @@ public enum Release {
   FIRST("46792ab"),
   SECOND("cd58f0ac"),
   THIRD("b779c243"),
-  FOURTH("755dffd0");
+  FOURTH("755dffd0"),
+  FIFTH("3aeccc53");
 
   private final Path folder;
 

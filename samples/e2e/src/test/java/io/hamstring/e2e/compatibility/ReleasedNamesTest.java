@@ -27,7 +27,7 @@ class ReleasedNamesTest {
 
   private static final Path ROOT = Path.of("../..");
   private static final List<JsonNode> NAMES =
-      Stream.of(Release.SECOND, Release.THIRD, Release.FOURTH)
+      Stream.of(Release.SECOND, Release.THIRD, Release.FOURTH, Release.FIFTH)
           .map(release -> release.tree("names.yaml"))
           .toList();
   private static final List<Path> FILES = filesBelow(ROOT.toFile()).toList();

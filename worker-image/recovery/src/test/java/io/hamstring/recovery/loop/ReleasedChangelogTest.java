@@ -6,34 +6,44 @@ import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.Position;
 import io.hamstring.recovery.simulation.ChangelogWriter;
 import io.hamstring.stage.Partition;
+import io.hamstring.stage.RecordHeader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
-import org.junit.jupiter.api.Test;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests with the changelog and the offset that a worker of commit b779c243 has written for {@link
+ * Tests with the changelog and the offset that a worker of a release has written for {@link
  * CountingProcessor}. It had counted a=35, c=1 and é=1, stored one value that never expires, and
  * deleted b. One more key had expired, and was not removed yet.
  */
 class ReleasedChangelogTest {
 
-  private static final Path FOLDER = Path.of("src/test/resources/released/b779c243");
+  private static final Path FOLDER = Path.of("src/test/resources/released");
   private static final Partition CHANGELOG = new Partition("group-changelog-in", 0);
 
-  @Test
-  void workerContinuesWithTheWholeState() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"b779c243", "3aeccc53"})
+  void workerContinuesWithTheWholeState(String release) throws IOException {
     var scenario = Scenario.of(new CountingProcessor(0, false), new String[0]);
     scenario.kafka.create(CHANGELOG.topic(), 1, 10_000);
     var hex = HexFormat.of();
-    for (var row : rows("changelog.csv")) {
+    for (var row : rows(release, "changelog.csv")) {
+      var headers =
+          Stream.of(row)
+              .skip(2)
+              .map(header -> header.split("="))
+              .map(header -> new RecordHeader(header[0], hex.parseHex(header[1])))
+              .toArray(RecordHeader[]::new);
       new ChangelogWriter(scenario.kafka, CHANGELOG)
-          .write(hex.parseHex(row[0]), row[1].isEmpty() ? null : hex.parseHex(row[1]));
+          .write(hex.parseHex(row[0]), row[1].isEmpty() ? null : hex.parseHex(row[1]), headers);
     }
-    var stored = rows("changelog-offset.csv").get(0);
+    var stored = rows(release, "changelog-offset.csv").get(0);
     int offset = Integer.parseInt(stored[0]);
     scenario.writeNumbers(0, offset);
     scenario.kafka.setOffset(
@@ -44,7 +54,7 @@ class ReleasedChangelogTest {
     var state = worker.processingLoop.report().diagnostics().state();
     assertThat(state.entries()).isEqualTo(5);
     assertThat(state.losses()).isZero();
-    assertThat(scenario.kafka.changelog(CHANGELOG)).hasSameSizeAs(rows("changelog.csv"));
+    assertThat(scenario.kafka.changelog(CHANGELOG)).hasSameSizeAs(rows(release, "changelog.csv"));
 
     scenario.write(0, "a", "b", "c", "é");
     scenario.runUntilNoLag();
@@ -54,8 +64,8 @@ class ReleasedChangelogTest {
     assertThat(scenario.outputs()).containsExactly("a=36", "b=1", "c=2", "é=2", "a=37", "é=3");
   }
 
-  private static List<String[]> rows(String file) throws IOException {
-    return Files.readAllLines(FOLDER.resolve(file)).stream()
+  private static List<String[]> rows(String release, String file) throws IOException {
+    return Files.readAllLines(FOLDER.resolve(release).resolve(file)).stream()
         .filter(line -> !line.startsWith("#"))
         .map(line -> line.split(",", -1))
         .toList();

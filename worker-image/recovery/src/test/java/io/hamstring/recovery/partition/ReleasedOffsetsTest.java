@@ -7,11 +7,11 @@ import io.hamstring.recovery.client.Position;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 
-/** Workers read every key that the workers and the operator of 755dffd0 commit. */
+/** Workers read every key that the workers and the operator of a release commit. */
 class ReleasedOffsetsTest {
 
   @ParameterizedTest(name = "{0}")
-  @CsvFileSource(resources = "/released/755dffd0/offsets.csv")
+  @CsvFileSource(resources = {"/released/755dffd0/offsets.csv", "/released/3aeccc53/offsets.csv"})
   void noKeyIsLost(String situation, long offset, String metadata) {
     var parsed = OffsetMetadata.parse(metadata);
     var state = FoundState.of(new CommittedOffset(Position.at(offset), metadata));

@@ -21,9 +21,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests with the Python project that 755dffd0 has generated, and the state that it has stored. */
+/**
+ * Tests with the Python projects that releases have generated, and the state that one has stored.
+ */
 @Tag("slow")
 class ReleasedPythonProjectTest {
 
@@ -34,11 +37,12 @@ class ReleasedPythonProjectTest {
 
   @TempDir private Path folder;
 
-  @ParameterizedTest(name = "sidecar.py is renewed: {0}")
-  @ValueSource(booleans = {false, true})
-  void itsStageContinuesWithItsState(boolean isRenewed) throws Exception {
-    var script = Files.readString(RELEASED.resolve("order_totals.py"));
-    var project = isRenewed ? PythonStage.GENERATED : RELEASED;
+  @ParameterizedTest(name = "{0}, sidecar.py is renewed: {1}")
+  @CsvSource({"755dffd0, false", "755dffd0, true", "3aeccc53, false", "3aeccc53, true"})
+  void itsStageContinuesWithItsState(String release, boolean isRenewed) throws Exception {
+    var released = Path.of("src/test/resources/released", release, "python-project");
+    var script = Files.readString(released.resolve("order_totals.py"));
+    var project = isRenewed ? PythonStage.GENERATED : released;
     try (var python = new PythonStage(folder, project, script).start()) {
       var stage = new StatefulSidecarProcessor(python.processor(STATE, TOTALS));
 
