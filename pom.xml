@@ -436,8 +436,6 @@
       <properties>
         <groups>slow</groups>
         <excludedGroups>nightly</excludedGroups>
-        <!-- A test with real brokers can fail because the machine is busy. .ci/run names each test that was repeated. -->
-        <surefire.rerunFailingTestsCount>1</surefire.rerunFailingTestsCount>
       </properties>
     </profile>
     <!-- Runs the tests that take too long for every change, instead of the quick tests. -->

@@ -97,7 +97,10 @@ summary() {
   failed=$(grep -c '^failed' "$results" || true)
   skipped=$(grep -c '^skipped' "$results" || true)
   [ "$failed" -eq 0 ] || failures+=("$failed tests failed")
-  if [ "$skipped" -gt 0 ] && [ "$(id -u)" = 0 ] && [ ${#skipped_steps[@]} -eq 0 ]; then
+  # The user of a GitHub job is not root, but can install everything.
+  if [ -n "${GITHUB_ACTIONS:-}" ]; then
+    ! grep -q '^skipped:' "$results" && [ ${#skipped_steps[@]} -eq 0 ] || failures+=("tests or steps were skipped")
+  elif [ "$skipped" -gt 0 ] && [ "$(id -u)" = 0 ] && [ ${#skipped_steps[@]} -eq 0 ]; then
     failures+=("$skipped tests were skipped, although this machine can run them after .ci/tools")
   fi
   for line in "${skipped_steps[@]}"; do say "skipped: $line"; done

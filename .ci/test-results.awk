@@ -15,9 +15,8 @@ function finish() {
 /^ *<testcase / { tests_of[suite]++ }
 
 /^ *<testcase / { finish(); test = attribute("classname") "." attribute("name"); result = "passed" }
-/^ *<(flakyFailure|flakyError)[ >\/]/ { result = "passed only when repeated" }
 /^ *<(failure|error)[ >\/]/ { result = "failed" }
-/^ *<skipped[ >\/]/ { result = "skipped" }
+/^ *<skipped[ >\/]/ { result = /only root can/ ? "skipped without root" : "skipped" }
 
 END {
   finish()

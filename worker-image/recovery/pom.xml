@@ -13,8 +13,6 @@
   <description>The exactly-once processing loop, without a Kafka client.</description>
 
   <properties>
-    <!-- These tests use no broker, so a failure is never repeated. -->
-    <surefire.rerunFailingTestsCount>0</surefire.rerunFailingTestsCount>
     <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 class RandomStageLifeTest {
 
   private static final int RUNS = Integer.getInteger("hamstring.runs", 100);
+  private static final int FIRST_SEED = Integer.getInteger("hamstring.firstSeed", 0);
   private static final int EVENTS = 14;
 
   private static final Duration MAX_OUTAGE = Duration.ofSeconds(90);
@@ -58,7 +59,7 @@ class RandomStageLifeTest {
 
   @Test
   void stageSurvivesEveryCombination() {
-    for (int seed = 0; seed < RUNS; seed++) {
+    for (int seed = FIRST_SEED; seed < FIRST_SEED + RUNS; seed++) {
       var run = new Run(new Random(seed));
       try {
         run.play();

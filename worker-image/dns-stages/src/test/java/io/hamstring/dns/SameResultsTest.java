@@ -15,12 +15,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** The driver also discards one attempt at each batch, as an aborted transaction does. */
 class SameResultsTest {
 
+  private static final int FIRST_SEED = Integer.getInteger("hamstring.firstSeed", 1);
   private static final int SEEDS = Integer.getInteger("hamstring.dns.seeds", 2);
 
   @ParameterizedTest
   @EnumSource
   void restartsAndBatchBoundariesDoNotChangeTheResults(StatefulStage stage) throws Exception {
-    for (int seed = 1; seed <= SEEDS; seed++) {
+    for (int seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
       var random = new Random(seed);
       var processor = stage.processor(StageTestDriver.OUTPUT_TOPIC);
       var driver = StageTestDriver.ofBatches(stage.processor(StageTestDriver.OUTPUT_TOPIC));

@@ -21,13 +21,14 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 class SimulatedFailuresTest {
 
+  private static final int FIRST_SEED = Integer.getInteger("hamstring.firstSeed", 1);
   private static final int SEEDS = Integer.getInteger("hamstring.dns.seeds", 3);
 
   @ParameterizedTest
   @EnumSource
   void eachPartitionHasTheResultsOfAnUndisturbedRun(StatefulStage stage) throws Exception {
     var protocols = RebalanceProtocol.values();
-    for (int seed = 1; seed <= SEEDS; seed++) {
+    for (int seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
       var random = new Random(seed);
       var input =
           Stream.generate(

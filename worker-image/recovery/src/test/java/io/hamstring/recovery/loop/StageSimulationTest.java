@@ -44,7 +44,8 @@ class StageSimulationTest {
   }
 
   static Stream<Arguments> nightlySeeds() {
-    return seeds(SEEDS, SEEDS + NIGHTLY_SEEDS);
+    int first = Integer.getInteger("hamstring.firstSeed", SEEDS);
+    return seeds(first, first + NIGHTLY_SEEDS);
   }
 
   private static Stream<Arguments> seeds(int from, int to) {
