@@ -248,7 +248,7 @@ abstract class JdbcSinkContract {
     assertThat(database.rows("SELECT * FROM hamstring_rejections")).isEmpty();
   }
 
-  private static Batch deadLetters(long committed, Payment... records) {
+  static Batch deadLetters(long committed, Payment... records) {
     var topic = new Partition("dead", 0);
     var position =
         new InputPosition("balances", topic, "dead-id", committed, committed, Rewind.NONE);

@@ -203,11 +203,32 @@ class PostgresSinkTest extends JdbcSinkContract {
     return batch(position(first, first), records.toList());
   }
 
-  @Test
-  void theTablesOfTheLastReleaseAreContinued() throws Exception {
-    try (var dump = getClass().getResourceAsStream("/released/755dffd0/dump.sql")) {
+  private void restoreTablesOf(String release) throws IOException {
+    try (var dump = getClass().getResourceAsStream("/released/" + release + "/dump.sql")) {
       server.query("shop", new String(dump.readAllBytes(), UTF_8));
     }
+  }
+
+  @Test
+  void releasedTablesWithADeadLetterAreContinued() throws Exception {
+    restoreTablesOf("3aeccc53");
+    var sink = newSink();
+
+    var result = sink.process(batch(Payment.afterDeadLetter(3, 3, 2), range(3, 7)), null);
+    var replay =
+        sink.process(
+            deadLetters(
+                0, Payment.of(0, "101").standingFor(1), Payment.of(1, "101").standingFor(1)),
+            null);
+
+    assertThat(rejected(result)).containsExactly(4L);
+    assertThat(leftOut(replay)).containsExactly(1L);
+    assertThat(booked()).containsExactly(0L, 2L, 3L, 5L, 6L, 101L);
+  }
+
+  @Test
+  void releasedTablesWithARewindAreContinued() throws Exception {
+    restoreTablesOf("755dffd0");
     var schema =
         "SELECT * FROM information_schema.columns WHERE table_schema = 'public' ORDER BY 3, 5";
     var before = database.rows(schema);
