@@ -2,9 +2,6 @@ package io.hamstring.operator.condition;
 
 import io.hamstring.operator.spec.PipelineAnnotations;
 import io.hamstring.operator.stage.StagePhase;
-import io.hamstring.operator.symptom.ObservedCondition;
-import io.hamstring.operator.symptom.SymptomType;
-import java.time.Duration;
 import java.time.Instant;
 
 /**
@@ -22,9 +19,6 @@ public record StageWorkerStatus(
     StagePhase phase,
     Instant progressedAt,
     String detail) {
-
-  /** A pod has this long to start without an error, such as to pull its image. */
-  private static final Duration MAX_START_TIME = Duration.ofMinutes(3);
 
   public int wantedActive() {
     return wanted - standby;
@@ -96,37 +90,13 @@ public record StageWorkerStatus(
         || ready >= 1 && wantedActive() - ready <= Math.max(1, wantedActive() / 4);
   }
 
-  public ObservedCondition symptom(Instant now) {
-    if (phase != StagePhase.ROLLOUT_HALTED
-        && phase != StagePhase.ROLLOUT_FAILED
-        && ready >= wanted) {
-      return SymptomType.WORKERS_NOT_READY.healthy();
-    }
-    if (detail.isEmpty()
-        && progressedAt != null
-        && now.isBefore(progressedAt.plus(MAX_START_TIME))) {
-      return SymptomType.WORKERS_NOT_READY.healthy().keepingEarlier();
-    }
-    return ObservedCondition.alert(
-            switch (phase) {
-              case ROLLOUT_HALTED -> "RolloutHalted";
-              case ROLLOUT_FAILED -> SummaryConditions.ROLLOUT_FAILED;
-              default -> "PodsNotReady";
-            },
-            Math.max(1, wanted - ready),
-            "stage "
-                + describe()
-                + (detail.isEmpty() ? "; kubectl describe pod shows what its pods wait for" : ""))
-        .stoppingStage(!isWorking());
-  }
-
   /** Whether all workers are ready and have the current template. */
   public boolean isComplete() {
     return phase == StagePhase.DRAINING || phase == StagePhase.RUNNING && ready >= wanted;
   }
 
   /** For example {@code name: 1/2 workers ready (reason)}. */
-  String describe() {
+  public String describe() {
     var reason = detail.isEmpty() ? "" : " (" + detail + ")";
     return "%s: %s/%s workers ready%s".formatted(stage, ready, wanted, reason);
   }

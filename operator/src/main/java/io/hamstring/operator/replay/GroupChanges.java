@@ -6,6 +6,7 @@ import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineAnnotations;
 import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.telemetry.Partition;
+import io.hamstring.operator.telemetry.StagePast;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -41,13 +42,6 @@ public final class GroupChanges {
     this.environment = environment;
   }
 
-  /**
-   * What is known about a running stage without asking Kafka.
-   *
-   * @param withOffsets the partitions in which the last poll has found offsets of its group
-   */
-  public record Past(boolean hasHadWorkers, Set<Partition> withOffsets) {}
-
   private record Change(String formerGroup, String group, List<String> topics, String servers) {}
 
   private record Verdict(Optional<String> refusal, Instant at) {}
@@ -60,7 +54,7 @@ public final class GroupChanges {
   public List<String> problemsOf(
       Pipeline pipeline,
       Map<String, List<PipelineStage>> predecessors,
-      Function<PipelineStage, Past> pasts,
+      Function<PipelineStage, StagePast> pasts,
       PipelineAnnotations annotations) {
     var problems = new ArrayList<String>();
     var current = new HashMap<Change, Verdict>();
@@ -190,7 +184,8 @@ public final class GroupChanges {
   }
 
   /** Offsets have other numbers in another cluster, so they only have to exist. */
-  private Optional<String> refusalOfAddress(Pipeline pipeline, Past past, PipelineStage stage) {
+  private Optional<String> refusalOfAddress(
+      Pipeline pipeline, StagePast past, PipelineStage stage) {
     if (!past.hasHadWorkers() && past.withOffsets().isEmpty()) {
       return Optional.empty();
     }

@@ -2,7 +2,7 @@ package io.hamstring.operator.resources;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.hamstring.operator.stage.StagePlan.Replicas;
+import io.hamstring.operator.desired.Replicas;
 import java.util.Objects;
 import java.util.Optional;
 

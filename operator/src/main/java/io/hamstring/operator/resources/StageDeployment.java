@@ -11,7 +11,7 @@ import io.fabric8.kubernetes.api.model.apps.DeploymentStrategy;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.operator.spec.ReservedPodNames;
 import io.hamstring.operator.stage.LiveStage;
-import io.hamstring.operator.stage.StagePlan.Strategy;
+import io.hamstring.operator.desired.Strategy;
 import io.hamstring.operator.stage.StagePod;
 import io.hamstring.operator.stage.StartProblem;
 import io.hamstring.operator.stage.Wiring;

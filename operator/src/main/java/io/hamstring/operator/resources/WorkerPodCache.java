@@ -11,15 +11,12 @@ import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.contract.names.KubernetesNames;
 import io.hamstring.operator.condition.StageWorkerStatus;
 import io.hamstring.operator.fencing.WorkerPodListener;
-import io.hamstring.operator.fencing.runtime.FencingController.PodLookup;
 import io.hamstring.operator.spec.ExclusiveResources;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.spec.ReservedPodNames;
 import io.hamstring.operator.stage.StagePhase;
 import io.hamstring.operator.standby.StagePods;
-import io.hamstring.operator.standby.StageStandbyConfig;
-import io.hamstring.operator.standby.runtime.StandbyController.StagePodSource;
 import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.telemetry.StageKey;
 import io.hamstring.operator.telemetry.StagePodLabels;
@@ -162,22 +159,22 @@ public final class WorkerPodCache implements PodLookup, StagePodSource {
   }
 
   @Override
-  public Optional<StagePods> podsOf(StageStandbyConfig stage) {
+public Optional<StagePods> withStandbys(StageKey stage, String deploymentName, int standby) {
     return ownedResourceCache
-        .find(Deployment.class, stage.key().pipeline().namespace(), stage.deployment())
+        .find(Deployment.class, stage.pipeline().namespace(), deploymentName)
         .map(
             deployment -> {
               int replicas = replicasOf(deployment);
               return new StagePods(
-                  PipelineStage.activeOf(replicas, stage.standby()),
+                  PipelineStage.activeOf(replicas, standby),
                   replicas,
                   templateOf(deployment),
-                  of(stage.key()).stream().map(WorkerPodReader::read).toList());
+                  of(stage).stream().map(WorkerPodReader::read).toList());
             });
   }
 
   @Override
-  public void setDeletionCost(String namespace, String pod, int cost) {
+public void setDeletionCost(String namespace, String pod, int cost) {
     client
         .pods()
         .inNamespace(namespace)

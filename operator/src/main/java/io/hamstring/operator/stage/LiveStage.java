@@ -1,5 +1,6 @@
 package io.hamstring.operator.stage;
 
+import io.hamstring.operator.desired.Strategy;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -34,7 +35,7 @@ public record LiveStage(
       String change,
       int replicas,
       OptionalInt replicasBeforeStop,
-      StagePlan.Strategy strategy,
+      Strategy strategy,
       boolean isHalted,
       boolean hasOldPods,
       boolean hasReadyPods,
@@ -64,15 +65,15 @@ public record LiveStage(
     return deployment.map(Deployment::version).orElse("");
   }
 
-  int replicas() {
+  public int replicas() {
     return deployment.map(Deployment::replicas).orElse(0);
   }
 
-  Stream<StagePod> podsOf(String version) {
+  public Stream<StagePod> podsOf(String version) {
     return pods.stream().filter(pod -> pod.version().equals(version));
   }
 
-  Stream<StagePod> podsOtherThan(String version) {
+  public Stream<StagePod> podsOtherThan(String version) {
     return pods.stream().filter(pod -> !pod.version().equals(version));
   }
 
@@ -88,12 +89,12 @@ public record LiveStage(
         .anyMatch(report -> report.diagnostics().trial() != null);
   }
 
-  boolean hasReadyPods() {
+  public boolean hasReadyPods() {
     return pods.stream().anyMatch(StagePod::isReady)
         || deployment.filter(Deployment::hasReadyPods).isPresent();
   }
 
-  boolean isKafkaReachable() {
+  public boolean isKafkaReachable() {
     return kafka.filter(Kafka::isReachable).isPresent();
   }
 }

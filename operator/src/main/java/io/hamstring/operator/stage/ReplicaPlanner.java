@@ -1,6 +1,6 @@
 package io.hamstring.operator.stage;
 
-import io.hamstring.operator.stage.StagePlan.Replicas;
+import io.hamstring.operator.desired.Replicas;
 import java.util.OptionalInt;
 
 /**

@@ -1,8 +1,9 @@
 package io.hamstring.operator.stage;
 
 import io.hamstring.contract.report.RolloutState;
+import io.hamstring.operator.desired.Replicas;
+import io.hamstring.operator.desired.Strategy;
 import java.util.Optional;
-import java.util.OptionalInt;
 
 /**
  * What a stage should be now. The applier writes it, and the status prints it.
@@ -22,26 +23,6 @@ public record StagePlan(
     int predecessorReplicas,
     StageMemory memory,
     RolloutState forWorkers) {
-
-  /** How Kubernetes replaces pods. */
-  public enum Strategy {
-    /** A new pod must be ready before an old one ends. */
-    START_FIRST,
-    /** All new pods start at once, and each replaces an old one when it is ready. */
-    START_ALL,
-    /** One old pod ends first, because there is no room for both. */
-    STOP_FIRST,
-    /** All old pods end at once, because they do not work. */
-    REPLACE_ALL,
-    /** No new pod starts until all old ones are gone, because both would process each record. */
-    RECREATE
-  }
-
-  /**
-   * @param isOwn whether the operator sets the number; else it only keeps or restores it
-   * @param beforeStop the number to restore, which an autoscaler cannot know afterwards
-   */
-  public record Replicas(int count, boolean isOwn, OptionalInt beforeStop) {}
 
   /** Whether the Deployment is paused. */
   public boolean isHalted() {

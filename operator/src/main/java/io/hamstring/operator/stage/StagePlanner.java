@@ -2,8 +2,9 @@ package io.hamstring.operator.stage;
 
 import io.hamstring.contract.report.RolloutState;
 import io.hamstring.contract.report.RolloutState.Baseline;
+import io.hamstring.operator.desired.Replicas;
+import io.hamstring.operator.desired.Strategy;
 import io.hamstring.operator.stage.StageMemory.Failure;
-import io.hamstring.operator.stage.StagePlan.Strategy;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -54,7 +55,7 @@ public final class StagePlanner {
     return new StagePlanner(VersionTransitions.settle(start)).planWith(replicas);
   }
 
-  private StagePlan planWith(StagePlan.Replicas replicas) {
+  private StagePlan planWith(Replicas replicas) {
     var rollout = rollout();
     var status = stop().orElse(rollout);
     return new StagePlan(

@@ -27,23 +27,23 @@ public record StagePod(
   public record Poll(
       boolean wasReady, Optional<WorkerReport> report, Optional<String> partitionWithLag) {}
 
-  boolean isReady() {
+  public boolean isReady() {
     return readySince.isPresent();
   }
 
   /**
    * Whether stopping it may leave records waiting. A worker that does not answer may be working.
    */
-  boolean mayCommit() {
+  public boolean mayCommit() {
     return isReady()
         || problem.isEmpty() && report().map(one -> one.counters().recordsIn() > 0).orElse(true);
   }
 
-  boolean mayHaveCommittedSince(Instant time) {
+  public boolean mayHaveCommittedSince(Instant time) {
     return mayCommit() && report().map(WorkerReport::lastCommitAt).filter(time::isAfter).isEmpty();
   }
 
-  Optional<WorkerReport> report() {
+  public Optional<WorkerReport> report() {
     return poll.flatMap(Poll::report);
   }
 }

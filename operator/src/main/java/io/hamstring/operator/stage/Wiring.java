@@ -20,7 +20,7 @@ public record Wiring(Set<String> brokers, String group, Set<String> inputs, Set<
   }
 
   /** Why a version with this wiring cannot stand in for one with the other; empty if it can. */
-  Optional<String> differenceFrom(Wiring other) {
+  public Optional<String> differenceFrom(Wiring other) {
     if (Collections.disjoint(brokers, other.brokers)) {
       return Optional.of("it uses other bootstrap servers");
     }

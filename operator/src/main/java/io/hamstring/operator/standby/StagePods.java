@@ -12,7 +12,7 @@ import java.util.List;
 public record StagePods(int wantedActive, int replicas, String template, List<WorkerPod> pods) {
 
   /** Whether Kubernetes has no surplus pods left to delete. */
-  boolean hasNoExtraPods() {
+  public boolean hasNoExtraPods() {
     return pods.stream().filter(pod -> !pod.terminating()).count() <= replicas;
   }
 

@@ -1,5 +1,7 @@
 package io.hamstring.operator.status;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.api.v1alpha1.HamstringPipelineSpec;
@@ -30,6 +32,7 @@ public record AppliedSpec(String uid, long generation, String spec) {
   /** More than the API server accepts for a whole object. */
   private static final int MAX_BYTES = 4 << 20;
 
+  private static final ObjectMapper MAPPER = Mappers.acrossReleases().build();
   private static final String REFUSED = "UsedByAnotherPipeline";
   private static final Set<String> NOT_APPLIED = Set.of(REFUSED, "SpecInvalid");
 
@@ -68,11 +71,24 @@ public record AppliedSpec(String uid, long generation, String spec) {
 
   /** Whether a status has an applied spec, be it that of another resource. */
   public static boolean isStoredIn(HamstringPipelineStatus status) {
-    return PersistedState.appliedIn(status).isPresent();
+    return appliedIn(status).isPresent();
+  }
+
+  /** It is read on its own, so that a symptom of a later release does not hide it. */
+  public static Optional<AppliedSpec> appliedIn(HamstringPipelineStatus status) {
+    if (status == null || status.memory == null) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.ofNullable(
+          MAPPER.treeToValue(MAPPER.readTree(status.memory).get("applied"), AppliedSpec.class));
+    } catch (JsonProcessingException notOurs) {
+      return Optional.empty();
+    }
   }
 
   private static Optional<AppliedSpec> stored(HamstringPipeline resource) {
-    return PersistedState.appliedIn(resource.getStatus())
+    return appliedIn(resource.getStatus())
         .filter(applied -> Objects.equals(applied.uid, resource.getMetadata().getUid()));
   }
 

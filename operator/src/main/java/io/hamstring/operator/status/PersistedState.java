@@ -119,19 +119,6 @@ final class PersistedState {
     return stages.isEmpty() ? null : new OwnPods(pipeline.uid(), stages);
   }
 
-  /** It is read on its own, so that a symptom of a later release does not hide it. */
-  static Optional<AppliedSpec> appliedIn(HamstringPipelineStatus status) {
-    if (status == null || status.memory == null) {
-      return Optional.empty();
-    }
-    try {
-      return Optional.ofNullable(
-          MAPPER.treeToValue(MAPPER.readTree(status.memory).get("applied"), AppliedSpec.class));
-    } catch (JsonProcessingException notOurs) {
-      return Optional.empty();
-    }
-  }
-
   static Optional<ScalingDecision> scalingIn(HamstringPipelineStatus status, String stage) {
     return Optional.ofNullable(document(status).scaling().get(stage));
   }

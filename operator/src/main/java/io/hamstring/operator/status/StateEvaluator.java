@@ -8,6 +8,7 @@ import io.hamstring.operator.condition.PipelineConditions;
 import io.hamstring.operator.condition.PipelineObservation;
 import io.hamstring.operator.condition.PipelineObservation.Activity;
 import io.hamstring.operator.condition.StageWorkerStatus;
+import io.hamstring.operator.condition.WorkersSymptom;
 import io.hamstring.operator.resources.ManagedPipelines;
 import io.hamstring.operator.resources.WorkerPodCache;
 import io.hamstring.operator.runtime.ErrorBoundary;
@@ -258,7 +259,7 @@ public final class StateEvaluator {
       return evaluated.orElseGet(SymptomEvaluator::notObservedWithoutWorkers);
     }
     var symptoms = evaluated.orElseGet(() -> SymptomEvaluator.notObserved(stage.name()));
-    symptoms.put(SymptomType.WORKERS_NOT_READY, workers.symptom(now));
+    symptoms.put(SymptomType.WORKERS_NOT_READY, WorkersSymptom.of(workers, now));
     return symptoms;
   }
 }

@@ -180,7 +180,7 @@ public final class StatusUpdater implements AutoCloseable {
     // With the poll interval, figures are at most 30 seconds old. With more than 500 pipelines they
     // are up to 60 seconds old, so that the API server has at most 20 writes a second.
     return !before.equals(after)
-        || !PersistedState.appliedIn(stored).equals(PersistedState.appliedIn(fresh))
+        || !AppliedSpec.appliedIn(stored).equals(AppliedSpec.appliedIn(fresh))
         || sinceWrite.toSeconds() >= Math.max(25, Math.min(55, pipelines / 20));
   }
 

@@ -59,7 +59,7 @@ class FirstLooksTest {
                 "a",
                 SymptomEvaluator.evaluate(
                     new MonitoredStage("dns", "a", "p-a", null), window, THRESHOLDS, now)));
-    verdicts.get("a").put(SymptomType.WORKERS_NOT_READY, workers.symptom(now));
+    verdicts.get("a").put(SymptomType.WORKERS_NOT_READY, WorkersSymptom.of(workers, now));
     pipelineConditions =
         pipelineConditions.afterObservation(
             new PipelineObservation(

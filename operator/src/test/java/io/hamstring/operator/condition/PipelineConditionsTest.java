@@ -88,7 +88,7 @@ class PipelineConditionsTest {
   @Test
   void workersThatAreStillMissingAreNotCalledReady() {
     workers = List.of(new StageWorkerStatus("a", 1, 0, 0, StagePhase.ROLLING_OUT, T0, ""));
-    say("a", SymptomType.WORKERS_NOT_READY, workers.get(0).symptom(T0));
+    say("a", SymptomType.WORKERS_NOT_READY, WorkersSymptom.of(workers.get(0), T0));
 
     var conditions =
         PipelineConditions.notObserved().afterObservation(look(), TimeScale.REAL_TIME, T0);
@@ -296,13 +296,13 @@ class PipelineConditionsTest {
   void workerMayTakeMinutesToStartButNotWithAnError() {
     var starting = new StageWorkerStatus("a", 2, 1, 0, StagePhase.ROLLING_OUT, T0, "");
 
-    assertThat(starting.symptom(T0.plusSeconds(179)).status()).isEqualTo(FALSE);
-    assertThat(starting.symptom(T0.plusSeconds(180)).message())
+    assertThat(WorkersSymptom.of(starting, T0.plusSeconds(179)).status()).isEqualTo(FALSE);
+    assertThat(WorkersSymptom.of(starting, T0.plusSeconds(180)).message())
         .isEqualTo("stage a: 1/2 workers ready; kubectl describe pod shows what its pods wait for");
-    assertThat(missing("a", 2, 1).symptom(T0).reason()).isEqualTo("PodsNotReady");
-    assertThat(missing("a", 2, 1).symptom(T0).stopsStage()).isFalse();
-    assertThat(missing("a", 2, 0).symptom(T0).stopsStage()).isTrue();
-    assertThat(up("a").withRolloutHalted("w-1 is not in the group").symptom(T0).reason())
+    assertThat(WorkersSymptom.of(missing("a", 2, 1), T0).reason()).isEqualTo("PodsNotReady");
+    assertThat(WorkersSymptom.of(missing("a", 2, 1), T0).stopsStage()).isFalse();
+    assertThat(WorkersSymptom.of(missing("a", 2, 0), T0).stopsStage()).isTrue();
+    assertThat(WorkersSymptom.of(up("a").withRolloutHalted("w-1 is not in the group"), T0).reason())
         .isEqualTo("RolloutHalted");
   }
 

@@ -176,7 +176,7 @@ final class StageTimeline {
     var symptoms =
         SymptomEvaluator.evaluate(
             new MonitoredStage("dns", "a", "p-a", null), window, THRESHOLDS, now);
-    symptoms.put(SymptomType.WORKERS_NOT_READY, workers.symptom(now));
+    symptoms.put(SymptomType.WORKERS_NOT_READY, WorkersSymptom.of(workers, now));
     return new PipelineObservation(
         1,
         PipelineObservation.Activity.ACTIVE,

@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.hamstring.contract.report.WorkerRole;
+import io.hamstring.operator.resources.StagePodSource;
 import io.hamstring.operator.standby.StagePods;
 import io.hamstring.operator.standby.StageStandbyConfig;
 import io.hamstring.operator.standby.runtime.StandbyController;
-import io.hamstring.operator.standby.runtime.StandbyController.StagePodSource;
 import io.hamstring.operator.telemetry.PipelineKey;
+import io.hamstring.operator.telemetry.StageKey;
 import io.hamstring.operator.telemetry.StageObservations;
 import io.hamstring.operator.telemetry.StageObservations.Report;
 import io.hamstring.operator.telemetry.TelemetryStore;
@@ -34,7 +35,7 @@ class StandbyLeasesTest {
     var pods = new StagePods(0, 1, "template", List.of(WorkerPods.running(POD, reportUri)));
     return new StagePodSource() {
       @Override
-      public Optional<StagePods> podsOf(StageStandbyConfig stage) {
+      public Optional<StagePods> withStandbys(StageKey stage, String deploymentName, int standby) {
         return Optional.of(pods);
       }
 

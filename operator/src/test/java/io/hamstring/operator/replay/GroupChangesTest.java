@@ -6,6 +6,7 @@ import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineAnnotations;
 import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.spec.TestSpecs;
+import io.hamstring.operator.telemetry.StagePast;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,7 +21,7 @@ class GroupChangesTest extends ReplayScenario {
   private final GroupChanges changes = new GroupChanges(this);
 
   private Map<String, String> annotations = Map.of();
-  private GroupChanges.Past past = new GroupChanges.Past(true, Set.of(FIRST, SECOND));
+  private StagePast past = new StagePast(true, Set.of(FIRST, SECOND));
 
   @ParameterizedTest
   @ValueSource(strings = {"name: a, group: new", "name: renamed, group: new"})
@@ -102,14 +103,14 @@ class GroupChangesTest extends ReplayScenario {
 
     assertThat(problemsAt("typo:9092").toString()).contains("Kafka did not answer");
     assertThat(problemsAt("kafka:9092,second:9092")).isEmpty();
-    past = new GroupChanges.Past(false, Set.of());
+    past = new StagePast(false, Set.of());
     assertThat(problemsAt("corrected:9092")).isEmpty();
   }
 
   @Test
   void stageCanLeaveAClusterThatIsGone() {
     group.failure = ReplayException.temporary("Kafka did not answer");
-    past = new GroupChanges.Past(true, Set.of());
+    past = new StagePast(true, Set.of());
     assertThat(problemsAt("empty:9092")).isNotEmpty();
 
     newGroup.offsets.putAll(group.offsets);

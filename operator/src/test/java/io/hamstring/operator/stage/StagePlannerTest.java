@@ -2,10 +2,10 @@ package io.hamstring.operator.stage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.operator.desired.Strategy;
 import io.hamstring.operator.spec.PipelineAnnotations;
 import io.hamstring.operator.stage.SimulatedPod.Behaviour;
 import io.hamstring.operator.stage.SimulatedStage.Traffic;
-import io.hamstring.operator.stage.StagePlan.Strategy;
 import io.hamstring.operator.stage.StageRequest.Source;
 import java.time.Duration;
 import java.util.OptionalInt;

@@ -12,6 +12,7 @@ import io.hamstring.operator.condition.PipelineObservation;
 import io.hamstring.operator.condition.PipelineObservation.Activity;
 import io.hamstring.operator.condition.ReconcileBlocker;
 import io.hamstring.operator.condition.StageWorkerStatus;
+import io.hamstring.operator.condition.WorkersSymptom;
 import io.hamstring.operator.resources.ApplyResult;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.SpecResolution;
@@ -95,7 +96,7 @@ class StatusBuilderTest {
                 telemetryStore.of(key).orElseThrow(),
                 thresholds,
                 now);
-        ofStage.put(SymptomType.WORKERS_NOT_READY, stage.symptom(now));
+        ofStage.put(SymptomType.WORKERS_NOT_READY, WorkersSymptom.of(stage, now));
         symptoms.put(stage.stage(), ofStage);
       }
       conditions =

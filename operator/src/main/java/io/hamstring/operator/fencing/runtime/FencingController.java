@@ -15,6 +15,7 @@ import io.hamstring.operator.fencing.Suspicion;
 import io.hamstring.operator.fencing.WorkerPodListener;
 import io.hamstring.operator.kafka.KafkaCluster;
 import io.hamstring.operator.polling.WorkerClient;
+import io.hamstring.operator.resources.PodLookup;
 import io.hamstring.operator.runtime.ErrorBoundary;
 import io.hamstring.operator.runtime.TaskThread;
 import io.hamstring.operator.runtime.WorkQueue;
@@ -80,20 +81,6 @@ public final class FencingController implements WorkerPodListener, AutoCloseable
   private final Map<KafkaCluster, FencingExecutor> clusters = new HashMap<>();
   private final Map<StageKey, StageMemory> memories = new HashMap<>();
   private final Set<StageKey> waitingNotifications = new HashSet<>();
-
-  public interface PodLookup {
-
-    /** The pods of a stage from the informer's cache, including terminating ones. */
-    List<WorkerPod> podsOf(StageKey stage);
-
-    /**
-     * Asks the API server for a pod; may be slow.
-     *
-     * @return empty if the pod is deleted
-     * @throws KubernetesClientException if the API server does not answer
-     */
-    Optional<WorkerPod> find(String namespace, String pod);
-  }
 
   public interface FencingListener {
 

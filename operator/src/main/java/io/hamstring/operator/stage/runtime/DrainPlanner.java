@@ -13,6 +13,7 @@ import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.spec.SpecResolution;
 import io.hamstring.operator.telemetry.Partition;
 import io.hamstring.operator.telemetry.PipelineKey;
+import io.hamstring.operator.telemetry.StagePast;
 import io.hamstring.operator.telemetry.TelemetryStore;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -175,7 +176,7 @@ public final class DrainPlanner {
   }
 
   /** The cluster that a stage leaves may be gone, so only what the operator has seen counts. */
-  private GroupChanges.Past pastOf(Pipeline pipeline, PipelineStage former) {
+  private StagePast pastOf(Pipeline pipeline, PipelineStage former) {
     var key = PipelineKey.of(pipeline).stage(former.name());
     var withOffsets = new HashSet<Partition>();
     telemetryStore
@@ -191,7 +192,7 @@ public final class DrainPlanner {
                             withOffsets.add(partition);
                           }
                         }));
-    return new GroupChanges.Past(
+    return new StagePast(
         new RolloutConfigMap(workerPodCache.rolloutEntriesOf(key)).hasHadWorkers(), withOffsets);
   }
 

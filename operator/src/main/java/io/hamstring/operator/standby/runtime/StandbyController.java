@@ -6,6 +6,7 @@ import io.hamstring.contract.report.WorkerRole;
 import io.hamstring.operator.fencing.DeadWorker;
 import io.hamstring.operator.fencing.WorkerPodListener;
 import io.hamstring.operator.polling.WorkerClient;
+import io.hamstring.operator.resources.StagePodSource;
 import io.hamstring.operator.runtime.ErrorBoundary;
 import io.hamstring.operator.runtime.TaskThread;
 import io.hamstring.operator.runtime.WorkQueue;
@@ -66,20 +67,6 @@ public final class StandbyController implements WorkerPodListener, AutoCloseable
   private final Map<StageKey, StageStandbyConfig> stages = new HashMap<>();
   private final Map<StageKey, WorkerRoleTracker> trackers = new HashMap<>();
   private final Set<StageKey> queried = new HashSet<>();
-
-  /** Finds the pods of stages with standby workers, from the informers' caches. */
-  public interface StagePodSource {
-
-    /** The pods of a stage; empty if it has no Deployment. */
-    Optional<StagePods> podsOf(StageStandbyConfig stage);
-
-    /**
-     * Sets the annotation pod-deletion-cost of a pod; may be slow.
-     *
-     * @param cost Kubernetes deletes pods with the lowest cost first
-     */
-    void setDeletionCost(String namespace, String pod, int cost);
-  }
 
   private record DeletionCost(String namespace, String pod, int cost) {}
 
@@ -186,8 +173,12 @@ public final class StandbyController implements WorkerPodListener, AutoCloseable
     }
   }
 
+  private Optional<StagePods> podsOf(StageStandbyConfig stage) {
+    return source.withStandbys(stage.key(), stage.deployment(), stage.standby());
+  }
+
   private List<WorkerPod> assignablePodsOf(StageStandbyConfig stage) {
-    return source.podsOf(stage).map(StagePods::assignable).orElse(List.of());
+    return podsOf(stage).map(StagePods::assignable).orElse(List.of());
   }
 
   private void assignAndQuery(StageStandbyConfig stage) {
@@ -224,8 +215,7 @@ public final class StandbyController implements WorkerPodListener, AutoCloseable
   }
 
   private void assignRoles(StageStandbyConfig stage) {
-    source
-        .podsOf(stage)
+    podsOf(stage)
         .ifPresent(
             stagePods ->
                 trackerOf(stage)
