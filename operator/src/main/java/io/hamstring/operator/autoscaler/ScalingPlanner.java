@@ -1,10 +1,10 @@
 package io.hamstring.operator.autoscaler;
 
-import io.hamstring.operator.condition.StageWorkerStatus;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.ReplicaPolicy.Autoscaled;
-import io.hamstring.operator.symptom.TelemetryConfig;
 import io.hamstring.operator.telemetry.PipelineKey;
+import io.hamstring.operator.telemetry.StageWorkerStatus;
+import io.hamstring.operator.telemetry.TelemetryConfig;
 import io.hamstring.operator.telemetry.TelemetryStore;
 import java.time.Duration;
 import java.time.Instant;

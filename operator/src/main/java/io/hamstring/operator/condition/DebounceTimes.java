@@ -4,7 +4,7 @@ import io.hamstring.operator.symptom.ConditionStatus;
 import io.hamstring.operator.symptom.DatabaseRules;
 import io.hamstring.operator.symptom.ObservedCondition;
 import io.hamstring.operator.symptom.SymptomType;
-import io.hamstring.operator.symptom.TimeScale;
+import io.hamstring.operator.telemetry.TimeScale;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;

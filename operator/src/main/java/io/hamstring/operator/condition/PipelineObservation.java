@@ -3,6 +3,7 @@ package io.hamstring.operator.condition;
 import io.hamstring.operator.symptom.ConditionStatus;
 import io.hamstring.operator.symptom.ObservedCondition;
 import io.hamstring.operator.symptom.SymptomType;
+import io.hamstring.operator.telemetry.StageWorkerStatus;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

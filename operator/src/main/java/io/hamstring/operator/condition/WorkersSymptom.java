@@ -1,8 +1,9 @@
 package io.hamstring.operator.condition;
 
-import io.hamstring.operator.stage.StagePhase;
 import io.hamstring.operator.symptom.ObservedCondition;
 import io.hamstring.operator.symptom.SymptomType;
+import io.hamstring.operator.telemetry.StagePhase;
+import io.hamstring.operator.telemetry.StageWorkerStatus;
 import java.time.Duration;
 import java.time.Instant;
 

@@ -3,7 +3,7 @@ package io.hamstring.operator.controller;
 import io.hamstring.contract.DurationFormat;
 import io.hamstring.operator.desired.WorkerImage;
 import io.hamstring.operator.spec.PipelinePolicy;
-import io.hamstring.operator.symptom.TimeScale;
+import io.hamstring.operator.telemetry.TimeScale;
 import io.hamstring.operator.webhook.WebhookSettings;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

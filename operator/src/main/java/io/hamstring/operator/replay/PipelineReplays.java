@@ -1,5 +1,6 @@
 package io.hamstring.operator.replay;
 
+import io.hamstring.operator.desired.ReplayDemand;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.spec.ReplayRequest;

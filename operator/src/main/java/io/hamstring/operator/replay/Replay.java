@@ -1,6 +1,7 @@
 package io.hamstring.operator.replay;
 
 import io.hamstring.contract.records.DeadLetterRange;
+import io.hamstring.operator.desired.ReplayDemand;
 import io.hamstring.operator.spec.ReplayRequest;
 import io.hamstring.operator.telemetry.Partition;
 import io.hamstring.operator.telemetry.ReportedText;

@@ -1,7 +1,7 @@
 package io.hamstring.operator.resources;
 
 import io.hamstring.operator.telemetry.StageKey;
-import io.hamstring.operator.standby.StagePods;
+import io.hamstring.operator.telemetry.StagePods;
 import java.util.Optional;
 /** Finds the pods of stages with standby workers, from the informers' caches. */
 public interface StagePodSource {

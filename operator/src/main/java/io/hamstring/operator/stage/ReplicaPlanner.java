@@ -1,6 +1,7 @@
 package io.hamstring.operator.stage;
 
 import io.hamstring.operator.desired.Replicas;
+import io.hamstring.operator.telemetry.LiveStage;
 import java.util.OptionalInt;
 
 /**

@@ -2,6 +2,8 @@ package io.hamstring.operator.stage;
 
 import io.hamstring.operator.spec.PipelineAnnotations;
 import io.hamstring.operator.stage.StageMemory.Failure;
+import io.hamstring.operator.telemetry.StagePod;
+import io.hamstring.operator.telemetry.StartProblem;
 
 /** Explains a rollout: the change, the error, what happens to the records, and the way out. */
 final class RolloutMessages {

@@ -1,6 +1,9 @@
 package io.hamstring.operator.stage;
 
 import io.hamstring.operator.stage.StageMemory.Failure;
+import io.hamstring.operator.telemetry.LiveStage;
+import io.hamstring.operator.telemetry.StagePod;
+import io.hamstring.operator.telemetry.StartProblem;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

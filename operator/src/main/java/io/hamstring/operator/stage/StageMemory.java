@@ -1,6 +1,7 @@
 package io.hamstring.operator.stage;
 
 import io.hamstring.contract.report.RolloutState.Baseline;
+import io.hamstring.operator.telemetry.LiveStage;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;

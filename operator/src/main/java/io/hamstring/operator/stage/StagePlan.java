@@ -3,6 +3,7 @@ package io.hamstring.operator.stage;
 import io.hamstring.contract.report.RolloutState;
 import io.hamstring.operator.desired.Replicas;
 import io.hamstring.operator.desired.Strategy;
+import io.hamstring.operator.telemetry.StagePhase;
 import java.util.Optional;
 
 /**

@@ -5,6 +5,10 @@ import io.hamstring.contract.report.RolloutState.Baseline;
 import io.hamstring.operator.desired.Replicas;
 import io.hamstring.operator.desired.Strategy;
 import io.hamstring.operator.stage.StageMemory.Failure;
+import io.hamstring.operator.telemetry.LiveStage;
+import io.hamstring.operator.telemetry.StagePhase;
+import io.hamstring.operator.telemetry.StagePod;
+import io.hamstring.operator.telemetry.StartProblem;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -7,6 +7,7 @@ import io.hamstring.operator.standby.RolePlanner.AssignableWorker;
 import io.hamstring.operator.standby.RolePlanner.RoleAssignment;
 import io.hamstring.operator.telemetry.GroupMembers;
 import io.hamstring.operator.telemetry.StageObservation;
+import io.hamstring.operator.telemetry.StagePods;
 import io.hamstring.operator.telemetry.WorkerObservation;
 import io.hamstring.operator.telemetry.WorkerPod;
 import java.time.Duration;

@@ -12,6 +12,7 @@ import io.hamstring.api.v1alpha1.PipelineCondition;
 import io.hamstring.operator.autoscaler.ScalingDecision;
 import io.hamstring.operator.condition.PipelineConditions;
 import io.hamstring.operator.condition.ReportedCondition;
+import io.hamstring.operator.resources.AppliedSpec;
 import io.hamstring.operator.resources.Timestamps;
 import io.hamstring.operator.spec.Mappers;
 import io.hamstring.operator.spec.Pipeline;

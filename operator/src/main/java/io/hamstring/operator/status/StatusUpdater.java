@@ -10,6 +10,7 @@ import io.hamstring.api.v1alpha1.HamstringPipelineStatus;
 import io.hamstring.operator.replay.Replay;
 import io.hamstring.operator.replay.ReplayStatuses;
 import io.hamstring.operator.resources.ApiErrors;
+import io.hamstring.operator.resources.AppliedSpec;
 import io.hamstring.operator.resources.ResourceApplier;
 import io.hamstring.operator.runtime.WorkQueue;
 import io.hamstring.operator.status.PipelineState.WrittenStatus;

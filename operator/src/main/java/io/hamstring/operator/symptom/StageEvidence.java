@@ -15,6 +15,7 @@ import io.hamstring.operator.telemetry.ObservationWindow.StageCounters;
 import io.hamstring.operator.telemetry.Partition;
 import io.hamstring.operator.telemetry.ReportedText;
 import io.hamstring.operator.telemetry.StageObservation;
+import io.hamstring.operator.telemetry.SymptomThresholds;
 import io.hamstring.operator.telemetry.WorkerObservation;
 import io.hamstring.operator.telemetry.WorkerRecovery;
 import java.time.Duration;

@@ -3,6 +3,7 @@ package io.hamstring.operator.symptom;
 import static java.util.Map.entry;
 
 import io.hamstring.operator.telemetry.ObservationWindow;
+import io.hamstring.operator.telemetry.SymptomThresholds;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.List;

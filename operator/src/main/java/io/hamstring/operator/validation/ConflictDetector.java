@@ -1,12 +1,12 @@
 package io.hamstring.operator.validation;
 
 import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.operator.resources.AppliedSpec;
 import io.hamstring.operator.resources.ManagedPipelines;
 import io.hamstring.operator.runtime.ErrorBoundary;
 import io.hamstring.operator.spec.ExclusiveResources;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.SpecResolver;
-import io.hamstring.operator.status.AppliedSpec;
 import io.hamstring.operator.status.PipelineState.ReconcileOutcome;
 import io.hamstring.operator.telemetry.ClusterIds;
 import io.hamstring.operator.telemetry.PipelineKey;

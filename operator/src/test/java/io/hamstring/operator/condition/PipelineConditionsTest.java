@@ -7,12 +7,13 @@ import static io.hamstring.operator.symptom.SymptomType.INPUT_WITHOUT_OUTPUT;
 import static io.hamstring.operator.symptom.SymptomType.POISON_RECORDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hamstring.operator.stage.StagePhase;
 import io.hamstring.operator.symptom.ConditionStatus;
 import io.hamstring.operator.symptom.ObservedCondition;
 import io.hamstring.operator.symptom.SymptomEvaluator;
 import io.hamstring.operator.symptom.SymptomType;
-import io.hamstring.operator.symptom.TimeScale;
+import io.hamstring.operator.telemetry.StagePhase;
+import io.hamstring.operator.telemetry.StageWorkerStatus;
+import io.hamstring.operator.telemetry.TimeScale;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.List;

@@ -16,7 +16,7 @@ import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.api.v1alpha1.PipelineCondition;
 import io.hamstring.contract.names.WorkerPodConstants;
 import io.hamstring.operator.desired.WorkerImage;
-import io.hamstring.operator.symptom.TimeScale;
+import io.hamstring.operator.telemetry.TimeScale;
 import io.hamstring.operator.webhook.WebhookSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;

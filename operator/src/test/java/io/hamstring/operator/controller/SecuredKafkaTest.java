@@ -10,7 +10,7 @@ import io.hamstring.broker.BrokerProcess;
 import io.hamstring.broker.BrokerSecurity;
 import io.hamstring.broker.BrokerSecurity.Sasl;
 import io.hamstring.operator.HamstringOperator;
-import io.hamstring.operator.symptom.TimeScale;
+import io.hamstring.operator.telemetry.TimeScale;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,13 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import io.hamstring.contract.report.WorkerRole;
 import io.hamstring.operator.resources.StagePodSource;
-import io.hamstring.operator.standby.StagePods;
 import io.hamstring.operator.standby.StageStandbyConfig;
 import io.hamstring.operator.standby.runtime.StandbyController;
 import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.telemetry.StageKey;
 import io.hamstring.operator.telemetry.StageObservations;
 import io.hamstring.operator.telemetry.StageObservations.Report;
+import io.hamstring.operator.telemetry.StagePods;
 import io.hamstring.operator.telemetry.TelemetryStore;
 import io.hamstring.operator.telemetry.WorkerPods;
 import java.net.URI;

@@ -6,6 +6,7 @@ import static io.hamstring.operator.fencing.StageSnapshots.STAGE;
 import static io.hamstring.operator.telemetry.StageObservations.T0;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.operator.resources.TerminationMessage;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

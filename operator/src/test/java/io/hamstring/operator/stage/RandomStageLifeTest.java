@@ -6,6 +6,7 @@ import io.hamstring.operator.spec.PipelineAnnotations;
 import io.hamstring.operator.stage.SimulatedPod.Behaviour;
 import io.hamstring.operator.stage.SimulatedStage.Traffic;
 import io.hamstring.operator.stage.StageRequest.Source;
+import io.hamstring.operator.telemetry.StagePhase;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

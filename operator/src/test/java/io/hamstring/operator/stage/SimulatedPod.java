@@ -6,6 +6,8 @@ import io.hamstring.contract.report.TrialReport;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.operator.telemetry.StageObservations;
+import io.hamstring.operator.telemetry.StagePod;
+import io.hamstring.operator.telemetry.StartProblem;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

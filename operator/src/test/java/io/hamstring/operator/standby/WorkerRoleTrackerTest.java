@@ -10,6 +10,7 @@ import io.hamstring.operator.telemetry.GroupMembers.GroupMember;
 import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.telemetry.StageKey;
 import io.hamstring.operator.telemetry.StageObservations.Report;
+import io.hamstring.operator.telemetry.StagePods;
 import io.hamstring.operator.telemetry.WorkerPod;
 import io.hamstring.operator.telemetry.WorkerPod.ContainerPhase;
 import io.hamstring.operator.telemetry.WorkerPods;

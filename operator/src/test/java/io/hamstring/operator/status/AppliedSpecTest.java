@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.api.v1alpha1.HamstringPipelineStatus;
+import io.hamstring.operator.resources.AppliedSpec;
 import io.hamstring.operator.spec.TestSpecs;
 import java.io.IOException;
 import org.junit.jupiter.api.BeforeEach;

@@ -17,6 +17,7 @@ import io.hamstring.operator.telemetry.StageObservations;
 import io.hamstring.operator.telemetry.StageTransactions;
 import io.hamstring.operator.telemetry.StageTransactions.BlockedPartition;
 import io.hamstring.operator.telemetry.StageTransactions.OpenTransaction;
+import io.hamstring.operator.telemetry.SymptomThresholds;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -8,6 +8,7 @@ import io.hamstring.operator.telemetry.ObservationWindow;
 import io.hamstring.operator.telemetry.PersistedWindow;
 import io.hamstring.operator.telemetry.StageObservations;
 import io.hamstring.operator.telemetry.StageObservations.Report;
+import io.hamstring.operator.telemetry.SymptomThresholds;
 import java.time.Duration;
 import java.util.Map;
 

@@ -17,6 +17,7 @@ import io.hamstring.operator.condition.DebounceTimes;
 import io.hamstring.operator.condition.ReportedCondition;
 import io.hamstring.operator.telemetry.StageObservations;
 import io.hamstring.operator.telemetry.StageObservations.Report;
+import io.hamstring.operator.telemetry.TimeScale;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;

@@ -19,7 +19,7 @@ import io.hamstring.operator.controller.OperatorSettings;
 import io.hamstring.operator.desired.WorkerImage;
 import io.hamstring.operator.spec.SecretKeyReference.Kind;
 import io.hamstring.operator.spec.SecretKeyReference.Source;
-import io.hamstring.operator.symptom.TimeScale;
+import io.hamstring.operator.telemetry.TimeScale;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;

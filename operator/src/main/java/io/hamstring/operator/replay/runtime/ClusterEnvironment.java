@@ -1,6 +1,5 @@
 package io.hamstring.operator.replay.runtime;
 
-import io.hamstring.operator.kafka.KafkaStageGroup;
 import io.hamstring.operator.replay.PipelineReplays;
 import io.hamstring.operator.replay.StageGroup;
 import io.hamstring.operator.replay.StageWorkers;

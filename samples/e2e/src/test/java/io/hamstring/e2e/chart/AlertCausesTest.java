@@ -12,7 +12,7 @@ import io.hamstring.operator.controller.HamstringPipelineReconciler;
 import io.hamstring.operator.controller.OperatorSettings;
 import io.hamstring.operator.desired.WorkerImage;
 import io.hamstring.operator.runtime.ErrorBoundary;
-import io.hamstring.operator.symptom.TimeScale;
+import io.hamstring.operator.telemetry.TimeScale;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

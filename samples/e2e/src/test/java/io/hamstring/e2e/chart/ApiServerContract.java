@@ -23,7 +23,7 @@ import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.operator.HamstringOperator;
 import io.hamstring.operator.controller.OperatorSettings;
 import io.hamstring.operator.desired.WorkerImage;
-import io.hamstring.operator.symptom.TimeScale;
+import io.hamstring.operator.telemetry.TimeScale;
 import io.hamstring.operator.webhook.WebhookSettings;
 import java.net.InetSocketAddress;
 import java.time.Duration;

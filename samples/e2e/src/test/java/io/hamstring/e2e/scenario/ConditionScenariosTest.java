@@ -8,7 +8,7 @@ import io.hamstring.broker.BrokerProcess;
 import io.hamstring.broker.BrokerSecurity;
 import io.hamstring.broker.ChildProcess;
 import io.hamstring.broker.ClickHouseServer;
-import io.hamstring.operator.symptom.TimeScale;
+import io.hamstring.operator.telemetry.TimeScale;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.hamstring.api.v1alpha1.StageStatus.ScalingStatus;
-import io.hamstring.operator.symptom.TimeScale;
+import io.hamstring.operator.telemetry.TimeScale;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;

@@ -3,7 +3,7 @@ package io.hamstring.e2e.scenario;
 import io.hamstring.broker.BrokerSecurity;
 import io.hamstring.cli.kubelet.KubeletSettings;
 import io.hamstring.cli.runtime.LocalCluster;
-import io.hamstring.operator.symptom.TimeScale;
+import io.hamstring.operator.telemetry.TimeScale;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

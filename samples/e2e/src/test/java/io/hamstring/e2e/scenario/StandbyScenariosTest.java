@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hamstring.broker.ChildProcess;
 import io.hamstring.cli.kubelet.LocalPod;
-import io.hamstring.operator.symptom.TimeScale;
+import io.hamstring.operator.telemetry.TimeScale;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

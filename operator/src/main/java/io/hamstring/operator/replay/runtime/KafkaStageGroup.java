@@ -1,6 +1,9 @@
-package io.hamstring.operator.kafka;
+package io.hamstring.operator.replay.runtime;
 
 import io.hamstring.contract.names.Incarnation;
+import io.hamstring.operator.kafka.AdminErrorClassifier;
+import io.hamstring.operator.kafka.FencingRequests;
+import io.hamstring.operator.kafka.KafkaCluster;
 import io.hamstring.operator.replay.ReplayException;
 import io.hamstring.operator.replay.StageGroup;
 import io.hamstring.operator.spec.Pipeline;

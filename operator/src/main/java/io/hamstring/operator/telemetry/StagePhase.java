@@ -1,4 +1,4 @@
-package io.hamstring.operator.stage;
+package io.hamstring.operator.telemetry;
 
 /** What a stage is doing. Its plan decides that, and its conditions print it. */
 public enum StagePhase {

@@ -1,4 +1,4 @@
-package io.hamstring.operator.fencing;
+package io.hamstring.operator.resources;
 
 import io.hamstring.operator.telemetry.WorkerPod;
 

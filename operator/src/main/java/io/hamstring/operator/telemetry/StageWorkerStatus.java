@@ -1,7 +1,6 @@
-package io.hamstring.operator.condition;
+package io.hamstring.operator.telemetry;
 
 import io.hamstring.operator.spec.PipelineAnnotations;
-import io.hamstring.operator.stage.StagePhase;
 import java.time.Instant;
 
 /**

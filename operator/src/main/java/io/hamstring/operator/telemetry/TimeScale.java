@@ -1,4 +1,4 @@
-package io.hamstring.operator.symptom;
+package io.hamstring.operator.telemetry;
 
 import java.time.Duration;
 

@@ -1,4 +1,4 @@
-package io.hamstring.operator.symptom;
+package io.hamstring.operator.telemetry;
 
 import io.hamstring.operator.spec.Pipeline.AlertSettings;
 import java.time.Duration;

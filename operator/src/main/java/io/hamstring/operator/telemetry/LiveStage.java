@@ -1,4 +1,4 @@
-package io.hamstring.operator.stage;
+package io.hamstring.operator.telemetry;
 
 import io.hamstring.operator.desired.Strategy;
 import java.util.List;

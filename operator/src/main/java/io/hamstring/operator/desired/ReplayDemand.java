@@ -1,4 +1,4 @@
-package io.hamstring.operator.replay;
+package io.hamstring.operator.desired;
 
 import io.hamstring.contract.records.DeadLetterRange;
 import java.util.Optional;

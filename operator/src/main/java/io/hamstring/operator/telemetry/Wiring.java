@@ -1,4 +1,4 @@
-package io.hamstring.operator.stage;
+package io.hamstring.operator.telemetry;
 
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.operator.spec.ExclusiveResources;

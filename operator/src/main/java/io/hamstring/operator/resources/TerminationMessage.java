@@ -1,4 +1,4 @@
-package io.hamstring.operator.fencing;
+package io.hamstring.operator.resources;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;

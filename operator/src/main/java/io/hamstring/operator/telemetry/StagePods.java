@@ -1,6 +1,5 @@
-package io.hamstring.operator.standby;
+package io.hamstring.operator.telemetry;
 
-import io.hamstring.operator.telemetry.WorkerPod;
 import java.util.List;
 
 /**
