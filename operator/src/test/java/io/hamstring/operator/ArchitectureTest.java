@@ -11,10 +11,12 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.library.Architectures;
 import io.hamstring.architecture.CommonRules;
 import io.hamstring.architecture.PackageDependencies;
 import io.hamstring.architecture.ScannedClasses;
 import io.hamstring.architecture.SideEffectRules;
+import java.util.stream.Stream;
 
 /**
  * Checks the direction of dependencies, and that packages with decisions do not use threads, clocks
@@ -46,47 +48,79 @@ class ArchitectureTest {
 
   @ArchTest static final ArchRule touchesNothing = SideEffectRules.doesNoInputOrOutput(PURE);
 
+  /** A layer may use those below it. The converter and its reader are another module. */
   @ArchTest
-  static final ArchRule directions =
+  static final ArchRule layers =
+      Architectures.layeredArchitecture()
+          .consideringOnlyDependenciesInLayers()
+          .layer("wiring")
+          .definedBy(packages("controller", "webhook", "statuspage"))
+          .layer("reporting")
+          .definedBy(packages("status"))
+          .layer("features")
+          .definedBy(
+              packages(
+                  "validation",
+                  "stage",
+                  "replay",
+                  "autoscaler",
+                  "fencing",
+                  "standby",
+                  "symptom",
+                  "condition"))
+          .layer("gateways")
+          .definedBy(packages("resources", "kafka", "polling", "runtime"))
+          .layer("model")
+          .definedBy(packages("spec", "desired", "telemetry"))
+          .whereLayer("reporting")
+          .mayOnlyAccessLayers("features", "gateways", "model")
+          .whereLayer("features")
+          .mayOnlyAccessLayers("gateways", "model")
+          .whereLayer("gateways")
+          .mayOnlyAccessLayers("model")
+          .whereLayer("model")
+          .mayNotAccessAnyLayer()
+          .ensureAllClassesAreContainedInArchitectureIgnoring(
+              OPERATOR, OPERATOR + ".convert", OPERATOR + ".yaml");
+
+  /** Features meet only through values of the model. */
+  @ArchTest
+  static final ArchRule featuresStandSideBySide =
       PackageDependencies.in(OPERATOR)
-          .allow("spec")
-          .allow("convert")
-          .allow("stage", "spec")
-          .allow(
-              "stage.runtime",
-              "desired",
-              "replay",
-              "resources",
-              "spec",
-              "stage",
-              "symptom",
-              "telemetry")
-          .allow("desired", "spec")
-          .allow(
-              "resources",
-              "spec",
-              "stage",
-              "telemetry",
-              "condition",
-              "fencing",
-              "fencing.runtime",
-              "standby",
-              "standby.runtime")
-          .allow("telemetry", "spec")
-          .allow("replay", "spec", "telemetry")
-          .allow("replay.runtime", "spec", "telemetry", "kafka", "resources", "replay")
-          .allow("kafka", "runtime", "spec", "telemetry", "replay")
-          .allow("polling", "runtime", "spec", "telemetry", "kafka")
+          .allow("validation", "spec", "telemetry", "resources", "runtime")
+          .allow("stage", "spec", "desired", "telemetry")
+          .allow("stage.runtime", "stage", "spec", "desired", "telemetry", "resources")
+          .allow("replay", "spec", "desired", "telemetry")
+          .allow("replay.runtime", "replay", "spec", "telemetry", "kafka", "resources")
+          .allow("autoscaler", "spec", "telemetry")
+          .allow("autoscaler.runtime", "autoscaler", "spec", "resources")
           .allow("symptom", "spec", "telemetry")
-          .allow("condition", "stage", "symptom")
-          .allow("autoscaler", "spec", "telemetry", "symptom", "condition")
-          .allow("webhook", "spec")
-          .allow("webhook.runtime", "runtime", "spec", "webhook")
+          .allow("condition", "symptom", "spec", "telemetry")
           .allow("fencing", "spec", "telemetry")
-          .allow("fencing.runtime", "runtime", "spec", "telemetry", "polling", "kafka", "fencing")
-          .allow("standby", "spec", "telemetry", "fencing")
-          .allow("standby.runtime", "runtime", "spec", "telemetry", "polling", "fencing", "standby")
+          .allow(
+              "fencing.runtime",
+              "fencing",
+              "spec",
+              "telemetry",
+              "kafka",
+              "polling",
+              "resources",
+              "runtime")
+          .allow("standby", "fencing", "spec", "telemetry")
+          .allow(
+              "standby.runtime",
+              "standby",
+              "fencing",
+              "spec",
+              "telemetry",
+              "polling",
+              "resources",
+              "runtime")
           .ruleForListedPackages();
+
+  private static String[] packages(String... names) {
+    return Stream.of(names).map(name -> OPERATOR + "." + name + "..").toArray(String[]::new);
+  }
 
   @ArchTest
   static final ArchRule onlyTheRootKnowsTheController =
@@ -142,7 +176,10 @@ class ArchitectureTest {
       noClasses()
           .that()
           .resideOutsideOfPackages(
-              OPERATOR + ".polling..", OPERATOR + ".fencing..", OPERATOR + ".kafka..")
+              OPERATOR + ".polling..",
+              OPERATOR + ".fencing..",
+              OPERATOR + ".kafka..",
+              OPERATOR + ".replay.runtime")
           .and()
           .doNotHaveFullyQualifiedName(OPERATOR + ".spec.KafkaClientSettingsValidator")
           .should()

@@ -44,7 +44,7 @@ public final class FencingDispatcher implements FencingListener {
         .ifPresent(
             supervisor -> {
               metrics.recordFencing(task);
-              ErrorBoundary.run(key, () -> supervisor.takeovers().onFenced(task));
+              ErrorBoundary.run(key, () -> supervisor.parts().takeovers().onFenced(task));
             });
   }
 

@@ -3,7 +3,9 @@ package io.hamstring.operator.controller;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.operator.autoscaler.ScalingPlanner;
+import io.hamstring.operator.autoscaler.runtime.PipelineScaler;
 import io.hamstring.operator.condition.ReconcileBlocker;
+import io.hamstring.operator.desired.WorkerImage;
 import io.hamstring.operator.fencing.StageFencingConfig;
 import io.hamstring.operator.fencing.runtime.FencingController;
 import io.hamstring.operator.kafka.KafkaCluster;
@@ -72,7 +74,7 @@ public final class PipelineController
   private final WorkerPodCache pods;
   private final SecretWatcher secrets;
   private final RoleTokenKeyStore roleTokens;
-  private final ResourceApplier applier;
+  private final WorkerImage workerImage;
   private final PipelineMetrics metrics;
   private final StateEvaluator evaluator;
   private final StatusUpdater statusUpdater;
@@ -101,13 +103,13 @@ public final class PipelineController
             new ClusterIdLookup(telemetry),
             pods::namesOfEarlierWorkers);
     roleTokens = new RoleTokenKeyStore(client, settings.namespace());
-    applier = new ResourceApplier(client, ownedResources, pods::isRunning);
+    workerImage = settings.workerImage();
 
     var events = new EventRecorder(client, clock);
-    evaluator = new StateEvaluator(telemetry, pods, config, new ScalingPlanner(telemetry, config));
+    evaluator = new StateEvaluator(telemetry, pods, config);
     statusUpdater =
         new StatusUpdater(
-            client, applier, supervisors.keys()::size, new StatusBuilder(telemetry), events, clock);
+            client, supervisors.keys()::size, new StatusBuilder(telemetry), events, clock);
     metrics = new PipelineMetrics(registry, supervisors::states, telemetry, statusUpdater::failing);
 
     replays =
@@ -126,7 +128,6 @@ public final class PipelineController
             this,
             new PipelineResolver(settings.policy(), secrets, roleTokens),
             conflicts,
-            new PipelineApplier(settings.workerImage(), roleTokens, applier),
             events,
             crdProblem,
             clock);
@@ -167,24 +168,23 @@ public final class PipelineController
   }
 
   private PipelineSupervisor newSupervisor(PipelineKey key, HamstringPipeline resource) {
-    var drain =
-        new DrainPlanner(
-            ownedResources,
-            pods,
-            telemetry,
-            new GroupChanges(new ClusterEnvironment(pods, telemetry, clock)));
+    var groupChanges = new GroupChanges(new ClusterEnvironment(pods, telemetry, clock));
     var pipelineReplays = new PipelineReplays(ReplayStatuses.in(resource.getStatus()));
     var reader = new LiveStageReader(ownedResources, pods, telemetry, config);
-    return new PipelineSupervisor(
-        key,
-        evaluator,
-        drain,
-        new PipelinePlanner(
-            reader, client, secrets, rolloutSlots, pipelineReplays::demandOf, clock),
-        pipelineReplays,
-        new TakeoverHistory(key, telemetry),
-        this,
-        clock);
+    var parts =
+        new PipelineParts(
+            groupChanges,
+            new DrainPlanner(ownedResources, pods, telemetry, groupChanges::problemsOf),
+            new PipelineScaler(new ScalingPlanner(telemetry, config), pods, clock),
+            new PipelinePlanner(
+                reader, client, secrets, rolloutSlots, pipelineReplays::demandOf, clock),
+            new PipelineApplier(
+                workerImage,
+                roleTokens,
+                new ResourceApplier(client, ownedResources, pods::isRunning)),
+            pipelineReplays,
+            new TakeoverHistory(key, telemetry));
+    return new PipelineSupervisor(key, evaluator, parts, this, clock);
   }
 
   @Override
@@ -226,7 +226,6 @@ public final class PipelineController
     standby.watch(pipeline, List.of());
     telemetry.retainStages(pipeline, Set.of());
     metrics.forget(pipeline);
-    applier.forget(pipeline);
     rolloutSlots.forget(pipeline);
     secrets.forget(pipeline);
     conflicts.forget(pipeline);

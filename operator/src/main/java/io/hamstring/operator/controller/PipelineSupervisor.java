@@ -1,19 +1,17 @@
 package io.hamstring.operator.controller;
 
 import io.hamstring.api.v1alpha1.HamstringPipeline;
-import io.hamstring.operator.replay.PipelineReplays;
+import io.hamstring.operator.autoscaler.ScalingPlan;
 import io.hamstring.operator.replay.Replay;
 import io.hamstring.operator.resources.AppliedSpec;
 import io.hamstring.operator.runtime.ErrorBoundary;
 import io.hamstring.operator.spec.Pipeline;
-import io.hamstring.operator.stage.runtime.DrainPlanner;
-import io.hamstring.operator.stage.runtime.PipelinePlanner;
+import io.hamstring.operator.status.PersistedState;
 import io.hamstring.operator.status.PipelineState;
 import io.hamstring.operator.status.PipelineState.ReconcileOutcome;
 import io.hamstring.operator.status.PipelineState.WrittenStatus;
 import io.hamstring.operator.status.StateEvaluator;
 import io.hamstring.operator.status.StatusUpdater;
-import io.hamstring.operator.statuspage.TakeoverHistory;
 import io.hamstring.operator.telemetry.PipelineKey;
 import java.time.Clock;
 import java.util.List;
@@ -29,10 +27,7 @@ public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoC
 
   private final PipelineKey key;
   private final StateEvaluator evaluator;
-  private final DrainPlanner drain;
-  private final PipelinePlanner planner;
-  private final PipelineReplays replays;
-  private final TakeoverHistory takeovers;
+  private final PipelineParts parts;
   private final SharedServices services;
   private final Clock clock;
 
@@ -59,21 +54,15 @@ public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoC
     void release(PipelineKey pipeline);
   }
 
-  public PipelineSupervisor(
+  PipelineSupervisor(
       PipelineKey key,
       StateEvaluator evaluator,
-      DrainPlanner drain,
-      PipelinePlanner planner,
-      PipelineReplays replays,
-      TakeoverHistory takeovers,
+      PipelineParts parts,
       SharedServices services,
       Clock clock) {
     this.key = key;
     this.evaluator = evaluator;
-    this.drain = drain;
-    this.planner = planner;
-    this.replays = replays;
-    this.takeovers = takeovers;
+    this.parts = parts;
     this.services = services;
     this.clock = clock;
   }
@@ -88,25 +77,13 @@ public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoC
     return Optional.ofNullable(state);
   }
 
-  DrainPlanner drain() {
-    return drain;
-  }
-
-  PipelinePlanner planner() {
-    return planner;
-  }
-
-  PipelineReplays pipelineReplays() {
-    return replays;
-  }
-
-  TakeoverHistory takeovers() {
-    return takeovers;
+  PipelineParts parts() {
+    return parts;
   }
 
   /** Why a replay of this stage has to wait for its rollout; empty if it need not. */
   Optional<String> unfinishedRollout(String stage) {
-    var plan = planner.plans().get(stage);
+    var plan = parts.planner().plans().get(stage);
     return plan == null ? Optional.of("the stage is not applied yet") : plan.unfinishedRollout();
   }
 
@@ -120,14 +97,27 @@ public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoC
 
   /** The pipeline with the numbers of workers that the autoscaler asks for. */
   Pipeline withScaling(HamstringPipeline resource, Pipeline pipeline) {
-    return evaluator.scalingPlan(state, resource, pipeline, clock.instant()).applyTo(pipeline);
+    return scalingOf(resource, pipeline).applyTo(pipeline);
+  }
+
+  /** The plan of the last poll, or before it the plan of an earlier operator. */
+  private ScalingPlan scalingOf(HamstringPipeline resource, Pipeline pipeline) {
+    var known = state;
+    return known != null && known.pipeline().isPresent()
+        ? parts.scaler().continued(pipeline, known.scalingPlan())
+        : parts
+            .scaler()
+            .initial(pipeline, stage -> PersistedState.scalingIn(resource.getStatus(), stage));
   }
 
   void onReconciled(HamstringPipeline resource, ReconcileOutcome outcome) {
     synchronized (this) {
       if (!isClosed) {
+        var pipeline = outcome.runningPipeline();
+        var scaling = pipeline == null ? ScalingPlan.NONE : scalingOf(resource, pipeline);
         state =
-            evaluator.afterReconcile(state, resource, outcome, planner.plans(), clock.instant());
+            evaluator.afterReconcile(
+                state, resource, outcome, parts.planner().plans(), scaling, clock.instant());
         state.pipeline().ifPresent(running -> services.watch(running, outcome));
         services.updateStatus(this);
         continueReplays();
@@ -139,7 +129,7 @@ public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoC
   }
 
   void onPolled() {
-    ErrorBoundary.run(key, takeovers::onPolled);
+    ErrorBoundary.run(key, parts.takeovers()::onPolled);
     reconcileIf(this::evaluate);
     reconcileIf(this::hasDrained);
     continueReplays();
@@ -162,8 +152,13 @@ public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoC
     if (before == null) {
       return false;
     }
-    var hasNewPlan = ErrorBoundary.attempt(key, planner::replan).orElse(false);
-    state = evaluator.afterPoll(before, planner.plans(), clock.instant());
+    var hasNewPlan = ErrorBoundary.attempt(key, parts.planner()::replan).orElse(false);
+    var scaling =
+        before
+            .pipeline()
+            .map(running -> parts.scaler().next(running, before.scalingPlan()))
+            .orElse(before.scalingPlan());
+    state = evaluator.afterPoll(before, parts.planner().plans(), scaling, clock.instant());
     services.updateStatus(this);
     return hasNewPlan || !state.scalingPlan().hasSameEffectAs(before.scalingPlan());
   }
@@ -173,23 +168,23 @@ public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoC
     // Before an edit is applied, the earlier stages still write to their topics.
     return known != null
         && known.outcome().isApplied()
-        && drain.onPolled(known.outcome().runningPipeline());
+        && parts.drain().onPolled(known.outcome().runningPipeline());
   }
 
   private void continueReplays() {
-    if (state().flatMap(PipelineState::pipeline).filter(replays::hasWork).isPresent()) {
+    if (state().flatMap(PipelineState::pipeline).filter(parts.replays()::hasWork).isPresent()) {
       services.advanceReplays(this);
     }
   }
 
   @Override
   public List<Replay> replays() {
-    return replays.latest();
+    return parts.replays().latest();
   }
 
   @Override
   public void onReplaysStored(List<Replay> stored) {
-    if (replays.onStored(stored)) {
+    if (parts.replays().onStored(stored)) {
       services.requestReconcile(key);
     }
   }

@@ -35,7 +35,8 @@ public final class ReplayDispatcher implements AutoCloseable {
             outcome -> {
               var changed =
                   supervisor
-                      .pipelineReplays()
+                      .parts()
+                      .replays()
                       .advance(
                           outcome.runningPipeline(), environment, supervisor::unfinishedRollout);
               statusUpdater.update(supervisor);

@@ -72,7 +72,7 @@ public final class Supervisors {
 
   /** The latest takeovers in a pipeline, the oldest first. */
   public List<PipelineView.Takeover> takeoversOf(PipelineKey pipeline) {
-    return find(pipeline).map(supervisor -> supervisor.takeovers().all()).orElse(List.of());
+    return find(pipeline).map(supervisor -> supervisor.parts().takeovers().all()).orElse(List.of());
   }
 
   /** A Deployment of the pipeline reports other numbers of workers. */

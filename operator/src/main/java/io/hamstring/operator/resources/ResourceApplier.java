@@ -16,12 +16,10 @@ import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.operator.spec.ContentHash;
 import io.hamstring.operator.spec.ReservedPodNames;
-import io.hamstring.operator.telemetry.PipelineKey;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -32,7 +30,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies the desired resources of a pipeline with server-side apply and deletes resources that are
+ * Applies the desired resources of one pipeline with server-side apply and deletes resources that are
  * no longer desired. It writes nothing if nothing differs, and does not touch fields of other
  * owners.
  *
@@ -56,7 +54,7 @@ public final class ResourceApplier {
   private final OwnedResourceCache ownedResourceCache;
   private final BooleanSupplier hasCaches;
   private final KubernetesSerialization serialization;
-  private final Map<PipelineKey, Set<String>> createdSecrets = new ConcurrentHashMap<>();
+  private final Set<String> createdSecrets = ConcurrentHashMap.newKeySet();
 
   /**
    * @param hasCaches whether the caches from which the desired resources were planned still work
@@ -99,11 +97,11 @@ public final class ResourceApplier {
 
   private ApplyRun write(
       HamstringPipeline owner, List<HasMetadata> desired, List<DeploymentDecision> decisions) {
-    var applyRun = new ApplyRun(() -> isAlive(owner), hasCaches);
+    var applyRun = new ApplyRun(() -> isAlive(client, owner), hasCaches);
     var unwritten = new HashSet<String>();
     for (var object : desired) {
       if (object instanceof Secret secret) {
-        applyRun.attempt("create", secret, () -> createOnce(owner, secret, applyRun));
+        applyRun.attempt("create", secret, () -> createOnce( secret, applyRun));
       } else if (!applyRun.attempt("apply", object, () -> writeIfDifferent(object, applyRun))) {
         unwritten.add(object.getMetadata().getName());
       }
@@ -141,7 +139,7 @@ public final class ResourceApplier {
    * Whether a pipeline exists and is not being deleted, as the API server has it. What an informer
    * holds may be old, such as after an outage.
    */
-  public boolean isAlive(HamstringPipeline owner) {
+  public static boolean isAlive(KubernetesClient client, HamstringPipeline owner) {
     var metadata = owner.getMetadata();
     var stored =
         client
@@ -196,12 +194,9 @@ public final class ResourceApplier {
    * so the operator only needs the permission to create Secrets. If somebody deletes it, the next
    * operator creates it again.
    */
-  private void createOnce(HamstringPipeline owner, Secret secret, ApplyRun applyRun) {
+  private void createOnce( Secret secret, ApplyRun applyRun) {
     var name = secret.getMetadata().getName();
-    var created =
-        createdSecrets.computeIfAbsent(
-            ManagedPipelines.keyOf(owner), key -> ConcurrentHashMap.newKeySet());
-    if (created.contains(name)) {
+    if (createdSecrets.contains(name)) {
       return;
     }
     applyRun.requireOwner();
@@ -213,12 +208,9 @@ public final class ResourceApplier {
         throw failed;
       }
     }
-    created.add(name);
+    createdSecrets.add(name);
   }
 
-  public void forget(PipelineKey pipeline) {
-    createdSecrets.remove(pipeline);
-  }
 
   @SuppressWarnings("unchecked")
   private <R extends HasMetadata> void writeIfDifferent(R desired, ApplyRun applyRun) {

@@ -39,7 +39,7 @@ import java.util.TreeSet;
  * <p>Without it, alerts would end and fire again. The complete state would fill every informer's
  * cache.
  */
-final class PersistedState {
+public final class PersistedState {
 
   private static final ObjectMapper MAPPER =
       Mappers.acrossReleases()
@@ -120,7 +120,7 @@ final class PersistedState {
     return stages.isEmpty() ? null : new OwnPods(pipeline.uid(), stages);
   }
 
-  static Optional<ScalingDecision> scalingIn(HamstringPipelineStatus status, String stage) {
+  public static Optional<ScalingDecision> scalingIn(HamstringPipelineStatus status, String stage) {
     return Optional.ofNullable(document(status).scaling().get(stage));
   }
 

@@ -3,7 +3,6 @@ package io.hamstring.operator.status;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.contract.StageType;
 import io.hamstring.operator.autoscaler.ScalingPlan;
-import io.hamstring.operator.autoscaler.ScalingPlanner;
 import io.hamstring.operator.condition.PipelineConditions;
 import io.hamstring.operator.condition.PipelineObservation;
 import io.hamstring.operator.condition.PipelineObservation.Activity;
@@ -40,36 +39,14 @@ public final class StateEvaluator {
   private final TelemetryStore telemetryStore;
   private final WorkerPodCache workerPodCache;
   private final TelemetryConfig telemetryConfig;
-  private final ScalingPlanner scalingPlanner;
 
   public StateEvaluator(
       TelemetryStore telemetryStore,
       WorkerPodCache workerPodCache,
-      TelemetryConfig telemetryConfig,
-      ScalingPlanner scalingPlanner) {
+      TelemetryConfig telemetryConfig) {
     this.telemetryStore = telemetryStore;
     this.workerPodCache = workerPodCache;
     this.telemetryConfig = telemetryConfig;
-    this.scalingPlanner = scalingPlanner;
-  }
-
-  /**
-   * The plan of the last poll, or before it the plan of an earlier operator.
-   *
-   * @param before null before the first reconciliation
-   */
-  public ScalingPlan scalingPlan(
-      PipelineState before, HamstringPipeline resource, Pipeline pipeline, Instant now) {
-    var isObserved = before != null && before.pipeline().isPresent();
-    var stored = isObserved ? null : resource.getStatus();
-    var initial =
-        new ScalingPlan(
-            scalingPlanner.initialDecisions(
-                pipeline,
-                stage -> PersistedState.scalingIn(stored, stage),
-                workersOf(pipeline),
-                now));
-    return isObserved ? before.scalingPlan().withDefaultsFrom(initial) : initial;
   }
 
   /**
@@ -82,6 +59,7 @@ public final class StateEvaluator {
       HamstringPipeline resource,
       ReconcileOutcome outcome,
       Map<String, StagePlan> plans,
+      ScalingPlan scaling,
       Instant now) {
     if (before == null) {
       PersistedState.restoreWindows(
@@ -98,7 +76,7 @@ public final class StateEvaluator {
         outcome,
         workers,
         plans,
-        running == null ? ScalingPlan.NONE : scalingPlan(before, resource, running, now),
+        scaling,
         isFirstObservation
             ? PersistedState.conditionsIn(written.status(), names)
             : before.conditions(),
@@ -122,20 +100,19 @@ public final class StateEvaluator {
         : before.written();
   }
 
-  /** The state after a poll, with new decisions about scaling. */
-  public PipelineState afterPoll(PipelineState before, Map<String, StagePlan> plans, Instant now) {
+  /** The state after a poll. */
+  public PipelineState afterPoll(
+      PipelineState before, Map<String, StagePlan> plans, ScalingPlan scaling, Instant now) {
     var pipeline = before.outcome().runningPipeline();
     var workers = workersOf(pipeline);
-    var plan = before.scalingPlan();
     if (pipeline != null) {
       var key = PipelineKey.of(pipeline);
       workers.stream()
           .filter(stage -> stage.wanted() == 0)
           .forEach(stage -> telemetryStore.markWithoutWorkers(key.stage(stage.stage())));
-      plan = new ScalingPlan(scalingPlanner.nextDecisions(pipeline, plan, workers, now));
     }
     return observe(
-        before.outcome(), workers, plans, plan, before.conditions(), before.written(), now);
+        before.outcome(), workers, plans, scaling, before.conditions(), before.written(), now);
   }
 
   private List<StageWorkerStatus> workersOf(Pipeline pipeline) {

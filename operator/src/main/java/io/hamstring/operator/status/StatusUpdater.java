@@ -48,7 +48,6 @@ public final class StatusUpdater implements AutoCloseable {
   private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
 
   private final KubernetesClient client;
-  private final ResourceApplier resourceApplier;
   private final IntSupplier pipelineCount;
   private final StatusBuilder statusBuilder;
   private final EventRecorder eventRecorder;
@@ -80,13 +79,11 @@ public final class StatusUpdater implements AutoCloseable {
 
   public StatusUpdater(
       KubernetesClient client,
-      ResourceApplier resourceApplier,
       IntSupplier pipelineCount,
       StatusBuilder statusBuilder,
       EventRecorder eventRecorder,
       Clock clock) {
     this.client = client;
-    this.resourceApplier = resourceApplier;
     this.pipelineCount = pipelineCount;
     this.statusBuilder = statusBuilder;
     this.eventRecorder = eventRecorder;
@@ -139,7 +136,7 @@ public final class StatusUpdater implements AutoCloseable {
       if (ApiErrors.isTransient(refused)) {
         throw refused;
       }
-      if (!resourceApplier.isAlive(resource)) {
+      if (!ResourceApplier.isAlive(client, resource)) {
         // The informer has yet to notice.
         return;
       }

@@ -7,7 +7,6 @@ import io.hamstring.operator.runtime.ErrorBoundary;
 import io.hamstring.operator.spec.ExclusiveResources;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.SpecResolver;
-import io.hamstring.operator.status.PipelineState.ReconcileOutcome;
 import io.hamstring.operator.telemetry.ClusterIds;
 import io.hamstring.operator.telemetry.PipelineKey;
 import java.time.Duration;
@@ -118,13 +117,12 @@ public final class ConflictDetector {
   /**
    * Releases the names that a pipeline no longer needs. Until an edit is applied in full, it keeps
    * its earlier ones.
+   *
+   * @param applied empty unless the cluster has all objects of the latest spec
    */
-  public synchronized void onReconciled(HamstringPipeline resource, ReconcileOutcome outcome) {
+  public synchronized void onReconciled(HamstringPipeline resource, Optional<Pipeline> applied) {
     var before = namesOf(resource);
-    var held =
-        outcome.isApplied()
-            ? Set.copyOf(ExclusiveResources.of(outcome.runningPipeline()))
-            : before.held();
+    var held = applied.map(ExclusiveResources::of).map(Set::copyOf).orElse(before.held());
     names.put(ManagedPipelines.keyOf(resource), new Names(before.uid(), held, Set.of()));
     if (!held.containsAll(before.held()) || !held.containsAll(before.expected())) {
       retryRefused();

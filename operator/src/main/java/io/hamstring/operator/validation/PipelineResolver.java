@@ -13,18 +13,14 @@ import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelinePolicy;
 import io.hamstring.operator.spec.SpecResolution;
 import io.hamstring.operator.spec.SpecResolver;
-import io.hamstring.operator.stage.runtime.DrainPlanner;
-import io.hamstring.operator.status.PipelineState.ReconcileOutcome;
 import io.hamstring.operator.telemetry.PipelineKey;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Turns a stored spec into a pipeline with its Secrets, its standby workers and its draining
- * stages.
- */
+/** Turns a stored spec into a pipeline with its Secrets and its standby workers. */
 public final class PipelineResolver {
 
   private static final Logger LOG = LoggerFactory.getLogger(PipelineResolver.class);
@@ -59,10 +55,9 @@ public final class PipelineResolver {
    *
    * @throws KubernetesClientException if the API server fails
    */
-  public SpecResolution complete(
-      HamstringPipeline resource, SpecResolution valid, DrainPlanner drain) {
+  public SpecResolution complete(HamstringPipeline resource, SpecResolution valid) {
     var withSecrets = secrets.resolve(ManagedPipelines.keyOf(resource), SpecVersion.LATEST, valid);
-    return drain.complete(resource, roleTokens.withoutStandbyIfKeyMissing(withSecrets));
+    return roleTokens.withoutStandbyIfKeyMissing(withSecrets);
   }
 
   /**
@@ -70,7 +65,7 @@ public final class PipelineResolver {
    * credentials for Kafka.
    */
   public Optional<Pipeline> restore(
-      HamstringPipeline resource, AppliedSpec applied, DrainPlanner drain) {
+      HamstringPipeline resource, AppliedSpec applied, UnaryOperator<Pipeline> withDraining) {
     var key = ManagedPipelines.keyOf(resource);
     try {
       return applied
@@ -79,7 +74,7 @@ public final class PipelineResolver {
           .filter(policy::allowsKafkaAccess)
           .flatMap(pipeline -> withAvailableSecrets(key, pipeline))
           .map(this::withAvailableStandbys)
-          .map(pipeline -> drain.restore(resource, pipeline));
+          .map(withDraining);
     } catch (KubernetesClientException outage) {
       LOG.warn("cannot read the Secrets of {}: {}", key, ApiErrors.messageOf(outage));
       return Optional.empty();
@@ -89,11 +84,12 @@ public final class PipelineResolver {
   /**
    * Without an applied spec, the latest one serves if it has the stages and groups of the status.
    */
-  public Optional<Pipeline> restoreFromStatus(HamstringPipeline resource, DrainPlanner drain) {
+  public Optional<Pipeline> restoreFromStatus(
+      HamstringPipeline resource, UnaryOperator<Pipeline> withDraining) {
     if (!ReportedStages.exist(resource)) {
       return Optional.empty();
     }
-    return restore(resource, AppliedSpec.of(resource), drain)
+    return restore(resource, AppliedSpec.of(resource), withDraining)
         .flatMap(latest -> ReportedStages.within(latest, resource));
   }
 
@@ -129,8 +125,7 @@ public final class PipelineResolver {
   }
 
   /** Whether a Secret could not be read. No event reports when that changes. */
-  public boolean lacksSecret(PipelineKey key, SpecResolution latest, ReconcileOutcome outcome) {
-    var running = outcome.runningPipeline();
+  public boolean lacksSecret(PipelineKey key, SpecResolution latest, Pipeline running) {
     return secrets.hasForbiddenSecret(key)
         || roleTokens.isKeyMissing(latest)
         || running != null && roleTokens.isKeyMissing(valid(running));

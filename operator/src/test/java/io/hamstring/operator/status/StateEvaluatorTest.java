@@ -7,6 +7,7 @@ import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.api.v1alpha1.HamstringPipelineStatus;
 import io.hamstring.api.v1alpha1.PipelineCondition;
 import io.hamstring.api.v1alpha1.StageStatus;
+import io.hamstring.operator.autoscaler.ScalingPlan;
 import io.hamstring.operator.condition.PipelineObservation.Activity;
 import io.hamstring.operator.condition.ReconcileBlocker;
 import io.hamstring.operator.resources.ApplyResult;
@@ -36,10 +37,7 @@ class StateEvaluatorTest {
   private final TelemetryStore telemetryStore = new TelemetryStore();
   private final StateEvaluator evaluator =
       new StateEvaluator(
-          telemetryStore,
-          null,
-          new TelemetryConfig(Duration.ofSeconds(5), TimeScale.REAL_TIME),
-          null);
+          telemetryStore, null, new TelemetryConfig(Duration.ofSeconds(5), TimeScale.REAL_TIME));
   private PipelineState state;
 
   private PipelineState resolved(HamstringPipeline resource, long second) {
@@ -52,7 +50,9 @@ class StateEvaluatorTest {
             ApplyResult.SUCCESS,
             null,
             ReconcileBlocker.NONE);
-    state = evaluator.afterReconcile(state, resource, outcome, Map.of(), T0.plusSeconds(second));
+    state =
+        evaluator.afterReconcile(
+            state, resource, outcome, Map.of(), ScalingPlan.NONE, T0.plusSeconds(second));
     return state;
   }
 

@@ -4,14 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.hamstring.api.v1alpha1.HamstringPipeline;
-import io.hamstring.operator.condition.ReconcileBlocker;
-import io.hamstring.operator.resources.ApplyResult;
 import io.hamstring.operator.resources.ManagedPipelines;
 import io.hamstring.operator.spec.Pipeline;
-import io.hamstring.operator.spec.SpecResolution;
 import io.hamstring.operator.spec.SpecResolver;
 import io.hamstring.operator.spec.TestSpecs;
-import io.hamstring.operator.status.PipelineState.ReconcileOutcome;
 import io.hamstring.operator.telemetry.ClusterIds;
 import io.hamstring.operator.telemetry.ClusterIds.Answer;
 import io.hamstring.operator.telemetry.PipelineKey;
@@ -103,12 +99,8 @@ class ConflictDetectorTest {
     store("newer", "2");
     claim("newer");
     var older = stored.get("older");
-    var invalid = SpecResolution.invalid(List.of("a Secret is missing"), List.of());
 
-    detector.onReconciled(
-        older,
-        new ReconcileOutcome(
-            older, invalid, null, null, ApplyResult.SUCCESS, null, ReconcileBlocker.NONE));
+    detector.onReconciled(older, Optional.empty());
 
     assertThat(retried).containsExactly("newer");
     assertThat(claim("newer")).isEmpty();

@@ -3,7 +3,6 @@ package io.hamstring.operator.stage.runtime;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
-import io.hamstring.operator.replay.GroupChanges;
 import io.hamstring.operator.resources.OwnedResourceCache;
 import io.hamstring.operator.resources.WorkerPodCache;
 import io.hamstring.operator.spec.DropRecordsEntry;
@@ -25,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -49,17 +49,27 @@ public final class DrainPlanner {
   private final OwnedResourceCache ownedResourceCache;
   private final WorkerPodCache workerPodCache;
   private final TelemetryStore telemetryStore;
-  private final GroupChanges groupChanges;
+  private final GroupCheck groupChanges;
   private final AtomicReference<Drain> currentDrain = new AtomicReference<>();
 
   /** By the name of a Deployment, the value of {@link DropRecordsEntry#USED} that it gets. */
   private volatile Map<String, String> usedDrops = Map.of();
 
+  /** Finds the stages that would not continue where their predecessors stopped. */
+  @FunctionalInterface
+  public interface GroupCheck {
+    List<String> problemsOf(
+        Pipeline pipeline,
+        Map<String, List<PipelineStage>> predecessors,
+        Function<PipelineStage, StagePast> pasts,
+        PipelineAnnotations annotations);
+  }
+
   public DrainPlanner(
       OwnedResourceCache ownedResourceCache,
       WorkerPodCache workerPodCache,
       TelemetryStore telemetryStore,
-      GroupChanges groupChanges) {
+      GroupCheck groupChanges) {
     this.ownedResourceCache = ownedResourceCache;
     this.workerPodCache = workerPodCache;
     this.telemetryStore = telemetryStore;
@@ -107,11 +117,6 @@ public final class DrainPlanner {
   /** Adds removed stages and former topics to a pipeline that was applied before. */
   public Pipeline restore(HamstringPipeline resource, Pipeline applied) {
     return withFormerTopics(resource, applied, runningOf(resource, applied), warning -> {});
-  }
-
-  /** Whether a stage's new group was refused. No event reports when the reason has ended. */
-  public boolean refusesGroup() {
-    return groupChanges.hasRefused();
   }
 
   private static PipelineAnnotations annotationsOf(HamstringPipeline resource) {

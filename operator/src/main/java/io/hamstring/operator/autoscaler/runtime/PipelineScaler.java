@@ -1,0 +1,36 @@
+package io.hamstring.operator.autoscaler.runtime;
+
+import io.hamstring.operator.autoscaler.ScalingDecision;
+import io.hamstring.operator.autoscaler.ScalingPlan;
+import io.hamstring.operator.autoscaler.ScalingPlanner;
+import io.hamstring.operator.resources.WorkerPodCache;
+import io.hamstring.operator.spec.Pipeline;
+import java.time.Clock;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Runs the {@link ScalingPlanner} with the workers that a pipeline has now. */
+public record PipelineScaler(ScalingPlanner planner, WorkerPodCache pods, Clock clock) {
+
+  /**
+   * The plan before the first poll.
+   *
+   * @param stored the decision of an earlier operator for a stage
+   */
+  public ScalingPlan initial(
+      Pipeline pipeline, Function<String, Optional<ScalingDecision>> stored) {
+    return new ScalingPlan(
+        planner.initialDecisions(pipeline, stored, pods.statusOf(pipeline), clock.instant()));
+  }
+
+  /** The same decisions for a spec that may have other stages. */
+  public ScalingPlan continued(Pipeline pipeline, ScalingPlan before) {
+    return before.withDefaultsFrom(initial(pipeline, stage -> Optional.empty()));
+  }
+
+  /** The plan with the load of the latest poll. */
+  public ScalingPlan next(Pipeline pipeline, ScalingPlan before) {
+    return new ScalingPlan(
+        planner.nextDecisions(pipeline, before, pods.statusOf(pipeline), clock.instant()));
+  }
+}

@@ -1,0 +1,19 @@
+package io.hamstring.operator.controller;
+
+import io.hamstring.operator.autoscaler.runtime.PipelineScaler;
+import io.hamstring.operator.replay.GroupChanges;
+import io.hamstring.operator.replay.PipelineReplays;
+import io.hamstring.operator.stage.runtime.DrainPlanner;
+import io.hamstring.operator.stage.runtime.PipelineApplier;
+import io.hamstring.operator.stage.runtime.PipelinePlanner;
+import io.hamstring.operator.statuspage.TakeoverHistory;
+
+/** The parts that work for one pipeline. What they remember ends with its supervisor. */
+record PipelineParts(
+    GroupChanges groupChanges,
+    DrainPlanner drain,
+    PipelineScaler scaler,
+    PipelinePlanner planner,
+    PipelineApplier applier,
+    PipelineReplays replays,
+    TakeoverHistory takeovers) {}

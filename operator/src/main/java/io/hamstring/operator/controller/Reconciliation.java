@@ -1,0 +1,247 @@
+package io.hamstring.operator.controller;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.operator.condition.ReconcileBlocker;
+import io.hamstring.operator.resources.ApiErrors;
+import io.hamstring.operator.resources.AppliedSpec;
+import io.hamstring.operator.resources.ApplyResult;
+import io.hamstring.operator.resources.PipelineGoneException;
+import io.hamstring.operator.resources.StageDeployment;
+import io.hamstring.operator.runtime.ErrorBoundary;
+import io.hamstring.operator.spec.Pipeline;
+import io.hamstring.operator.spec.PipelineAnnotations;
+import io.hamstring.operator.spec.SpecResolution;
+import io.hamstring.operator.stage.StageRequest.Source;
+import io.hamstring.operator.stage.runtime.PlannedStage;
+import io.hamstring.operator.status.EventRecorder;
+import io.hamstring.operator.status.PipelineState;
+import io.hamstring.operator.status.PipelineState.ReconcileOutcome;
+import io.hamstring.operator.telemetry.PipelineKey;
+import io.hamstring.operator.validation.ClaimUndecidedException;
+import io.hamstring.operator.validation.ConflictDetector;
+import io.hamstring.operator.validation.PipelineResolver;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/**
+ * One reconciliation of a pipeline: resolve, plan, apply. Only {@link #apply} writes objects.
+ *
+ * @param valid the result of checking the latest spec alone
+ * @param onGone is told if the API server no longer has the pipeline
+ */
+record Reconciliation(
+    HamstringPipeline resource,
+    SpecResolution valid,
+    PipelineSupervisor supervisor,
+    PipelineResolver resolver,
+    ConflictDetector conflicts,
+    EventRecorder events,
+    Consumer<PipelineKey> onGone,
+    Clock clock) {
+
+  private static final ReconcileBlocker PAUSED =
+      new ReconcileBlocker(
+          ReconcileBlocker.Kind.PAUSED,
+          "annotation "
+              + PipelineAnnotations.PAUSE
+              + " is true; the operator applies nothing until it is removed");
+
+  /**
+   * What the latest spec has led to, and the pipeline to plan for.
+   *
+   * @param result fails if an error has stopped the work on the latest spec
+   * @param pipeline of the latest spec if that can be applied, else of an earlier one; may be null
+   */
+  private record Target(
+      SpecResolution latest,
+      ReconcileBlocker blocker,
+      ApplyResult result,
+      Pipeline pipeline,
+      Source source,
+      Writes writes) {}
+
+  /** What a reconciliation may change in the cluster. */
+  private enum Writes {
+    ALL_OBJECTS,
+    /** An earlier spec is still scaled, and its proven version can still be brought back. */
+    PLANS_ONLY,
+    NOTHING
+  }
+
+  private record Plan(List<HasMetadata> desired, List<PlannedStage> stages) {}
+
+  ReconcileOutcome run() {
+    return carryOut(guarded(this::resolve, this::earlierAfter));
+  }
+
+  private ReconcileOutcome carryOut(Target target) {
+    if (target.pipeline() == null) {
+      return outcomeOf(target, target.result());
+    }
+    return guarded(
+        () -> outcomeOf(target, apply(target, plan(target))),
+        failure ->
+            switch (target.writes()) {
+              // The status still needs plans for the stages that run.
+              case ALL_OBJECTS -> carryOut(earlierAfter(failure));
+              case PLANS_ONLY -> outcomeOf(target, failure);
+              case NOTHING -> outcomeOf(target, target.result());
+            });
+  }
+
+  private Target resolve() {
+    var latest = supervisor.parts().drain().complete(resource, resolver.complete(resource, valid));
+    if (isPaused() || latest.pipeline().isEmpty()) {
+      return earlier(latest, ReconcileBlocker.NONE, ApplyResult.SUCCESS);
+    }
+    var pipeline = latest.pipeline().get();
+    var conflict = conflicts.claim(resource, pipeline);
+    if (conflict.isPresent()) {
+      var blocker = new ReconcileBlocker(ReconcileBlocker.Kind.CONFLICT, conflict.get());
+      return earlier(latest, blocker, ApplyResult.SUCCESS);
+    }
+    var isEdit =
+        supervisor.appliedSpec(resource).filter(applied -> applied.isCurrentIn(resource)).isEmpty();
+    return new Target(
+        latest,
+        ReconcileBlocker.NONE,
+        ApplyResult.SUCCESS,
+        pipeline,
+        isEdit ? Source.EDIT : Source.SAME_SPEC,
+        Writes.ALL_OBJECTS);
+  }
+
+  private Target earlierAfter(ApplyResult failure) {
+    return earlier(valid, ReconcileBlocker.NONE, failure);
+  }
+
+  private Target earlier(SpecResolution latest, ReconcileBlocker blocker, ApplyResult result) {
+    var running = earlierPipeline().orElse(null);
+    if (isPaused()) {
+      return new Target(latest, PAUSED, result, running, Source.PAUSED, Writes.NOTHING);
+    }
+    var mayWrite = result.isSuccess() && supervisor.appliedSpec(resource).isPresent();
+    return new Target(
+        latest,
+        blocker,
+        result,
+        running,
+        Source.EARLIER_SPEC,
+        mayWrite ? Writes.PLANS_ONLY : Writes.NOTHING);
+  }
+
+  private boolean isPaused() {
+    return PipelineAnnotations.of(resource.getMetadata().getAnnotations()).isPaused();
+  }
+
+  /** It is resolved again, because its Secrets may have changed. */
+  private Optional<Pipeline> earlierPipeline() {
+    var applied = supervisor.appliedSpec(resource);
+    UnaryOperator<Pipeline> withDraining =
+        pipeline -> supervisor.parts().drain().restore(resource, pipeline);
+    Optional<Pipeline> restored =
+        ErrorBoundary.call(
+            supervisor.key(),
+            () ->
+                applied.isPresent()
+                    ? resolver.restore(resource, applied.get(), withDraining)
+                    : resolver.restoreFromStatus(resource, withDraining),
+            bug -> Optional.empty());
+    return restored.or(() -> supervisor.state().flatMap(PipelineState::pipeline));
+  }
+
+  private Plan plan(Target target) {
+    var parts = supervisor.parts();
+    var scaled = supervisor.withScaling(resource, target.pipeline());
+    List<HasMetadata> desired =
+        target.writes() == Writes.NOTHING
+            ? List.of()
+            : parts.applier().desired(scaled, parts.drain());
+    return new Plan(desired, parts.planner().plan(resource, scaled, desired, target.source()));
+  }
+
+  private ApplyResult apply(Target target, Plan plan) {
+    var applier = supervisor.parts().applier();
+    var result =
+        switch (target.writes()) {
+          case ALL_OBJECTS -> applier.apply(resource, plan.desired(), plan.stages());
+          case PLANS_ONLY -> applier.applyPlansOnly(resource, plan.desired(), plan.stages());
+          case NOTHING -> target.result();
+        };
+    var restored = supervisor.parts().planner().onWritten(target.pipeline(), plan.stages());
+    if (target.writes() == Writes.ALL_OBJECTS) {
+      restored.forEach(this::reportRestored);
+    }
+    return result;
+  }
+
+  private void reportRestored(StageDeployment undone) {
+    events.changeReverted(
+        resource,
+        "the pod template of Deployment/%s to the version %s, as kubectl rollout undo does"
+            .formatted(undone.object().getMetadata().getName(), undone.version()));
+  }
+
+  /** Finds out what runs now. An edit that has changed no Deployment before it failed does not. */
+  private ReconcileOutcome outcomeOf(Target target, ApplyResult result) {
+    var applied = supervisor.appliedSpec(resource).orElse(null);
+    var running = target.pipeline();
+    if (target.writes() == Writes.ALL_OBJECTS) {
+      if (result.isSuccess()
+          || result.hasChangedWorkers()
+          || applied == null
+          || applied.isCurrentIn(resource)) {
+        applied = AppliedSpec.of(resource);
+        resolver.onApplied(supervisor.key());
+      } else {
+        running = earlierPipeline().orElse(null);
+      }
+    }
+    var failingSince =
+        supervisor.state().map(state -> state.outcome().failuresSince()).orElseGet(clock::instant);
+    return new ReconcileOutcome(
+        resource,
+        target.latest(),
+        running,
+        applied,
+        result,
+        result.isSuccess() ? null : failingSince,
+        target.blocker());
+  }
+
+  /**
+   * Turns each error into a failed apply, so that the status shows it and the supervision
+   * continues.
+   */
+  private <T> T guarded(Supplier<T> work, Function<ApplyResult, T> failed) {
+    return ErrorBoundary.call(
+        supervisor.key(),
+        () -> {
+          try {
+            return work.get();
+          } catch (PipelineGoneException gone) {
+            onGone.accept(supervisor.key());
+            return failed.apply(ApplyResult.rejection("the pipeline is being deleted"));
+          } catch (ClaimUndecidedException waiting) {
+            return failed.apply(ApplyResult.transientFailure(waiting.getMessage()));
+          } catch (KubernetesClientException outage) {
+            return failed.apply(
+                ApplyResult.transientFailure(
+                    "cannot read a Secret or ConfigMap: " + ApiErrors.messageOf(outage)));
+          }
+        },
+        bug ->
+            failed.apply(
+                ApplyResult.rejection(
+                    "unexpected "
+                        + bug.getClass().getSimpleName()
+                        + "; the operator's log has the details")));
+  }
+}
