@@ -1,6 +1,6 @@
 package io.hamstring.kafka;
 
-import io.hamstring.recovery.partition.UnreadableInput;
+import io.hamstring.recovery.failure.UnreadableInput;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.RecordOutput;
 import org.apache.kafka.common.header.internals.RecordHeaders;

@@ -3,7 +3,7 @@ package io.hamstring.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.hamstring.recovery.partition.FailureCause;
+import io.hamstring.recovery.failure.FailureCause;
 import io.hamstring.recovery.simulation.SimulatedRecord;
 import io.hamstring.stage.Partition;
 import io.hamstring.stage.ProcessorUnavailableException;

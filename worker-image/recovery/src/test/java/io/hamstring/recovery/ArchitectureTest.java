@@ -32,7 +32,7 @@ class ArchitectureTest {
     RECOVERY + ".membership..",
     RECOVERY + ".partition..",
     RECOVERY + ".plan..",
-    RECOVERY + ".poison..",
+    RECOVERY + ".failure..",
     RECOVERY + ".state.."
   };
 
@@ -68,7 +68,7 @@ class ArchitectureTest {
           .allow("context", "client", "plan")
           .allow("partition", "client", "context")
           .allow("commit", "client", "context", "partition", "plan")
-          .allow("poison", "client", "commit", "context", "partition")
+          .allow("failure", "client", "commit", "context", "partition")
           .allow("membership", "client", "commit", "context", "partition", "plan")
           .allow(
               "loop",
@@ -78,7 +78,7 @@ class ArchitectureTest {
               "membership",
               "partition",
               "plan",
-              "poison",
+              "failure",
               "state")
           .allow("state", "client", "commit", "context", "partition")
           .allow("runtime", "client", "context", "plan")

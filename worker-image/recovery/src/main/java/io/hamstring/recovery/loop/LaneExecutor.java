@@ -5,15 +5,15 @@ import io.hamstring.recovery.commit.AuditTrail;
 import io.hamstring.recovery.commit.TransactionBuilder;
 import io.hamstring.recovery.context.LoopContext;
 import io.hamstring.recovery.context.LoopMetrics;
+import io.hamstring.recovery.failure.FailurePolicy;
+import io.hamstring.recovery.failure.PoisonRecordHandler;
 import io.hamstring.recovery.membership.RunningBatches;
 import io.hamstring.recovery.partition.AssignedPartitions;
 import io.hamstring.recovery.partition.Call;
 import io.hamstring.recovery.partition.CallOutcome;
 import io.hamstring.recovery.partition.CallScheduler;
-import io.hamstring.recovery.partition.FailurePolicy;
 import io.hamstring.recovery.partition.PartitionSettings;
 import io.hamstring.recovery.partition.PartitionState;
-import io.hamstring.recovery.poison.PoisonRecordHandler;
 import io.hamstring.recovery.state.StateManager;
 import io.hamstring.stage.Partition;
 

@@ -7,11 +7,11 @@ import io.hamstring.recovery.commit.TransactionBuilder;
 import io.hamstring.recovery.context.ConsumerHolder;
 import io.hamstring.recovery.context.LoopContext;
 import io.hamstring.recovery.context.RecoveryTracker;
+import io.hamstring.recovery.failure.PoisonRecordHandler;
 import io.hamstring.recovery.membership.Processing;
 import io.hamstring.recovery.partition.AssignedPartitions;
 import io.hamstring.recovery.partition.Intake;
 import io.hamstring.recovery.partition.StartOffsetResolver;
-import io.hamstring.recovery.poison.PoisonRecordHandler;
 import io.hamstring.recovery.state.StateManager;
 
 /**

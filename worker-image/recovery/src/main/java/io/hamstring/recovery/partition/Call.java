@@ -43,8 +43,8 @@ public final class Call {
   long startedAt;
   long retryAt;
 
-  /** The {@link OutageEvidence#latestSuccess} when it started. */
-  long successBefore;
+  /** The start of the latest successful call that was known when it started. */
+  public long successBefore;
 
   private volatile boolean shouldStop;
 

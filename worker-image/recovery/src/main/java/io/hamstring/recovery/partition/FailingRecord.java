@@ -3,7 +3,7 @@ package io.hamstring.recovery.partition;
 import java.time.Duration;
 
 /** What is known about a record that has failed on its own. Times are monotonic. */
-final class FailingRecord {
+public final class FailingRecord {
 
   private final long firstStartedAt;
   private long latestStartedAt;
@@ -29,7 +29,7 @@ final class FailingRecord {
   }
 
   /** Counts a failure that can lead to giving the record up. */
-  void failed(boolean isProven, boolean isTimeout, int maxAttempts) {
+  public void failed(boolean isProven, boolean isTimeout, int maxAttempts) {
     // Attempts without any success around them may all have been those of an outage.
     attempts = isProven && isBeyondAttempts && !hasBeenAtFault ? 1 : attempts + 1;
     failures++;
@@ -42,7 +42,7 @@ final class FailingRecord {
   }
 
   /** Counts a failure that says nothing against the record. */
-  void failedUndecided(boolean isCrash) {
+  public void failedUndecided(boolean isCrash) {
     failures++;
     crashes = isCrash ? crashes + 1 : 0;
     attempts = 0;
@@ -54,31 +54,31 @@ final class FailingRecord {
   }
 
   /** How often it has failed, for whatever reason. */
-  int failures() {
+  public int failures() {
     return failures;
   }
 
   /** How many of its failures count against it. */
-  int attempts() {
+  public int attempts() {
     return attempts;
   }
 
   /** How many of its latest calls in a row have ended the stage's process. */
-  int crashes() {
+  public int crashes() {
     return crashes;
   }
 
   /** Whether its latest failure is proven to be no outage. */
-  boolean isAtFault() {
+  public boolean isAtFault() {
     return isAtFault;
   }
 
-  boolean timesOut() {
+  public boolean timesOut() {
     return timesOut;
   }
 
   /** Whether it has used its attempts, and is still tried because there may be an outage. */
-  boolean isBeyondAttempts() {
+  public boolean isBeyondAttempts() {
     return isBeyondAttempts;
   }
 
@@ -86,7 +86,7 @@ final class FailingRecord {
     return isUndecided;
   }
 
-  boolean hasFailedFor(Duration time, long now) {
+  public boolean hasFailedFor(Duration time, long now) {
     return now - firstStartedAt >= time.toNanos();
   }
 
@@ -94,7 +94,7 @@ final class FailingRecord {
    * Starts its tolerance unless that runs, and returns whether a call that began after its end has
    * failed. Only the first record of a partition is asked, so that a long outage costs few.
    */
-  boolean useTolerance(Duration tolerance, long now) {
+  public boolean useTolerance(Duration tolerance, long now) {
     toleratedSince = hasTolerance ? toleratedSince : now;
     hasTolerance = true;
     return tolerance.isZero() || latestStartedAt - toleratedSince >= tolerance.toNanos();
@@ -105,7 +105,7 @@ final class FailingRecord {
   }
 
   /** It is not tried again before this time. */
-  void delayUntil(long time) {
+  public void delayUntil(long time) {
     retryAt = time - retryAt > 0 ? time : retryAt;
   }
 }

@@ -2,6 +2,7 @@ package io.hamstring.recovery.partition;
 
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.stage.InputRecord;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -18,7 +19,7 @@ import java.util.TreeMap;
  * next assignment. A record that was in a sidecar's crash is tried while no other call runs,
  * because all running calls fail with it.
  */
-final class FailureHistory {
+public final class FailureHistory {
 
   /** The delays between the attempts of a record that blocks its partition. */
   private static final Duration FIRST_BLOCKED_DELAY = Duration.ofSeconds(5);
@@ -36,7 +37,7 @@ final class FailureHistory {
    * The latest failure of each lane by its offset, also if its record was given up. A lane has
    * several only while earlier records are repeated.
    */
-  final Map<OutageEvidence.Lane, NavigableMap<Long, OutageEvidence.Run>> runs = new HashMap<>();
+  public final Map<Lane, NavigableMap<Long, Run>> runs = new HashMap<>();
 
   /** By offset. */
   private final TreeMap<Long, FailingRecord> records = new TreeMap<>();
@@ -62,15 +63,39 @@ final class FailureHistory {
 
   private PartitionWait suspendedWait;
 
+  /** A key, or the offset of a record without one. */
+  public record Lane(ByteBuffer key, long offset) {
+
+    public static Lane of(InputRecord record) {
+      var key = record.key();
+      return key == null ? new Lane(null, record.offset()) : new Lane(ByteBuffer.wrap(key), -1);
+    }
+  }
+
+  /**
+   * The latest record of a lane whose records fail. Times are monotonic.
+   *
+   * @param runSince since when the lane's records have failed with this exception
+   * @param isExplained whether a success has come between this failure and an earlier one of the
+   *     run
+   */
+  public record Run(
+      long offset,
+      String exception,
+      long since,
+      long runSince,
+      long latestAt,
+      boolean isExplained) {}
+
   /** The delay in nanoseconds after this many failures in a row. */
-  static long delay(Duration first, Duration max, int failures) {
+  public static long delay(Duration first, Duration max, int failures) {
     return (long) Math.min(first.toNanos() * Math.pow(2, failures - 1), max.toNanos());
   }
 
   // Records
 
   /** The entry of a record whose call, begun at {@code startedAt}, has failed. */
-  FailingRecord failed(InputRecord record, long startedAt) {
+  public FailingRecord failed(InputRecord record, long startedAt) {
     isRetrying = true;
     var failing = records.computeIfAbsent(record.offset(), offset -> new FailingRecord(startedAt));
     failing.callFailed(startedAt);
@@ -78,13 +103,13 @@ final class FailureHistory {
   }
 
   /** Empty if the record is null, has not failed, or an outage has ended since. */
-  Optional<FailingRecord> of(InputRecord record) {
+  public Optional<FailingRecord> of(InputRecord record) {
     return record == null || records.isEmpty()
         ? Optional.empty()
         : Optional.ofNullable(records.get(record.offset()));
   }
 
-  boolean isFailing(long offset) {
+  public boolean isFailing(long offset) {
     return records.containsKey(offset);
   }
 
@@ -95,7 +120,7 @@ final class FailureHistory {
   }
 
   /** Forgets records that have a result. Returns whether one of them was beyond its attempts. */
-  boolean succeeded(long firstOffset, long lastOffset) {
+  public boolean succeeded(long firstOffset, long lastOffset) {
     if (records.isEmpty()) {
       return false;
     }
@@ -120,7 +145,7 @@ final class FailureHistory {
    *
    * @param lastOffset the last record that shares the attempts, if they begin now
    */
-  int countConflict(long offset, long lastOffset) {
+  public int countConflict(long offset, long lastOffset) {
     if (offset > conflictEnd) {
       conflictEnd = lastOffset;
       conflicts = 0;
@@ -131,12 +156,12 @@ final class FailureHistory {
   // Outages
 
   /** Counts a call that has met an outage, and returns how many have in a row. */
-  int countOutage() {
+  public int countOutage() {
     return ++outages;
   }
 
   /** Forgets attempts, tolerance and proof, because an outage may have caused the failures. */
-  void forgive() {
+  public void forgive() {
     records.values().removeIf(record -> !record.isUndecided());
     runs.clear();
     conflictEnd = NONE;
@@ -145,7 +170,7 @@ final class FailureHistory {
   // Delays
 
   /** Starts no call before this time, unless records pass meanwhile. */
-  void pauseUntil(long time) {
+  public void pauseUntil(long time) {
     isRetrying = true;
     isPaused = true;
     pausedUntil = time;

@@ -315,7 +315,7 @@ public final class PartitionState {
    * Something that the stage calls is unavailable, so one call tries again after a delay. Returns
    * false for the other calls that were running when the outage began: they count as one attempt.
    */
-  boolean waitForService(Call refused, int refusedRecords) {
+  public boolean waitForService(Call refused, int refusedRecords) {
     if (!refused.isProbe() && waitsForService()) {
       return false;
     }
@@ -328,14 +328,14 @@ public final class PartitionState {
     return lifecycle.waitsFor(WaitSource.SERVICE);
   }
 
-  void serviceIsBack() {
+  public void serviceIsBack() {
     failures.forgive();
     lifecycle.endWait(WaitSource.SERVICE);
   }
 
   // Failures and the size of calls
 
-  FailureHistory failures() {
+  public FailureHistory failures() {
     return failures;
   }
 
@@ -344,7 +344,7 @@ public final class PartitionState {
    *
    * @param slowNanos how long the call took if it may have been too slow, otherwise 0
    */
-  void narrow(InFlightBatch failed, long slowNanos, long now) {
+  public void narrow(InFlightBatch failed, long slowNanos, long now) {
     callSize.failed(failed.batch().size(), failed.lastOffset(), slowNanos, now);
   }
 
@@ -354,7 +354,7 @@ public final class PartitionState {
   }
 
   /** Each call gets one record, until one fails or this offset is reached. */
-  void passSinglyUpTo(long lastOffset) {
+  public void passSinglyUpTo(long lastOffset) {
     callSize.singleRecordsUpTo(lastOffset);
   }
 
@@ -469,6 +469,11 @@ public final class PartitionState {
     outcomes.callEnded(call, outcome, next, handler, now);
   }
 
+  /** Whether a record after this call has a result. */
+  public boolean hasResultBehind(Call call) {
+    return lanes.hasResultBehind(call);
+  }
+
   /** Whether {@link #collect} has something to do. */
   public boolean hasOutcomes() {
     return admission.acceptableRecords() > 0;
@@ -483,7 +488,7 @@ public final class PartitionState {
    * Takes a call back before it starts if its only record is known to fail: it crashes the worker,
    * or Kafka has refused its output. Returns that failure.
    */
-  Optional<RecordFailure> withdrawIfHopeless(Call call) {
+  public Optional<RecordFailure> withdrawIfHopeless(Call call) {
     if (lanes.records() > 1 || !hasState()) {
       return Optional.empty();
     }
@@ -502,7 +507,7 @@ public final class PartitionState {
   }
 
   /** The first records of the queue, beginning with some of this call. They stay in the queue. */
-  InFlightBatch firstBatch(Call call, int size, long createdAt) {
+  public InFlightBatch firstBatch(Call call, int size, long createdAt) {
     boolean isWholeCall = size == call.records.size() && queue.peek() == call.firstRecord();
     var records = isWholeCall ? call.records : queue.look(0, size, Long.MAX_VALUE);
     var last = records.get(size - 1);

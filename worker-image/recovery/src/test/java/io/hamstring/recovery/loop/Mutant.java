@@ -139,7 +139,7 @@ enum Mutant {
       PoisonRecordTest.class,
       "theNeighboursOfARejectedRecordKeepTheirOutcome",
       new Edit(
-          "poison/PoisonRecordHandler",
+          "failure/PoisonRecordHandler",
           "new ArrayList<>(result.recordsWithoutOutput());",
           "new ArrayList<RecordWithoutOutput>();")),
   RECORDS_FETCHED_BEFORE_THE_START_IS_KNOWN_ARE_KEPT(
@@ -158,18 +158,18 @@ enum Mutant {
       new Edit("membership/Revocation", "      awaitCalls(leaving);\n", "")),
   A_CALL_IS_INTERRUPTED_EARLY(new Edit("loop/RunningCalls", "age >= deadline.toNanos() &&", "")),
   A_WRAPPED_OUTAGE_COUNTS_AGAINST_THE_RECORD(
-      new Edit("partition/FailureCause", "MAX_CAUSES = 20;", "MAX_CAUSES = 1;")),
+      new Edit("failure/FailureCause", "MAX_CAUSES = 20;", "MAX_CAUSES = 1;")),
   A_VERSION_ON_TRIAL_GIVES_UP_RECORDS(
       new Edit(
-          "poison/PoisonRecordHandler", "&& context.mayGiveUpRecords(partition.partition);", ";")),
+          "failure/PoisonRecordHandler", "&& context.mayGiveUpRecords(partition.partition);", ";")),
   A_WAIT_FOR_A_SERVICE_IS_NOT_REPORTED(
       new Edit("loop/ProcessorOutage", "      report(reason);\n", "")),
   THERE_IS_NO_TOLERANCE(
-      new Edit("partition/FailurePolicy", "|| isToleranceOver ||", "|| failing != null ||")),
+      new Edit("failure/FailurePolicy", "|| isToleranceOver ||", "|| failing != null ||")),
   NOTHING_PROVES_A_FAULT(
-      new Edit("partition/FailurePolicy", "(failing.isAtFault() || isTol", "(isTol")),
+      new Edit("failure/FailurePolicy", "(failing.isAtFault() || isTol", "(isTol")),
   ANY_FAILURE_PROVES_A_FAULT(
-      new Edit("partition/OutageEvidence", "call.successBefore - since > 0;", "true;")),
+      new Edit("failure/OutageEvidence", "call.successBefore - since > 0;", "true;")),
   A_CALL_IS_NEVER_INTERRUPTED(
       new Edit("loop/RunningCalls", "running.setValue(null).run();", "running.setValue(null);")),
   A_SLOW_CALL_IS_NOT_ASKED_TO_STOP(

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.settings.WorkerSettings.OnPoison;
 import io.hamstring.contract.settings.WorkerSettings.RecordLimits;
-import io.hamstring.recovery.partition.UnreadableInput;
+import io.hamstring.recovery.failure.UnreadableInput;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.ProcessorUnavailableException;
 import io.hamstring.stage.StageProcessor;

@@ -60,6 +60,12 @@ public final class TestPartitions {
         new Call(List.of(partition.load().queuedRecord(0)), 0, null), size, 0);
   }
 
+  public static Call startedCall(InputRecord record, long now) {
+    var call = new Call(List.of(record), record.offset(), null);
+    call.startedAt = now;
+    return call;
+  }
+
   /** Starts the next call, or returns null. */
   static CallScheduler.Turn startCall(AssignedPartitions partitions, long now) {
     partitions.scheduler.beginRound();

@@ -1,7 +1,8 @@
-package io.hamstring.recovery.partition;
+package io.hamstring.recovery.failure;
 
 import io.hamstring.recovery.context.LoopContext;
 import io.hamstring.recovery.context.WorkerEvent;
+import io.hamstring.recovery.partition.RecordFailure;
 import java.time.Duration;
 import java.util.function.Consumer;
 

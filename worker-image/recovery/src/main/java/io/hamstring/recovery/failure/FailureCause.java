@@ -1,4 +1,4 @@
-package io.hamstring.recovery.partition;
+package io.hamstring.recovery.failure;
 
 import io.hamstring.contract.RemoteFailure;
 import io.hamstring.stage.ProcessorUnavailableException;

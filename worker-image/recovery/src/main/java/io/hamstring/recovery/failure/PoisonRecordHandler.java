@@ -1,4 +1,4 @@
-package io.hamstring.recovery.poison;
+package io.hamstring.recovery.failure;
 
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.WaitCause;
@@ -17,8 +17,6 @@ import io.hamstring.recovery.commit.TransactionBuilder;
 import io.hamstring.recovery.context.LoopContext;
 import io.hamstring.recovery.context.LoopMetrics;
 import io.hamstring.recovery.partition.AssignedPartitions;
-import io.hamstring.recovery.partition.FailureLog;
-import io.hamstring.recovery.partition.FailurePolicy;
 import io.hamstring.recovery.partition.InFlightBatch;
 import io.hamstring.recovery.partition.PartitionState;
 import io.hamstring.recovery.partition.RecordFailure;

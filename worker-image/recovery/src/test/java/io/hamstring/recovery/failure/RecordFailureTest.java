@@ -1,8 +1,9 @@
-package io.hamstring.recovery.partition;
+package io.hamstring.recovery.failure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.RemoteFailure;
+import io.hamstring.recovery.partition.RecordFailure;
 import io.hamstring.stage.RecordConflictException;
 import io.hamstring.stage.RecordRejectedException;
 import java.sql.SQLException;
@@ -32,7 +33,7 @@ class RecordFailureTest {
 
   @Test
   void aRejectionIsNamedByItsReason() {
-    assertThat(new RecordFailure(null, "price: 0", null, 1).type()).isEqualTo("price");
+    assertThat(DeadLetters.typeOf(new RecordFailure(null, "price: 0", null, 1))).isEqualTo("price");
     assertThat(typeOf(new RecordRejectedException("price: x", new NumberFormatException())))
         .isEqualTo("price");
     assertThat(typeOf(new RecordRejectedException("no price"))).isEqualTo("rejected");
@@ -49,7 +50,7 @@ class RecordFailureTest {
   }
 
   private static String typeOf(Exception thrown) {
-    return new RecordFailure(null, FailureCause.describe(thrown), thrown, 1).type();
+    return DeadLetters.typeOf(new RecordFailure(null, FailureCause.describe(thrown), thrown, 1));
   }
 
   private static final class PythonException extends Exception implements RemoteFailure {

@@ -1,4 +1,4 @@
-package io.hamstring.recovery.partition;
+package io.hamstring.recovery.failure;
 
 import io.hamstring.contract.DurationFormat;
 import io.hamstring.contract.report.WaitCause;
@@ -8,7 +8,15 @@ import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.contract.settings.WorkerSettings.OnPoison;
 import io.hamstring.recovery.client.UnreadableRecords;
 import io.hamstring.recovery.context.LoopContext;
+import io.hamstring.recovery.partition.AssignedPartitions;
+import io.hamstring.recovery.partition.Call;
+import io.hamstring.recovery.partition.CallOutcome;
+import io.hamstring.recovery.partition.FailingRecord;
+import io.hamstring.recovery.partition.FailureHistory;
+import io.hamstring.recovery.partition.InFlightBatch;
 import io.hamstring.recovery.partition.OutcomeHandler.Next;
+import io.hamstring.recovery.partition.PartitionState;
+import io.hamstring.recovery.partition.RecordFailure;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.StateLimitException;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package io.hamstring.recovery.poison;
+package io.hamstring.recovery.failure;
 
 import io.hamstring.contract.RemoteFailure;
 import io.hamstring.contract.StageType;
@@ -74,7 +74,7 @@ final class DeadLetters {
     addHeader(headers, DeadLetterHeaders.OFFSET, record.offset());
     addHeader(headers, DeadLetterHeaders.TIMESTAMP, record.timestamp());
     addHeader(headers, DeadLetterHeaders.PREFIX + "attempts", failure.attempts());
-    addHeader(headers, DeadLetterHeaders.PREFIX + "exception", shortened(failure.type()));
+    addHeader(headers, DeadLetterHeaders.PREFIX + "exception", shortened(typeOf(failure)));
     addHeader(headers, DeadLetterHeaders.PREFIX + "message", shortened(reason));
     addHeader(headers, DeadLetterHeaders.PIPELINE, pipeline);
     addHeader(headers, DeadLetterHeaders.GROUP, group);
@@ -93,6 +93,14 @@ final class DeadLetters {
     // still read the record.
     return new OutputRecord(topic, key, value, headers, record, 0)
         .withTimestamp(OutputRecord.TIME_OF_WRITING);
+  }
+
+  /** The type of the exception. A rejection has the part of its reason before the first colon. */
+  static String typeOf(RecordFailure failure) {
+    int colon = failure.reason().indexOf(':');
+    return Optional.ofNullable(failure.thrown())
+        .flatMap(FailureCause::exceptionType)
+        .orElse(colon > 0 ? failure.reason().substring(0, colon) : "rejected");
   }
 
   private static Optional<String> stackTraceOf(RecordFailure failure) {

@@ -1,7 +1,12 @@
-package io.hamstring.recovery.partition;
+package io.hamstring.recovery.failure;
 
+import io.hamstring.recovery.partition.AssignedPartitions;
+import io.hamstring.recovery.partition.Call;
+import io.hamstring.recovery.partition.CallOutcome;
+import io.hamstring.recovery.partition.FailureHistory.Lane;
+import io.hamstring.recovery.partition.FailureHistory.Run;
+import io.hamstring.recovery.partition.PartitionState;
 import io.hamstring.stage.InputRecord;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -24,30 +29,6 @@ final class OutageEvidence {
 
   /** The latest start of a call whose result has shown that there is no outage. */
   private long latestSuccess;
-
-  /** A key, or the offset of a record without one. */
-  record Lane(ByteBuffer key, long offset) {
-
-    static Lane of(InputRecord record) {
-      var key = record.key();
-      return key == null ? new Lane(null, record.offset()) : new Lane(ByteBuffer.wrap(key), -1);
-    }
-  }
-
-  /**
-   * The latest record of a lane whose records fail. Times are monotonic.
-   *
-   * @param runSince since when the lane's records have failed with this exception
-   * @param isExplained whether a success has come between this failure and an earlier one of the
-   *     run
-   */
-  record Run(
-      long offset,
-      String exception,
-      long since,
-      long runSince,
-      long latestAt,
-      boolean isExplained) {}
 
   OutageEvidence(
       AssignedPartitions partitions, Duration tolerance, boolean stageHasOutputs, long now) {
@@ -85,8 +66,8 @@ final class OutageEvidence {
       partitions.all().forEach(each -> each.failures().forgive());
     }
     for (var part : outcome.parts()) {
-      if (disprovesOutage(part) && call.startedAt - latestSuccess > 0) {
-        latestSuccess = call.startedAt;
+      if (disprovesOutage(part) && call.startedAt() - latestSuccess > 0) {
+        latestSuccess = call.startedAt();
       }
     }
   }
@@ -127,7 +108,7 @@ final class OutageEvidence {
         record.offset(),
         new Run(record.offset(), exception, since, runSince, now, isProven || followsFailure));
     boolean isSuccessRecent =
-        partition.lanes.hasResultBehind(call) || now - latestSuccess < toleranceNanos;
+        partition.hasResultBehind(call) || now - latestSuccess < toleranceNanos;
     return isProven || (followsFailure && isSuccessRecent && !haveOthersBegunToFail());
   }
 

@@ -1,4 +1,4 @@
-package io.hamstring.recovery.partition;
+package io.hamstring.recovery.failure;
 
 import java.util.stream.Stream;
 

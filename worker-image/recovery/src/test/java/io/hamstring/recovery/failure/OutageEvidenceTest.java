@@ -1,8 +1,13 @@
-package io.hamstring.recovery.partition;
+package io.hamstring.recovery.failure;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.recovery.partition.AssignedPartitions;
+import io.hamstring.recovery.partition.Call;
+import io.hamstring.recovery.partition.CallOutcome;
+import io.hamstring.recovery.partition.PartitionState;
+import io.hamstring.recovery.partition.TestPartitions;
 import io.hamstring.recovery.simulation.SimulatedRecord;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.Partition;
@@ -95,8 +100,7 @@ class OutageEvidenceTest {
   }
 
   private Call start(InputRecord record) {
-    var call = new Call(List.of(record), record.offset(), null);
-    call.startedAt = ++now;
+    var call = TestPartitions.startedCall(record, ++now);
     evidence.callStarted(call);
     return call;
   }
