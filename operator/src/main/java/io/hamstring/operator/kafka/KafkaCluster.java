@@ -1,6 +1,5 @@
 package io.hamstring.operator.kafka;
 
-import io.hamstring.contract.settings.ConnectTimeouts;
 import io.hamstring.operator.kafka.internals.AdminClientFactory;
 import io.hamstring.operator.spec.HostNames;
 import io.hamstring.operator.spec.Pipeline;
@@ -71,7 +70,6 @@ public record KafkaCluster(
     settings.put("reconnect.backoff.max.ms", 1000);
     settings.put("request.timeout.ms", (int) CALL_TIMEOUT.toMillis() - 1000);
     settings.put("default.api.timeout.ms", (int) CALL_TIMEOUT.toMillis() - 500);
-    settings.putAll(ConnectTimeouts.SETTINGS);
     settings.put("sasl.login.connect.timeout.ms", (int) CALL_TIMEOUT.toMillis());
     settings.put("sasl.login.read.timeout.ms", (int) CALL_TIMEOUT.toMillis());
     // The client repeats a failed request for a token for this long.

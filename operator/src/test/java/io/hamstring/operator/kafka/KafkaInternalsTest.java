@@ -25,7 +25,8 @@ class KafkaInternalsTest {
             - AdminClientFactory copies what KafkaAdminClient.createInternal assembles. Compare them.
             - GuardedSaslChannelBuilder expects that sizes are read into a buffer of four bytes.
             - AccessTokens is needless once LoginManager logs in without its lock.
-            Run WrongListenerTest, NamespaceHostResolverTest and TokenEndpointTest, then change the version here.
+            - ImpatientSelector adds to the map that Selector.disconnected returns.
+            Run SlowConnectionsTest, WrongListenerTest, NamespaceHostResolverTest and TokenEndpointTest, then change the version here.
             """)
         .isEqualTo("4.4.0");
   }

@@ -19,7 +19,9 @@ public record KafkaConnection(String bootstrapServers, Map<String, String> secur
   /** All settings of a client that has these settings of its own. */
   public Map<String, Object> clientSettings(Map<String, String> own) {
     var settings = new HashMap<String, Object>(security);
-    settings.putAll(ConnectTimeouts.SETTINGS);
+    if (!ConnectTimeouts.includeLogin(security)) {
+      settings.putAll(ConnectTimeouts.SETTINGS);
+    }
     settings.putAll(own);
     settings.put("bootstrap.servers", bootstrapServers);
     return settings;

@@ -16,10 +16,7 @@ import org.apache.kafka.clients.admin.KafkaAdminClient;
 import org.apache.kafka.clients.admin.internals.AdminMetadataManager;
 import org.apache.kafka.common.Cluster;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.network.ChannelBuilder;
-import org.apache.kafka.common.network.NetworkReceive;
-import org.apache.kafka.common.network.Selector;
 import org.apache.kafka.common.security.JaasContext;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule;
@@ -59,23 +56,11 @@ public final class AdminClientFactory {
    */
   public Admin create() {
     ChannelBuilder channels = null;
-    Selector selector = null;
+    ImpatientSelector selector = null;
     try {
       var metadata = bootstrapMetadata();
       channels = channelBuilder();
-      selector =
-          new Selector(
-              NetworkReceive.UNLIMITED,
-              config.getLong("connections.max.idle.ms"),
-              new Metrics(),
-              Time.SYSTEM,
-              "admin-client",
-              Map.of(),
-              false,
-              false,
-              channels,
-              guard,
-              logContext);
+      selector = new ImpatientSelector(config, channels, guard, logContext);
       return adminOn(metadata, networkClient(metadata, selector));
     } catch (RuntimeException | ReflectiveOperationException refused) {
       Utils.closeQuietly(selector == null ? channels : selector, "connections");
@@ -128,7 +113,7 @@ public final class AdminClientFactory {
     return builder;
   }
 
-  private NetworkClient networkClient(AdminMetadataManager metadata, Selector selector) {
+  private NetworkClient networkClient(AdminMetadataManager metadata, ImpatientSelector selector) {
     return new NetworkClient(
         metadata.updater(),
         null,
@@ -152,6 +137,14 @@ public final class AdminClientFactory {
         config.getLong("metadata.recovery.rebootstrap.trigger.ms"),
         MetadataRecoveryStrategy.forName(config.getString("metadata.recovery.strategy")),
         BootstrapConfiguration.DISABLED,
-        config.getBoolean("metadata.cluster.check.enable"));
+        config.getBoolean("metadata.cluster.check.enable")) {
+      /** A login outlasts the call that has started it, and serves the next one. */
+      @Override
+      public void disconnect(String node) {
+        if (!selector.isLoggingIn(node)) {
+          super.disconnect(node);
+        }
+      }
+    };
   }
 }

@@ -4,15 +4,23 @@ import java.util.Map;
 
 /**
  * How long Kafka's clients wait for a TCP connection. A lost node refuses none, and by default a
- * client waits 10 to 30 seconds before it asks another broker. A slow broker is not affected,
- * because its kernel accepts the connection.
+ * client waits 10 to 30 seconds before it asks another broker.
  */
 public final class ConnectTimeouts {
+  public static final long FIRST_MILLIS = 1_000;
+  public static final long MAX_MILLIS = 3_000;
 
+  /** These settings also limit TLS and SASL, so they are too short for a slow login. */
   public static final Map<String, Long> SETTINGS =
       Map.of(
-          "socket.connection.setup.timeout.ms", 1_000L,
-          "socket.connection.setup.timeout.max.ms", 3_000L);
+          "socket.connection.setup.timeout.ms", FIRST_MILLIS,
+          "socket.connection.setup.timeout.max.ms", MAX_MILLIS);
+
+  /** Whether a client with these settings uses TLS or SASL. */
+  public static boolean includeLogin(Map<String, ?> settings) {
+    var protocol = settings.get("security.protocol");
+    return protocol != null && !protocol.toString().equalsIgnoreCase("PLAINTEXT");
+  }
 
   private ConnectTimeouts() {}
 }

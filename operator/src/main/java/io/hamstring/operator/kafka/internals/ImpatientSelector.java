@@ -1,0 +1,84 @@
+package io.hamstring.operator.kafka.internals;
+
+import io.hamstring.contract.settings.ConnectTimeouts;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.common.memory.MemoryPool;
+import org.apache.kafka.common.metrics.Metrics;
+import org.apache.kafka.common.network.ChannelBuilder;
+import org.apache.kafka.common.network.ChannelState;
+import org.apache.kafka.common.network.NetworkReceive;
+import org.apache.kafka.common.network.Selector;
+import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.common.utils.internals.LogContext;
+
+/**
+ * Gives up a TCP connection after the {@link ConnectTimeouts}. Kafka's own settings for that would
+ * also limit TLS and the login, which may take much longer.
+ */
+final class ImpatientSelector extends Selector {
+  private final Map<String, Long> deadlines = new HashMap<>();
+
+  /** The time for the next attempt, for brokers whose last one was given up. */
+  private final Map<String, Long> limits = new HashMap<>();
+
+  ImpatientSelector(
+      AdminClientConfig config, ChannelBuilder channels, MemoryPool memory, LogContext log) {
+    super(
+        NetworkReceive.UNLIMITED,
+        config.getLong("connections.max.idle.ms"),
+        new Metrics(),
+        Time.SYSTEM,
+        "admin-client",
+        Map.of(),
+        false,
+        false,
+        channels,
+        memory,
+        log);
+  }
+
+  @Override
+  public void connect(String id, InetSocketAddress address, int sendBuffer, int receiveBuffer)
+      throws IOException {
+    super.connect(id, address, sendBuffer, receiveBuffer);
+    deadlines.put(id, Time.SYSTEM.hiResClockMs() + limit(id));
+  }
+
+  @Override
+  public void poll(long timeout) throws IOException {
+    // Read first, so that a pause of this process does not count against a broker.
+    long now = Time.SYSTEM.hiResClockMs();
+    super.poll(
+        deadlines.values().stream().map(end -> Math.max(0, end - now)).reduce(timeout, Math::min));
+    for (var id : List.copyOf(deadlines.keySet())) {
+      var channel = channel(id);
+      if (channel == null || channel.isConnected()) {
+        deadlines.remove(id);
+        limits.remove(id);
+      } else if (now >= deadlines.get(id)) {
+        deadlines.remove(id);
+        limits.put(id, Math.min(2 * limit(id), ConnectTimeouts.MAX_MILLIS));
+        close(id);
+        disconnected().put(id, ChannelState.NOT_CONNECTED);
+      }
+    }
+  }
+
+  private long limit(String id) {
+    return limits.getOrDefault(id, ConnectTimeouts.FIRST_MILLIS);
+  }
+
+  /** Whether the broker has accepted the connection, and TLS or SASL is not complete yet. */
+  boolean isLoggingIn(String id) {
+    var channel = channel(id);
+    return channel != null
+        && channel.isConnected()
+        && channel.successfulAuthentications() == 0
+        && !channel.ready();
+  }
+}

@@ -1,0 +1,163 @@
+package io.hamstring.broker;
+
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import javax.net.ServerSocketFactory;
+import javax.net.SocketFactory;
+import javax.net.ssl.SSLContext;
+
+/**
+ * Stands between clients and local brokers, so that a test can delay, lose or change messages. It
+ * replaces the brokers' addresses in all answers, so clients cannot get around it.
+ */
+public final class BrokerRelay implements AutoCloseable {
+  private static final short SASL_HANDSHAKE = 17;
+  private static final byte[] HOST = ServerProcess.HOST.getBytes(StandardCharsets.US_ASCII);
+
+  private final Map<Integer, ServerSocket> listeners = new LinkedHashMap<>();
+  private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
+  private final SocketFactory toBrokers;
+  private final Interceptor interceptor;
+
+  /** Gets each request without its length, on the thread of its connection. */
+  @FunctionalInterface
+  public interface Interceptor {
+    /**
+     * @return the answer, or null if the connection stays silent from now on
+     * @throws IOException to close the connection
+     */
+    byte[] exchange(byte[] request, Broker broker) throws IOException, InterruptedException;
+  }
+
+  /** The way to the broker that a request is meant for. */
+  @FunctionalInterface
+  public interface Broker {
+    byte[] send(byte[] request) throws IOException;
+  }
+
+  /** Makes each SASL login take this much longer. */
+  public static Interceptor slowLogin(Supplier<Duration> delay) {
+    return (request, broker) -> {
+      if (ByteBuffer.wrap(request).getShort() == SASL_HANDSHAKE) {
+        Thread.sleep(delay.get().toMillis());
+      }
+      return broker.send(request);
+    };
+  }
+
+  /**
+   * @param servers the addresses of all brokers, separated by commas
+   * @param tls for both sides, or null
+   * @param threads needs a thread for each broker and each connection
+   */
+  public BrokerRelay(String servers, SSLContext tls, Interceptor interceptor, Executor threads)
+      throws IOException {
+    this.interceptor = interceptor;
+    toBrokers = tls == null ? SocketFactory.getDefault() : tls.getSocketFactory();
+    var toClients = tls == null ? ServerSocketFactory.getDefault() : tls.getServerSocketFactory();
+    for (var server : servers.split(",")) {
+      int port = Integer.parseInt(server.substring(server.indexOf(':') + 1));
+      listeners.put(
+          port, toClients.createServerSocket(0, 50, InetAddress.getByName(ServerProcess.HOST)));
+    }
+    listeners.forEach((port, listener) -> threads.execute(() -> accept(listener, port, threads)));
+  }
+
+  public String bootstrapServers() {
+    return listeners.values().stream()
+        .map(listener -> ServerProcess.HOST + ":" + listener.getLocalPort())
+        .collect(Collectors.joining(","));
+  }
+
+  private void accept(ServerSocket listener, int brokerPort, Executor threads) {
+    try {
+      while (!listener.isClosed()) {
+        var client = listener.accept();
+        sockets.add(client);
+        threads.execute(() -> serve(client, brokerPort));
+      }
+    } catch (IOException expected) {
+      // The relay was closed.
+    }
+  }
+
+  /** Like a broker, it handles the requests of a connection one after another. */
+  private void serve(Socket client, int brokerPort) {
+    try (client;
+        var broker = toBrokers.createSocket(ServerProcess.HOST, brokerPort)) {
+      client.setTcpNoDelay(true);
+      broker.setTcpNoDelay(true);
+      Broker forward =
+          request -> {
+            write(broker, request);
+            return withOwnPorts(read(broker));
+          };
+      var answer = interceptor.exchange(read(client), forward);
+      while (answer != null) {
+        write(client, answer);
+        answer = interceptor.exchange(read(client), forward);
+      }
+      client.getInputStream().transferTo(OutputStream.nullOutputStream());
+    } catch (IOException expected) {
+      // One side has closed the connection.
+    } catch (InterruptedException closing) {
+      Thread.currentThread().interrupt();
+    } finally {
+      sockets.remove(client);
+    }
+  }
+
+  /** In each version of each answer, a broker's port directly follows its host. */
+  private byte[] withOwnPorts(byte[] answer) {
+    var buffer = ByteBuffer.wrap(answer);
+    for (int at = HOST.length; at + Integer.BYTES <= answer.length; at++) {
+      if (Arrays.equals(answer, at - HOST.length, at, HOST, 0, HOST.length)
+          && listeners.containsKey(buffer.getInt(at))) {
+        buffer.putInt(at, listeners.get(buffer.getInt(at)).getLocalPort());
+      }
+    }
+    return answer;
+  }
+
+  private static byte[] read(Socket socket) throws IOException {
+    var in = new DataInputStream(socket.getInputStream());
+    var message = new byte[in.readInt()];
+    in.readFully(message);
+    return message;
+  }
+
+  private static void write(Socket socket, byte[] message) throws IOException {
+    var framed = ByteBuffer.allocate(Integer.BYTES + message.length);
+    socket.getOutputStream().write(framed.putInt(message.length).put(message).array());
+  }
+
+  /** Closes all connections, as a restart of the brokers does. */
+  public void disconnectClients() throws IOException {
+    for (var socket : sockets) {
+      socket.close();
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    for (var listener : listeners.values()) {
+      listener.close();
+    }
+    disconnectClients();
+  }
+}
