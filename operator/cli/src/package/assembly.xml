@@ -52,16 +52,13 @@
     <fileSet>
       <directory>../../samples</directory>
       <outputDirectory>samples</outputDirectory>
-      <includes>
-        <include>*-pipeline.yaml</include>
-        <include>*.jsonl</include>
-        <include>sidecar/Dockerfile</include>
-        <include>sidecar/*.py</include>
-        <include>sidecar/*.yaml</include>
-        <include>spring-boot/README.md</include>
-        <include>spring-boot/pom.xml</include>
-        <include>spring-boot/src/**</include>
-      </includes>
+      <excludes>
+        <exclude>*.sh</exclude>
+        <exclude>cluster-test/**</exclude>
+        <exclude>e2e/**</exclude>
+        <exclude>**/target/**</exclude>
+        <exclude>**/__pycache__/**</exclude>
+      </excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
@@ -74,6 +71,22 @@
         <exclude>*/target/**</exclude>
         <exclude>*/__pycache__/**</exclude>
       </excludes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <!-- The manual and what it links to. They keep the paths of the repository, so that the links work. -->
+    <fileSet>
+      <directory>../..</directory>
+      <outputDirectory>.</outputDirectory>
+      <includes>
+        <include>*.md</include>
+        <include>operator/docs/**</include>
+        <include>crds/docs/**</include>
+        <include>helm/**</include>
+        <include>worker-image/*/README.md</include>
+        <include>worker-image/dns-stages/src/main/resources/**/lookup-domains.txt</include>
+        <include>worker-image/dns-traffic/src/main/resources/**/names.md</include>
+      </includes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
