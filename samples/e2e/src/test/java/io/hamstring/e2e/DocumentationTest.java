@@ -85,7 +85,7 @@ class DocumentationTest {
             .map(MatchResult::group)
             .filter(file -> !file.contains("/target/") && !Files.exists(ROOT.resolve(file)))
             .forEach(file -> problems.add(ROOT.relativize(page) + " uses " + file));
-        var words = command.split("\\s+");
+        var words = command.replaceFirst("^hamstring run\\b", "run-local.sh").split("\\s+");
         var program = PROGRAMS.get(words[0].replaceAll(".*/", ""));
         if (program != null) {
           var arguments = List.of(words).subList(1, words.length).toArray(String[]::new);

@@ -1,0 +1,41 @@
+package io.hamstring.operator.spec;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.contract.settings.BatchSettings.BatchLimits;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+/** The manual's example of batch settings has the effect that its table shows. */
+class DocumentedBatchSettingsTest {
+
+  @Test
+  void eachStageGetsTheLimitsOfItsRow() throws IOException {
+    var page = Files.readString(Path.of("docs/batch-settings.md"));
+    var yaml =
+        page.split("```(yaml)?\n")[1]
+            + """
+              kafka: {bootstrapServers: "kafka:9092"}
+            metadata: {name: example, namespace: default}
+            """;
+
+    var resolution =
+        SpecResolver.resolve(
+            new KubernetesSerialization().unmarshal(yaml, HamstringPipeline.class));
+
+    assertThat(resolution.problems()).isEmpty();
+    assertThat(resolution.pipeline().orElseThrow().stages())
+        .hasSize(4)
+        .allSatisfy(stage -> assertThat(page).contains(rowOf(stage)));
+  }
+
+  private static String rowOf(PipelineStage stage) {
+    var limits = stage.settings().effectiveBatchLimits(BatchLimits.NONE);
+    return "| `%s` | %d | %ds |"
+        .formatted(stage.name(), limits.size(), limits.timeout().toSeconds());
+  }
+}
