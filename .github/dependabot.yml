@@ -3,7 +3,31 @@ updates:
   - package-ecosystem: maven
     directory: /
     schedule: {interval: weekly}
-    groups: {all: {patterns: ["*"]}}
+    open-pull-requests-limit: 10
+    # These modules have the oldest brokers that we support, with the logging that they were built for.
+    exclude-paths: ["worker-image/older-brokers/**"]
+    # A group has libraries that must change together. Each other library gets a pull request of its own.
+    groups:
+      kubernetes: {patterns: ["io.fabric8:*", "io.javaoperatorsdk:*"]}
+      jackson: {patterns: ["com.fasterxml.jackson*"]}
+      bouncycastle: {patterns: ["org.bouncycastle:*"]}
+      protobuf: {patterns: ["com.google.protobuf:*", "com.google.api.grpc:*", "com.squareup.wire:*"]}
+      spring: {patterns: ["org.springframework*"]}
+      tests: {patterns: ["org.junit*", "org.assertj:*", "org.awaitility:*", "com.tngtech.archunit:*"]}
+      maven-plugins: {patterns: ["org.apache.maven.plugins:*", "org.codehaus.mojo:*"], update-types: [minor, patch]}
+    ignore:
+      # Tests name old clients on purpose. A new release of Kafka needs its own cases in the tests of compatibility.
+      - dependency-name: "org.apache.kafka:*"
+        update-types: [version-update:semver-major, version-update:semver-minor]
+      # Later versions do not run on JDK 17.
+      - dependency-name: com.google.googlejavaformat:google-java-format
+      # The broker is built for SLF4J 1.7, and our own code for 2.
+      - dependency-name: "org.slf4j:*"
+        update-types: [version-update:semver-major]
+      # Its version 3 needs Jackson 3, and the worker has Jackson 2.
+      - dependency-name: com.networknt:json-schema-validator
+        update-types: [version-update:semver-major]
   - package-ecosystem: github-actions
     directory: /
     schedule: {interval: weekly}
+    groups: {actions: {patterns: ["*"]}}
