@@ -356,6 +356,29 @@
           <artifactId>crd-generator-maven-plugin</artifactId>
           <version>${fabric8.version}</version>
         </plugin>
+        <!-- Describes the libraries of a module. ThirdPartyNotices keeps those that are shipped. -->
+        <plugin>
+          <groupId>org.cyclonedx</groupId>
+          <artifactId>cyclonedx-maven-plugin</artifactId>
+          <version>2.9.3</version>
+          <executions>
+            <execution>
+              <id>bill-of-materials</id>
+              <goals>
+                <goal>makeBom</goal>
+              </goals>
+              <phase>prepare-package</phase>
+              <configuration>
+                <includeBomSerialNumber>false</includeBomSerialNumber>
+                <includeTestScope>false</includeTestScope>
+                <includeLicenseText>true</includeLicenseText>
+                <skipNotDeployed>false</skipNotDeployed>
+                <outputFormat>json</outputFormat>
+                <skipAttach>true</skipAttach>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
@@ -509,27 +532,6 @@
                     <includeScope>${hamstring.image.scope}</includeScope>
                     <outputDirectory>${project.build.directory}/image/app/libs</outputDirectory>
                     <overWriteSnapshots>true</overWriteSnapshots>
-                  </configuration>
-                </execution>
-              </executions>
-            </plugin>
-            <plugin>
-              <groupId>org.cyclonedx</groupId>
-              <artifactId>cyclonedx-maven-plugin</artifactId>
-              <version>2.9.3</version>
-              <executions>
-                <execution>
-                  <id>image-bill-of-materials</id>
-                  <goals>
-                    <goal>makeBom</goal>
-                  </goals>
-                  <phase>package</phase>
-                  <configuration>
-                    <includeBomSerialNumber>false</includeBomSerialNumber>
-                    <includeTestScope>false</includeTestScope>
-                    <includeProvidedScope>false</includeProvidedScope>
-                    <outputFormat>json</outputFormat>
-                    <skipAttach>true</skipAttach>
                   </configuration>
                 </execution>
               </executions>

@@ -87,6 +87,13 @@
   <build>
     <plugins>
       <plugin>
+        <groupId>org.cyclonedx</groupId>
+        <artifactId>cyclonedx-maven-plugin</artifactId>
+        <configuration>
+          <skip>${assembly.skipAssembly}</skip>
+        </configuration>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
@@ -118,6 +125,7 @@
               <skip>${assembly.skipAssembly}</skip>
               <target>
                 <ant antfile="src/package/libraries.xml" />
+                <ant antfile="src/package/third-party.xml" />
               </target>
             </configuration>
           </execution>

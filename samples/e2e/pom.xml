@@ -121,6 +121,10 @@
               </execution>
             </executions>
           </plugin>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+          </plugin>
           <!-- In this order: the image is made of what the others lay out. -->
           <plugin>
             <groupId>org.codehaus.mojo</groupId>

@@ -146,6 +146,10 @@
   <build>
     <plugins>
       <plugin>
+        <groupId>org.cyclonedx</groupId>
+        <artifactId>cyclonedx-maven-plugin</artifactId>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
@@ -159,10 +163,25 @@
               <includeScope>provided</includeScope>
               <outputDirectory>${isolated.folder}</outputDirectory>
               <!-- Of Google's common types, only the sources in google/type are needed. -->
-              <excludes>**/module-info.class,META-INF/MANIFEST.MF,META-INF/versions/**,META-INF/native-image/**,META-INF/proguard/**,META-INF/*.kotlin_module,google/protobuf/descriptor.proto,com/google/type/**,**/google/api/**,**/google/apps/**,**/google/cloud/**,**/google/geo/**,**/google/logging/**,**/google/longrunning/**,**/google/rpc/**,**/google/shopping/**</excludes>
+              <excludes>**/module-info.class,META-INF/MANIFEST.MF,META-INF/LICENSE*,META-INF/NOTICE*,META-INF/versions/**,META-INF/native-image/**,META-INF/proguard/**,META-INF/*.kotlin_module,google/protobuf/descriptor.proto,com/google/type/**,**/google/api/**,**/google/apps/**,**/google/cloud/**,**/google/geo/**,**/google/logging/**,**/google/longrunning/**,**/google/rpc/**,**/google/shopping/**</excludes>
             </configuration>
           </execution>
-          <!-- The image's bill of materials takes the libraries from this list. -->
+          <!-- In one folder, the notices of the libraries would overwrite each other. -->
+          <execution>
+            <id>isolated-notices</id>
+            <goals>
+              <goal>unpack-dependencies</goal>
+            </goals>
+            <phase>generate-resources</phase>
+            <configuration>
+              <includeScope>provided</includeScope>
+              <includes>META-INF/LICENSE*,META-INF/NOTICE*</includes>
+              <outputDirectory>${project.build.outputDirectory}/META-INF/third-party</outputDirectory>
+              <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
+              <markersDirectory>${project.build.directory}/notice-markers</markersDirectory>
+            </configuration>
+          </execution>
+          <!-- The notices and the bill of materials take the libraries from this list. -->
           <execution>
             <id>isolated-list</id>
             <goals>

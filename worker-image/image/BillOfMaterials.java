@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /**
  * Adds what an image contains besides jars to a bill of materials in the format CycloneDX.
@@ -24,10 +23,6 @@ import java.util.regex.Pattern;
  */
 final class BillOfMaterials {
 
-  private static final String ISOLATED_LIBRARIES = "META-INF/hamstring/isolated/libraries.txt";
-  private static final Pattern COORDINATES =
-      Pattern.compile("([\\w.-]+):([\\w.-]+):jar:([\\w.-]+)");
-
   private final ArrayNode components;
 
   private BillOfMaterials(ArrayNode components) {
@@ -38,7 +33,6 @@ final class BillOfMaterials {
     var json = new ObjectMapper();
     var document = json.readTree(Path.of(arguments[0]).toFile());
     var bill = new BillOfMaterials(document.withArray("components"));
-    bill.addIsolatedLibraries();
     for (var part : List.of(arguments).subList(2, arguments.length)) {
       var option = part.split("=", 2);
       switch (option[0]) {
@@ -54,25 +48,6 @@ final class BillOfMaterials {
 
   private ObjectNode add(String type, String name) {
     return components.addObject().put("type", type).put("name", name);
-  }
-
-  /** The jar of the formats contains libraries that are no dependencies of the image's module. */
-  private void addIsolatedLibraries() throws IOException {
-    try (var list = ClassLoader.getSystemResourceAsStream(ISOLATED_LIBRARIES)) {
-      if (list == null) {
-        return;
-      }
-      var library = COORDINATES.matcher(new String(list.readAllBytes(), StandardCharsets.UTF_8));
-      while (library.find()) {
-        add("library", library.group(2))
-            .put("group", library.group(1))
-            .put("version", library.group(3))
-            .put(
-                "purl",
-                "pkg:maven/%s/%s@%s?type=jar"
-                    .formatted(library.group(1), library.group(2), library.group(3)));
-      }
-    }
   }
 
   /** Scanners find the vulnerabilities of software without a package by its CPE. */

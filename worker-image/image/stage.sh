@@ -152,7 +152,15 @@ archive() {
   chmod 644 "$app/classes.jsa"
 }
 
-# Adds Java and the C library, or all that the base contains, to Maven's list of the jars.
+notices() {
+  local bills=("$target/bom.json")
+  # That jar contains libraries that are no dependencies of the image's module.
+  ! compgen -G "$app/libs/hamstring-formats-*" >/dev/null || bills+=("$(dirname "$0")/../formats/target/bom.json")
+  "$java_home/bin/java" -XX:TieredStopAtLevel=1 -cp "$app/libs/*" "$(dirname "$0")/ThirdPartyNotices.java" \
+    "$app" "$(printf '%s:' "$app"/libs/*.jar)" "${bills[@]}"
+}
+
+# Adds Java and the C library, or all that the base contains, to the list of the jars.
 bill_of_materials() {
   local parts=()
   [ "$base_has_java" = true ] || parts+=("--java=$java/release")
@@ -163,10 +171,10 @@ bill_of_materials() {
   fi
   [ "$base_folder" = none ] || parts+=("--java=$base_folder/release" "--packages=$base_folder")
   "$java_home/bin/java" -XX:TieredStopAtLevel=1 -cp "$app/libs/*" "$(dirname "$0")/BillOfMaterials.java" \
-    "$target/bom.json" "$app/bom.json" "${parts[@]}"
+    "$app/bom.json" "$app/bom.json" "${parts[@]}"
 }
 
-rm -rf "$root" "$app/classes.jsa" "$app/bom.json"
+rm -rf "$root" "$app"/{classes.jsa,bom.json,THIRD-PARTY-NOTICES.txt}
 mkdir -p "$root$jars" "$root/etc/hamstring" "$root/var/lib/hamstring"
 if [ "$base_has_java" != true ]; then
   runtime
@@ -181,5 +189,8 @@ if [ "$base" = scratch ]; then
 fi
 arguments "$@"
 [ "$archive" != true ] || archive
-[ ! -e "$target/bom.json" ] || bill_of_materials
+if [ -e "$target/bom.json" ]; then
+  notices
+  bill_of_materials
+fi
 du -sh "$root" "$app" >&2

@@ -103,10 +103,10 @@
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
-    <!-- The broker has a class path of its own. -->
+    <!-- third-party.xml writes this one. -->
     <fileSet>
-      <directory>../../worker-image/broker/target/kafka-${kafka.version}</directory>
-      <outputDirectory>lib/kafka-${kafka.version}</outputDirectory>
+      <directory>target/third-party</directory>
+      <outputDirectory />
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
