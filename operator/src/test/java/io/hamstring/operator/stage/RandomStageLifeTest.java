@@ -81,6 +81,7 @@ class RandomStageLifeTest {
     private boolean isRewindWaiting;
     private int replicasBeforeReplay;
     private Instant servedAt;
+    private Instant heldByOtherVersionAt = Instant.MIN;
 
     Run(Random random) {
       this.random = random;
@@ -320,15 +321,30 @@ class RandomStageLifeTest {
           || stage.plan.message().contains("cannot return")) {
         servedAt = stage.now;
       }
+      assertThat(Duration.between(servedAt, stage.now))
+          .as("time without a working version")
+          .isLessThanOrEqualTo(allowedOutage(pods));
+    }
+
+    private Duration allowedOutage(List<SimulatedPod> pods) {
       var lacksRoom =
           stage.quota != Integer.MAX_VALUE
               || history.stream().anyMatch(event -> event.startsWith("SLOW_NODES"));
       var mayStart =
           pods.stream().anyMatch(pod -> pod.problem().isPresent())
               && pods.stream().anyMatch(SimulatedPod::isReady);
-      assertThat(Duration.between(servedAt, stage.now))
-          .as("time without a working version")
-          .isLessThanOrEqualTo(lacksRoom || mayStart ? MAX_OUTAGE_WITHOUT_PODS : MAX_OUTAGE);
+      if (stage.traffic == Traffic.OUT_OF_REACH
+          && pods.stream()
+                  .filter(SimulatedPod::isRunning)
+                  .map(SimulatedPod::version)
+                  .distinct()
+                  .count()
+              > 1) {
+        heldByOtherVersionAt = stage.now;
+      }
+      // A bad version that replaces another one cannot fail before it gets the records.
+      var limit = MAX_OUTAGE.multipliedBy(heldByOtherVersionAt.isAfter(servedAt) ? 2 : 1);
+      return lacksRoom || mayStart ? MAX_OUTAGE_WITHOUT_PODS : limit;
     }
 
     private void checkEnd() {
