@@ -23,6 +23,7 @@ import io.hamstring.operator.resources.ResourceApplier;
 import io.hamstring.operator.resources.RoleTokenKeyStore;
 import io.hamstring.operator.resources.SecretWatcher;
 import io.hamstring.operator.resources.WorkerPodCache;
+import io.hamstring.operator.runtime.NameIndex;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.stage.runtime.DrainPlanner;
 import io.hamstring.operator.stage.runtime.LiveStageReader;
@@ -45,6 +46,7 @@ import io.hamstring.operator.telemetry.TelemetryConfig;
 import io.hamstring.operator.telemetry.TelemetryStore;
 import io.hamstring.operator.validation.ConflictDetector;
 import io.hamstring.operator.validation.PipelineResolver;
+import io.hamstring.operator.validation.StoredNames;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -63,7 +65,9 @@ public final class PipelineController
     implements HamstringPipelineReconciler.Host, PipelineSupervisor.SharedServices, AutoCloseable {
 
   private final Supervisors supervisors = new Supervisors();
-  private final ManagedPipelines pipelines = new ManagedPipelines(supervisors::close);
+  private final ManagedPipelines pipelines = new ManagedPipelines(this::onGone);
+  private final NameIndex names = new NameIndex();
+  private final StoredNames storedNames = new StoredNames(names, pipelines::get);
   private final OwnedResourceCache ownedResources = new OwnedResourceCache();
   private final TelemetryStore telemetry = new TelemetryStore();
   private final ConflictDetector conflicts;
@@ -99,6 +103,7 @@ public final class PipelineController
     conflicts =
         new ConflictDetector(
             pipelines::all,
+            storedNames,
             pipelines::reconcile,
             new ClusterIdLookup(telemetry),
             pods::namesOfEarlierWorkers);
@@ -117,7 +122,9 @@ public final class PipelineController
     standby = new StandbyController(telemetry, pods, clock, settings.pollInterval());
     var fenced = new FencingDispatcher(supervisors, pipelines, standby, metrics, events);
     fencing = new FencingController(telemetry, pods, fenced, clock);
-    polled = new PollDispatcher(supervisors, pipelines, fencing, standby, metrics, events);
+    polled =
+        new PollDispatcher(
+            supervisors, pipelines, fencing, standby, metrics, events, settings.pollInterval());
     poller = new TelemetryPoller(telemetry, pods::podsOf, polled, clock, settings.pollInterval());
     pods.addListener(fencing);
     pods.addListener(standby);
@@ -137,9 +144,10 @@ public final class PipelineController
     return reconciler;
   }
 
-  /** The pipelines that have exclusive names, each with the spec that uses them. */
-  public Stream<HamstringPipeline> ownersOfNames() {
-    return pipelines.all().flatMap(resource -> AppliedSpec.withEffectiveSpec(resource).stream());
+  /** The pipelines that may have these exclusive names, each with the spec that uses them. */
+  public Stream<HamstringPipeline> ownersOfNames(Set<String> wanted) {
+    return storedNames.candidatesFor(wanted).stream()
+        .flatMap(resource -> AppliedSpec.withEffectiveSpec(resource).stream());
   }
 
   public StatusPageServer.Source views() {
@@ -155,7 +163,7 @@ public final class PipelineController
       EventSourceContext<HamstringPipeline> context) {
     var sources = new ArrayList<>(ownedResources.eventSources(context));
     sources.add(pods.eventSource(context));
-    sources.add(pipelines.eventSource(context));
+    sources.add(pipelines.eventSource(context, storedNames::onChanged));
     return sources;
   }
 
@@ -189,7 +197,10 @@ public final class PipelineController
 
   @Override
   public void onGone(PipelineKey pipeline) {
-    supervisors.close(pipeline);
+    if (!supervisors.close(pipeline)) {
+      // It may have been a rival before its first reconciliation.
+      conflicts.forget(pipeline);
+    }
   }
 
   @Override

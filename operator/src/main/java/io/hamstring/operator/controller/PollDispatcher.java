@@ -35,18 +35,22 @@ public final class PollDispatcher implements PollListener, AutoCloseable {
       FencingController fencing,
       StandbyController standby,
       PipelineMetrics metrics,
-      EventRecorder events) {
+      EventRecorder events,
+      Duration pollInterval) {
     this.supervisors = supervisors;
     this.pipelines = pipelines;
     this.fencing = fencing;
     this.standby = standby;
     this.metrics = metrics;
     this.events = events;
+    // Not every pipeline is polled.
+    eventThread.repeat(
+        () -> supervisors.keys().forEach(pipelines::forgetIfGone), pollInterval, pollInterval);
   }
 
   @Override
   public void onPolled(Set<PipelineKey> polled) {
-    supervisors.keys().forEach(pipelines::forgetIfGone);
+    polled.forEach(pipelines::forgetIfGone);
     polled.forEach(key -> supervisors.find(key).ifPresent(PipelineSupervisor::onPolled));
     fencing.onPolled(polled);
     standby.onPolled(polled);

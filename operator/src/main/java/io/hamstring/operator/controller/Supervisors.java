@@ -43,14 +43,19 @@ public final class Supervisors {
         .supervisor();
   }
 
-  /** Closes the supervisor of a deleted pipeline, before a successor can be created. */
-  public void close(PipelineKey pipeline) {
+  /**
+   * Closes the supervisor of a deleted pipeline, before a successor can be created. Returns whether
+   * it had one.
+   */
+  public boolean close(PipelineKey pipeline) {
+    var isSupervised = pipelines.containsKey(pipeline);
     pipelines.computeIfPresent(
         pipeline,
         (key, known) -> {
           known.supervisor().close();
           return null;
         });
+    return isSupervised;
   }
 
   Optional<PipelineSupervisor> find(PipelineKey pipeline) {

@@ -1,5 +1,6 @@
 package io.hamstring.operator.resources;
 
+import java.util.List;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.operator.telemetry.PipelineKey;
@@ -28,11 +29,19 @@ public final class ManagedPipelines extends SimpleInboundEventSource<HamstringPi
     this.whenGone = whenGone;
   }
 
-  /** Connects to the framework's cache, which exists once the reconciler is registered. */
+  /** Connects to the framework's cache, which exists once the reconciler is registered.
+ *
+ * @param onChanged is told of each change of the cache, and must return at once
+ */
   public EventSource<?, HamstringPipeline> eventSource(
-      EventSourceContext<HamstringPipeline> context) {
+      EventSourceContext<HamstringPipeline> context, Consumer<PipelineKey> onChanged) {
     cache = context.getPrimaryCache();
-    return this;
+    // Unlike an event, an indexer runs before any pipeline of the same list is reconciled.
+context.getPrimaryCache().addIndexer("changes", pipeline -> {
+onChanged.accept(keyOf(pipeline));
+return List.of();
+});
+return this;
   }
 
   public static PipelineKey keyOf(HasMetadata pipeline) {

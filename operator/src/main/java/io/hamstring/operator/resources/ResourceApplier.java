@@ -162,11 +162,12 @@ public final class ResourceApplier {
     Predicate<HasMetadata> stays =
         child -> wanted.contains(idOf(child)) || kept.contains(child.getMetadata().getName());
     var leftOver = ownedResourceCache.ownedBy(owner).stream().filter(stays.negate()).toList();
-    var configMapsInUse =
-        isApplied && leftOver.stream().anyMatch(ConfigMap.class::isInstance)
+    var configMaps = leftOver.stream().filter(ConfigMap.class::isInstance).map(child -> child.getMetadata().getName()).collect(Collectors.toSet());
+var configMapsInUse =
+        isApplied && !configMaps.isEmpty()
             ? new ConfigMapUsers(client)
                 .namesInUse(
-                    owner, ownedResourceCache.deploymentsOf(owner).stream().filter(stays).toList())
+                    owner, ownedResourceCache.deploymentsOf(owner).stream().filter(stays).toList(), configMaps)
             : Optional.<Set<String>>empty();
     for (var child : leftOver) {
       var mayBeInUse =

@@ -1,5 +1,6 @@
 package io.hamstring.operator.resources;
 
+import io.hamstring.operator.runtime.Index;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodSpec;
@@ -38,7 +39,7 @@ public final class SecretWatcher {
 
   private final KubernetesClient client;
   private final Consumer<PipelineKey> onChanged;
-  private final ConcurrentMap<User, Set<SecretName>> used = new ConcurrentHashMap<>();
+  private final Index<SecretName, User> users = new Index<>();
   private final ConcurrentMap<SecretName, SharedIndexInformer<?>> informers =
       new ConcurrentHashMap<>();
   private final ConcurrentMap<SecretName, SecretContent> contents = new ConcurrentHashMap<>();
@@ -90,7 +91,7 @@ public final class SecretWatcher {
   public Optional<String> hashOfProven(PipelineKey key, PodSpec pod) {
     var user = new User(key, SpecVersion.PROVEN);
     var sources = SecretResolver.sourcesOf(pod);
-    var names = new HashSet<>(used.getOrDefault(user, Set.of()));
+    var names = new HashSet<>(users.keysOf(user));
     if (names.addAll(
         sources.stream().map(source -> new SecretName(key.namespace(), source)).toList())) {
       use(user, names);
@@ -117,7 +118,10 @@ public final class SecretWatcher {
         throw failure;
       }
       return SecretContent.forbidden(ApiErrors.messageOf(failure));
-    }
+} finally {
+// The pipeline may have been deleted while the informer started.
+stopIfUnused(name);
+}
   }
 
   private static Map<String, byte[]> dataOf(Object found) {
@@ -170,12 +174,7 @@ public final class SecretWatcher {
   /** Without a content that was read before, a reconciliation is already on its way. */
   private void changed(SecretName name) {
     if (contents.remove(name) != null) {
-      used.forEach(
-          (user, names) -> {
-            if (names.contains(name)) {
-              onChanged.accept(user.pipeline());
-            }
-          });
+      users.valuesOf(name).forEach(user -> onChanged.accept(user.pipeline()));
     }
   }
 
@@ -185,7 +184,7 @@ public final class SecretWatcher {
    */
   public boolean hasForbiddenSecret(PipelineKey key) {
     return Stream.of(SpecVersion.values())
-        .map(version -> used.getOrDefault(new User(key, version), Set.of()))
+        .map(version -> users.keysOf(new User(key, version)))
         .anyMatch(names -> !informers.keySet().containsAll(names));
   }
 
@@ -194,32 +193,23 @@ public final class SecretWatcher {
   }
 
   public void forget(PipelineKey key, SpecVersion version) {
-    var user = new User(key, version);
-    if (used.containsKey(user)) {
-      use(user, Set.of());
-    }
+    use(new User(key, version), Set.of());
   }
 
   /** Notes the Secrets of a pipeline, and stops to watch those that no pipeline uses any more. */
   private void use(User user, Set<SecretName> names) {
-    if (names.isEmpty()) {
-      used.remove(user);
-    } else {
-      used.put(user, names);
-    }
-    // All of them: a reconciliation may have started one after its pipeline was deleted.
-    for (var name : informers.keySet()) {
-      informers.computeIfPresent(
-          name,
-          (same, informer) -> {
-            if (used.values().stream().anyMatch(others -> others.contains(name))) {
-              return informer;
-            }
-            informer.stop();
-            contents.remove(name);
-            return null;
-          });
-    }
+    users.replace(user, names).forEach(this::stopIfUnused);
+}
+
+private void stopIfUnused(SecretName name) {
+informers.computeIfPresent(name, (same, informer) -> {
+if (users.hasKey(name)) {
+return informer;
+}
+informer.stop();
+contents.remove(name);
+return null;
+});
   }
 
   public void close() {

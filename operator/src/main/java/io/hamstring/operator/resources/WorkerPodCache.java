@@ -242,7 +242,7 @@ public void setDeletionCost(String namespace, String pod, int cost) {
    */
   public Set<String> namesOfEarlierWorkers(HamstringPipeline owner) {
     var key = ManagedPipelines.keyOf(owner);
-    // Each new pipeline asks this about all others, and few of them are in a rollout.
+    // Each reconciliation asks this, and few pipelines are in a rollout.
     if (of(key).stream().allMatch(pod -> hasVersionOfItsDeployment(key, pod))) {
       return Set.of();
     }

@@ -6,7 +6,6 @@ import io.hamstring.operator.resources.ManagedPipelines;
 import io.hamstring.operator.runtime.ErrorBoundary;
 import io.hamstring.operator.spec.ExclusiveResources;
 import io.hamstring.operator.spec.Pipeline;
-import io.hamstring.operator.spec.SpecResolver;
 import io.hamstring.operator.telemetry.ClusterIds;
 import io.hamstring.operator.telemetry.PipelineKey;
 import java.time.Duration;
@@ -53,11 +52,13 @@ public final class ConflictDetector {
           .thenComparing(ManagedPipelines::keyOf);
 
   private final Supplier<Stream<HamstringPipeline>> stored;
+  private final StoredNames index;
   private final Consumer<PipelineKey> requestReconcile;
   private final ClusterIds clusterIds;
   private final Function<HamstringPipeline, Set<String>> ofEarlierWorkers;
   private final Map<PipelineKey, Names> names = new HashMap<>();
   private final Set<PipelineKey> refused = new HashSet<>();
+  private boolean hasIndexedEarlierWorkers;
 
   /**
    * The exclusive names of one pipeline.
@@ -76,11 +77,13 @@ public final class ConflictDetector {
    */
   public ConflictDetector(
       Supplier<Stream<HamstringPipeline>> stored,
+      StoredNames index,
       Consumer<PipelineKey> requestReconcile,
       ClusterIds clusterIds,
       Function<HamstringPipeline, Set<String>> ofEarlierWorkers) {
     this.ofEarlierWorkers = ofEarlierWorkers;
     this.stored = stored;
+    this.index = index;
     this.requestReconcile = requestReconcile;
     this.clusterIds = clusterIds;
   }
@@ -99,7 +102,7 @@ public final class ConflictDetector {
     if (wanted.isEmpty()) {
       return Optional.empty();
     }
-    var rivals = rivalsOf(resource);
+    var rivals = rivalsOf(resource, wanted);
     var owners = ownersOf(wanted, rivals);
     if (owners.isEmpty()) {
       owners = ownersAtOtherAddresses(pipeline, own, wanted, rivals);
@@ -109,6 +112,7 @@ public final class ConflictDetector {
       return Optional.of(describe(owners, key));
     }
     clusterIds.forget(key);
+    index.add(key, wanted);
     wanted.addAll(own.held());
     names.put(key, new Names(own.uid(), Set.copyOf(wanted), own.expected()));
     return Optional.empty();
@@ -121,6 +125,7 @@ public final class ConflictDetector {
    * @param applied empty unless the cluster has all objects of the latest spec
    */
   public synchronized void onReconciled(HamstringPipeline resource, Optional<Pipeline> applied) {
+    indexEarlierWorkers(resource);
     var before = namesOf(resource);
     var held = applied.map(ExclusiveResources::of).map(Set::copyOf).orElse(before.held());
     names.put(ManagedPipelines.keyOf(resource), new Names(before.uid(), held, Set.of()));
@@ -131,6 +136,7 @@ public final class ConflictDetector {
 
   /** Releases all names of a deleted pipeline. */
   public synchronized void forget(PipelineKey key) {
+    index.onChanged(key);
     names.remove(key);
     refused.remove(key);
     clusterIds.forget(key);
@@ -143,13 +149,19 @@ public final class ConflictDetector {
   }
 
   /** The names that the claimant cannot have, by pipeline. Those that are held come first. */
-  private List<Rival> rivalsOf(HamstringPipeline claimant) {
+  private List<Rival> rivalsOf(HamstringPipeline claimant, Set<String> wanted) {
+    if (!hasIndexedEarlierWorkers) {
+      // An earlier operator may have begun a rollout.
+      stored.get().forEach(this::indexEarlierWorkers);
+      hasIndexedEarlierWorkers = true;
+    }
+    var spellings = ExclusiveResources.withoutAddresses(wanted);
+    spellings.addAll(wanted);
     var holding = new ArrayList<Rival>();
     var expecting = new ArrayList<Rival>();
-    var existing = new HashSet<>(Set.of(ManagedPipelines.keyOf(claimant)));
-    for (var other : stored.get().toList()) {
+    for (var other : index.candidatesFor(spellings)) {
       var key = ManagedPipelines.keyOf(other);
-      if (existing.add(key)) {
+      if (!key.equals(ManagedPipelines.keyOf(claimant))) {
         var theirs = namesOf(other);
         var inUse = new HashSet<>(theirs.held());
         ErrorBoundary.run(key, () -> inUse.addAll(ofEarlierWorkers.apply(other)));
@@ -159,10 +171,13 @@ public final class ConflictDetector {
         }
       }
     }
-    // A pipeline can be deleted before its first reconciliation.
-    names.keySet().retainAll(existing);
     holding.addAll(expecting);
     return holding;
+  }
+
+  private void indexEarlierWorkers(HamstringPipeline resource) {
+    var key = ManagedPipelines.keyOf(resource);
+    ErrorBoundary.run(key, () -> index.add(key, ofEarlierWorkers.apply(resource)));
   }
 
   private static SortedMap<String, PipelineKey> ownersOf(Set<String> wanted, List<Rival> rivals) {
@@ -254,16 +269,10 @@ public final class ConflictDetector {
     var uid = resource.getMetadata().getUid();
     return AppliedSpec.in(resource)
         .flatMap(applied -> applied.restoreIn(resource))
-        .map(running -> new Names(uid, namesIn(running), Set.of()))
+        .map(running -> new Names(uid, StoredNames.namesIn(running), Set.of()))
         .orElseGet(
-            () -> new Names(uid, ReportedStages.exclusiveNames(resource), namesIn(resource)));
-  }
-
-  private static Set<String> namesIn(HamstringPipeline resource) {
-    return SpecResolver.resolve(resource)
-        .pipeline()
-        .map(ExclusiveResources::of)
-        .map(Set::copyOf)
-        .orElse(Set.of());
+            () ->
+                new Names(
+                    uid, ReportedStages.exclusiveNames(resource), StoredNames.namesIn(resource)));
   }
 }

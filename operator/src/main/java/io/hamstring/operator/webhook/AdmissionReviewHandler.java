@@ -3,8 +3,6 @@ package io.hamstring.operator.webhook;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
-import io.hamstring.api.v1alpha1.HamstringPipelineSpec;
-import io.hamstring.operator.spec.ContentHash;
 import io.hamstring.operator.spec.ExclusiveResources;
 import io.hamstring.operator.spec.Mappers;
 import io.hamstring.operator.spec.PipelinePolicy;
@@ -13,9 +11,6 @@ import io.hamstring.operator.spec.SpecResolver;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentMap;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,22 +25,20 @@ public final class AdmissionReviewHandler {
   /** The API server truncates longer warnings. */
   private static final int MAX_WARNING_LENGTH = 256;
 
-  private final Supplier<Stream<HamstringPipeline>> stored;
+  private final Candidates stored;
   private final PipelinePolicy policy;
-  private final ConcurrentMap<String, CachedClaims> claimed = new ConcurrentHashMap<>();
 
-  /**
-   * The exclusive resources of a stored pipeline, cached because every request compares all
-   * pipelines.
-   */
-  private record CachedClaims(
-      HamstringPipelineSpec spec, String specHash, SortedSet<String> claims) {}
+  /** Finds the stored pipelines that may have exclusive names, each with the spec that counts. */
+  @FunctionalInterface
+  public interface Candidates {
+    Stream<HamstringPipeline> thatMayUse(Set<String> names);
+  }
 
-  public AdmissionReviewHandler(Supplier<Stream<HamstringPipeline>> stored) {
+  public AdmissionReviewHandler(Candidates stored) {
     this(stored, PipelinePolicy.NONE);
   }
 
-  public AdmissionReviewHandler(Supplier<Stream<HamstringPipeline>> stored, PipelinePolicy policy) {
+  public AdmissionReviewHandler(Candidates stored, PipelinePolicy policy) {
     this.stored = stored;
     this.policy = policy;
   }
@@ -130,37 +123,19 @@ public final class AdmissionReviewHandler {
 
   /** Names no other pipeline, because the webhook cannot know who calls it. */
   private String conflicts(HamstringPipeline pipeline, SortedSet<String> claims) {
-    var conflicts = new TreeSet<String>();
-    var seen = new TreeSet<String>();
-    var others = stored.get().toList();
-    for (var other : others) {
-      seen.add(nameOf(other));
-      if (!nameOf(other).equals(nameOf(pipeline))) {
-        claimsOf(other).stream().filter(claims::contains).forEach(conflicts::add);
-      }
-    }
-    claimed.keySet().retainAll(seen);
+    var conflicts =
+        stored
+            .thatMayUse(claims)
+            .filter(other -> !nameOf(other).equals(nameOf(pipeline)))
+            .flatMap(other -> claimsIn(SpecResolver.resolve(other)).stream())
+            .filter(claims::contains)
+            .collect(Collectors.toCollection(TreeSet::new));
     return conflicts.isEmpty()
         ? ""
         : conflicts.stream()
                 .map(claim -> claim + " is already used by another pipeline; ")
                 .collect(Collectors.joining())
             + ExclusiveResources.remedy(conflicts);
-  }
-
-  private SortedSet<String> claimsOf(HamstringPipeline other) {
-    var known = claimed.get(nameOf(other));
-    if (known != null && known.spec() == other.getSpec()) {
-      return known.claims();
-    }
-    // A generation does not identify a spec: a recreated pipeline starts at 1 again.
-    var hash = ContentHash.of(specOf(other).toString());
-    var claims =
-        known != null && known.specHash().equals(hash)
-            ? known.claims()
-            : claimsIn(SpecResolver.resolve(other));
-    claimed.put(nameOf(other), new CachedClaims(other.getSpec(), hash, claims));
-    return claims;
   }
 
   private static SortedSet<String> claimsIn(SpecResolution specResolution) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.operator.resources.ManagedPipelines;
+import io.hamstring.operator.runtime.NameIndex;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.SpecResolver;
 import io.hamstring.operator.spec.TestSpecs;
@@ -14,6 +15,7 @@ import io.hamstring.operator.telemetry.PipelineKey;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,9 +46,18 @@ class ConflictDetectorTest {
           answers.remove(pipeline.namespace());
         }
       };
+  private final Set<String> visited = new HashSet<>();
+  private final StoredNames index =
+      new StoredNames(
+          new NameIndex(),
+          key -> {
+            visited.add(key.namespace());
+            return Optional.ofNullable(stored.get(key.namespace()));
+          });
   private final ConflictDetector detector =
       new ConflictDetector(
           () -> stored.values().stream(),
+          index,
           key -> retried.add(key.namespace()),
           clusterIds,
           resource ->
@@ -60,6 +71,40 @@ class ConflictDetectorTest {
     resource.getMetadata().setCreationTimestamp("2026-01-0" + uid + "T00:00:00Z");
     resource.getSpec().kafka.bootstrapServers = "kafka.example.com:9092";
     stored.put(namespace, resource);
+    index.onChanged(ManagedPipelines.keyOf(resource));
+  }
+
+  private void storeWithOwnNames(String namespace) {
+    var resource = TestSpecs.sample("minimal-pipeline");
+    resource.getMetadata().setNamespace(namespace);
+    resource.getMetadata().setName(namespace);
+    resource.getSpec().stages.forEach(stage -> stage.group = namespace + stage.name);
+    stored.put(namespace, resource);
+    index.onChanged(ManagedPipelines.keyOf(resource));
+  }
+
+  @Test
+  void claimVisitsOnlyPipelinesWithItsNames() {
+    storeWithOwnNames("stranger");
+    store("older", "1");
+    assertThat(claim("older")).isEmpty();
+    visited.clear();
+    store("newer", "2");
+
+    assertThat(claim("newer")).isPresent();
+    assertThat(visited).containsExactlyInAnyOrder("older", "newer");
+  }
+
+  @Test
+  void workersFromBeforeARestartKeepTheirNamesUntilTheyEnd() {
+    storeWithOwnNames("renamed");
+    store("newer", "2");
+    ofEarlierWorkers.put("renamed", StoredNames.namesIn(stored.get("newer")));
+    assertThat(claim("newer")).isPresent();
+
+    ofEarlierWorkers.clear();
+
+    assertThat(claim("newer")).isEmpty();
   }
 
   private Optional<String> claim(String namespace) {

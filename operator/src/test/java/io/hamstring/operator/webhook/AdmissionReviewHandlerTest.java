@@ -19,7 +19,8 @@ class AdmissionReviewHandlerTest {
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
   private final List<HamstringPipeline> stored = new ArrayList<>();
-  private final AdmissionReviewHandler reviews = new AdmissionReviewHandler(stored::stream);
+  private final AdmissionReviewHandler reviews =
+      new AdmissionReviewHandler(names -> stored.stream());
 
   private static ObjectNode pipeline(String name, String spec) {
     var pipeline = MAPPER.createObjectNode();
@@ -186,7 +187,7 @@ class AdmissionReviewHandlerTest {
         .withObjectProperty("request")
         .set("object", pipeline("dns", TestSpecs.GOOD + "template: {image: mine}"));
 
-    var answer = new AdmissionReviewHandler(stored::stream, policy).review(review);
+    var answer = new AdmissionReviewHandler(names -> stored.stream(), policy).review(review);
 
     assertThat(answer.at("/response/status/message").asText()).contains("sets image 'mine'");
   }

@@ -17,13 +17,14 @@ import io.hamstring.operator.polling.WorkerClient;
 import io.hamstring.operator.resources.PodLookup;
 import io.hamstring.operator.resources.WorkerPodListener;
 import io.hamstring.operator.runtime.ErrorBoundary;
+import io.hamstring.operator.runtime.Index;
+import io.hamstring.operator.runtime.StageIndex;
 import io.hamstring.operator.runtime.TaskThread;
 import io.hamstring.operator.runtime.WorkQueue;
 import io.hamstring.operator.telemetry.FencingStatus;
 import io.hamstring.operator.telemetry.Partition;
 import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.telemetry.StageKey;
-import io.hamstring.operator.telemetry.StagePodLabels;
 import io.hamstring.operator.telemetry.TelemetryStore;
 import io.hamstring.operator.telemetry.WorkerPod;
 import java.net.InetSocketAddress;
@@ -40,7 +41,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -77,7 +77,8 @@ public final class FencingController implements WorkerPodListener, AutoCloseable
       new WorkerConnections(this::onProcessEnded, frozenWorkers);
 
   // Used by the thread only.
-  private final Map<PipelineKey, WatchedPipeline> pipelines = new HashMap<>();
+  private final StageIndex<StageFencingConfig> watched = new StageIndex<>(StageFencingConfig::key);
+  private final Index<KafkaCluster, PipelineKey> users = new Index<>();
   private final Map<KafkaCluster, FencingExecutor> clusters = new HashMap<>();
   private final Map<StageKey, StageMemory> memories = new HashMap<>();
   private final Set<StageKey> waitingNotifications = new HashSet<>();
@@ -96,8 +97,6 @@ public final class FencingController implements WorkerPodListener, AutoCloseable
     /** Creates the Event for a result. May be slow. */
     void announce(FencingTask fencingTask);
   }
-
-  private record WatchedPipeline(KafkaCluster kafkaCluster, List<StageFencingConfig> stages) {}
 
   /** What the controller remembers of a stage between two polls. */
   private static final class StageMemory {
@@ -147,7 +146,7 @@ public final class FencingController implements WorkerPodListener, AutoCloseable
       PipelineKey pipeline, KafkaCluster kafkaCluster, List<StageFencingConfig> stages) {
     thread.execute(
         () -> {
-          var before = pipelines.put(pipeline, new WatchedPipeline(kafkaCluster, stages));
+          replace(pipeline, Set.of(kafkaCluster), stages);
           stages.forEach(
               stage ->
                   memories.computeIfAbsent(
@@ -155,27 +154,27 @@ public final class FencingController implements WorkerPodListener, AutoCloseable
           clusters.computeIfAbsent(
               kafkaCluster,
               cluster -> new FencingExecutor(cluster, this::onRemoved, this::onAttempted, clock));
-          if (before != null && !before.equals(pipelines.get(pipeline))) {
-            releaseUnused();
-          }
         });
   }
 
   public void forget(PipelineKey pipeline) {
     thread.execute(
         () -> {
-          pipelines.remove(pipeline);
-          releaseUnused();
+          replace(pipeline, Set.of(), List.of());
+          connections.keepOnly(Set.of(pipeline), Map.of());
         });
   }
 
-  private void releaseUnused() {
-    memories.keySet().retainAll(stages().map(StageFencingConfig::key).collect(Collectors.toSet()));
-    frozenWorkers.retainStages(memories.keySet());
-    var used =
-        pipelines.values().stream().map(WatchedPipeline::kafkaCluster).collect(Collectors.toSet());
-    var unused = clusters.keySet().stream().filter(cluster -> !used.contains(cluster)).toList();
-    unused.forEach(cluster -> clusters.remove(cluster).close());
+  /** Releases the stages and the client that the pipeline no longer needs. */
+  private void replace(
+      PipelineKey pipeline, Set<KafkaCluster> used, List<StageFencingConfig> stages) {
+    for (var removed : watched.replace(pipeline, stages)) {
+      memories.remove(removed);
+      frozenWorkers.forget(removed);
+    }
+    users.replace(pipeline, used).stream()
+        .filter(cluster -> !users.hasKey(cluster))
+        .forEach(unused -> clusters.remove(unused).close());
   }
 
   /** The kubelet reports the end of a container, and its message names the restart that is dead. */
@@ -225,16 +224,7 @@ public final class FencingController implements WorkerPodListener, AutoCloseable
   }
 
   private void withStageOf(WorkerPod pod, Consumer<StageFencingConfig> action) {
-    thread.execute(
-        () ->
-            stages()
-                .filter(stage -> StagePodLabels.of(stage.key()).equals(pod.labels()))
-                .findFirst()
-                .ifPresent(action));
-  }
-
-  private Stream<StageFencingConfig> stages() {
-    return pipelines.values().stream().flatMap(pipeline -> pipeline.stages().stream());
+    thread.execute(() -> watched.stageOf(pod).ifPresent(action));
   }
 
   /** How long the deciding thread has been working on its current task. */
@@ -247,8 +237,7 @@ public final class FencingController implements WorkerPodListener, AutoCloseable
         () -> {
           var reachable = new HashMap<ReachableWorker, InetSocketAddress>();
           polled.stream()
-              .filter(pipelines::containsKey)
-              .flatMap(key -> pipelines.get(key).stages().stream())
+              .flatMap(key -> watched.of(key).stream())
               .forEach(
                   stage ->
                       ErrorBoundary.run(
@@ -348,14 +337,11 @@ public final class FencingController implements WorkerPodListener, AutoCloseable
   }
 
   private Optional<StageFencingConfig> configOf(StageKey key) {
-    return Stream.ofNullable(pipelines.get(key.pipeline()))
-        .flatMap(pipeline -> pipeline.stages().stream())
-        .filter(stage -> stage.key().equals(key))
-        .findFirst();
+    return watched.find(key);
   }
 
   private FencingExecutor executorOf(StageFencingConfig stage) {
-    return clusters.get(pipelines.get(stage.key().pipeline()).kafkaCluster());
+    return clusters.get(users.keysOf(stage.key().pipeline()).iterator().next());
   }
 
   private void onRemoved(DeadWorker deadWorker) {

@@ -89,9 +89,9 @@ final class FrozenWorkerMonitor implements Heartbeats.Listener {
     }
   }
 
-  void retainStages(Set<StageKey> watched) {
-    detectors.keySet().retainAll(watched);
-    withHeartbeats.retainAll(watched);
+  void forget(StageKey stage) {
+    detectors.remove(stage);
+    withHeartbeats.remove(stage);
   }
 
   void onFencingFailed(DeadWorker worker) {

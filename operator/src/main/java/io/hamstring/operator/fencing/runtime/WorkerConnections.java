@@ -15,7 +15,10 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -69,7 +72,8 @@ final class WorkerConnections implements AutoCloseable {
       new WorkQueue<>("worker-connection-attempts", Runnable::run);
   // The workers with a connection, or for which one is being opened.
   private final Map<ReachableWorker, Connection> workers = new ConcurrentHashMap<>();
-  private volatile boolean mustCloseConnections;
+  // Used by the caller of keepOnly: the workers that it has named last.
+  private final Map<PipelineKey, Set<ReachableWorker>> kept = new HashMap<>();
   // Used by the thread only.
   private final ByteBuffer ignored = ByteBuffer.allocate(4096);
   private long nextTickAt = System.nanoTime();
@@ -99,36 +103,33 @@ final class WorkerConnections implements AutoCloseable {
    *     connections later, this start is dead.
    */
   void keepOnly(Set<PipelineKey> pipelines, Map<ReachableWorker, InetSocketAddress> reachable) {
-    workers
-        .keySet()
-        .removeIf(
-            known -> !reachable.containsKey(known) && pipelines.contains(known.stage().pipeline()));
+    pipelines.stream()
+        .map(kept::remove)
+        .filter(Objects::nonNull)
+        .flatMap(Set::stream)
+        .filter(known -> !reachable.containsKey(known))
+        .forEach(workers::remove);
     reachable.forEach(this::keep);
-    mustCloseConnections = true;
-    selector.wakeup();
   }
 
   void keep(ReachableWorker worker, InetSocketAddress address) {
     var connection =
         new Connection(
             worker, address, System.nanoTime(), new Heartbeats(worker, heartbeatListener));
+    kept.computeIfAbsent(worker.stage().pipeline(), first -> new HashSet<>()).add(worker);
     var known = workers.putIfAbsent(worker, connection);
     if (known == null || connection.openedAt() - known.openedAt() >= maxAge.toNanos()) {
       attempts.add(() -> open(connection));
     }
   }
 
-  /** An older connection counts until the new one is open. The next poll closes it. */
+  /** An older connection counts until the new one is open. The next tick closes it. */
   private void open(Connection connection) {
     try {
       var channel = connect(connection.address());
       channel.configureBlocking(false);
       workers.replace(connection.worker(), connection);
       channel.register(selector, SelectionKey.OP_READ, connection);
-      // The worker may have been forgotten meanwhile.
-      if (!isCurrent(connection)) {
-        mustCloseConnections = true;
-      }
       selector.wakeup();
       // Workers soon close a connection that never had a request.
       channel.write(ByteBuffer.wrap(Heartbeats.REQUEST));
@@ -150,12 +151,6 @@ final class WorkerConnections implements AutoCloseable {
       } else {
         tick();
       }
-      if (mustCloseConnections) {
-        mustCloseConnections = false;
-        selector.keys().stream()
-            .filter(key -> !isCurrent((Connection) key.attachment()))
-            .forEach(key -> close(key.channel()));
-      }
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
@@ -166,7 +161,9 @@ final class WorkerConnections implements AutoCloseable {
     selector.selectNow(this::onReadable);
     for (var key : selector.keys()) {
       var connection = (Connection) key.attachment();
-      if (key.isValid() && isCurrent(connection)) {
+      if (!isCurrent(connection)) {
+        close(key.channel());
+      } else if (key.isValid()) {
         connection.heartbeats().onTick((SocketChannel) key.channel());
       }
     }

@@ -1,10 +1,15 @@
 package io.hamstring.operator.stage.runtime;
 
+import com.google.common.collect.HashBasedTable;
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
+import com.google.common.collect.Table;
 import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.telemetry.StageKey;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -22,25 +27,32 @@ public final class RolloutSlots {
 
   private record Slot(long readyPods, Instant progressedAt) {}
 
-  private final Map<StageKey, Slot> slots = new HashMap<>();
-  private final Map<PipelineKey, Integer> stageCounts = new HashMap<>();
+  private final Table<PipelineKey, StageKey, Slot> slots = HashBasedTable.create();
+  // The slots that count; the one with the oldest progress comes first.
+  private final Map<StageKey, Slot> active = new LinkedHashMap<>();
+  private final Multiset<PipelineKey> stageCounts = HashMultiset.create();
 
   public synchronized void setStageCount(PipelineKey pipeline, int stages) {
-    stageCounts.put(pipeline, stages);
+    stageCounts.setCount(pipeline, stages);
   }
 
   /** Whether the stage has a slot now. */
   public synchronized boolean tryAcquire(StageKey stage, Instant now) {
-    if (slots.containsKey(stage) && isActive(slots.get(stage), now)) {
-      return true;
+    var oldestFirst = active.values().iterator();
+    while (oldestFirst.hasNext() && !isActive(oldestFirst.next(), now)) {
+      oldestFirst.remove();
     }
-    int stages = stageCounts.values().stream().mapToInt(Integer::intValue).sum();
-    long used = slots.values().stream().filter(slot -> isActive(slot, now)).count();
-    if (used >= Math.max(MIN_SLOTS, stages / MAX_ROUNDS)) {
-      return false;
+    if (!active.containsKey(stage)
+        && active.size() < Math.max(MIN_SLOTS, stageCounts.size() / MAX_ROUNDS)) {
+      put(stage, new Slot(0, now));
     }
-    slots.put(stage, new Slot(0, now));
-    return true;
+    return active.containsKey(stage);
+  }
+
+  private void put(StageKey stage, Slot slot) {
+    slots.put(stage.pipeline(), stage, slot);
+    active.remove(stage);
+    active.put(stage, slot);
   }
 
   private static boolean isActive(Slot slot, Instant now) {
@@ -52,18 +64,19 @@ public final class RolloutSlots {
    * progress, because it takes longest when further rollouts would do most harm.
    */
   public synchronized void occupy(StageKey stage, long readyPods, boolean isOnTrial, Instant now) {
-    slots.merge(
-        stage,
-        new Slot(readyPods, now),
-        (old, fresh) -> isOnTrial || fresh.readyPods() > old.readyPods() ? fresh : old);
+    var old = slots.get(stage.pipeline(), stage);
+    if (old == null || isOnTrial || readyPods > old.readyPods()) {
+      put(stage, new Slot(readyPods, now));
+    }
   }
 
   public synchronized void release(StageKey stage) {
-    slots.remove(stage);
+    slots.remove(stage.pipeline(), stage);
+    active.remove(stage);
   }
 
   public synchronized void forget(PipelineKey pipeline) {
-    stageCounts.remove(pipeline);
-    slots.keySet().removeIf(stage -> stage.pipeline().equals(pipeline));
+    stageCounts.setCount(pipeline, 0);
+    List.copyOf(slots.row(pipeline).keySet()).forEach(this::release);
   }
 }

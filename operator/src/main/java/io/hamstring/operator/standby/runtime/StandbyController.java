@@ -8,6 +8,7 @@ import io.hamstring.operator.polling.WorkerClient;
 import io.hamstring.operator.resources.StagePodSource;
 import io.hamstring.operator.resources.WorkerPodListener;
 import io.hamstring.operator.runtime.ErrorBoundary;
+import io.hamstring.operator.runtime.StageIndex;
 import io.hamstring.operator.runtime.TaskThread;
 import io.hamstring.operator.runtime.WorkQueue;
 import io.hamstring.operator.standby.RolePlanner.RoleAssignment;
@@ -15,7 +16,6 @@ import io.hamstring.operator.standby.StageStandbyConfig;
 import io.hamstring.operator.standby.WorkerRoleTracker;
 import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.telemetry.StageKey;
-import io.hamstring.operator.telemetry.StagePodLabels;
 import io.hamstring.operator.telemetry.StagePods;
 import io.hamstring.operator.telemetry.TelemetryStore;
 import io.hamstring.operator.telemetry.WorkerPod;
@@ -64,7 +64,7 @@ public final class StandbyController implements WorkerPodListener, AutoCloseable
   private final TaskThread thread = new TaskThread("roles");
 
   // Used by the thread only.
-  private final Map<StageKey, StageStandbyConfig> stages = new HashMap<>();
+  private final StageIndex<StageStandbyConfig> stages = new StageIndex<>(StageStandbyConfig::key);
   private final Map<StageKey, WorkerRoleTracker> trackers = new HashMap<>();
   private final Set<StageKey> queried = new HashSet<>();
 
@@ -77,7 +77,7 @@ public final class StandbyController implements WorkerPodListener, AutoCloseable
     this.clock = clock;
     this.pollInterval = pollInterval;
     thread.repeat(
-        () -> stages.values().forEach(isolated(this::assignRoles)),
+        () -> stages.all().forEach(isolated(this::assignRoles)),
         RENEWAL_INTERVAL,
         RENEWAL_INTERVAL);
   }
@@ -90,20 +90,14 @@ public final class StandbyController implements WorkerPodListener, AutoCloseable
   public void watch(PipelineKey pipeline, List<StageStandbyConfig> withStandby) {
     thread.execute(
         () -> {
-          stages.keySet().removeIf(key -> key.pipeline().equals(pipeline));
-          withStandby.forEach(stage -> stages.put(stage.key(), stage));
-          trackers.keySet().retainAll(stages.keySet());
+          stages.replace(pipeline, withStandby).forEach(trackers::remove);
           withStandby.forEach(this::assignAndQuery);
         });
   }
 
   @Override
   public void onPodChanged(WorkerPod before, WorkerPod now) {
-    thread.execute(
-        () ->
-            stages.values().stream()
-                .filter(stage -> StagePodLabels.of(stage.key()).equals(now.labels()))
-                .forEach(this::assignAndQuery));
+    thread.execute(() -> stages.stageOf(now).ifPresent(this::assignAndQuery));
   }
 
   @Override
@@ -118,7 +112,7 @@ public final class StandbyController implements WorkerPodListener, AutoCloseable
             deadWorker.stage().pipeline().namespace(), deadWorker.pod(), deadWorker.restart());
     thread.execute(
         () -> {
-          var stage = stages.get(deadWorker.stage());
+          var stage = stages.find(deadWorker.stage()).orElse(null);
           if (stage != null) {
             trackerOf(stage).onMemberRemoved(member, clock.instant());
             assignRoles(stage);
@@ -134,8 +128,8 @@ public final class StandbyController implements WorkerPodListener, AutoCloseable
   public void onPolled(Set<PipelineKey> polled) {
     thread.execute(
         () ->
-            stages.values().stream()
-                .filter(stage -> polled.contains(stage.key().pipeline()))
+            polled.stream()
+                .flatMap(pipeline -> stages.of(pipeline).stream())
                 .forEach(isolated(this::onPolled)));
   }
 
@@ -192,9 +186,7 @@ public final class StandbyController implements WorkerPodListener, AutoCloseable
       thread.schedule(
           () -> {
             queried.remove(stage.key());
-            if (stages.containsKey(stage.key())) {
-              assignAndQuery(stages.get(stage.key()));
-            }
+            stages.find(stage.key()).ifPresent(this::assignAndQuery);
           },
           RETRY_DELAY);
     }
@@ -207,7 +199,7 @@ public final class StandbyController implements WorkerPodListener, AutoCloseable
             report ->
                 thread.execute(
                     () -> {
-                      if (stages.containsValue(stage)) {
+                      if (stages.contains(stage)) {
                         trackerOf(stage).onReport(pod.name(), report, clock.instant());
                         assignRoles(stage);
                       }
@@ -243,7 +235,7 @@ public final class StandbyController implements WorkerPodListener, AutoCloseable
   }
 
   private void onSent(StageStandbyConfig stage, RoleAssignment assignment, Throwable failure) {
-    if (!stages.containsValue(stage)) {
+    if (!stages.contains(stage)) {
       return;
     }
     var line =

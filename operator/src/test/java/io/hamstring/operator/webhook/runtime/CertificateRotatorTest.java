@@ -231,7 +231,7 @@ class CertificateRotatorTest {
 
   @Test
   void serverUsesTheNewCertificateWithoutARestart() throws Exception {
-    var reviews = new AdmissionReviewHandler(Stream::empty);
+    var reviews = new AdmissionReviewHandler(names -> Stream.empty());
     var clock = Clock.fixed(T0, ZoneOffset.UTC);
     try (var webhook = new ValidatingWebhook(client, SETTINGS, reviews, () -> false, clock)) {
       // After this, its own thread pauses for a minute.

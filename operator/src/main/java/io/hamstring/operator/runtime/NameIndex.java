@@ -1,0 +1,38 @@
+package io.hamstring.operator.runtime;
+
+import io.hamstring.operator.spec.ExclusiveResources;
+import io.hamstring.operator.telemetry.PipelineKey;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Leads from an {@link ExclusiveResources exclusive name}, with or without its Kafka address, to
+ * the pipelines that have it, want it or had it. The caller checks these few, and no other
+ * pipeline. Thread-safe.
+ *
+ * <p>A name stays until its pipeline is deleted, because a worker of an earlier spec can start
+ * again.
+ */
+public final class NameIndex {
+
+  private final Index<String, PipelineKey> index = new Index<>();
+
+  public void add(PipelineKey pipeline, Collection<String> names) {
+    index.add(pipeline, names);
+    index.add(pipeline, ExclusiveResources.withoutAddresses(names));
+  }
+
+  public void remove(PipelineKey pipeline) {
+    index.replace(pipeline, Set.of());
+  }
+
+  /** The pipelines that may use one of these names, in the order of their keys. */
+  public List<PipelineKey> candidatesFor(Collection<String> names) {
+    return names.stream()
+        .flatMap(name -> index.valuesOf(name).stream())
+        .distinct()
+        .sorted()
+        .toList();
+  }
+}
