@@ -125,7 +125,8 @@ public final class PipelineController
     polled =
         new PollDispatcher(
             supervisors, pipelines, fencing, standby, metrics, events, settings.pollInterval());
-    poller = new TelemetryPoller(telemetry, pods::podsOf, polled, clock, settings.pollInterval());
+    poller =
+        new TelemetryPoller(telemetry, names, pods::podsOf, polled, clock, settings.pollInterval());
     pods.addListener(fencing);
     pods.addListener(standby);
     ownedResources.addStatusListener(supervisors::onWorkersChanged);

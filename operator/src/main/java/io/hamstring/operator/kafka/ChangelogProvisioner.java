@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -96,7 +97,7 @@ public final class ChangelogProvisioner {
   }
 
   /** Checks the settings of the existing changelogs, and corrects those that are the operator's. */
-  public void checkSettings(
+  public CompletableFuture<Void> checkSettings(
       ChangelogSettingsCheck check, Admin admin, Set<String> existingTopics, Instant now) {
     var managed =
         byStage.values().stream()
@@ -104,7 +105,7 @@ public final class ChangelogProvisioner {
             .filter(changelog -> changelog.managedInput().findAny().isPresent())
             .map(Changelog::name)
             .collect(Collectors.toSet());
-    check.refresh(
+    return check.refresh(
         admin, names().filter(existingTopics::contains).collect(Collectors.toSet()), managed, now);
   }
 

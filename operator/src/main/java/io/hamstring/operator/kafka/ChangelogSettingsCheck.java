@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -20,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reads the settings of changelogs, and raises the retention of tombstones that an earlier release
- * has chosen. Used by the cluster's polling thread only.
+ * has chosen. One poll at a time uses it.
  */
 public final class ChangelogSettingsCheck {
 
@@ -36,7 +37,8 @@ public final class ChangelogSettingsCheck {
    * @param existing the changelogs that exist
    * @param managed those that the operator may change
    */
-  void refresh(Admin admin, Set<String> existing, Set<String> managed, Instant now) {
+  CompletableFuture<Void> refresh(
+      Admin admin, Set<String> existing, Set<String> managed, Instant now) {
     List.of(askedAt, known, refusals).forEach(map -> map.keySet().retainAll(existing));
     existing.forEach(topic -> askedAt.putIfAbsent(topic, Instant.EPOCH));
     var due =
@@ -47,10 +49,15 @@ public final class ChangelogSettingsCheck {
             .map(Map.Entry::getKey)
             .toList();
     due.forEach(topic -> askedAt.put(topic, now));
-    var read = TopicConfigs.describe(admin, due).succeeded();
+    return TopicConfigs.describe(admin, due)
+        .thenCompose(configs -> update(admin, configs.succeeded(), managed));
+  }
+
+  private CompletableFuture<Void> update(
+      Admin admin, Map<String, Config> read, Set<String> managed) {
     read.forEach((topic, config) -> known.put(topic, settingsOf(config)));
     refusals.keySet().removeAll(read.keySet());
-    raiseTombstoneRetention(
+    return raiseTombstoneRetention(
         admin,
         read.keySet().stream()
             .filter(managed::contains)
@@ -66,9 +73,9 @@ public final class ChangelogSettingsCheck {
             .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value)));
   }
 
-  private void raiseTombstoneRetention(Admin admin, List<String> topics) {
+  private CompletableFuture<Void> raiseTombstoneRetention(Admin admin, List<String> topics) {
     if (topics.isEmpty()) {
-      return;
+      return CompletableFuture.completedFuture(null);
     }
     var entry = new ConfigEntry(ChangelogSettings.TOMBSTONE_RETENTION, ChangelogSettings.ONE_DAY);
     var changes = new HashMap<ConfigResource, Collection<AlterConfigOp>>();
@@ -77,10 +84,16 @@ public final class ChangelogSettingsCheck {
           new ConfigResource(ConfigResource.Type.TOPIC, topic),
           List.of(new AlterConfigOp(entry, AlterConfigOp.OpType.SET)));
     }
-    var results = PartialResults.awaitAll(admin.incrementalAlterConfigs(changes).values());
+    return PartialResults.collect(admin.incrementalAlterConfigs(changes).values())
+        .thenAccept(this::onRaised);
+  }
+
+  private void onRaised(PartialResults<ConfigResource, Void> results) {
     for (var topic : results.succeeded().keySet()) {
       known.compute(topic.name(), (name, settings) -> settings.withRaisedTombstoneRetention());
-      LOG.atInfo().addKeyValue("topic", topic.name()).log("raised {} to one day", entry.name());
+      LOG.atInfo()
+          .addKeyValue("topic", topic.name())
+          .log("raised {} to one day", ChangelogSettings.TOMBSTONE_RETENTION);
     }
     results.failed().forEach((topic, failure) -> refusals.put(topic.name(), explain(failure)));
   }

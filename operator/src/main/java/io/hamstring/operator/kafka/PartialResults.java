@@ -1,10 +1,12 @@
 package io.hamstring.operator.kafka;
 
 import io.hamstring.operator.telemetry.MaybeUnknownLong;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -18,8 +20,12 @@ public record PartialResults<K, V>(Map<K, V> succeeded, Map<K, Exception> failed
 
   /** Waits for all results, at most {@link KafkaCluster#CALL_TIMEOUT} in total. */
   public static <K, V> PartialResults<K, V> awaitAll(Map<K, KafkaFuture<V>> asked) {
+    return within(KafkaCluster.CALL_TIMEOUT, asked);
+  }
+
+  private static <K, V> PartialResults<K, V> within(Duration limit, Map<K, KafkaFuture<V>> asked) {
     var results = new PartialResults<K, V>(new LinkedHashMap<>(), new LinkedHashMap<>());
-    var deadline = System.nanoTime() + KafkaCluster.CALL_TIMEOUT.toNanos();
+    var deadline = System.nanoTime() + limit.toNanos();
     asked.forEach(
         (key, future) -> {
           try {
@@ -38,6 +44,28 @@ public record PartialResults<K, V>(Map<K, V> succeeded, Map<K, Exception> failed
   public static <K, V> PartialResults<K, V> awaitAll(
       Collection<K> keys, Function<K, KafkaFuture<V>> asked) {
     return awaitAll(keys.stream().collect(Collectors.toMap(Function.identity(), asked)));
+  }
+
+  /** Like {@link #awaitAll}, but no thread waits. The result never fails. */
+  public static <K, V> CompletableFuture<PartialResults<K, V>> collect(
+      Map<K, KafkaFuture<V>> asked) {
+    var answers =
+        asked.values().stream()
+            .map(future -> future.toCompletionStage().toCompletableFuture())
+            .toArray(CompletableFuture<?>[]::new);
+    return CompletableFuture.allOf(answers)
+        .orTimeout(KafkaCluster.CALL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+        .handle((all, someFailed) -> within(Duration.ZERO, asked));
+  }
+
+  public static <K, V> CompletableFuture<PartialResults<K, V>> collect(
+      Collection<K> keys, Function<K, KafkaFuture<V>> asked) {
+    return collect(keys.stream().collect(Collectors.toMap(Function.identity(), asked)));
+  }
+
+  /** A single result; empty if the request failed. */
+  public static <V> CompletableFuture<Optional<V>> collectOne(KafkaFuture<V> asked) {
+    return collect(Map.of("", asked)).thenApply(results -> results.of(""));
   }
 
   /** Waits for a single result; empty if the request failed. */

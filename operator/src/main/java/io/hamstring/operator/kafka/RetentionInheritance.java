@@ -29,7 +29,9 @@ final class RetentionInheritance {
   RetentionInheritance(Admin admin, Collection<RequiredTopic> missing) {
     this.sources =
         TopicConfigs.describe(
-            admin, missing.stream().flatMap(RetentionInheritance::sourcesOf).distinct().toList());
+                admin,
+                missing.stream().flatMap(RetentionInheritance::sourcesOf).distinct().toList())
+            .join();
     this.defaultMillis =
         sources.succeeded().isEmpty()
             ? 0

@@ -3,6 +3,7 @@ package io.hamstring.operator.kafka;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -18,13 +19,14 @@ public final class TopicConfigs {
 
   private TopicConfigs() {}
 
-  public static PartialResults<String, Config> describe(Admin admin, Collection<String> topics) {
+  public static CompletableFuture<PartialResults<String, Config>> describe(
+      Admin admin, Collection<String> topics) {
     if (topics.isEmpty()) {
-      return new PartialResults<>(Map.of(), Map.of());
+      return CompletableFuture.completedFuture(new PartialResults<>(Map.of(), Map.of()));
     }
     var asked =
         admin.describeConfigs(topics.stream().map(TopicConfigs::resource).toList()).values();
-    return PartialResults.awaitAll(topics, topic -> asked.get(resource(topic)));
+    return PartialResults.collect(topics, topic -> asked.get(resource(topic)));
   }
 
   private static ConfigResource resource(String topic) {

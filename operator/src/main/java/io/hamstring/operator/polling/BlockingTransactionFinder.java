@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -34,7 +35,7 @@ import org.apache.kafka.common.TopicPartition;
 
 /**
  * Finds the open transactions that block consumers. It only queries partitions whose last stable
- * offset has not moved since an earlier poll. Used by the cluster's polling thread only.
+ * offset has not moved since an earlier poll. One poll at a time uses it.
  *
  * <p>Partitions that no stage reads are checked less often, because reading their offsets in each
  * poll would cost time in large installations.
@@ -65,13 +66,19 @@ final class BlockingTransactionFinder {
     return List.copyOf(written);
   }
 
-  void poll(
+  CompletableFuture<Void> poll(
       Admin admin,
       Map<TopicPartition, ListOffsetsResultInfo> lastStableOffsets,
       Map<TopicPartition, ListOffsetsResultInfo> logEnds,
       Instant now) {
     updateStalled(lastStableOffsets, logEnds, now);
-    var listing = LongTransactionLister.list(admin, now);
+    return LongTransactionLister.list(admin, now)
+        .thenCompose(listing -> onListed(admin, listing, now))
+        .thenAccept(found -> blocked = found);
+  }
+
+  private CompletableFuture<List<BlockedPartition>> onListed(
+      Admin admin, LongTransactionLister.Listing listing, Instant now) {
     refusal =
         listing
             .failure()
@@ -85,13 +92,14 @@ final class BlockingTransactionFinder {
                 Collectors.toMap(TransactionListing::producerId, Function.identity(), (a, b) -> b));
     var partitions = longStalled(now);
     if (partitions.isEmpty()) {
-      blocked = List.of();
-    } else if (listing.failure().isPresent()) {
-      var reason = AdminErrorClassifier.messageOf(listing.failure().get());
-      blocked = partitions.stream().map(one -> blocked(one, List.of(), reason)).toList();
-    } else {
-      blocked = findBlocked(admin, partitions);
+      return CompletableFuture.completedFuture(List.of());
     }
+    if (listing.failure().isPresent()) {
+      var reason = AdminErrorClassifier.messageOf(listing.failure().get());
+      return CompletableFuture.completedFuture(
+          partitions.stream().map(one -> blocked(one, List.of(), reason)).toList());
+    }
+    return findBlocked(admin, partitions);
   }
 
   /** Topics take turns, so that one with many partitions does not hide those of others. */
@@ -131,17 +139,22 @@ final class BlockingTransactionFinder {
         });
   }
 
-  private List<BlockedPartition> findBlocked(Admin admin, List<TopicPartition> partitions) {
+  private CompletableFuture<List<BlockedPartition>> findBlocked(
+      Admin admin, List<TopicPartition> partitions) {
     var producerRequest = admin.describeProducers(partitions);
     var ids = longOpen.values().stream().map(TransactionListing::transactionalId).toList();
     var transactionRequest = admin.describeTransactions(ids);
-    var producers = PartialResults.awaitAll(partitions, producerRequest::partitionResult);
-    var descriptions = PartialResults.awaitAll(ids, transactionRequest::description);
-    return partitions.stream()
-        .map(partition -> blockedPartition(partition, producers, descriptions.succeeded()))
-        // The transaction may have ended between the requests.
-        .filter(one -> !one.transactions().isEmpty() || one.unknownReason() != null)
-        .toList();
+    return PartialResults.collect(partitions, producerRequest::partitionResult)
+        .thenCombine(
+            PartialResults.collect(ids, transactionRequest::description),
+            (producers, descriptions) ->
+                partitions.stream()
+                    .map(
+                        partition ->
+                            blockedPartition(partition, producers, descriptions.succeeded()))
+                    // The transaction may have ended between the requests.
+                    .filter(one -> !one.transactions().isEmpty() || one.unknownReason() != null)
+                    .toList());
   }
 
   private BlockedPartition blockedPartition(

@@ -11,15 +11,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.FinalizedVersionRange;
 import org.apache.kafka.clients.admin.SupportedVersionRange;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigResource;
 
 /**
  * The Kafka version and limits of a cluster. A value that the operator cannot read stays as it was;
- * an unknown one never counts as a problem. Used by the cluster's polling thread only.
+ * an unknown one never counts as a problem. One poll at a time uses it.
  */
 final class ClusterCapabilities {
 
@@ -46,21 +48,31 @@ final class ClusterCapabilities {
   private Instant askedAt = Instant.EPOCH;
   private Optional<String> refusal = Optional.empty();
 
-  void refresh(Admin admin, Instant now) {
-    if (!now.isBefore(askedAt.plus(REFRESH_INTERVAL))) {
-      askedAt = now;
-      PartialResults.await(admin.describeFeatures().featureMetadata())
-          .ifPresent(answer -> update(answer.supportedFeatures(), answer.finalizedFeatures()));
-      PartialResults.await(admin.describeCluster().nodes()).stream()
-          .flatMap(Collection::stream)
-          .findFirst()
-          .map(broker -> new ConfigResource(ConfigResource.Type.BROKER, broker.idString()))
-          .ifPresent(broker -> askForLimits(admin, broker));
+  CompletableFuture<Void> refresh(Admin admin, Instant now) {
+    if (now.isBefore(askedAt.plus(REFRESH_INTERVAL))) {
+      return CompletableFuture.completedFuture(null);
     }
+    askedAt = now;
+    return PartialResults.collectOne(admin.describeFeatures().featureMetadata())
+        .thenAccept(
+            features ->
+                features.ifPresent(
+                    answer -> update(answer.supportedFeatures(), answer.finalizedFeatures())))
+        .thenCompose(updated -> PartialResults.collectOne(admin.describeCluster().nodes()))
+        .thenCompose(nodes -> askForLimits(admin, nodes.orElse(List.of())));
   }
 
-  private void askForLimits(Admin admin, ConfigResource broker) {
-    var answer = PartialResults.awaitAll(admin.describeConfigs(List.of(broker)).values());
+  private CompletableFuture<Void> askForLimits(Admin admin, Collection<Node> brokers) {
+    if (brokers.isEmpty()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    var broker =
+        new ConfigResource(ConfigResource.Type.BROKER, brokers.iterator().next().idString());
+    return PartialResults.collect(admin.describeConfigs(List.of(broker)).values())
+        .thenAccept(answer -> onLimits(broker, answer));
+  }
+
+  private void onLimits(ConfigResource broker, PartialResults<ConfigResource, Config> answer) {
     answer.of(broker).ifPresent(this::readLimits);
     refusal =
         answer

@@ -21,7 +21,10 @@ import io.hamstring.operator.telemetry.MaybeUnknownLong;
 import io.hamstring.operator.telemetry.Partition;
 import io.hamstring.operator.telemetry.PartitionOffsets;
 import io.hamstring.operator.telemetry.SharedName;
+import io.hamstring.operator.telemetry.StageChangelogs;
 import io.hamstring.operator.telemetry.StageObservation;
+import io.hamstring.operator.telemetry.StageRetention;
+import io.hamstring.operator.telemetry.StageTransactions;
 import io.hamstring.operator.telemetry.TopicProblem;
 import io.hamstring.operator.telemetry.TopicProblem.Role;
 import io.hamstring.operator.telemetry.WorkerObservation;
@@ -36,6 +39,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -53,13 +58,15 @@ import org.apache.kafka.common.TopicPartition;
 
 /**
  * One poll of a Kafka cluster. It uses a few batched requests, so its cost depends on the number of
- * groups and partitions, not of pipelines.
+ * groups and partitions, not of pipelines. No thread waits for their answers, except while topics
+ * are changed.
  */
 final class ClusterPoll {
 
   private static final MaybeUnknownLong NOTHING_COMMITTED = MaybeUnknownLong.of(-1);
 
   private final Admin admin;
+  private final Scope scope;
   private final BlockingTransactionFinder transactions;
   private final RetentionPoller retentions;
   private final ClusterCapabilities capabilities;
@@ -79,14 +86,23 @@ final class ClusterPoll {
   private PartialResults<TopicPartition, ListOffsetsResultInfo> lastStableOffsets;
   private PartialResults<TopicPartition, ListOffsetsResultInfo> logEnds;
 
+  /** Which of the pipelines with these credentials a poll covers. */
+  enum Scope {
+    ALL,
+    /** It leaves what depends on the others, such as adding partitions, to the next poll of all. */
+    CHANGED
+  }
+
   ClusterPoll(
       Admin admin,
+      Scope scope,
       BlockingTransactionFinder transactions,
       RetentionPoller retentions,
       ClusterCapabilities capabilities,
       ChangelogProvisioner changelogs,
       ChangelogSettingsCheck changelogSettings) {
     this.admin = admin;
+    this.scope = scope;
     this.transactions = transactions;
     this.retentions = retentions;
     this.capabilities = capabilities;
@@ -94,8 +110,13 @@ final class ClusterPoll {
     this.changelogSettings = changelogSettings;
   }
 
-  /** Polls the cluster. If it does not answer, only {@link #connectivity} is valid. */
-  void run(Collection<PipelinePollConfig> pipelines, Instant now) {
+  /**
+   * Polls the cluster. If it does not answer, only {@link #connectivity} is valid.
+   *
+   * @param threads for the steps that may block
+   */
+  CompletableFuture<Void> run(
+      Collection<PipelinePollConfig> pipelines, Executor threads, Instant now) {
     var stages = pipelines.stream().flatMap(pipeline -> pipeline.stages().stream()).toList();
     var managed = pipelines.stream().flatMap(one -> one.managedTopics().stream()).toList();
     var groupIds = stages.stream().map(StagePollConfig::group).collect(Collectors.toSet());
@@ -113,45 +134,86 @@ final class ClusterPoll {
             groupIds.stream().collect(Collectors.toMap(group -> group, group -> allPartitions)));
     var askedGroups = admin.describeConsumerGroups(groupIds).describedGroups();
 
-    var nodes = PartialResults.awaitAll(Map.of("nodes", askedCluster.nodes()));
-    if (nodes.failureOf("nodes").isPresent()) {
-      connectivity = AdminErrorClassifier.connectivityAfter(nodes.failureOf("nodes").get());
-      return;
-    }
-    clusterId = PartialResults.await(askedCluster.clusterId()).orElse(null);
-    topics = PartialResults.awaitAll(askedTopics);
+    var described =
+        CompletableFuture.allOf(
+            PartialResults.collectOne(askedCluster.clusterId())
+                .thenAccept(id -> clusterId = id.orElse(null)),
+            PartialResults.collect(askedTopics).thenAccept(answer -> topics = answer));
+    var groupsRead =
+        CompletableFuture.allOf(
+            PartialResults.collect(groupIds, askedOffsets::partitionsToOffsetAndMetadata)
+                .thenAccept(answer -> committed = answer),
+            PartialResults.collect(askedGroups).thenAccept(answer -> groups = answer));
+    return PartialResults.collect(Map.of("nodes", askedCluster.nodes()))
+        .thenCompose(
+            nodes -> {
+              if (nodes.failureOf("nodes").isPresent()) {
+                connectivity =
+                    AdminErrorClassifier.connectivityAfter(nodes.failureOf("nodes").get());
+                return CompletableFuture.completedFuture(null);
+              }
+              int brokers = nodes.succeeded().get("nodes").size();
+              return described
+                  .thenRunAsync(() -> provision(pipelines, brokers), threads)
+                  .thenCompose(done -> groupsRead)
+                  .thenCompose(done -> readOffsets(stages, now))
+                  .thenCompose(done -> refreshChecks(stages, now))
+                  .thenCompose(done -> capabilities.refresh(admin, now));
+            });
+  }
+
+  private void provision(Collection<PipelinePollConfig> pipelines, int brokers) {
     topics
         .failed()
         .forEach(
             (topic, failure) ->
                 topicFailures.put(topic, new TopicFailure(Operation.DESCRIBE, failure)));
     var provisioner = new TopicProvisioner(admin, topicWarnings::add);
-    int brokers = nodes.succeeded().get("nodes").size();
     var provisioned =
-        new StatefulInputs(
-                admin, changelogs.names().collect(Collectors.toSet()), topicWarnings::add)
-            .topicsToProvision(pipelines, topics.succeeded());
+        scope == Scope.CHANGED
+            ? pipelines.stream()
+                .flatMap(one -> one.managedTopics().stream())
+                .filter(topic -> topics.of(topic.name()).isEmpty())
+                .toList()
+            : new StatefulInputs(
+                    admin, changelogs.names().collect(Collectors.toSet()), topicWarnings::add)
+                .topicsToProvision(pipelines, topics.succeeded());
     partitionIncreases =
         provisioner.provision(provisioned, topics.succeeded(), topicFailures, brokers);
     changelogs.provision(provisioner, topics.succeeded(), topicFailures, brokers);
     createdTopics = provisioner.created();
-    committed = PartialResults.awaitAll(groupIds, askedOffsets::partitionsToOffsetAndMetadata);
-    groups = PartialResults.awaitAll(askedGroups);
+  }
+
+  private CompletableFuture<Void> readOffsets(List<StagePollConfig> stages, Instant now) {
 
     var inputs = partitionsOf(stages.stream().flatMap(stage -> stage.inputs().stream()));
     var watched = new HashSet<>(inputs);
-    watched.addAll(
-        transactions.dueAmong(partitionsOf(stages.stream().flatMap(this::writtenBy)), now));
+    if (scope == Scope.ALL) {
+      watched.addAll(
+          transactions.dueAmong(partitionsOf(stages.stream().flatMap(this::writtenBy)), now));
+    }
     var askedStarts = offsets(inputs, OffsetSpec.earliest(), IsolationLevel.READ_UNCOMMITTED);
     var askedStable = offsets(watched, OffsetSpec.latest(), IsolationLevel.READ_COMMITTED);
     var askedEnds = offsets(watched, OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED);
-    logStarts = PartialResults.awaitAll(inputs, askedStarts::partitionResult);
-    lastStableOffsets = PartialResults.awaitAll(watched, askedStable::partitionResult);
-    logEnds = PartialResults.awaitAll(watched, askedEnds::partitionResult);
-    transactions.poll(admin, lastStableOffsets.succeeded(), logEnds.succeeded(), now);
-    retentions.poll(admin, topics.succeeded().keySet(), laggingPartitions(stages), now);
-    changelogs.checkSettings(changelogSettings, admin, topics.succeeded().keySet(), now);
-    capabilities.refresh(admin, now);
+    return CompletableFuture.allOf(
+        PartialResults.collect(inputs, askedStarts::partitionResult)
+            .thenAccept(answer -> logStarts = answer),
+        PartialResults.collect(watched, askedStable::partitionResult)
+            .thenAccept(answer -> lastStableOffsets = answer),
+        PartialResults.collect(watched, askedEnds::partitionResult)
+            .thenAccept(answer -> logEnds = answer));
+  }
+
+  /** These checks forget the topics that a poll does not name. */
+  private CompletableFuture<Void> refreshChecks(List<StagePollConfig> stages, Instant now) {
+    if (scope == Scope.CHANGED) {
+      return CompletableFuture.completedFuture(null);
+    }
+    var existing = topics.succeeded().keySet();
+    return transactions
+        .poll(admin, lastStableOffsets.succeeded(), logEnds.succeeded(), now)
+        .thenCompose(done -> retentions.poll(admin, existing, laggingPartitions(stages), now))
+        .thenCompose(done -> changelogs.checkSettings(changelogSettings, admin, existing, now));
   }
 
   private Stream<String> writtenBy(StagePollConfig stage) {
@@ -209,6 +271,23 @@ final class ClusterPoll {
       List<WorkerObservation> workers,
       List<SharedName> sharedNames,
       Instant now) {
+    if (!connectivity.isReachable()) {
+      return new StageObservation(
+          now,
+          connectivity,
+          stage.offsetReset(),
+          new TreeMap<>(),
+          new TreeMap<>(),
+          List.of(),
+          GroupMembers.unknown(connectivity.detail()),
+          workers,
+          StageTransactions.NONE,
+          FencingStatus.NOTHING_FOUND,
+          StageRetention.UNKNOWN,
+          StageChangelogs.NOTHING_FOUND,
+          List.of(),
+          sharedNames);
+    }
     var problem =
         capabilities.incompatibilityWith(pipeline.groupProtocol(), pipeline.transactionTimeout());
     var offsets = offsetsOf(stage);

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListTransactionsOptions;
 import org.apache.kafka.clients.admin.TransactionDescription;
@@ -30,23 +31,33 @@ final class LongTransactionLister {
 
   private LongTransactionLister() {}
 
-  static Listing list(Admin admin, Instant now) {
-    var filtered = ask(admin, open().filterOnDuration(LONG_OPEN.toMillis()));
-    if (filtered.failure().filter(AdminErrorClassifier::isUnsupported).isEmpty()) {
-      return filtered;
-    }
+  static CompletableFuture<Listing> list(Admin admin, Instant now) {
     // Only version 1 of the request can filter by duration, and Redpanda has version 0.
-    var all = ask(admin, open());
+    return ask(admin, open().filterOnDuration(LONG_OPEN.toMillis()))
+        .thenCompose(
+            filtered ->
+                filtered.failure().filter(AdminErrorClassifier::isUnsupported).isEmpty()
+                    ? CompletableFuture.completedFuture(filtered)
+                    : ask(admin, open()).thenCompose(all -> onlyOld(admin, all, now)));
+  }
+
+  private static CompletableFuture<Listing> onlyOld(Admin admin, Listing all, Instant now) {
     var ids = all.transactions().stream().map(TransactionListing::transactionalId).toList();
     if (ids.isEmpty()) {
-      return all;
+      return CompletableFuture.completedFuture(all);
     }
-    var described = PartialResults.awaitAll(ids, admin.describeTransactions(ids)::description);
-    return new Listing(
-        all.transactions().stream()
-            .filter(one -> described.of(one.transactionalId()).map(d -> isOld(d, now)).orElse(true))
-            .toList(),
-        Optional.empty());
+    return PartialResults.collect(ids, admin.describeTransactions(ids)::description)
+        .thenApply(
+            described ->
+                all.transactions().stream()
+                    .filter(
+                        one ->
+                            described
+                                .of(one.transactionalId())
+                                .map(d -> isOld(d, now))
+                                .orElse(true))
+                    .toList())
+        .thenApply(old -> new Listing(old, Optional.empty()));
   }
 
   private static boolean isOld(TransactionDescription transaction, Instant now) {
@@ -64,8 +75,8 @@ final class LongTransactionLister {
                 TransactionState.PREPARE_EPOCH_FENCE));
   }
 
-  private static Listing ask(Admin admin, ListTransactionsOptions options) {
-    var answer = PartialResults.awaitAll(Map.of(ALL, admin.listTransactions(options).all()));
-    return new Listing(answer.of(ALL).orElse(List.of()), answer.failureOf(ALL));
+  private static CompletableFuture<Listing> ask(Admin admin, ListTransactionsOptions options) {
+    return PartialResults.collect(Map.of(ALL, admin.listTransactions(options).all()))
+        .thenApply(answer -> new Listing(answer.of(ALL).orElse(List.of()), answer.failureOf(ALL)));
   }
 }

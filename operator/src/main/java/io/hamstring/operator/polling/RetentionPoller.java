@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
@@ -25,7 +26,7 @@ import org.apache.kafka.common.TopicPartition;
 
 /**
  * Reads how long topics keep records, and where their old records end. Each poll asks for a limited
- * number of topics. Used by the cluster's polling thread only.
+ * number of topics. One poll at a time uses it.
  */
 final class RetentionPoller {
 
@@ -44,7 +45,8 @@ final class RetentionPoller {
    *
    * @param lagging the log ends of the partitions in which records wait
    */
-  void poll(Admin admin, Set<String> topics, Map<TopicPartition, Long> lagging, Instant now) {
+  CompletableFuture<Void> poll(
+      Admin admin, Set<String> topics, Map<TopicPartition, Long> lagging, Instant now) {
     askedAt.keySet().retainAll(topics);
     retentions.keySet().retainAll(topics);
     firstYoungOffsets.keySet().retainAll(lagging.keySet());
@@ -56,7 +58,12 @@ final class RetentionPoller {
             .limit(MAX_TOPICS_PER_POLL)
             .collect(Collectors.toSet());
     due.forEach(topic -> askedAt.put(topic, now));
-    var configs = TopicConfigs.describe(admin, due);
+    return TopicConfigs.describe(admin, due)
+        .thenAccept(configs -> update(configs, due, topics))
+        .thenCompose(updated -> findYoungOffsets(admin, due, lagging, now));
+  }
+
+  private void update(PartialResults<String, Config> configs, Set<String> due, Set<String> topics) {
     configs.succeeded().forEach(this::update);
     refusals.keySet().removeIf(topic -> due.contains(topic) || !topics.contains(topic));
     configs
@@ -66,7 +73,10 @@ final class RetentionPoller {
                 AdminErrorClassifier.refusalOf(
                         failure, "DescribeConfigs", "DescribeConfigs on topic " + topic)
                     .ifPresent(reason -> refusals.put(topic, reason)));
+  }
 
+  private CompletableFuture<Void> findYoungOffsets(
+      Admin admin, Set<String> due, Map<TopicPartition, Long> lagging, Instant now) {
     var searches = new HashMap<TopicPartition, OffsetSpec>();
     for (var partition : lagging.keySet()) {
       var retention = retentions.get(partition.topic());
@@ -75,14 +85,19 @@ final class RetentionPoller {
         searches.put(partition, OffsetSpec.forTimestamp(Math.max(0, now.toEpochMilli() - age)));
       }
     }
-    if (!searches.isEmpty()) {
-      PartialResults.awaitAll(searches.keySet(), admin.listOffsets(searches)::partitionResult)
-          .succeeded()
-          .forEach(
-              (partition, found) ->
-                  firstYoungOffsets.put(
-                      partition, found.offset() < 0 ? lagging.get(partition) : found.offset()));
+    if (searches.isEmpty()) {
+      return CompletableFuture.completedFuture(null);
     }
+    return PartialResults.collect(searches.keySet(), admin.listOffsets(searches)::partitionResult)
+        .thenAccept(
+            results ->
+                results
+                    .succeeded()
+                    .forEach(
+                        (partition, found) ->
+                            firstYoungOffsets.put(
+                                partition,
+                                found.offset() < 0 ? lagging.get(partition) : found.offset())));
   }
 
   private void update(String topic, Config config) {

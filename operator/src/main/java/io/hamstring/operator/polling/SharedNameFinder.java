@@ -2,14 +2,13 @@ package io.hamstring.operator.polling;
 
 import io.hamstring.operator.kafka.PipelinePollConfig;
 import io.hamstring.operator.kafka.PipelinePollConfig.StagePollConfig;
+import io.hamstring.operator.runtime.NameIndex;
 import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.telemetry.SharedName;
 import io.hamstring.operator.telemetry.TelemetryStore;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -19,41 +18,41 @@ import java.util.stream.Stream;
 final class SharedNameFinder {
 
   private final TelemetryStore store;
-  private final Map<String, SortedSet<PipelineKey>> usersByName = new HashMap<>();
+  private final NameIndex index;
+  private final Function<PipelineKey, PipelinePollConfig> running;
 
-  SharedNameFinder(TelemetryStore store) {
+  /**
+   * @param running gives null for a pipeline that is not polled
+   */
+  SharedNameFinder(
+      TelemetryStore store, NameIndex index, Function<PipelineKey, PipelinePollConfig> running) {
     this.store = store;
+    this.index = index;
+    this.running = running;
   }
 
-  synchronized void add(PipelinePollConfig pipeline) {
-    for (var name : namesOf(pipeline)) {
-      usersByName.computeIfAbsent(name, first -> new TreeSet<>()).add(pipeline.key());
-    }
+  void add(PipelinePollConfig pipeline) {
+    pipeline.stages().forEach(stage -> index.add(pipeline.key(), stage.exclusiveNames()));
   }
 
-  synchronized void remove(PipelinePollConfig pipeline) {
-    for (var name : namesOf(pipeline)) {
-      usersByName.computeIfPresent(
-          name, (any, users) -> users.remove(pipeline.key()) && users.isEmpty() ? null : users);
-    }
-  }
-
-  private static List<String> namesOf(PipelinePollConfig pipeline) {
-    return pipeline.stages().stream().flatMap(stage -> stage.exclusiveNames().stream()).toList();
+  private boolean uses(PipelineKey pipeline, String name) {
+    return Stream.ofNullable(running.apply(pipeline))
+        .flatMap(config -> config.stages().stream())
+        .anyMatch(stage -> stage.exclusiveNames().contains(name));
   }
 
   /** None while the ID of the stage's cluster is unknown. */
-  synchronized List<SharedName> sharedBy(StagePollConfig stage) {
+  List<SharedName> sharedBy(StagePollConfig stage) {
     var own = stage.key().pipeline();
     var clusterId = store.clusterIdOf(own);
     return stage.exclusiveNames().stream()
         .sorted()
         .flatMap(
             name ->
-                Stream.ofNullable(usersByName.get(name))
-                    .flatMap(SortedSet::stream)
+                index.candidatesFor(Set.of(name)).stream()
                     .filter(user -> !user.equals(own) && clusterId.isPresent())
                     .filter(other -> store.clusterIdOf(other).equals(clusterId))
+                    .filter(other -> uses(other, name))
                     .map(other -> new SharedName(name, other)))
         .toList();
   }

@@ -17,9 +17,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Notifies each pipeline of what happened to its topics. Used by the cluster's polling thread only.
- */
+/** Notifies each pipeline of what happened to its topics. One poll at a time uses it. */
 final class TopicChangeNotifier {
 
   private static final int MAX_NAMES = 3;
@@ -31,7 +29,7 @@ final class TopicChangeNotifier {
 
   private final PollListener listener;
   private final TelemetryStore store;
-  private Set<Notification> previous = Set.of();
+  private final Set<Notification> previous = new HashSet<>();
 
   TopicChangeNotifier(PollListener listener, TelemetryStore store) {
     this.listener = listener;
@@ -68,7 +66,8 @@ final class TopicChangeNotifier {
   void warn(
       Collection<PipelinePollConfig> pipelines,
       List<TopicWarning> warnings,
-      ChangelogProvisioner changelogs) {
+      ChangelogProvisioner changelogs,
+      ClusterPoll.Scope scope) {
     var current = new HashSet<Notification>();
     for (var pipeline : pipelines) {
       pipeline.stageKeys().stream().flatMap(this::emptyStores).forEach(current::add);
@@ -92,7 +91,10 @@ final class TopicChangeNotifier {
     current.stream()
         .filter(one -> !previous.contains(one))
         .forEach(one -> listener.onTopicWarning(one.pipeline(), one.reason(), one.message()));
-    previous = current;
+    if (scope == ClusterPoll.Scope.ALL) {
+      previous.clear();
+    }
+    previous.addAll(current);
   }
 
   /** A store that was never written is expected to be empty, so it has no condition. */

@@ -19,8 +19,7 @@ import java.util.stream.IntStream;
 
 /**
  * Requests the reports of one cluster's workers. A poll ends in time even if many workers do not
- * answer; the next poll then asks the remaining workers first. Used by the cluster's polling thread
- * only.
+ * answer; the next poll then asks the remaining workers first. One poll at a time uses it.
  *
  * <p>Workers that it did not ask do not count as unresponsive.
  */

@@ -26,8 +26,8 @@ class KafkaClientsTest {
         - {name: alerter, type: alerter, inputs: {topics: [in]}, replicas: %d}
       """;
 
-  /** Two Kafka clients, and the threads that use them for polls and for fencing. */
-  private static final int THREADS_PER_CLUSTER = 4;
+  /** The threads of two Kafka clients, for polls and for fencing. */
+  private static final int THREADS_PER_CLUSTER = 2;
 
   private static MockApiServer api;
 
@@ -57,15 +57,11 @@ class KafkaClientsTest {
     await().atMost(Duration.ofMinutes(2)).untilAsserted(assertion);
   }
 
-  /** Threads of Kafka clients, polling and fencing. */
+  /** Threads of Kafka clients. */
   private static Stream<String> threads() {
     return Thread.getAllStackTraces().keySet().stream()
         .map(Thread::getName)
-        .filter(
-            name ->
-                name.startsWith("kafka-admin-client-thread | hamstring-operator")
-                    || name.startsWith("poll 127")
-                    || name.startsWith("fencing 127"));
+        .filter(name -> name.startsWith("kafka-admin-client-thread | hamstring-operator"));
   }
 
   private static void apply(String name, int port, int replicas) {
@@ -102,7 +98,6 @@ class KafkaClientsTest {
 
     IntStream.range(1, pipelines).forEach(i -> delete(name(i)));
     eventually(() -> assertThat(threads().count()).isEqualTo(THREADS_PER_CLUSTER));
-    assertThat(threads()).noneMatch(name -> name.endsWith("127.0.0.1:2"));
 
     delete(name(0));
     eventually(() -> assertThat(threads()).isEmpty());

@@ -69,7 +69,7 @@ class ChangelogSettingsCheckTest {
                 new Class<?>[] {Admin.class},
                 (proxy, method, arguments) ->
                     arguments[0] instanceof Map<?, ?> changes ? alter(changes) : describe());
-    check.refresh(admin, Set.of(TOPIC), managed, T0.plusSeconds(second));
+    check.refresh(admin, Set.of(TOPIC), managed, T0.plusSeconds(second)).join();
   }
 
   @Test

@@ -47,15 +47,15 @@ class OlderProviderTest {
       var withoutFilter = refusing(admin, options -> options.filteredDuration() >= 0);
       var finder = new BlockingTransactionFinder();
 
-      assertThat(LongTransactionLister.list(withoutFilter, before).transactions()).isEmpty();
-      assertThat(LongTransactionLister.list(withoutFilter, later).transactions())
+      assertThat(LongTransactionLister.list(withoutFilter, before).join().transactions()).isEmpty();
+      assertThat(LongTransactionLister.list(withoutFilter, later).join().transactions())
           .extracting(TransactionListing::transactionalId)
           .containsExactly("open");
-      finder.poll(refusing(admin, options -> true), Map.of(), Map.of(), later);
+      finder.poll(refusing(admin, options -> true), Map.of(), Map.of(), later).join();
       assertThat(finder.unavailableFeature())
           .contains(
               "blocking transactions are not named: the brokers do not support ListTransactions");
-      finder.poll(withoutFilter, Map.of(), Map.of(), later);
+      finder.poll(withoutFilter, Map.of(), Map.of(), later).join();
       assertThat(finder.unavailableFeature()).isEmpty();
     }
   }

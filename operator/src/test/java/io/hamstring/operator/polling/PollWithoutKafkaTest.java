@@ -9,6 +9,7 @@ import io.hamstring.operator.kafka.KafkaCluster;
 import io.hamstring.operator.kafka.PipelinePollConfig;
 import io.hamstring.operator.kafka.PipelinePollConfig.StagePollConfig;
 import io.hamstring.operator.polling.TelemetryPoller.PollListener;
+import io.hamstring.operator.runtime.NameIndex;
 import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.telemetry.StageKey;
 import io.hamstring.operator.telemetry.TelemetryStore;
@@ -52,7 +53,12 @@ class PollWithoutKafkaTest {
   private static TelemetryPoller watch(
       Function<StageKey, List<WorkerPod>> pods, PollListener listener) {
     return new TelemetryPoller(
-        new TelemetryStore(), pods, listener, Clock.systemUTC(), Duration.ofMillis(50));
+        new TelemetryStore(),
+        new NameIndex(),
+        pods,
+        listener,
+        Clock.systemUTC(),
+        Duration.ofMillis(50));
   }
 
   @Test
@@ -75,13 +81,14 @@ class PollWithoutKafkaTest {
 
   @Test
   void noClientIsCreatedAfterClose() {
+    var before = Thread.getAllStackTraces().keySet();
     var telemetryPoller = watch(stage -> List.of(), pipelines -> {});
     telemetryPoller.close();
 
     telemetryPoller.watch(pipeline("127.0.0.1:2"));
 
     assertThat(Thread.getAllStackTraces().keySet())
-        .noneMatch(thread -> thread.getName().equals("poll 127.0.0.1:2"));
+        .noneMatch(thread -> !before.contains(thread) && thread.getName().startsWith("poll"));
   }
 
   /** The poll starts after 0.2 s, to combine several changes. */
@@ -91,6 +98,7 @@ class PollWithoutKafkaTest {
     var telemetryPoller =
         new TelemetryPoller(
             new TelemetryStore(),
+            new NameIndex(),
             stage -> List.of(),
             pipelines -> {},
             Clock.systemUTC(),
@@ -104,7 +112,8 @@ class PollWithoutKafkaTest {
         .until(
             () ->
                 Thread.getAllStackTraces().keySet().stream()
-                    .noneMatch(thread -> thread.getName().equals("poll 127.0.0.1:3")));
+                    .noneMatch(
+                        thread -> !before.contains(thread) && thread.getName().startsWith("poll")));
     assertThat(Thread.getAllStackTraces().keySet())
         .filteredOn(thread -> !before.contains(thread))
         .noneMatch(thread -> thread.getName().startsWith("kafka-admin-client-thread"));
@@ -124,7 +133,12 @@ class PollWithoutKafkaTest {
         };
     try (var poller =
         new TelemetryPoller(
-            store, pods, pipelines -> {}, Clock.systemUTC(), Duration.ofSeconds(1))) {
+            store,
+            new NameIndex(),
+            pods,
+            pipelines -> {},
+            Clock.systemUTC(),
+            Duration.ofSeconds(1))) {
       poller.watch(
           new PipelinePollConfig(
               broken.pipeline(),

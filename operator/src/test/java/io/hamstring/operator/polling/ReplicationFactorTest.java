@@ -10,6 +10,7 @@ import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
 import io.hamstring.operator.kafka.KafkaCluster;
 import io.hamstring.operator.kafka.PipelinePollConfig;
 import io.hamstring.operator.kafka.PipelinePollConfig.StagePollConfig;
+import io.hamstring.operator.runtime.NameIndex;
 import io.hamstring.operator.spec.RequiredTopic;
 import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.telemetry.TelemetryStore;
@@ -34,6 +35,7 @@ class ReplicationFactorTest {
         var poller =
             new TelemetryPoller(
                 new TelemetryStore(),
+                new NameIndex(),
                 stage -> List.of(),
                 pipelines -> {},
                 Clock.systemUTC(),

@@ -11,6 +11,7 @@ import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
 import io.hamstring.operator.kafka.KafkaCluster;
 import io.hamstring.operator.kafka.PipelinePollConfig;
 import io.hamstring.operator.kafka.PipelinePollConfig.StagePollConfig;
+import io.hamstring.operator.runtime.NameIndex;
 import io.hamstring.operator.spec.RequiredTopic;
 import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.telemetry.SharedName;
@@ -47,7 +48,12 @@ class SharedClusterTest {
   private final TelemetryStore store = new TelemetryStore();
   private final TelemetryPoller poller =
       new TelemetryPoller(
-          store, stage -> List.of(), polled -> {}, Clock.systemUTC(), Duration.ofMillis(200));
+          store,
+          new NameIndex(),
+          stage -> List.of(),
+          polled -> {},
+          Clock.systemUTC(),
+          Duration.ofMillis(200));
 
   @BeforeAll
   static void startBroker() {

@@ -13,6 +13,7 @@ import io.hamstring.operator.kafka.PartitionIncrease;
 import io.hamstring.operator.kafka.PipelinePollConfig;
 import io.hamstring.operator.kafka.PipelinePollConfig.StagePollConfig;
 import io.hamstring.operator.polling.TelemetryPoller.PollListener;
+import io.hamstring.operator.runtime.NameIndex;
 import io.hamstring.operator.spec.RequiredTopic;
 import io.hamstring.operator.spec.RequiredTopic.Growth;
 import io.hamstring.operator.telemetry.ClusterConnectivity;
@@ -76,6 +77,7 @@ class TelemetryPollerTest {
   private final TelemetryPoller telemetryPoller =
       new TelemetryPoller(
           telemetryStore,
+          new NameIndex(),
           noPods -> List.of(),
           new PollListener() {
             @Override
@@ -324,6 +326,7 @@ class TelemetryPollerTest {
     try (var suspended =
             new TelemetryPoller(
                 telemetryStore,
+                new NameIndex(),
                 noPods -> List.of(),
                 pipelines -> {
                   if (!wanted.get()) {

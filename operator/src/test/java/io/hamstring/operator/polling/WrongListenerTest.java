@@ -8,6 +8,7 @@ import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
 import io.hamstring.operator.kafka.KafkaCluster;
 import io.hamstring.operator.kafka.PipelinePollConfig;
 import io.hamstring.operator.kafka.PipelinePollConfig.StagePollConfig;
+import io.hamstring.operator.runtime.NameIndex;
 import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.telemetry.StageKey;
 import io.hamstring.operator.telemetry.TelemetryStore;
@@ -44,7 +45,12 @@ class WrongListenerTest {
   private final List<ServerSocket> servers = new ArrayList<>();
   private final TelemetryPoller poller =
       new TelemetryPoller(
-          store, stage -> List.of(), pipelines -> {}, Clock.systemUTC(), Duration.ofHours(1));
+          store,
+          new NameIndex(),
+          stage -> List.of(),
+          pipelines -> {},
+          Clock.systemUTC(),
+          Duration.ofHours(1));
 
   @AfterEach
   void stop() throws IOException {

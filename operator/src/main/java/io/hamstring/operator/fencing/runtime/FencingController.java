@@ -18,6 +18,7 @@ import io.hamstring.operator.resources.PodLookup;
 import io.hamstring.operator.resources.WorkerPodListener;
 import io.hamstring.operator.runtime.ErrorBoundary;
 import io.hamstring.operator.runtime.Index;
+import io.hamstring.operator.runtime.SharedThreads;
 import io.hamstring.operator.runtime.StageIndex;
 import io.hamstring.operator.runtime.TaskThread;
 import io.hamstring.operator.runtime.WorkQueue;
@@ -68,6 +69,7 @@ public final class FencingController implements WorkerPodListener, AutoCloseable
   private final FencingListener listener;
   private final Clock clock;
   private final TaskThread thread = new TaskThread("fencing");
+  private final SharedThreads requestThreads = new SharedThreads("fencing-requests");
   private final WorkQueue<DeadWorker> suspected = new WorkQueue<>("pod-lookups", this::lookUpPod);
   private final WorkQueue<FencingTask> results;
   private final WorkerClient workerClient = new WorkerClient(REQUEST_TIMEOUT);
@@ -153,7 +155,13 @@ public final class FencingController implements WorkerPodListener, AutoCloseable
                       stage.key(), key -> new StageMemory(telemetryStore.ownPodsOf(key))));
           clusters.computeIfAbsent(
               kafkaCluster,
-              cluster -> new FencingExecutor(cluster, this::onRemoved, this::onAttempted, clock));
+              cluster ->
+                  new FencingExecutor(
+                      cluster,
+                      requestThreads.newQueue(),
+                      this::onRemoved,
+                      this::onAttempted,
+                      clock));
         });
   }
 
@@ -400,9 +408,8 @@ public final class FencingController implements WorkerPodListener, AutoCloseable
   public void close() {
     thread.execute(() -> clusters.values().forEach(FencingExecutor::close));
     thread.close();
-    if (thread.awaitEnd(END_TIMEOUT)) {
-      clusters.values().forEach(executor -> executor.awaitEnd(END_TIMEOUT));
-    }
+    thread.awaitEnd(END_TIMEOUT);
+    requestThreads.close();
     connections.close();
     suspected.close();
     results.close();

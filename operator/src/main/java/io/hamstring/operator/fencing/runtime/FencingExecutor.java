@@ -8,7 +8,7 @@ import io.hamstring.operator.fencing.GroupProgress;
 import io.hamstring.operator.kafka.AdminErrorClassifier;
 import io.hamstring.operator.kafka.FencingRequests;
 import io.hamstring.operator.kafka.KafkaCluster;
-import io.hamstring.operator.runtime.TaskThread;
+import io.hamstring.operator.runtime.SharedThreads;
 import io.hamstring.operator.telemetry.Partition;
 import java.time.Clock;
 import java.time.Duration;
@@ -22,7 +22,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 
 /**
- * Fences the dead workers of one Kafka cluster. Its thread never waits for an answer, so many
+ * Fences the dead workers of one Kafka cluster. Its queue never waits for an answer, so many
  * workers are fenced at the same time. It has its own connection, because a broker answers the
  * requests of one connection in order and polling would delay them.
  */
@@ -37,11 +37,12 @@ final class FencingExecutor implements AutoCloseable {
   private final Consumer<DeadWorker> onRemoved;
   private final Consumer<FencingTask> onAttempted;
   private final Clock clock;
-  private final TaskThread thread;
+  private final SharedThreads.TaskQueue queue;
 
-  // Used by the thread only.
+  // Used by the queue only.
   private final Set<Incarnation> inProgress = new HashSet<>();
   private Admin admin;
+  private boolean isClosed;
 
   /**
    * @param onRemoved called as soon as a worker is no longer a member of its group
@@ -49,6 +50,7 @@ final class FencingExecutor implements AutoCloseable {
    */
   FencingExecutor(
       KafkaCluster kafkaCluster,
+      SharedThreads.TaskQueue queue,
       Consumer<DeadWorker> onRemoved,
       Consumer<FencingTask> onAttempted,
       Clock clock) {
@@ -56,12 +58,12 @@ final class FencingExecutor implements AutoCloseable {
     this.onRemoved = onRemoved;
     this.onAttempted = onAttempted;
     this.clock = clock;
-    this.thread = new TaskThread("fencing " + kafkaCluster);
-    thread.execute(this::openClient);
+    this.queue = queue;
+    queue.execute(this::openClient);
   }
 
   void fence(String group, DeadWorker deadWorker) {
-    thread.execute(
+    queue.execute(
         () -> {
           if (inProgress.add(deadWorker.incarnation())) {
             attempt(group, FencingTask.start(deadWorker, clock.instant()));
@@ -71,7 +73,7 @@ final class FencingExecutor implements AutoCloseable {
 
   /** Asks the brokers whether a worker that does not answer still commits. */
   CompletionStage<GroupProgress> readProgress(String group, Set<Partition> partitions) {
-    return CompletableFuture.supplyAsync(this::openClient, thread::execute)
+    return CompletableFuture.supplyAsync(this::openClient, queue)
         .thenCompose(
             isOpen ->
                 isOpen
@@ -97,14 +99,17 @@ final class FencingExecutor implements AutoCloseable {
     fencing
         .thenCombine(
             removal, (fenced, removed) -> task.afterAttempt(fenced, removed, clock.instant()))
-        .thenAccept(next -> thread.execute(() -> finishAttempt(group, next)));
+        .thenAccept(next -> queue.execute(() -> finishAttempt(group, next)));
   }
 
   private void finishAttempt(String group, FencingTask task) {
+    if (isClosed) {
+      return;
+    }
     if (task.isDone()) {
       inProgress.remove(task.deadWorker().incarnation());
     } else {
-      thread.schedule(() -> attempt(group, task), task.retryDelay());
+      queue.schedule(() -> attempt(group, task), task.retryDelay());
     }
     onAttempted.accept(task);
   }
@@ -151,6 +156,9 @@ final class FencingExecutor implements AutoCloseable {
   }
 
   private boolean openClient() {
+    if (isClosed) {
+      return false;
+    }
     if (admin == null) {
       try {
         admin = kafkaCluster.createClient("hamstring-operator-fencing");
@@ -164,16 +172,12 @@ final class FencingExecutor implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.execute(
+    queue.execute(
         () -> {
+          isClosed = true;
           if (admin != null) {
             admin.close(Duration.ofSeconds(1));
           }
         });
-    thread.close();
-  }
-
-  void awaitEnd(Duration timeout) {
-    thread.awaitEnd(timeout);
   }
 }

@@ -14,6 +14,7 @@ import io.hamstring.operator.kafka.PipelinePollConfig;
 import io.hamstring.operator.kafka.PipelinePollConfig.StagePollConfig;
 import io.hamstring.operator.polling.TelemetryPoller;
 import io.hamstring.operator.resources.PodLookup;
+import io.hamstring.operator.runtime.NameIndex;
 import io.hamstring.operator.spec.Pipeline.FencingSettings;
 import io.hamstring.operator.telemetry.ClusterConnectivity;
 import io.hamstring.operator.telemetry.FencingStatus;
@@ -171,6 +172,7 @@ final class FencingTestGroup implements AutoCloseable {
     telemetryPoller =
         new TelemetryPoller(
             telemetryStore,
+            new NameIndex(),
             stage -> List.of(),
             pipelines -> fencingController.onPolled(pipelines),
             Clock.systemUTC(),

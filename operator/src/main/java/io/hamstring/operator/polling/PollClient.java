@@ -1,0 +1,73 @@
+package io.hamstring.operator.polling;
+
+import io.hamstring.operator.kafka.AdminErrorClassifier;
+import io.hamstring.operator.kafka.KafkaCluster;
+import io.hamstring.operator.kafka.ResponseSizeGuard;
+import io.hamstring.operator.telemetry.ClusterConnectivity;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.KafkaException;
+
+/** The Kafka client for the polls with one set of credentials. Thread-safe. */
+final class PollClient {
+
+  private final KafkaCluster cluster;
+  private final Executor threads;
+  private final ResponseSizeGuard sizeGuard = new ResponseSizeGuard();
+  private Admin admin;
+  private boolean isClosed;
+
+  PollClient(KafkaCluster cluster, Executor threads) {
+    this.cluster = cluster;
+    this.threads = threads;
+  }
+
+  /** Creates the client if there is none. That can block on DNS or on a token endpoint. */
+  CompletableFuture<ClusterConnectivity> open() {
+    return admin() == null
+        ? CompletableFuture.supplyAsync(this::create, threads)
+        : CompletableFuture.completedFuture(ClusterConnectivity.REACHABLE);
+  }
+
+  private ClusterConnectivity create() {
+    try {
+      var created = cluster.createClient("hamstring-operator", sizeGuard);
+      if (!keep(created)) {
+        created.close(Duration.ZERO);
+      }
+      return ClusterConnectivity.REACHABLE;
+    } catch (KafkaException refused) {
+      return AdminErrorClassifier.connectivityWithoutClient(refused);
+    }
+  }
+
+  private synchronized boolean keep(Admin created) {
+    admin = created;
+    return !isClosed;
+  }
+
+  /** Null until it is open. */
+  synchronized Admin admin() {
+    return admin;
+  }
+
+  /** Why a response was refused since the last call, if one was. */
+  Optional<ClusterConnectivity> takeRefusal() {
+    return sizeGuard.takeRefusal();
+  }
+
+  synchronized boolean isClosed() {
+    return isClosed;
+  }
+
+  /** Returns at once. The requests of a running poll fail. */
+  synchronized void close() {
+    isClosed = true;
+    if (admin != null) {
+      threads.execute(() -> admin().close(Duration.ZERO));
+    }
+  }
+}

@@ -1,0 +1,84 @@
+package io.hamstring.operator.runtime;
+
+import com.google.common.util.concurrent.MoreExecutors;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Threads that exist only while there is work. A task never waits for a free one, so a call that
+ * blocks delays no other. After it was closed, it ignores new tasks.
+ */
+public final class SharedThreads implements Executor, AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(SharedThreads.class);
+  private static final int IDLE_SECONDS = 10;
+  private static final int END_SECONDS = 5;
+
+  private final ThreadPoolExecutor threads;
+  private final TaskThread timer;
+
+  public SharedThreads(String name) {
+    threads =
+        new ThreadPoolExecutor(
+            0,
+            Integer.MAX_VALUE,
+            IDLE_SECONDS,
+            TimeUnit.SECONDS,
+            new SynchronousQueue<>(),
+            new DaemonThreads(name),
+            new ThreadPoolExecutor.DiscardPolicy());
+    timer = new TaskThread(name + "-timer");
+  }
+
+  /** Runs tasks one after another like a {@link TaskThread}, but has no thread while it is idle. */
+  public final class TaskQueue implements Executor {
+
+    private final Executor inOrder = MoreExecutors.newSequentialExecutor(threads);
+
+    @Override
+    public void execute(Runnable task) {
+      if (!threads.isShutdown()) {
+        inOrder.execute(() -> run(task));
+      }
+    }
+
+    public void schedule(Runnable task, Duration delay) {
+      timer.schedule(() -> execute(task), delay);
+    }
+  }
+
+  public TaskQueue newQueue() {
+    return new TaskQueue();
+  }
+
+  @Override
+  public void execute(Runnable task) {
+    threads.execute(() -> run(task));
+  }
+
+  private static void run(Runnable task) {
+    try {
+      task.run();
+    } catch (Throwable bug) {
+      LOG.error(
+          "an unexpected error stopped a task; the operator continues with the next one", bug);
+    }
+  }
+
+  /** Drops the scheduled tasks, and waits a few seconds for the others. */
+  @Override
+  public void close() {
+    timer.close();
+    threads.shutdown();
+    try {
+      threads.awaitTermination(END_SECONDS, TimeUnit.SECONDS);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}
