@@ -13,40 +13,65 @@ import java.util.concurrent.ConcurrentMap;
  */
 public final class TelemetryStore {
 
-  private final ConcurrentMap<StageKey, ObservationWindow> windows = new ConcurrentHashMap<>();
-  private final ConcurrentMap<StageKey, PersistedWindow> persistedWindows =
-      new ConcurrentHashMap<>();
-  private final ConcurrentMap<StageKey, FencingStatus> fencingStatuses = new ConcurrentHashMap<>();
-  private final ConcurrentMap<StageKey, Set<String>> ownPods = new ConcurrentHashMap<>();
+  private static final History EMPTY = new History();
+
+  private final ConcurrentMap<PipelineKey, History> pipelines = new ConcurrentHashMap<>();
   private final ConcurrentMap<PipelineKey, String> clusterIds = new ConcurrentHashMap<>();
+
+  /** What is known about the stages of one pipeline. */
+  private static final class History {
+    private final ConcurrentMap<StageKey, ObservationWindow> windows = new ConcurrentHashMap<>();
+    private final ConcurrentMap<StageKey, PersistedWindow> persistedWindows =
+        new ConcurrentHashMap<>();
+    private final ConcurrentMap<StageKey, FencingStatus> fencingStatuses =
+        new ConcurrentHashMap<>();
+    private final ConcurrentMap<StageKey, Set<String>> ownPods = new ConcurrentHashMap<>();
+
+    void retain(Set<StageKey> stages) {
+      List.of(windows, persistedWindows, fencingStatuses, ownPods)
+          .forEach(byStage -> byStage.keySet().retainAll(stages));
+    }
+  }
+
+  private History open(StageKey stage) {
+    return pipelines.computeIfAbsent(stage.pipeline(), first -> new History());
+  }
+
+  private History find(StageKey stage) {
+    return pipelines.getOrDefault(stage.pipeline(), EMPTY);
+  }
 
   public void record(StageKey stage, Duration span, StageObservation seen) {
     var stageObservation =
-        seen.with(seen.workers(), fencingStatuses.getOrDefault(stage, FencingStatus.NOTHING_FOUND));
-    windows.compute(
-        stage,
-        (key, window) ->
-            window == null
-                ? ObservationWindow.startingWith(
-                    span,
-                    persistedWindows.getOrDefault(key, PersistedWindow.EMPTY),
-                    stageObservation)
-                : window.plus(span, stageObservation));
+        seen.with(
+            seen.workers(),
+            find(stage).fencingStatuses.getOrDefault(stage, FencingStatus.NOTHING_FOUND));
+    open(stage)
+        .windows
+        .compute(
+            stage,
+            (key, window) ->
+                window == null
+                    ? ObservationWindow.startingWith(
+                        span,
+                        find(stage).persistedWindows.getOrDefault(key, PersistedWindow.EMPTY),
+                        stageObservation)
+                    : window.plus(span, stageObservation));
   }
 
   /** Stores the result of a check for dead workers; the next poll result includes it. */
   public void updateFencing(StageKey stage, FencingStatus status) {
-    fencingStatuses.put(stage, status);
+    open(stage).fencingStatuses.put(stage, status);
   }
 
   /** Stores the names of the pods that the operator knows to be workers of a stage. */
   public void updateOwnPods(StageKey stage, Set<String> pods) {
-    ownPods.put(stage, Set.copyOf(pods));
+    open(stage).ownPods.put(stage, Set.copyOf(pods));
   }
 
   /** The stage's pods in this Kubernetes cluster, and deleted ones that Kafka still lists. */
   public Set<String> ownPodsOf(StageKey stage) {
-    return ownPods.getOrDefault(stage, Set.of());
+    return find(stage).ownPods.getOrDefault(stage, Set.of());
   }
 
   /** Stores the ID of a pipeline's Kafka cluster; null if it is no longer known. */
@@ -61,33 +86,30 @@ public final class TelemetryStore {
 
   /** The stage should have no workers, so missing commits are no problem. */
   public void markWithoutWorkers(StageKey stage) {
-    windows.computeIfPresent(stage, (key, window) -> window.withoutWorkers());
+    find(stage).windows.computeIfPresent(stage, (key, window) -> window.withoutWorkers());
   }
 
   public Optional<PersistedWindow> persistedWindowOf(StageKey stage) {
     return of(stage)
         .map(ObservationWindow::toPersistedWindow)
-        .or(() -> Optional.ofNullable(persistedWindows.get(stage)));
+        .or(() -> Optional.ofNullable(find(stage).persistedWindows.get(stage)));
   }
 
   /** Restores the history that an earlier operator has stored; used until the first poll. */
   public void restoreWindow(StageKey stage, PersistedWindow memory) {
-    persistedWindows.put(stage, memory);
+    open(stage).persistedWindows.put(stage, memory);
   }
 
   public Optional<ObservationWindow> of(StageKey stage) {
-    return Optional.ofNullable(windows.get(stage));
+    return Optional.ofNullable(find(stage).windows.get(stage));
   }
 
   /** Removes the history of all stages of a pipeline except {@code stages}. */
   public void retainStages(PipelineKey pipeline, Set<StageKey> stages) {
-    for (var history :
-        List.of(
-            windows.keySet(),
-            persistedWindows.keySet(),
-            fencingStatuses.keySet(),
-            ownPods.keySet())) {
-      history.removeIf(stage -> stage.pipeline().equals(pipeline) && !stages.contains(stage));
+    if (stages.isEmpty()) {
+      pipelines.remove(pipeline);
+    } else {
+      pipelines.getOrDefault(pipeline, EMPTY).retain(stages);
     }
   }
 }
