@@ -111,7 +111,7 @@ public final class AdminErrorClassifier {
   }
 
   /** The client also repeats a call until its timeout while a leader or coordinator is missing. */
-  static boolean isTimeout(Throwable failure) {
+  public static boolean isTimeout(Throwable failure) {
     return causeOf(failure) instanceof org.apache.kafka.common.errors.TimeoutException;
   }
 

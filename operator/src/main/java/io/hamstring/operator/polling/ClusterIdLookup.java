@@ -23,6 +23,9 @@ public final class ClusterIdLookup implements ClusterIds {
   /** The pause between two requests for one pipeline. */
   private static final Duration PAUSE = Duration.ofSeconds(5);
 
+  /** A slow login continues while a call times out. */
+  private static final int CALLS_PER_CLIENT = 3;
+
   private final TelemetryStore polled;
   private final ConcurrentMap<PipelineKey, Question> questions = new ConcurrentHashMap<>();
 
@@ -81,15 +84,19 @@ public final class ClusterIdLookup implements ClusterIds {
       try {
         var guard = new ResponseSizeGuard();
         var admin = cluster.createClient("hamstring-operator-cluster-id", guard);
-        var answer =
-            PartialResults.awaitAll(List.of(cluster), any -> admin.describeCluster().clusterId());
+        var isAnswered = false;
+        for (int call = 0; call < CALLS_PER_CLIENT && !isAnswered; call++) {
+          var answer =
+              PartialResults.awaitAll(List.of(cluster), any -> admin.describeCluster().clusterId());
+          answer.of(cluster).ifPresent(this::onId);
+          answer
+              .failureOf(cluster)
+              .map(AdminErrorClassifier::connectivityAfter)
+              .map(failed -> guard.takeRefusal().orElse(failed))
+              .ifPresent(this::onFailure);
+          isAnswered = answer.failureOf(cluster).filter(AdminErrorClassifier::isTimeout).isEmpty();
+        }
         admin.close(Duration.ZERO);
-        answer.of(cluster).ifPresent(this::onId);
-        answer
-            .failureOf(cluster)
-            .map(AdminErrorClassifier::connectivityAfter)
-            .map(failed -> guard.takeRefusal().orElse(failed))
-            .ifPresent(this::onFailure);
       } catch (KafkaException refused) {
         onFailure(AdminErrorClassifier.connectivityWithoutClient(refused));
       } finally {
