@@ -72,6 +72,8 @@ final class WorkerConnections implements AutoCloseable {
       new WorkQueue<>("worker-connection-attempts", Runnable::run);
   // The workers with a connection, or for which one is being opened.
   private final Map<ReachableWorker, Connection> workers = new ConcurrentHashMap<>();
+  private volatile boolean hasForgottenWorkers;
+
   // Used by the caller of keepOnly: the workers that it has named last.
   private final Map<PipelineKey, Set<ReachableWorker>> kept = new HashMap<>();
   // Used by the thread only.
@@ -108,8 +110,14 @@ final class WorkerConnections implements AutoCloseable {
         .filter(Objects::nonNull)
         .flatMap(Set::stream)
         .filter(known -> !reachable.containsKey(known))
-        .forEach(workers::remove);
+        .forEach(this::forget);
     reachable.forEach(this::keep);
+  }
+
+  private void forget(ReachableWorker worker) {
+    workers.remove(worker);
+    hasForgottenWorkers = true;
+    selector.wakeup();
   }
 
   void keep(ReachableWorker worker, InetSocketAddress address) {
@@ -130,6 +138,10 @@ final class WorkerConnections implements AutoCloseable {
       channel.configureBlocking(false);
       workers.replace(connection.worker(), connection);
       channel.register(selector, SelectionKey.OP_READ, connection);
+      // The worker may have been forgotten meanwhile.
+      if (!isCurrent(connection)) {
+        hasForgottenWorkers = true;
+      }
       selector.wakeup();
       // Workers soon close a connection that never had a request.
       channel.write(ByteBuffer.wrap(Heartbeats.REQUEST));
@@ -150,6 +162,12 @@ final class WorkerConnections implements AutoCloseable {
         selector.select(this::onReadable, untilTick);
       } else {
         tick();
+      }
+      if (hasForgottenWorkers) {
+        hasForgottenWorkers = false;
+        selector.keys().stream()
+            .filter(key -> !isCurrent((Connection) key.attachment()))
+            .forEach(key -> close(key.channel()));
       }
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
