@@ -2181,6 +2181,12 @@ spec:
                       items:
                         type: string
                       type: array
+                    version:
+                      description: Hash of the version that the applied spec asks for. Missing for a removed stage.
+                      type: string
+                    versionState:
+                      description: "How far that version has come: First (no worker has been ready yet), Queued, OnTrial, Proven, Failed or RolledBack. Without records, a new version stays OnTrial."
+                      type: string
                     warnings:
                       description: "What can make the results of the stage wrong, although it works."
                       items:

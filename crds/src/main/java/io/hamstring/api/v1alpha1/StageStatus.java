@@ -12,6 +12,15 @@ public class StageStatus extends ApiObject {
   public String name;
 
   @JsonPropertyDescription(
+      "Hash of the version that the applied spec asks for. Missing for a removed stage.")
+  public String version;
+
+  @JsonPropertyDescription(
+      "How far that version has come: First (no worker has been ready yet), Queued, OnTrial, "
+          + "Proven, Failed or RolledBack. Without records, a new version stays OnTrial.")
+  public String versionState;
+
+  @JsonPropertyDescription(
       "Active workers that the stage should have; standby workers are not included.")
   public Integer replicas;
 

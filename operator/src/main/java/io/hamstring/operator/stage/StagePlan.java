@@ -25,6 +25,11 @@ public record StagePlan(
     StageMemory memory,
     RolloutState forWorkers) {
 
+  /** The version of the spec. While it is queued or rolled back, the Deployment has another one. */
+  public String wantedVersion() {
+    return memory.trial() == null ? version : memory.trial().version();
+  }
+
   /** Whether the Deployment is paused. */
   public boolean isHalted() {
     return phase == StagePhase.ROLLOUT_HALTED;

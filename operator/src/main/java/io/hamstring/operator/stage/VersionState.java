@@ -13,5 +13,17 @@ public enum VersionState {
   /** The Deployment still has it, and its workers try again from time to time. */
   FAILED,
   /** It has failed, and the Deployment has the proven version again. */
-  ROLLED_BACK
+  ROLLED_BACK;
+
+  /** Its name in the status, which stays stable. */
+  public String id() {
+    return switch (this) {
+      case FIRST -> "First";
+      case PROVEN -> "Proven";
+      case QUEUED -> "Queued";
+      case ON_TRIAL -> "OnTrial";
+      case FAILED -> "Failed";
+      case ROLLED_BACK -> "RolledBack";
+    };
+  }
 }

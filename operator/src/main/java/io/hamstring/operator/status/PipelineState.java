@@ -10,11 +10,13 @@ import io.hamstring.operator.resources.AppliedSpec;
 import io.hamstring.operator.resources.ApplyResult;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.SpecResolution;
+import io.hamstring.operator.stage.StagePlan;
 import io.hamstring.operator.telemetry.StageWorkerStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -26,6 +28,7 @@ import java.util.Optional;
 public record PipelineState(
     ReconcileOutcome outcome,
     List<StageWorkerStatus> workers,
+    Map<String, StagePlan> plans,
     ScalingPlan scalingPlan,
     PipelineConditions conditions,
     WrittenStatus written) {
@@ -112,6 +115,6 @@ public record PipelineState(
   }
 
   public PipelineState with(WrittenStatus newer) {
-    return new PipelineState(outcome, workers, scalingPlan, conditions, newer);
+    return new PipelineState(outcome, workers, plans, scalingPlan, conditions, newer);
   }
 }

@@ -144,7 +144,7 @@ public final class StateEvaluator {
                 !outcome.applyResult().isSuccess()),
             telemetryConfig.timeScale(),
             now);
-    return new PipelineState(outcome, workers, scalingPlan, conditions, written);
+    return new PipelineState(outcome, workers, plans, scalingPlan, conditions, written);
   }
 
   private List<StageWorkerStatus> withPlans(

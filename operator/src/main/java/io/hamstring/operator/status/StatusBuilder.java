@@ -134,6 +134,11 @@ public record StatusBuilder(TelemetryStore telemetryStore) {
     for (int i = 0; i < state.workers().size(); i++) {
       var stage = pipeline.stages().get(i);
       var status = workers(stage, state.workers().get(i));
+      var plan = state.plans().get(stage.name());
+      if (plan != null && !stage.isDraining()) {
+        status.version = plan.wantedVersion();
+        status.versionState = plan.memory().state().id();
+      }
       status.scaling =
           state.scalingPlan().scalingOf(stage.name()).map(StatusBuilder::scaling).orElse(null);
       telemetryStore

@@ -94,11 +94,20 @@ class SafeRolloutTest {
     eventually(() -> assertThat(api.configsOf(stage)).hasSize(1).doesNotContain(first));
   }
 
+  private String versionInStatus() {
+    var status = api.pipeline(name).getStatus().stages.get(0);
+    return status.version + " " + status.versionState;
+  }
+
   @Test
   void failedTrialIsReportedAndAProvenVersionIsAccepted() {
     runOldWorkers(1);
     var old = template();
+    eventually(() -> assertThat(versionInStatus()).isEqualTo(old + " Proven"));
     apply(1, 2);
+    assertThat(versionInStatus())
+        .as("with the new observedGeneration")
+        .isEqualTo(template() + " OnTrial");
     var problem =
         new WorkerProblem(WorkerProblem.Kind.TRIAL_FAILED, "fails: HTTP 500", StageObservations.T0);
     var report = StageObservations.Report.of(stage + "-new", 1).recordsIn(0);
@@ -111,6 +120,7 @@ class SafeRolloutTest {
       assertThat(api.pipeline(name).getStatus().summary.problems).contains("RolloutFailed");
       assertThat(api.full(name, "Progressing").message)
           .contains(stage + "-new fails: HTTP 500", "old workers continue", "undo or correct");
+      assertThat(versionInStatus()).isEqualTo(template() + " Failed");
       assertThat(accepted()).isEqualTo(old);
       eventually(
           () ->
@@ -122,6 +132,7 @@ class SafeRolloutTest {
       worker.setReport(onTrial(report.recordsIn(1).report(), true, List.of()));
 
       eventually(() -> assertThat(accepted()).isEqualTo(template()).isNotEqualTo(old));
+      eventually(() -> assertThat(versionInStatus()).isEqualTo(template() + " Proven"));
       eventually(() -> assertThat(api.condition(name, "Stalled")).startsWith("False"));
     }
   }
@@ -182,9 +193,11 @@ class SafeRolloutTest {
     runOldWorkers(1);
     var old = api.deployment(stage).getSpec().getTemplate();
     try (var worker = replaceOldWorkerWithoutProof()) {
+      var tried = template();
       fail(worker);
 
       eventually(() -> assertThat(api.deployment(stage).getSpec().getTemplate()).isEqualTo(old));
+      eventually(() -> assertThat(versionInStatus()).isEqualTo(tried + " RolledBack"));
       assertThat(api.configsOf(stage)).hasSize(2);
       eventually(
           () ->

@@ -38,6 +38,7 @@ class PipelineMetricsTest {
         new PipelineState(
             null,
             List.of(new StageWorkerStatus("detector", 2, ready, 0, StagePhase.RUNNING, null, "")),
+            Map.of(),
             ScalingPlan.NONE,
             PipelineConditions.notObserved(),
             null));

@@ -128,6 +128,7 @@ class StatusBuilderTest {
                     null,
                     ReconcileBlocker.NONE),
                 workers,
+                Map.of(),
                 ScalingPlan.NONE,
                 conditions,
                 new WrittenStatus(null, Instant.EPOCH, 0)),
