@@ -1,0 +1,156 @@
+package io.hamstring.e2e.scale;
+
+import io.hamstring.e2e.scale.OperatorProcess.Sample;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.apache.kafka.clients.admin.Admin;
+
+/** Grows a fleet, restarts the operator and kills workers, and reports what each step costs. */
+final class FleetBenchmark {
+
+  private static final Duration SCRAPE_INTERVAL = Duration.ofSeconds(5);
+  private static final Duration STEADY_TIME = Duration.ofSeconds(10);
+
+  private final FleetOptions options;
+  private final SimulatedFleet fleet;
+  private final Admin admin;
+  private final PrintStream out;
+  private OperatorProcess operator;
+
+  FleetBenchmark(FleetOptions options, SimulatedFleet fleet, Admin admin, PrintStream out) {
+    this.options = options;
+    this.fleet = fleet;
+    this.admin = admin;
+    this.out = out;
+  }
+
+  void run() throws IOException, InterruptedException {
+    operator = OperatorProcess.await(fleet.client(), 0);
+    out.println("no pipelines: " + operator.size());
+    grow();
+    hold();
+    if (options.profile != null) {
+      operator.writeProfile(options.profile);
+    }
+    restart();
+    var millis = fleet.servers().mortal().stream().map(this::millisUntilFenced).toList();
+    out.println("from a closed connection to the fenced worker, ms: " + millis);
+    out.println("at the end: " + operator.size());
+  }
+
+  private void grow() {
+    for (int from = 0; from < options.pipelines; from += options.step) {
+      int to = Math.min(options.pipelines, from + options.step);
+      long began = System.nanoTime();
+      var before = operator.sample();
+      fleet.add(from, to);
+      var ready = await(to + " ready pipelines", sample -> sample.ready() == to);
+      long seconds = since(began).toSeconds();
+      var steady = steadyAfter(ready);
+      double perPoll = steady.cpuPerPollSince(ready);
+      double cpu = ready.cpuSeconds() - before.cpuSeconds();
+      double polls = ready.polls() - before.polls();
+      out.printf(
+          Locale.ROOT,
+          "%d pipelines: ready after %d s, %d healthy; CPU %.1f s, or %.1f s without %.0f polls of %.1f ms; %s%n",
+          to,
+          seconds,
+          steady.healthy(),
+          cpu,
+          cpu - polls * perPoll,
+          polls,
+          1000 * perPoll,
+          operator.size());
+    }
+  }
+
+  private Sample steadyAfter(Sample start) {
+    Waiting.pause(STEADY_TIME);
+    return await("a poll", sample -> sample.polls() > start.polls());
+  }
+
+  private void hold() {
+    long began = System.nanoTime();
+    var first = operator.sample();
+    var last = first;
+    do {
+      last = steadyAfter(last);
+    } while (since(began).toSeconds() < options.holdSeconds);
+    double seconds = since(began).toMillis() / 1000.0;
+    out.printf(
+        Locale.ROOT,
+        "after %.0f s: %d healthy; %.2f cores; each is polled every %.1f s; %s%n",
+        seconds,
+        last.healthy(),
+        (last.cpuSeconds() - first.cpuSeconds()) / seconds,
+        seconds * clients() / (last.polls() - first.polls()),
+        operator.size());
+  }
+
+  private int clients() {
+    return options.hasSharedAdmin ? 1 : options.pipelines;
+  }
+
+  private void restart() {
+    long began = System.nanoTime();
+    operator.process().destroy();
+    operator = OperatorProcess.await(fleet.client(), 1);
+    var ready =
+        await("ready pipelines after the restart", sample -> sample.ready() == options.pipelines);
+    long seconds = since(began).toSeconds();
+    var polled =
+        await(
+            "two more polls of each pipeline",
+            sample -> sample.polls() >= ready.polls() + 2 * clients());
+    out.printf(
+        "restart: ready after %d s, %d healthy; %s%n", seconds, polled.healthy(), operator.size());
+  }
+
+  private Sample await(String what, Predicate<Sample> condition) {
+    return Waiting.forValue(
+        what, SCRAPE_INTERVAL, () -> Optional.of(operator.sample()).filter(condition));
+  }
+
+  private long millisUntilFenced(SimulatedWorker worker) {
+    if (hasLeftGroup(worker) || hasFencedProducer(worker)) {
+      throw new IllegalStateException(worker.id() + " was fenced while it lived");
+    }
+    long began = System.nanoTime();
+    fleet.servers().kill(worker);
+    Waiting.until(
+        "the fencing of " + worker.id(),
+        Duration.ofMillis(10),
+        () -> hasLeftGroup(worker) && hasFencedProducer(worker));
+    return since(began).toMillis();
+  }
+
+  private boolean hasLeftGroup(SimulatedWorker worker) {
+    var groups = admin.describeConsumerGroups(List.of(worker.group())).all();
+    return groups
+        .toCompletionStage()
+        .toCompletableFuture()
+        .join()
+        .get(worker.group())
+        .members()
+        .isEmpty();
+  }
+
+  /** A simulated worker has no producer, so Kafka learns its transactional ID from the fencing. */
+  private boolean hasFencedProducer(SimulatedWorker worker) {
+    var found = admin.describeTransactions(List.of(worker.id().transactionalId())).all();
+    return found
+        .toCompletionStage()
+        .handle((known, failure) -> failure == null)
+        .toCompletableFuture()
+        .join();
+  }
+
+  private static Duration since(long nanos) {
+    return Duration.ofNanos(System.nanoTime() - nanos);
+  }
+}

@@ -1,0 +1,76 @@
+package io.hamstring.e2e.scale;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.net.httpserver.HttpServer;
+import io.hamstring.operator.spec.Mappers;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Answers the operator for the simulated workers, each of which has its own loopback address. */
+final class WorkerServers implements AutoCloseable {
+
+  /** One server answers for all workers with this port. Any other worker gets its own. */
+  static final int SHARED_PORT = 8080;
+
+  private static final ObjectMapper JSON = Mappers.acrossReleases().build();
+
+  private final Map<InetSocketAddress, byte[]> reports = new ConcurrentHashMap<>();
+  private final Map<SimulatedWorker, HttpServer> mortal = new ConcurrentHashMap<>();
+  private final HttpServer shared;
+
+  WorkerServers() throws IOException {
+    // The operator keeps two connections to each worker.
+    System.setProperty("sun.net.httpserver.maxIdleConnections", "100000");
+    System.setProperty("sun.net.httpserver.idleInterval", "3600");
+    System.setProperty("sun.net.httpserver.nodelay", "true");
+    // The cluster has a network of its own.
+    shared = listen(new InetSocketAddress(SHARED_PORT));
+  }
+
+  private HttpServer listen(InetSocketAddress address) throws IOException {
+    var server = HttpServer.create(address, 4096);
+    server.createContext(
+        "/",
+        exchange -> {
+          try (exchange) {
+            var isReport = exchange.getRequestURI().getPath().equals("/report");
+            var body = isReport ? reports.get(exchange.getLocalAddress()) : new byte[1];
+            exchange.sendResponseHeaders(200, body.length);
+            exchange.getResponseBody().write(body);
+          }
+        });
+    server.start();
+    return server;
+  }
+
+  void add(SimulatedWorker worker) {
+    try {
+      reports.put(worker.address(), JSON.writeValueAsBytes(worker.report()));
+      if (worker.address().getPort() != SHARED_PORT) {
+        mortal.put(worker, listen(worker.address()));
+      }
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
+  }
+
+  /** The workers that can be killed. */
+  List<SimulatedWorker> mortal() {
+    return List.copyOf(mortal.keySet());
+  }
+
+  /** Closes the worker's connections and refuses new ones, as the end of a process does. */
+  void kill(SimulatedWorker worker) {
+    mortal.remove(worker).stop(0);
+  }
+
+  @Override
+  public void close() {
+    mortal().forEach(this::kill);
+    shared.stop(0);
+  }
+}
