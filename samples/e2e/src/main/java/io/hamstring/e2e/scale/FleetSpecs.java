@@ -1,6 +1,5 @@
 package io.hamstring.e2e.scale;
 
-import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.util.List;
