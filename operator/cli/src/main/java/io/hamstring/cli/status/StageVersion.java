@@ -1,8 +1,8 @@
 package io.hamstring.cli.status;
 
+import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.hamstring.contract.names.KubernetesNames;
 import io.hamstring.contract.report.RolloutState;
 import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.spec.ReservedPodNames;
@@ -16,15 +16,11 @@ import java.util.Optional;
  */
 record StageVersion(String version, RolloutState rollout) {
 
-  /** Empty if the stage has no version, or the user may not read its objects. */
-  static Optional<StageVersion> read(
-      KubernetesClient client, String namespace, String pipeline, String stage) {
-    var name = KubernetesNames.of(pipeline, stage);
+  /** Empty if the stage has no version, or the user may not read its ConfigMap. */
+  static Optional<StageVersion> read(KubernetesClient client, Deployment deployment) {
+    var namespace = deployment.getMetadata().getNamespace();
+    var name = deployment.getMetadata().getName();
     try {
-      var deployment = client.apps().deployments().inNamespace(namespace).withName(name).get();
-      if (deployment == null) {
-        return Optional.empty();
-      }
       var version = ReservedPodNames.templateOf(deployment.getSpec().getTemplate().getMetadata());
       var rollout =
           client

@@ -118,16 +118,19 @@ public final class StatusCommand implements Callable<Integer> {
           "namespace %s has no pipeline%s%s"
               .formatted(namespace, name == null ? "" : " '" + name + "'", suggestions(client)));
     }
+    var screens =
+        pipelines.stream()
+            .map(
+                pipeline ->
+                    new StatusScreen(pipeline, DeployedStage.read(client, pipeline), Instant.now()))
+            .toList();
     if (pipelines.size() > 1) {
-      StatusScreen.overview(pipelines, Instant.now()).forEach(out::println);
+      StatusScreen.overview(screens).forEach(out::println);
       out.println();
       out.println("Add the name of a pipeline to see its stages and the remedies.");
       return;
     }
-    var found = pipelines.get(0).getMetadata().getName();
-    new StatusScreen(pipelines.get(0), Instant.now())
-        .lines(stage -> StageVersion.read(client, namespace, found, stage))
-        .forEach(out::println);
+    screens.get(0).lines(deployment -> StageVersion.read(client, deployment)).forEach(out::println);
   }
 
   /** Names the pipelines that exist, if the user may list them. */

@@ -2,6 +2,7 @@ package io.hamstring.cli.status;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.api.v1alpha1.HamstringPipelineStatus;
 import io.hamstring.api.v1alpha1.PipelineCondition;
@@ -14,6 +15,7 @@ import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -21,7 +23,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Describes the status of a pipeline for people. Any release may have written that status. */
-record StatusScreen(HamstringPipeline pipeline, Instant now) {
+record StatusScreen(HamstringPipeline pipeline, Map<String, DeployedStage> deployed, Instant now) {
 
   private static final String UNKNOWN = "?";
   private static final int SHOWN_COMPLETED_REPLAYS = 3;
@@ -33,13 +35,15 @@ record StatusScreen(HamstringPipeline pipeline, Instant now) {
       Set.of("Ready", "Healthy", "Progressing", "Stalled", "SpecValid");
 
   /** A row for each pipeline. */
-  static List<String> overview(List<HamstringPipeline> pipelines, Instant now) {
+  static List<String> overview(List<StatusScreen> screens) {
     var rows = new ArrayList<>(List.of(List.of("PIPELINE", "STATE", "PROBLEMS")));
-    for (var pipeline : pipelines) {
-      var screen = new StatusScreen(pipeline, now);
+    for (var screen : screens) {
       var problems = screen.problems().stream().map(StatusScreen::title).toList();
       rows.add(
-          List.of(pipeline.getMetadata().getName(), screen.state(), String.join(", ", problems)));
+          List.of(
+              screen.pipeline.getMetadata().getName(),
+              screen.state(),
+              String.join(", ", problems)));
     }
     return table(rows);
   }
@@ -47,9 +51,9 @@ record StatusScreen(HamstringPipeline pipeline, Instant now) {
   /**
    * The whole screen.
    *
-   * @param versions finds the version of a stage by its name
+   * @param versions finds the version of a stage by its Deployment
    */
-  List<String> lines(Function<String, Optional<StageVersion>> versions) {
+  List<String> lines(Function<Deployment, Optional<StageVersion>> versions) {
     var metadata = pipeline.getMetadata();
     var lines = new ArrayList<String>();
     lines.add(
@@ -60,6 +64,11 @@ record StatusScreen(HamstringPipeline pipeline, Instant now) {
     } else if (requireNonNullElse(status().observedGeneration, 0L)
         < requireNonNullElse(metadata.getGeneration(), 0L)) {
       lines.add("The operator has not applied the latest edit, so this describes an earlier spec.");
+    }
+    if (!contradictions().isEmpty()) {
+      lines.addAll(contradictions());
+      lines.add(
+          "If this lasts and no rollout runs, the status is outdated. Check that the operator runs.");
     }
     addSection(lines, null, stages(versions));
     addSection(lines, "Problems", problems().stream().flatMap(this::describe).toList());
@@ -76,7 +85,33 @@ record StatusScreen(HamstringPipeline pipeline, Instant now) {
     }
   }
 
+  private Optional<DeployedStage> deploymentOf(StageStatus stage) {
+    return Optional.ofNullable(deployed.get(stage.name));
+  }
+
+  private Optional<DeployedStage> contradictionOf(StageStatus stage) {
+    return deploymentOf(stage).filter(deployment -> deployment.contradicts(stage));
+  }
+
+  private List<String> contradictions() {
+    return listOf(status().stages).stream()
+        .flatMap(
+            stage ->
+                contradictionOf(stage).stream()
+                    .map(
+                        deployment ->
+                            "Stage %s has %s workers ready, but the status says %s."
+                                .formatted(stage.name, deployment.workers(), workers(stage))))
+        .toList();
+  }
+
   private String state() {
+    return contradictions().isEmpty()
+        ? reportedState()
+        : "unknown (last reported: " + reportedState() + ")";
+  }
+
+  private String reportedState() {
     var ready = condition("Ready");
     if (ready.isEmpty() || is("Ready", "Unknown")) {
       return "unknown";
@@ -99,7 +134,7 @@ record StatusScreen(HamstringPipeline pipeline, Instant now) {
     return state.equals("ready") ? "ready and healthy" : state;
   }
 
-  private List<String> stages(Function<String, Optional<StageVersion>> versions) {
+  private List<String> stages(Function<Deployment, Optional<StageVersion>> versions) {
     var rows =
         new ArrayList<>(
             List.of(List.of("STAGE", "WORKERS", "LAG", "OLDEST", "LAST RECOVERY", "VERSION")));
@@ -107,11 +142,15 @@ record StatusScreen(HamstringPipeline pipeline, Instant now) {
       rows.add(
           List.of(
               stage.name,
-              workers(stage),
+              contradictionOf(stage).map(DeployedStage::workers).orElse(workers(stage)),
               stage.lag == null ? UNKNOWN : stage.lag.toString(),
               requireNonNullElse(stage.lagAge, "-"),
               stage.lastRecovery == null ? "-" : age(stage.lastRecovery.at) + " ago",
-              versions.apply(stage.name).map(StageVersion::describe).orElse(UNKNOWN)));
+              deploymentOf(stage)
+                  .flatMap(DeployedStage::deployment)
+                  .flatMap(versions)
+                  .map(StageVersion::describe)
+                  .orElse(UNKNOWN)));
     }
     return rows.size() == 1 ? List.of() : table(rows);
   }

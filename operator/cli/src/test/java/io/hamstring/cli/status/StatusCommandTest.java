@@ -44,17 +44,28 @@ class StatusCommandTest {
   @Test
   void showsTheOnlyPipelineOfANamespaceWithItsVersions() throws IOException {
     createPipelines("pay");
-    create(
-        """
-        {apiVersion: apps/v1, kind: Deployment, metadata: {name: pay-a},
-         spec: {template: {metadata: {labels: {hamstring.io/template: new}, annotations: {hamstring.io/template: new}}}}}
-        """);
+
     create(
         "{apiVersion: v1, kind: ConfigMap, metadata: {name: pay-a.rollout}, data: {accepted: old}}");
 
     assertThat(status(0, "-n", "shop"))
         .startsWith("Pipeline pay in namespace shop: ready and healthy")
         .containsPattern("a +1/2 +7 +- +- +new \\(on trial; proven: old\\)");
+  }
+
+  @Test
+  void theDeploymentsCorrectAnOutdatedStatus() throws IOException {
+    createPipelines("pay", "ship");
+    setReadyWorkers("pay", 0);
+    client.apps().deployments().inNamespace("shop").withName("ship-a").delete();
+
+    assertThat(status(0, "-n", "shop", "pay"))
+        .startsWith("Pipeline pay in namespace shop: unknown")
+        .contains(
+            "Stage a has 0/2 workers ready, but the status says 1/2.",
+            "Check that the operator runs")
+        .containsPattern("a +0/2 +7");
+    assertThat(status(0, "-n", "shop")).containsPattern("pay +unknown.*\nship +unknown");
   }
 
   @Test
@@ -113,7 +124,26 @@ class StatusCommandTest {
               .formatted(name);
       create(pipeline);
       client.resource(pipeline).inNamespace("shop").updateStatus();
+      create(deployment(name, 1));
+      setReadyWorkers(name, 1);
     }
+  }
+
+  private void setReadyWorkers(String pipeline, int ready) {
+    client.resource(deployment(pipeline, ready)).inNamespace("shop").updateStatus();
+  }
+
+  private static String deployment(String pipeline, int ready) {
+    return """
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: %s-a}
+        spec:
+          replicas: 2
+          template: {metadata: {labels: {hamstring.io/template: new}, annotations: {hamstring.io/template: new}}}
+        status: {readyReplicas: %d}
+        """
+        .formatted(pipeline, ready);
   }
 
   private void create(String object) {

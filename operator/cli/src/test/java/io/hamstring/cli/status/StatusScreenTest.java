@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -106,6 +107,7 @@ class StatusScreenTest {
 
   private static String screen(String resource) {
     var pipeline = new KubernetesSerialization().unmarshal(resource, HamstringPipeline.class);
-    return String.join("\n", new StatusScreen(pipeline, NOW).lines(stage -> Optional.empty()));
+    return String.join(
+        "\n", new StatusScreen(pipeline, Map.of(), NOW).lines(stage -> Optional.empty()));
   }
 }
