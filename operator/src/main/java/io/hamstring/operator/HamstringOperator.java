@@ -174,6 +174,11 @@ public final class HamstringOperator implements AutoCloseable {
               Clock.systemUTC());
     }
     unwatchable = UnwatchableNamespaces.start(operator, settings.namespaces(), registry);
+    pipelines.reportCoverage(
+        () ->
+            isLeader && !isStopping && operator.getRuntimeInfo().isStarted()
+                ? unwatchable.unsynced()
+                : Optional.empty());
     var liveness = new LivenessCheck(unwatchable::informers, pipelines::longestRunningTask);
     http =
         OperatorHttpServer.start(

@@ -58,6 +58,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Creates and connects the parts that manage pipelines, and stops their threads. */
@@ -153,6 +154,21 @@ public final class PipelineController
 
   public StatusPageServer.Source views() {
     return new PipelineViews(supervisors::states, telemetry, supervisors::takeoversOf);
+  }
+
+  /**
+   * Lets the metrics say which pipelines are not judged yet.
+   *
+   * @param unlistedNamespaces has a value only while this operator leads
+   */
+  public void reportCoverage(Supplier<Optional<Set<String>>> unlistedNamespaces) {
+    metrics.reportCoverage(() -> unlistedNamespaces.get().map(this::coverage));
+  }
+
+  private PipelineMetrics.Coverage coverage(Set<String> unlistedNamespaces) {
+    return new PipelineMetrics.Coverage(
+        unlistedNamespaces,
+        pipelines.all().map(ManagedPipelines::keyOf).collect(Collectors.toSet()));
   }
 
   public Duration longestRunningTask() {

@@ -9,6 +9,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -76,13 +77,23 @@ public final class UnwatchableNamespaces implements AutoCloseable {
 
   /** Whether the operator has read all objects of at least one namespace. */
   public boolean isAnySynced() {
+    return syncedByNamespace().containsValue(true);
+  }
+
+  /** The namespaces whose objects the operator has not read so far; empty if it has read none. */
+  public Optional<Set<String>> unsynced() {
+    var synced = new HashMap<>(syncedByNamespace());
+    boolean isAnySynced = synced.values().removeIf(Boolean::booleanValue);
+    return isAnySynced ? Optional.of(synced.keySet()) : Optional.empty();
+  }
+
+  private Map<String, Boolean> syncedByNamespace() {
     return informers()
         .collect(
             Collectors.toMap(
                 InformerHealthIndicator::getTargetNamespace,
                 InformerHealthIndicator::hasSynced,
-                Boolean::logicalAnd))
-        .containsValue(true);
+                Boolean::logicalAnd));
   }
 
   private void check() {

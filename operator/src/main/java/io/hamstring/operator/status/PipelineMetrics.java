@@ -1,9 +1,11 @@
 package io.hamstring.operator.status;
 
+import io.hamstring.operator.condition.PipelineConditions;
 import io.hamstring.operator.fencing.AdminCallResult;
 import io.hamstring.operator.fencing.FencingTask;
 import io.hamstring.operator.runtime.ErrorBoundary;
 import io.hamstring.operator.symptom.ConditionStatus;
+import io.hamstring.operator.symptom.SymptomType;
 import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.telemetry.StageObservation.StageLag;
 import io.hamstring.operator.telemetry.TelemetryStore;
@@ -20,10 +22,12 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Metrics of all pipelines. An unknown value has no series. The gauges are created for each
@@ -37,6 +41,18 @@ public final class PipelineMetrics implements MultiCollector {
   private final Supplier<Set<PipelineKey>> failingStatusWrites;
   private final Timer pollTimer;
   private final ConcurrentMap<PipelineKey, Set<Meter>> fencingTimers = new ConcurrentHashMap<>();
+
+  private volatile Supplier<Optional<Coverage>> coverage = Optional::empty;
+
+  /**
+   * What a leader knows to exist. With it, alert rules tell a deleted pipeline from one that has no
+   * metrics yet.
+   *
+   * @param unlistedNamespaces watched namespaces whose pipelines it could not list so far
+   */
+  public record Coverage(Set<String> unlistedNamespaces, Set<PipelineKey> pipelines) {
+    static final Coverage NONE = new Coverage(Set.of(), Set.of());
+  }
 
   public PipelineMetrics(
       PrometheusMeterRegistry registry,
@@ -93,10 +109,25 @@ public final class PipelineMetrics implements MultiCollector {
     }
   }
 
+  /** Without this, the metrics are those of an operator that does not lead. */
+  public void reportCoverage(Supplier<Optional<Coverage>> ofLeader) {
+    coverage = ofLeader;
+  }
+
   @Override
   public MetricSnapshots collect() {
+    // Read before the states, so that a pipeline is never missing in both.
+    var known = coverage.get();
+    var all = states.get();
+    var leading =
+        gauge(
+            "hamstring_operator_leading",
+            "1 if this operator leads and has listed pipelines, else 0");
+    add(leading, Labels.EMPTY, known.isPresent() ? 1 : 0);
     var conditions =
         gauge("hamstring_pipeline_condition", "1 for the current status of a condition, else 0");
+    var problems =
+        gauge("hamstring_pipeline_problem", "1 for each active problem, with its stage and reason");
     var workers = gauge("hamstring_stage_workers", "wanted and ready workers of a stage");
     var lags = gauge("hamstring_stage_lag", "records that can be read and are not processed yet");
     var blockedOffsets =
@@ -108,10 +139,11 @@ public final class PipelineMetrics implements MultiCollector {
             "hamstring_pipeline_status_write_failing",
             "1 if the last write of the status failed, else 0");
     var failing = failingStatusWrites.get();
-    for (var entry : states.get().entrySet()) {
+    for (var entry : all.entrySet()) {
       var key = entry.getKey();
       var pipeline = Labels.of("namespace", key.namespace(), "pipeline", key.name());
       add(statusWrites, pipeline, failing.contains(key) ? 1 : 0);
+      addProblems(problems, pipeline, entry.getValue().conditions());
       for (var condition : entry.getValue().conditions().conditions().entrySet()) {
         var labels = pipeline.add("condition", condition.getKey());
         var current = condition.getValue().observed().status();
@@ -137,11 +169,57 @@ public final class PipelineMetrics implements MultiCollector {
     }
     return MetricSnapshots.of(
         conditions.build(),
+        problems.build(),
         workers.build(),
         lags.build(),
         blockedOffsets.build(),
         statusWrites.build(),
+        leading.build(),
+        unjudged(known.orElse(Coverage.NONE), all),
         unexpectedErrors());
+  }
+
+  private GaugeSnapshot unjudged(Coverage known, Map<PipelineKey, PipelineState> all) {
+    var gauge = gauge("hamstring_pipeline_unjudged", "1 until this leader has polled the pipeline");
+    known
+        .unlistedNamespaces()
+        .forEach(namespace -> add(gauge, Labels.of("namespace", namespace, "pipeline", ""), 1));
+    known.pipelines().stream()
+        .filter(key -> !isJudged(key, all.get(key)))
+        .forEach(
+            key -> add(gauge, Labels.of("namespace", key.namespace(), "pipeline", key.name()), 1));
+    return gauge.build();
+  }
+
+  private boolean isJudged(PipelineKey key, PipelineState state) {
+    return state != null
+        && (state.workers().isEmpty()
+            || state.workers().stream()
+                .anyMatch(stage -> telemetryStore.of(key.stage(stage.stage())).isPresent()));
+  }
+
+  /** A problem of the whole pipeline, such as a conflict with another one, has an empty stage. */
+  private static void addProblems(
+      GaugeSnapshot.Builder gauge, Labels pipeline, PipelineConditions conditions) {
+    var active = conditions.activeSymptoms();
+    for (var type : SymptomType.values()) {
+      var condition = conditions.conditions().get(type.id());
+      if (condition == null || condition.observed().status() != ConditionStatus.TRUE) {
+        continue;
+      }
+      var byStage =
+          active.keySet().stream()
+              .filter(stage -> active.get(stage).containsKey(type))
+              .collect(Collectors.toMap(stage -> stage, stage -> active.get(stage).get(type)));
+      for (var problem : (byStage.isEmpty() ? Map.of("", condition) : byStage).entrySet()) {
+        var reason = problem.getValue().observed().reason();
+        add(
+            gauge,
+            pipeline.merge(
+                Labels.of("stage", problem.getKey(), "condition", type.id(), "reason", reason)),
+            1);
+      }
+    }
   }
 
   private static CounterSnapshot unexpectedErrors() {

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.operator.autoscaler.ScalingPlan;
 import io.hamstring.operator.condition.PipelineConditions;
+import io.hamstring.operator.condition.ReportedCondition;
+import io.hamstring.operator.symptom.ObservedCondition;
+import io.hamstring.operator.symptom.SymptomType;
 import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.telemetry.StageObservations;
 import io.hamstring.operator.telemetry.StagePhase;
@@ -12,9 +15,11 @@ import io.hamstring.operator.telemetry.TelemetryStore;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -28,9 +33,8 @@ class PipelineMetricsTest {
 
   private final TelemetryStore telemetryStore = new TelemetryStore();
 
-  PipelineMetricsTest() {
-    new PipelineMetrics(registry, () -> states, telemetryStore, Set::of);
-  }
+  private final PipelineMetrics metrics =
+      new PipelineMetrics(registry, () -> states, telemetryStore, Set::of);
 
   private void publish(int ready) {
     states.put(
@@ -86,5 +90,53 @@ class PipelineMetricsTest {
     states.remove(DNS);
 
     assertThat(registry.scrape()).doesNotContain("security");
+  }
+
+  @Test
+  void aPipelineIsUnjudgedUntilTheLeaderHasPolledIt() {
+    var unjudged = "hamstring_pipeline_unjudged{namespace=\"security\",pipeline=\"dns\"} 1";
+    assertThat(registry.scrape()).contains("hamstring_operator_leading 0").doesNotContain(unjudged);
+
+    metrics.reportCoverage(
+        () -> Optional.of(new PipelineMetrics.Coverage(Set.of("closed"), Set.of(DNS))));
+    assertThat(registry.scrape())
+        .contains(
+            "hamstring_operator_leading 1",
+            unjudged,
+            "unjudged{namespace=\"closed\",pipeline=\"\"} 1");
+    publish(1);
+    assertThat(registry.scrape()).contains(unjudged);
+    observe(StageObservations.at(0).unreachable());
+    assertThat(registry.scrape()).doesNotContain(unjudged);
+  }
+
+  @Test
+  void eachActiveProblemHasItsStageAndReason() {
+    var blocked = active("PartitionBlocked");
+    var conditions =
+        PipelineConditions.restored(
+            Map.of("PoisonRecords", blocked, "IdentityConflict", active("UsedByAnotherPipeline")),
+            1,
+            List.of("a", "b", "c"),
+            Map.of(
+                "a",
+                Map.of(SymptomType.POISON_RECORDS, blocked),
+                "b",
+                Map.of(SymptomType.POISON_RECORDS, active("RecordsSkipped"))));
+    states.put(
+        DNS, new PipelineState(null, List.of(), Map.of(), ScalingPlan.NONE, conditions, null));
+
+    var series =
+        "hamstring_pipeline_problem{condition=\"%s\",namespace=\"security\",pipeline=\"dns\",reason=\"%s\",stage=\"%s\"} 1.0";
+    assertThat(
+            registry.scrape().lines().filter(line -> line.startsWith("hamstring_pipeline_problem")))
+        .containsExactlyInAnyOrder(
+            series.formatted("PoisonRecords", "PartitionBlocked", "a"),
+            series.formatted("PoisonRecords", "RecordsSkipped", "b"),
+            series.formatted("IdentityConflict", "UsedByAnotherPipeline", ""));
+  }
+
+  private static ReportedCondition active(String reason) {
+    return new ReportedCondition(ObservedCondition.alert(reason, 1, ""), Instant.EPOCH);
   }
 }
