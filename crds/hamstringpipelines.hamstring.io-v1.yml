@@ -70,7 +70,7 @@ spec:
                       rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('10s') && duration(self) <= duration('24h')"
                   lagGrowthWindow:
                     default: 5m
-                    description: Period in which aborted transactions and the growth of the lag are counted for the condition AbortsWhileLagGrows.
+                    description: Period in which aborted transactions and the growth of the lag are counted for the condition AbortsWhileLagGrows. Also how long records may wait beyond the batch timeout before the condition FallingBehind becomes true.
                     maxLength: 24
                     minLength: 2
                     type: string

@@ -155,7 +155,8 @@ public class HamstringPipelineSpec extends ApiObject {
 
     @JsonPropertyDescription(
         "Period in which aborted transactions and the growth of the lag are counted for the "
-            + "condition AbortsWhileLagGrows.")
+            + "condition AbortsWhileLagGrows. Also how long records may wait beyond the batch "
+            + "timeout before the condition FallingBehind becomes true.")
     @ValidationRule("duration from 10s to 24h")
     @Default("5m")
     public String lagGrowthWindow;

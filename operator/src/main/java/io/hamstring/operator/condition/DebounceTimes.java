@@ -3,6 +3,7 @@ package io.hamstring.operator.condition;
 import io.hamstring.operator.symptom.ConditionStatus;
 import io.hamstring.operator.symptom.DatabaseRules;
 import io.hamstring.operator.symptom.ObservedCondition;
+import io.hamstring.operator.symptom.SymptomEvaluator;
 import io.hamstring.operator.symptom.SymptomType;
 import io.hamstring.operator.telemetry.TimeScale;
 import java.time.Duration;
@@ -27,7 +28,7 @@ public record DebounceTimes(Duration raiseAfter, Duration clearAfter, Duration u
       case NOT_AUTHORIZED -> ofSeconds(60, 20, timeScale);
       case MISCONFIGURED -> ofSeconds(0, 20, timeScale);
       case TOPIC_MISSING, DEAD_LETTER_UNAVAILABLE -> ofSeconds(15, 10, timeScale);
-      case IDENTITY_CONFLICT, MAX_POLL_EXCEEDED, ABORTS_WHILE_LAG_GROWS ->
+      case IDENTITY_CONFLICT, MAX_POLL_EXCEEDED, ABORTS_WHILE_LAG_GROWS, FALLING_BEHIND ->
           ofSeconds(0, 60, timeScale);
       case DATA_LOSS -> ofSeconds(0, 3600, timeScale);
       case SINK_UNAVAILABLE, PROCESSOR_UNAVAILABLE -> ofSeconds(15, 20, timeScale);
@@ -56,6 +57,10 @@ public record DebounceTimes(Duration raiseAfter, Duration clearAfter, Duration u
 
   /** The same times for this new observation. */
   DebounceTimes before(ObservedCondition observed) {
+    if (observed.reason().equals(SymptomEvaluator.NO_WORKERS)) {
+      // The usual restart of a stage's only worker changes no condition.
+      return new DebounceTimes(raiseAfter, clearAfter, unknownAfter.multipliedBy(2));
+    }
     return NEED_A_DECISION.contains(observed.reason())
         ? new DebounceTimes(Duration.ZERO, clearAfter, unknownAfter)
         : this;

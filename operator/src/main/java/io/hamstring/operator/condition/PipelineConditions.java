@@ -104,7 +104,7 @@ public record PipelineConditions(
                 && !look.isApplyPending()
                 && look.workers().stream().allMatch(StageWorkerStatus::isComplete);
     var reported = new LinkedHashMap<String, ReportedCondition>();
-    SummaryConditions.of(look, symptoms, isRolledOut)
+    SummaryConditions.of(look, observed, symptoms, isRolledOut)
         .forEach((type, condition) -> reported.put(type, report(type, condition, now)));
     symptoms.forEach((type, condition) -> reported.put(type.id(), condition));
     return new PipelineConditions(

@@ -45,6 +45,7 @@ public record ReportedCondition(
     var isEnding = pendingStatus == ConditionStatus.FALSE && newer.status() == pendingStatus;
     var isKept =
         newer.keepsEarlier()
+            && newer.status() != ConditionStatus.UNKNOWN
             && observed.status() != ConditionStatus.UNKNOWN
             && !isEnded
             && !isEnding;

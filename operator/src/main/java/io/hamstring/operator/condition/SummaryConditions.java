@@ -28,7 +28,10 @@ import java.util.stream.Collectors;
  * because deployment tools wait for it.
  */
 record SummaryConditions(
-    PipelineObservation look, Map<SymptomType, ReportedCondition> symptoms, boolean isRolledOut) {
+    PipelineObservation look,
+    Map<String, Map<SymptomType, ReportedCondition>> stages,
+    Map<SymptomType, ReportedCondition> symptoms,
+    boolean isRolledOut) {
 
   static final String READY = "Ready";
   static final String HEALTHY = "Healthy";
@@ -56,8 +59,11 @@ record SummaryConditions(
    *     that starts again is no rollout
    */
   static Map<String, ObservedCondition> of(
-      PipelineObservation look, Map<SymptomType, ReportedCondition> symptoms, boolean isRolledOut) {
-    var summary = new SummaryConditions(look, symptoms, isRolledOut);
+      PipelineObservation look,
+      Map<String, Map<SymptomType, ReportedCondition>> stages,
+      Map<SymptomType, ReportedCondition> symptoms,
+      boolean isRolledOut) {
+    var summary = new SummaryConditions(look, stages, symptoms, isRolledOut);
     var progressing = summary.progressing();
     var conditions = new LinkedHashMap<String, ObservedCondition>();
     conditions.put(READY, summary.ready());
@@ -178,7 +184,11 @@ record SummaryConditions(
     }
     var failed = describe(workers -> !workers.isWorking());
     if (!failed.isEmpty()) {
-      return ObservedCondition.of(FALSE, SymptomType.WORKERS_NOT_READY.id(), failed);
+      return look.workers().stream()
+          .filter(workers -> !workers.isWorking())
+          .flatMap(workers -> notReadyBecauseOfSymptom(workers.stage(), failed).stream())
+          .findFirst()
+          .orElseGet(() -> ObservedCondition.of(FALSE, SymptomType.WORKERS_NOT_READY.id(), failed));
     }
     var incomplete = describe(workers -> !workers.isComplete());
     if (!isRolledOut && !incomplete.isEmpty()) {
@@ -209,10 +219,25 @@ record SummaryConditions(
                 + incomplete);
   }
 
+  private Optional<ObservedCondition> notReadyBecauseOfSymptom(String stage, String workers) {
+    var active = activeIn(stage);
+    return SymptomCauses.causeOf(SymptomType.WORKERS_NOT_READY, active)
+        .map(
+            cause ->
+                ObservedCondition.of(
+                    FALSE, cause.id(), active.get(cause).message() + "; " + workers));
+  }
+
+  private Map<SymptomType, ObservedCondition> activeIn(String stage) {
+    return stages.getOrDefault(stage, Map.of()).entrySet().stream()
+        .filter(symptom -> symptom.getValue().observed().status() == TRUE)
+        .collect(Collectors.toMap(Map.Entry::getKey, symptom -> symptom.getValue().observed()));
+  }
+
   private ObservedCondition healthy(ObservedCondition progressing) {
     var active = symptomsWith(TRUE);
     if (!active.isEmpty()) {
-      var first = causeOf(active.get(0), active).orElse(active.get(0));
+      var first = causeOf(active.get(0)).orElse(active.get(0));
       var others =
           active.stream()
               .filter(type -> type != first)
@@ -236,13 +261,9 @@ record SummaryConditions(
   }
 
   /** The active symptom that explains another one in the same stage. */
-  private Optional<SymptomType> causeOf(SymptomType type, List<SymptomType> active) {
-    return look.stageConditions().values().stream()
-        .map(
-            stage ->
-                active.stream()
-                    .filter(one -> stage.containsKey(one) && stage.get(one).status() == TRUE)
-                    .collect(Collectors.toMap(one -> one, stage::get)))
+  private Optional<SymptomType> causeOf(SymptomType type) {
+    return stages.keySet().stream()
+        .map(this::activeIn)
         .filter(ofStage -> ofStage.containsKey(type))
         .flatMap(ofStage -> SymptomCauses.causeOf(type, ofStage).stream())
         .findFirst();

@@ -126,6 +126,8 @@ final class WorkerReportPoller {
         pod.lastDeadRestart(),
         report,
         null,
-        noReportReason);
+        noReportReason,
+        pod.terminating(),
+        pod.lastEnd());
   }
 }

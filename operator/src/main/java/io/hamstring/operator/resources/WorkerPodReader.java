@@ -1,5 +1,6 @@
 package io.hamstring.operator.resources;
 
+import io.hamstring.operator.telemetry.ContainerEnd;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
@@ -38,7 +39,9 @@ final class WorkerPodReader {
   /** Exit code of the JVM after an OutOfMemoryError. */
   private static final int HEAP_FULL = 3;
 
-  private static final int INVALID_SETTINGS = 78;
+  private static final String OOM_KILLED = "OOMKilled";
+
+private static final int INVALID_SETTINGS = 78;
 
   /** Exit codes that are no failure: success, and the end after SIGTERM. */
   private static final Set<Integer> NORMAL_ENDS = Set.of(0, 143);
@@ -89,7 +92,15 @@ final class WorkerPodReader {
         hasProxy(pod),
         status.getPodIP() == null || status.getPodIP().isEmpty()
             ? null
-            : reportUri(status.getPodIP(), pod));
+            : reportUri(status.getPodIP(), pod), endOf(worker, isRunning)); }
+
+  /** The kubelet counts a restart only when the next container starts. */
+  private static ContainerEnd endOf(ContainerStatus worker, boolean isRunning) {
+    int restarts = Objects.requireNonNullElse(worker.getRestartCount(), 0);
+    return lastEnd(worker).map(end -> new ContainerEnd(isRunning ? restarts : restarts + 1,
+        Timestamps.parse(end.getFinishedAt()).orElse(null),
+        OOM_KILLED.equals(end.getReason()) || code(end) == HEAP_FULL))
+      .orElseGet(() -> new ContainerEnd(restarts, null, false));
   }
 
   static StagePodLabels labelsOf(Pod pod) {
@@ -244,7 +255,7 @@ final class WorkerPodReader {
   }
 
   private static String described(ObjectMeta pod, String container, ContainerStateTerminated end) {
-    if ("OOMKilled".equals(end.getReason())) {
+    if (OOM_KILLED.equals(end.getReason())) {
       return "exceeded its memory limit; raise template.resources.limits.memory";
     }
     if (code(end) == HEAP_FULL && container.equals(WorkerPodConstants.CONTAINER)) {

@@ -41,7 +41,8 @@ public record Pipeline(
    * @param membershipLosses number of lost memberships of a stage within {@code
    *     membershipLossWindow}
    * @param outputSilence time without a commit while records wait
-   * @param lagGrowthWindow time over which the lag grows while transactions are aborted
+   * @param lagGrowthWindow time over which the lag grows while transactions are aborted, or while
+   *     records wait
    * @param hangingTransaction how long an open transaction may block consumers
    * @param deadLetterPercent share of a stage's records that may become dead letters without a
    *     condition

@@ -16,6 +16,7 @@ import io.hamstring.operator.stage.StagePlan;
 import io.hamstring.operator.status.PipelineState.ReconcileOutcome;
 import io.hamstring.operator.status.PipelineState.WrittenStatus;
 import io.hamstring.operator.symptom.ObservedCondition;
+import io.hamstring.operator.symptom.StagePace;
 import io.hamstring.operator.symptom.SymptomEvaluator;
 import io.hamstring.operator.symptom.SymptomEvaluator.MonitoredStage;
 import io.hamstring.operator.symptom.SymptomType;
@@ -217,7 +218,8 @@ public final class StateEvaluator {
             stage.name(),
             stage.objectName(),
             stage.settings().stage().onPoison().deadLetterTopic(),
-            stage.type() == StageType.SQL);
+            stage.type() == StageType.SQL,
+            StagePace.of(stage.settings()));
     var thresholds = telemetryConfig.thresholds(pipeline);
     var hasWorkers = workers.wanted() > 0;
     var evaluated =

@@ -3,14 +3,11 @@ package io.hamstring.operator.symptom;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.operator.telemetry.FencingStatus.GhostMember;
-import io.hamstring.operator.telemetry.WorkerRecovery;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /** Symptoms of the consumer group and of the worker processes that are its members. */
 final class GroupRules {
@@ -54,36 +51,6 @@ final class GroupRules {
                         + " consumer groups or topics, or delete it. Both keep running",
                     first.name(),
                     first.other().nameFor(evidence.stage().namespace())));
-  }
-
-  /** A rejected commit counts only if the worker also lost its membership. */
-  static ObservedCondition repeatedMembershipLoss(StageEvidence evidence) {
-    var thresholds = evidence.thresholds();
-    var losses =
-        evidence
-            .window()
-            .recoveriesAfter(evidence.now().minus(thresholds.alerts().membershipLossWindow()))
-            .stream()
-            .filter(WorkerRecovery::lostMembership)
-            .toList();
-    if (losses.size() < thresholds.alerts().membershipLosses()) {
-      return evidence.healthyIfAllReported(SymptomType.REPEATED_MEMBERSHIP_LOSS);
-    }
-    var byPod =
-        losses.stream()
-            .collect(
-                Collectors.groupingBy(WorkerRecovery::pod, TreeMap::new, Collectors.counting()));
-    return evidence.alert(
-        "MembershipsLost",
-        losses.size(),
-        "stage %s lost its group membership %s times within %s (%s); compare the duration of"
-            + " batches with maxPollInterval (%s), and check for CPU throttling, long pauses and an"
-            + " unstable network",
-        losses.size(),
-        StageEvidence.text(thresholds.alerts().membershipLossWindow()),
-        StageEvidence.listed(
-            byPod.entrySet().stream().map(pod -> pod.getKey() + ": " + pod.getValue()).toList()),
-        StageEvidence.text(thresholds.maxPollInterval()));
   }
 
   static ObservedCondition maxPollExceeded(StageEvidence evidence) {

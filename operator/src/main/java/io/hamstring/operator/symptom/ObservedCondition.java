@@ -17,7 +17,7 @@ import java.util.Set;
  * @param endedReasons reasons of an active symptom that this poll disproves, although the status is
  *     unknown or an earlier one stays
  * @param keepsEarlier whether an earlier status stays, because the operator has not observed the
- *     stage for long enough to know better, or because no worker can report
+ *     stage for long enough to know better. An unknown status never keeps a healthy one
  * @param stopsStage whether the stage processes nothing because of this symptom
  * @param presentSince since when the symptom is known to last, if its evidence says so; or null. A
  *     new leader then need not watch it for the whole debounce time

@@ -77,14 +77,12 @@ final class ProgressRules {
     }
     var healthy = neverWritten(evidence).orElseGet(SymptomType.INPUT_WITHOUT_OUTPUT::healthy);
     if (silence.compareTo(evidence.thresholds().alerts().outputSilence()) >= 0) {
-      healthy = healthy.keepingEarlier();
+      healthy =
+          evidence.hasStartedWorker()
+              ? healthy.keepingEarlier()
+              : evidence.unknownWithoutWorkers().since(evidence.now().minus(silence));
     }
-    return lag.isComplete()
-        ? healthy
-        : evidence.unknown(
-            "LagPartlyUnknown",
-            "stage %s: lag of %s is unknown",
-            StageEvidence.listed(lag.unknownPartitions()));
+    return evidence.unknownIfLagIncomplete().orElse(healthy);
   }
 
   private static ObservedCondition silenceAlert(StageEvidence evidence, Duration silence) {
@@ -115,7 +113,9 @@ final class ProgressRules {
                     lag.value(),
                     "stage %s %s; %s",
                     effect,
-                    causeOfSilence(evidence)));
+                    dyingWorker(evidence)
+                        .map(worker -> causeOfDeaths(evidence, worker))
+                        .orElseGet(() -> causeOfSilence(evidence))));
   }
 
   /** The failure since the last commit, if it lies outside the worker, so that no restart helps. */
@@ -161,12 +161,32 @@ final class ProgressRules {
   private static Duration maxSilence(StageEvidence evidence) {
     var thresholds = evidence.thresholds();
     var allowed = thresholds.alerts().outputSilence();
-    if (evidence.latest().workers().stream().noneMatch(WorkerObservation::hasStarted)) {
+    if (dyingWorker(evidence).isPresent()) {
+      return allowed;
+    }
+    if (!evidence.hasStartedWorker()) {
       return Collections.max(List.of(allowed, MAX_START_TIME));
     }
     return evidence.isProcessing() && failureWithoutCommit(evidence).isEmpty()
         ? Collections.max(List.of(allowed, thresholds.maxPollInterval()))
         : allowed;
+  }
+
+  /** One death may be a kill from outside. After the second, the worker is not just starting. */
+  private static Optional<WorkerObservation> dyingWorker(StageEvidence evidence) {
+    return evidence.latest().workers().stream()
+        .filter(worker -> evidence.window().deathsSinceCommit(worker.pod()) > 1)
+        .findFirst();
+  }
+
+  private static String causeOfDeaths(StageEvidence evidence, WorkerObservation worker) {
+    return "%s has died %s times since the last commit%s"
+        .formatted(
+            worker.pod(),
+            evidence.window().deathsSinceCommit(worker.pod()),
+            worker.lastEnd().isOutOfMemory()
+                ? " and is out of memory: raise template.resources.limits.memory"
+                : ": read " + evidence.stage().logsCommand(worker.pod()) + " -c worker --previous");
   }
 
   private static Optional<WorkerRecovery> failureWithoutCommit(StageEvidence evidence) {
@@ -247,15 +267,28 @@ final class ProgressRules {
                             : limit))
             .toList();
     // If no partition continues, InputWithoutOutput reports it.
-    if (!stalled.isEmpty() && stalled.size() < evidence.latest().partitions().size()) {
+    var hasOthers = !stalled.isEmpty() && stalled.size() < evidence.latest().partitions().size();
+    if (hasOthers && hasRecentCommit(evidence)) {
       var oldest = stalled.stream().min(Map.Entry.comparingByValue()).get();
       var alert = stalledAlert(evidence, oldest, stalled.size());
       return isAbandoned(evidence, oldest.getKey()) ? alert.since(oldest.getValue()) : alert;
     }
-    var healthy = SymptomType.PARTITION_STALLED.healthy();
-    return evidence.window().observedDuration().compareTo(limit) < 0 && !waiting.isEmpty()
-        ? healthy.keepingEarlier()
-        : healthy;
+    var healthy =
+        evidence.unknownIfLagIncomplete().orElseGet(SymptomType.PARTITION_STALLED::healthy);
+    var isTooEarly =
+        evidence.window().observedDuration().compareTo(limit) < 0 && !waiting.isEmpty();
+    return hasOthers || isTooEarly ? healthy.keepingEarlier() : healthy;
+  }
+
+  private static boolean hasRecentCommit(StageEvidence evidence) {
+    var thresholds = evidence.thresholds();
+    var recently =
+        Collections.min(List.of(thresholds.alerts().outputSilence(), thresholds.partitionStall()));
+    return evidence
+        .window()
+        .noCommitSince()
+        .filter(since -> evidence.hasLasted(since, recently))
+        .isEmpty();
   }
 
   /** Whether other workers have partitions, but none has this one, so no slow batch explains it. */
@@ -283,8 +316,8 @@ final class ProgressRules {
     return evidence.alert(
         "PartitionNotProcessed",
         all,
-        "stage %s: nothing is committed in %s for %s while %s records wait there%s, while other"
-            + " partitions continue; %s",
+        "stage %s: nothing is committed in %s for %s while %s records wait there%s, although other"
+            + " partitions have had commits; %s",
         partition,
         evidence.timeSince(oldest.getValue()),
         evidence.latest().lagOf(partition),
@@ -303,7 +336,12 @@ final class ProgressRules {
       return unstableOffsets(evidence)
           .or(() -> unendedTransaction(evidence))
           .or(evidence::unknownIfUnreachable)
-          .orElseGet(SymptomType.BLOCKED_BY_TRANSACTION::healthy);
+          .or(evidence::unknownIfLagIncomplete)
+          .orElseGet(
+              () ->
+                  evidence
+                      .healthyIfAllReported(SymptomType.BLOCKED_BY_TRANSACTION)
+                      .withEndedReasons("TransactionOpen", "TransactionMarkerMissing"));
     }
     var oldest = blocked.get(0);
     var isHanging = oldest.transactions().stream().anyMatch(OpenTransaction::isHanging);

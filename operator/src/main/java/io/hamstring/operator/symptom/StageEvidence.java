@@ -234,6 +234,28 @@ record StageEvidence(
         "LagUnknown", "stage %s: lag is unknown: %s", latest().lag().total().unknownReason());
   }
 
+  Optional<ObservedCondition> unknownIfLagIncomplete() {
+    var lag = latest().lag();
+    if (!lag.total().isKnown()) {
+      return Optional.of(unknownLag());
+    }
+    return lag.isComplete()
+        ? Optional.empty()
+        : Optional.of(
+            unknown(
+                "LagPartlyUnknown",
+                "stage %s: lag of %s is unknown",
+                listed(lag.unknownPartitions())));
+  }
+
+  ObservedCondition unknownWithoutWorkers() {
+    return unknown(SymptomEvaluator.NO_WORKERS, "stage %s: no worker has started");
+  }
+
+  boolean hasStartedWorker() {
+    return latest().workers().stream().anyMatch(WorkerObservation::hasStarted);
+  }
+
   Optional<ObservedCondition> unknownIfUnreachable() {
     var message = "stage %s: the operator cannot reach Kafka: %s";
     return latest().cluster().isReachable()
@@ -241,14 +263,11 @@ record StageEvidence(
         : Optional.of(unknown("KafkaNotReachable", message, latest().cluster().detail()));
   }
 
-  /**
-   * Healthy if every worker that has started reported recently; else unknown. While no worker has
-   * started, nothing new is known.
-   */
+  /** Healthy if every worker that has started reported recently; else unknown. */
   ObservedCondition healthyIfAllReported(SymptomType type) {
     var started = latest().workers().stream().filter(WorkerObservation::hasStarted).toList();
     if (started.isEmpty()) {
-      return unknown("NoWorkers", "stage %s: no worker has started").keepingEarlier();
+      return unknownWithoutWorkers();
     }
     var missing =
         started.stream()

@@ -3,6 +3,7 @@ package io.hamstring.operator.symptom;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Knows which symptoms follow from others, so that users read the cause first. */
 public final class SymptomCauses {
@@ -12,7 +13,8 @@ public final class SymptomCauses {
       Set.of(
           SymptomType.INPUT_WITHOUT_OUTPUT,
           SymptomType.PARTITION_STALLED,
-          SymptomType.ABORTS_WHILE_LAG_GROWS);
+          SymptomType.ABORTS_WHILE_LAG_GROWS,
+          SymptomType.FALLING_BEHIND);
 
   /** These keep records waiting, whatever their reason is. */
   private static final Set<SymptomType> CAUSES =
@@ -21,24 +23,34 @@ public final class SymptomCauses {
           SymptomType.PROCESSOR_UNAVAILABLE,
           SymptomType.DEAD_LETTER_UNAVAILABLE);
 
-  /** Other symptoms do so only with these reasons, or if they stop their stage. */
-  private static final Set<String> CAUSING_REASONS =
+  /** With these reasons, a worker runs but is outside its group, and so is not ready. */
+  private static final Set<String> OUTSIDE_THE_GROUP =
       Set.of(
           "WorkersDisconnected",
           "WorkersNotAuthorized",
           "WorkerSettingsRejected",
           "WorkersWaitForTopic",
-          "InstanceFenced",
-          "TooFewInSyncReplicas",
-          "OffsetsNotStable",
-          "PartitionsUnavailable",
-          "PartitionBlocked");
+          "InstanceFenced");
+
+  /**
+   * Other symptoms keep records waiting only with those reasons or these, or if they stop their
+   * stage.
+   */
+  private static final Set<String> CAUSING_REASONS =
+      Set.of(
+          "TooFewInSyncReplicas", "OffsetsNotStable", "PartitionsUnavailable", "PartitionBlocked");
 
   private SymptomCauses() {}
 
   /** The worst of the active symptoms that explains {@code type}; empty if none does. */
   public static Optional<SymptomType> causeOf(
       SymptomType type, Map<SymptomType, ObservedCondition> active) {
+    if (type == SymptomType.WORKERS_NOT_READY) {
+      return active.keySet().stream()
+          .filter(other -> explainsUnreadyWorkers(other, active.get(other)))
+          .sorted()
+          .findFirst();
+    }
     if (!CONSEQUENCES.contains(type)) {
       return Optional.empty();
     }
@@ -47,9 +59,22 @@ public final class SymptomCauses {
         .filter(
             other ->
                 CAUSES.contains(other)
+                    || OUTSIDE_THE_GROUP.contains(active.get(other).reason())
                     || CAUSING_REASONS.contains(active.get(other).reason())
                     || active.get(other).stopsStage())
         .sorted()
+        .findFirst()
+        .or(() -> type == SymptomType.FALLING_BEHIND ? standstillIn(active) : Optional.empty());
+  }
+
+  private static Optional<SymptomType> standstillIn(Map<SymptomType, ObservedCondition> active) {
+    return Stream.of(SymptomType.INPUT_WITHOUT_OUTPUT, SymptomType.PARTITION_STALLED)
+        .filter(active::containsKey)
         .findFirst();
+  }
+
+  private static boolean explainsUnreadyWorkers(SymptomType type, ObservedCondition symptom) {
+    return OUTSIDE_THE_GROUP.contains(symptom.reason())
+        || symptom.stopsStage() && (CAUSES.contains(type) || type == SymptomType.MISCONFIGURED);
   }
 }

@@ -15,6 +15,9 @@ public final class SymptomEvaluator {
   /** The reason of {@code InputWithoutOutput} while an input has never had a record. */
   public static final String INPUT_NEVER_WRITTEN = "InputNeverWritten";
 
+  /** The reason of symptoms that only workers can see, while none has started. */
+  public static final String NO_WORKERS = "NoWorkers";
+
   /** The rule of each symptom, a pure function. WorkersNotReady depends on the pods instead. */
   private static final Map<SymptomType, Function<StageEvidence, ObservedCondition>> RULES =
       Map.ofEntries(
@@ -23,7 +26,8 @@ public final class SymptomEvaluator {
           entry(SymptomType.MISCONFIGURED, KafkaRules::misconfigured),
           entry(SymptomType.TOPIC_MISSING, KafkaRules::topicMissing),
           entry(SymptomType.IDENTITY_CONFLICT, GroupRules::identityConflict),
-          entry(SymptomType.REPEATED_MEMBERSHIP_LOSS, GroupRules::repeatedMembershipLoss),
+          entry(SymptomType.REPEATED_MEMBERSHIP_LOSS, MembershipRules::repeatedMembershipLoss),
+          entry(SymptomType.FALLING_BEHIND, LagRules::fallingBehind),
           entry(SymptomType.MAX_POLL_EXCEEDED, GroupRules::maxPollExceeded),
           entry(SymptomType.SLOW_BATCHES, GroupRules::slowBatches),
           entry(SymptomType.GHOST_MEMBER, GroupRules::ghostMember),
@@ -91,12 +95,17 @@ public final class SymptomEvaluator {
    * @param isSql whether it has the type {@code sql}
    */
   public record MonitoredStage(
-      String namespace, String name, String deployment, String deadLetterTopic, boolean isSql) {
+      String namespace,
+      String name,
+      String deployment,
+      String deadLetterTopic,
+      boolean isSql,
+      StagePace pace) {
 
     /** A stage of another type than {@code sql}. */
     public MonitoredStage(
         String namespace, String name, String deployment, String deadLetterTopic) {
-      this(namespace, name, deployment, deadLetterTopic, false);
+      this(namespace, name, deployment, deadLetterTopic, false, StagePace.UNLIMITED);
     }
 
     String logsCommand(String pod) {

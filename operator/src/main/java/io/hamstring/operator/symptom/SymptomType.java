@@ -25,21 +25,22 @@ public enum SymptomType {
       "NoIdentityConflict",
       "no other pipeline or process uses the same names, groups, topics or member ids"),
   DATA_LOSS("DataLoss", "NoDataLoss", "no records were deleted before they were read"),
-  SINK_UNAVAILABLE("SinkUnavailable", "SinkAvailable", "ClickHouse accepts the monitoring rows"),
+  SINK_UNAVAILABLE("SinkUnavailable", "SinkAvailable", "no monitoring rows wait for ClickHouse"),
   PROCESSOR_UNAVAILABLE(
       "ProcessorUnavailable",
       "ProcessorAvailable",
-      "all sidecars, webhooks and files that the stages need work"),
+      "no stage waits for a sidecar, service or file"),
   /** Workers do not start, or the new workers of a rollout do not work. */
   WORKERS_NOT_READY("WorkersNotReady", "AllWorkersReady", "all workers are ready"),
-  STATE_DEGRADED(
-      "StateDegraded", "StateIntact", "all state stores fit into memory and are stored in Kafka"),
+  STATE_DEGRADED("StateDegraded", "StateIntact", "no stage has a problem with state"),
   WRITES_DELAYED(
       "WritesDelayed", "WritesAccepted", "no quota and no missing replica delays the workers"),
   INPUT_WITHOUT_OUTPUT(
-      "InputWithoutOutput", "InputCommitted", "the stages process and commit their input"),
+      "InputWithoutOutput", "InputCommitted", "no input waits too long for a commit"),
   REPEATED_MEMBERSHIP_LOSS(
-      "RepeatedMembershipLoss", "MembershipsStable", "workers keep their group memberships"),
+      "RepeatedMembershipLoss",
+      "MembershipsStable",
+      "no stage loses its group membership repeatedly"),
   MAX_POLL_EXCEEDED(
       "MaxPollExceeded", "PollsInTime", "every worker polls Kafka within maxPollInterval"),
   ABORTS_WHILE_LAG_GROWS(
@@ -60,6 +61,8 @@ public enum SymptomType {
       "RetentionRisk", "NoRetentionRisk", "no offsets or unread records are known to expire soon"),
   POISON_RECORDS(
       "PoisonRecords", "NoPoisonRecords", "no record was skipped and no partition is blocked"),
+  FALLING_BEHIND(
+      "FallingBehind", "NotFallingBehind", "no stage has an old backlog that does not shrink"),
   RECORDS_REJECTED(
       "RecordsRejected", "RecordsValid", "the stages accept nearly all records as valid"),
   SLOW_BATCHES("SlowBatches", "BatchesInTime", "all batches end well within maxPollInterval");

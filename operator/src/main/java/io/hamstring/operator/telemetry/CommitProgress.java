@@ -13,12 +13,14 @@ import java.util.Map;
  * @param noCommitSince since when records have waited and nothing was committed, or null
  * @param committedBeforeRestart the sum of the committed offsets before the operator restarted,
  *     until the next complete poll; or null
+ * @param deaths how often the worker of each pod has ended since the last commit, if it has
  */
 record CommitProgress(
     Map<Partition, Long> committed,
     Map<Partition, Instant> stalledSince,
     Instant noCommitSince,
-    Long committedBeforeRestart) {
+    Long committedBeforeRestart,
+    Map<String, Integer> deaths) {
 
   /** Shorter waits are normal, and would change the status at each poll. */
   private static final Duration MIN_PERSISTED_STALL = Duration.ofSeconds(10);
@@ -26,19 +28,22 @@ record CommitProgress(
   CommitProgress {
     committed = Map.copyOf(committed);
     stalledSince = Map.copyOf(stalledSince);
+    deaths = Map.copyOf(deaths);
   }
 
   static CommitProgress of(PersistedWindow memory) {
     var stall = memory.stall();
     if (stall == null || stall.topic() == null || stall.since() == null) {
-      return new CommitProgress(Map.of(), Map.of(), memory.noCommitSince(), memory.committedSum());
+      return new CommitProgress(
+          Map.of(), Map.of(), memory.noCommitSince(), memory.committedSum(), Map.of());
     }
     var partition = new Partition(stall.topic(), stall.partition());
     return new CommitProgress(
         Map.of(partition, stall.committed()),
         Map.of(partition, stall.since()),
         memory.noCommitSince(),
-        memory.committedSum());
+        memory.committedSum(),
+        Map.of());
   }
 
   /** The oldest stall for the next operator; null if there is none, or the whole stage has it. */
@@ -57,17 +62,41 @@ record CommitProgress(
         .orElse(null);
   }
 
-  CommitProgress plus(StageObservation observation) {
+  CommitProgress plus(Map<String, WorkerObservation> earlier, StageObservation observation) {
     var latest = latestCommitted(observation);
     return new CommitProgress(
         latest,
         nextStalledSince(observation, latest),
         nextNoCommitSince(observation, latest),
-        knowsAllOffsets(observation) ? null : committedBeforeRestart);
+        knowsAllOffsets(observation) ? null : committedBeforeRestart,
+        nextDeaths(earlier, observation, hasNewCommits(observation, latest)));
+  }
+
+  /** If one poll shows a commit and a death, the commit came first. */
+  private Map<String, Integer> nextDeaths(
+      Map<String, WorkerObservation> earlier, StageObservation observation, boolean hasCommitted) {
+    var next = new HashMap<String, Integer>();
+    for (var worker : observation.workers()) {
+      int count =
+          (hasCommitted ? 0 : deaths.getOrDefault(worker.pod(), 0))
+              + newDeaths(earlier.get(worker.pod()), worker.lastEnd());
+      if (count > 0 && !worker.terminating()) {
+        next.put(worker.pod(), count);
+      }
+    }
+    return next;
+  }
+
+  /** Of the deaths before a pod's first poll, only the last one has a time. */
+  private int newDeaths(WorkerObservation before, ContainerEnd end) {
+    if (before != null) {
+      return end.count() - before.lastEnd().count();
+    }
+    return end.at() != null && noCommitSince != null && end.at().isAfter(noCommitSince) ? 1 : 0;
   }
 
   CommitProgress withoutWorkers() {
-    return new CommitProgress(committed, Map.of(), null, null);
+    return new CommitProgress(committed, Map.of(), null, null, Map.of());
   }
 
   /** The sum of the committed offsets for the next operator; null if the group commits normally. */

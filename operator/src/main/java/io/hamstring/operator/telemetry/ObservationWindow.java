@@ -9,7 +9,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -30,7 +29,9 @@ public record ObservationWindow(
     List<WorkerRecovery> recoveries,
     WorkerRecovery newestRecovery,
     CommitProgress commits,
-    OffsetHistory offsets) {
+    OffsetHistory offsets,
+    MembershipHistory memberships,
+    BacklogHistory backlog) {
 
   static final int MAX_SAMPLES = 60;
   private static final int MAX_RECOVERIES = 200;
@@ -42,22 +43,25 @@ public record ObservationWindow(
       Duration span, PersistedWindow memory, StageObservation observation) {
     return new ObservationWindow(
             observation.at(),
-            observation,
+            observation.with(List.of(), observation.fencing()),
             List.of(),
             StageCounters.ZERO,
             Map.of(),
-            memory.losses().stream().flatMap(loss -> WorkerRecovery.ofLoss(loss).stream()).toList(),
+            memory.readLosses().stream()
+                .filter(loss -> loss.cause() == MembershipLoss.Cause.REPORTED)
+                .map(WorkerRecovery::of)
+                .toList(),
             null,
             CommitProgress.of(memory),
-            OffsetHistory.of(memory))
+            OffsetHistory.of(memory),
+            MembershipHistory.of(memory),
+            BacklogHistory.EMPTY)
         .plus(span, observation);
   }
 
   /** Adds an observation and changes the length of the history to {@code span}. */
   public ObservationWindow plus(Duration span, StageObservation observation) {
-    var earlier =
-        latest.workers().stream()
-            .collect(Collectors.toMap(WorkerObservation::pod, worker -> worker, (a, b) -> a));
+    var earlier = latest.workersByPod();
     var completed =
         observation.with(
             observation.workers().stream()
@@ -89,8 +93,10 @@ public record ObservationWindow(
         Stream.concat(Stream.ofNullable(newestRecovery), known.stream())
             .max(Comparator.comparing(WorkerRecovery::startedAt))
             .orElse(null),
-        commits.plus(observation),
-        offsets.plus(observation));
+        commits.plus(earlier, observation),
+        offsets.plus(observation),
+        memberships.plus(earlier, completed, recent, span),
+        backlog.plus(observation));
   }
 
   /** A newer report of a recovery replaces the earlier one, because its cause may have changed. */
@@ -144,7 +150,9 @@ public record ObservationWindow(
         recoveries,
         newestRecovery,
         commits.withoutWorkers(),
-        offsets);
+        offsets,
+        memberships,
+        BacklogHistory.EMPTY);
   }
 
   public Duration observedDuration() {
@@ -186,17 +194,27 @@ public record ObservationWindow(
     return recoveries.stream().filter(one -> one.startedAt().isAfter(moment)).toList();
   }
 
+  /** The lost memberships. Those with a common cause appear as one. */
+  public List<MembershipLoss> lossesAfter(Instant moment) {
+    return MembershipLoss.onePerIncident(
+        memberships.losses().stream().filter(loss -> loss.at().isAfter(moment)).toList());
+  }
+
+  /** How often the worker of a pod has ended since the stage's last commit. */
+  public int deathsSinceCommit(String pod) {
+    return commits.deaths().getOrDefault(pod, 0);
+  }
+
   public PersistedWindow toPersistedWindow() {
     return new PersistedWindow(
-        commits.noCommitSince(),
-        recoveries.stream()
-            .filter(WorkerRecovery::lostMembership)
-            .map(loss -> loss.instanceId() + "@" + loss.startedAt())
-            .toList(),
-        commits.committedSumToPersist(),
-        offsets.unusedSince(),
-        offsets.unusedSince() == null ? null : offsets.id(),
-        commits.stallToPersist(latest.at()));
+            commits.noCommitSince(),
+            List.of(),
+            commits.committedSumToPersist(),
+            offsets.unusedSince(),
+            offsets.unusedSince() == null ? null : offsets.id(),
+            commits.stallToPersist(latest.at()),
+            Map.of())
+        .with(memberships.losses());
   }
 
   /**

@@ -2,19 +2,23 @@ package io.hamstring.operator.telemetry;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The part of a stage's {@link ObservationWindow} that survives a restart of the operator, in
  * {@code status.memory}.
  *
  * @param noCommitSince since when records have waited and nothing was committed, or null
- * @param losses lost memberships, the oldest first: the ids of the workers with the time
+ * @param losses lost memberships, the oldest first: the pods or ids of the workers with the time
  * @param committedSum sum of the committed offsets while nothing is committed, or null
  * @param unusedSince since when the group has had offsets but no members and no workers, or null
  * @param offsetsId identifies the unused offsets, or null
  * @param stall the partition that has waited longest, or null if none has waited for long
+ * @param lossDetails by entry of {@code losses}; earlier releases have stored none
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record PersistedWindow(
@@ -23,7 +27,17 @@ public record PersistedWindow(
     Long committedSum,
     Instant unusedSince,
     String offsetsId,
-    Stall stall) {
+    Stall stall,
+    Map<String, LossDetail> lossDetails) {
+
+  /** A few incidents in a stage with many workers must not fill the status. */
+  private static final int MAX_LOSSES = 100;
+
+  /** The other values of a {@link MembershipLoss}. */
+  public record LossDetail(
+      long restart,
+      @JsonProperty(required = true) MembershipLoss.Cause cause,
+      @JsonProperty(required = true) Instant incident) {}
 
   /** A partition whose records wait, and whose committed offset has not moved since. */
   public record Stall(String topic, int partition, long committed, Instant since) {}
@@ -32,10 +46,11 @@ public record PersistedWindow(
 
   public PersistedWindow {
     losses = losses == null ? List.of() : losses;
+    lossDetails = lossDetails == null ? Map.of() : lossDetails;
   }
 
   public PersistedWindow(Instant noCommitSince, List<String> losses, Long committedSum) {
-    this(noCommitSince, losses, committedSum, null, null, null);
+    this(noCommitSince, losses, committedSum, null, null, null, null);
   }
 
   /** Whether there is nothing to remember. */
@@ -44,14 +59,35 @@ public record PersistedWindow(
     return noCommitSince == null && losses.isEmpty() && unusedSince == null && stall == null;
   }
 
-  /** The same with the latest losses only. */
+  /** The same with the losses of the latest incidents only. */
   public PersistedWindow withLosses(int most) {
+    var all = readLosses();
+    var incidents = MembershipLoss.onePerIncident(all);
+    var latest = incidents.subList(Math.max(0, incidents.size() - most), incidents.size());
+    var kept =
+        all.stream().filter(loss -> !loss.incident().isBefore(latest.get(0).incident())).toList();
+    return with(kept.size() > MAX_LOSSES ? latest : kept);
+  }
+
+  PersistedWindow with(List<MembershipLoss> others) {
+    var details = new LinkedHashMap<String, LossDetail>();
+    others.forEach(
+        loss ->
+            details.put(
+                loss.toText(), new LossDetail(loss.restart(), loss.cause(), loss.incident())));
     return new PersistedWindow(
         noCommitSince,
-        losses.subList(Math.max(0, losses.size() - most), losses.size()),
+        List.copyOf(details.keySet()),
         committedSum,
         unusedSince,
         offsetsId,
-        stall);
+        stall,
+        details);
+  }
+
+  List<MembershipLoss> readLosses() {
+    return losses.stream()
+        .flatMap(text -> MembershipLoss.parse(text, lossDetails.get(text)).stream())
+        .toList();
   }
 }

@@ -9,9 +9,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -86,6 +88,11 @@ public record StageObservation(
         changelogs,
         unavailableFeatures,
         sharedNames);
+  }
+
+  Map<String, WorkerObservation> workersByPod() {
+    return workers.stream()
+        .collect(Collectors.toMap(WorkerObservation::pod, worker -> worker, (a, b) -> a));
   }
 
   /** The last reports of all workers that have ever answered. */

@@ -20,7 +20,9 @@ public record WorkerObservation(
     long lastDeadRestart,
     WorkerReport report,
     Instant reportedAt,
-    String noReportReason) {
+    String noReportReason,
+    boolean terminating,
+    ContainerEnd lastEnd) {
 
   /** The {@link #noReportReason} of a worker that the last poll had no time to ask. */
   public static final String NOT_POLLED_IN_TIME = "the worker was not polled in time";
@@ -34,7 +36,17 @@ public record WorkerObservation(
       WorkerReport report,
       Instant reportedAt,
       String noReportReason) {
-    this(pod, phase, ready, restarts, 0, report, reportedAt, noReportReason);
+    this(
+        pod,
+        phase,
+        ready,
+        restarts,
+        0,
+        report,
+        reportedAt,
+        noReportReason,
+        false,
+        ContainerEnd.NONE);
   }
 
   public boolean wasPolled() {
@@ -73,6 +85,15 @@ public record WorkerObservation(
 
   private WorkerObservation with(WorkerReport other, Instant at) {
     return new WorkerObservation(
-        pod, phase, ready, restarts, lastDeadRestart, other, at, noReportReason);
+        pod,
+        phase,
+        ready,
+        restarts,
+        lastDeadRestart,
+        other,
+        at,
+        noReportReason,
+        terminating,
+        lastEnd);
   }
 }

@@ -23,7 +23,8 @@ public record WorkerPod(
     String template,
     int deletionCost,
     boolean hasProxy,
-    String reportUri) {
+    String reportUri,
+    ContainerEnd lastEnd) {
 
   public enum ContainerPhase {
     NOT_STARTED,

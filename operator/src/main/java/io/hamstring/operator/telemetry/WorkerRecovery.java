@@ -1,11 +1,9 @@
 package io.hamstring.operator.telemetry;
 
 import io.hamstring.contract.FailureKind;
-import io.hamstring.contract.names.Incarnation.GroupInstanceId;
 import io.hamstring.contract.report.WorkerReport;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -67,17 +65,10 @@ public record WorkerRecovery(
                     one.detail()));
   }
 
-  /** Reads an entry of {@link PersistedWindow#losses}; empty if it is not readable. */
-  static Optional<WorkerRecovery> ofLoss(String text) {
-    var parts = text.split("@", 2);
-    var pod = GroupInstanceId.of(parts[0]).map(GroupInstanceId::pod).orElse(parts[0]);
-    try {
-      var at = Instant.parse(parts[parts.length - 1]);
-      return Optional.of(
-          new WorkerRecovery(parts[0], pod, at, FailureKind.MEMBERSHIP_LOST, null, null));
-    } catch (DateTimeParseException unreadable) {
-      return Optional.empty();
-    }
+  /** What is known of a recovery that was reported to an earlier operator. */
+  static WorkerRecovery of(MembershipLoss loss) {
+    return new WorkerRecovery(
+        loss.pod(), loss.pod(), loss.at(), FailureKind.MEMBERSHIP_LOST, null, null);
   }
 
   WorkerRecovery withLostMembership(boolean isLost) {

@@ -100,7 +100,7 @@ class ConditionTimelineTest {
 
             assertThat(stage.countedAborts()).isEqualTo(losses);
             assertThat(stage.message("RepeatedMembershipLoss"))
-                .contains(losses < 3 ? "workers keep" : "membership " + losses + " times");
+                .contains(losses < 3 ? "no stage loses" : "membership " + losses + " times");
           }
         });
   }

@@ -1,5 +1,7 @@
 package io.hamstring.operator.resources;
 
+import java.time.Instant;
+import io.hamstring.operator.telemetry.ContainerEnd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
@@ -78,5 +80,22 @@ class WorkerPodReaderTest {
         .isEqualTo(
             "container processor of pod p ended with exit code 1: ImportError: no module rules;"
                 + " kubectl logs -n dns p -c processor --previous shows more");
+  }
+
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+          state: {running: {}}, lastState | exitCode: 137, reason: OOMKilled | 2 | true
+          state: {waiting: {}}, lastState | exitCode: 3, reason: Error       | 3 | true
+          state                           | exitCode: 137, reason: Error     | 3 | false
+          """)
+  void anEndCountsBeforeItsRestart(String state, String end, int count, boolean isOutOfMemory) {
+    var yaml = """
+        metadata: {name: p}
+        spec: {}
+        status: {containerStatuses: [{name: worker, restartCount: 2, %s: {terminated: {%s, finishedAt: "%s"}}}]}
+        """.formatted(state, end, Instant.EPOCH);
+
+    assertThat(WorkerPodReader.read(Serialization.unmarshal(yaml, Pod.class)).lastEnd()).isEqualTo(new ContainerEnd(count, Instant.EPOCH, isOutOfMemory));
   }
 }

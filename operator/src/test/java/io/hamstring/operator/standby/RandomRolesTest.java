@@ -4,6 +4,7 @@ import static io.hamstring.operator.telemetry.StageObservations.T0;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.report.WorkerRole;
+import io.hamstring.operator.telemetry.ContainerEnd;
 import io.hamstring.operator.telemetry.ObservationWindow;
 import io.hamstring.operator.telemetry.PersistedWindow;
 import io.hamstring.operator.telemetry.PipelineKey;
@@ -123,7 +124,9 @@ class RandomRolesTest {
                 worker.pod().lastDeadRestart(),
                 null,
                 null,
-                "refused"));
+                "refused",
+                false,
+                ContainerEnd.NONE));
       }
       if (worker.isActive()) {
         seen.member(report.instanceId());

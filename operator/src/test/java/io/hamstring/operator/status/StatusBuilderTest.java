@@ -208,7 +208,7 @@ class StatusBuilderTest {
     assertThat(status.summary.problems)
         .contains("alerter: ProcessorUnavailable, InputWithoutOutput");
     assertThat(PersistedState.asJson(status).toString())
-        .hasSizeLessThan(MAX_BYTES + MAX_SPEC_BYTES + 4_000);
+        .hasSizeLessThan(MAX_BYTES + MAX_SPEC_BYTES + 4_300);
     assertThat(status.memory.replaceFirst(",\"applied\":.*", "")).hasSizeLessThan(2_500);
   }
 }

@@ -94,7 +94,9 @@ class DatabaseSymptomsTest {
   @Test
   void recordsThatAreLeftOutAreReportedOnlyForADatabase() {
     var sql =
-        new ObservedStage(new MonitoredStage("bank", "balances", "p-balances", null, true), 0);
+        new ObservedStage(
+            new MonitoredStage("bank", "balances", "p-balances", null, true, StagePace.UNLIMITED),
+            0);
     for (var observed : List.of(sql, stage)) {
       observed.see(0, caughtUp(0, Report.of("w-0", 1)));
       observed.see(10, caughtUp(10, Report.of("w-0", 1).filtered(200)));

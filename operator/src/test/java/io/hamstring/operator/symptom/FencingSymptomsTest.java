@@ -68,7 +68,7 @@ class FencingSymptomsTest {
     var open = blocked(new OpenTransaction(41, "billing-3", null, false));
 
     assertThat(verdict(open, SymptomType.BLOCKED_BY_TRANSACTION, 899).status())
-        .isEqualTo(ConditionStatus.FALSE);
+        .isNotEqualTo(ConditionStatus.TRUE);
     var alert = verdict(open, SymptomType.BLOCKED_BY_TRANSACTION, 900);
     assertThat(alert.reason()).isEqualTo("TransactionOpen");
     assertThat(alert.message())

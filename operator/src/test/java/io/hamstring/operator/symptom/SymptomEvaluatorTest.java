@@ -57,7 +57,7 @@ class SymptomEvaluatorTest {
             SymptomType.INPUT_WITHOUT_OUTPUT,
             SymptomType.PARTITION_STALLED,
             SymptomType.GHOST_MEMBER,
-            SymptomType.BLOCKED_BY_TRANSACTION);
+            SymptomType.FALLING_BEHIND);
     assertThat(stage.verdicts(0))
         .allSatisfy(
             (type, observedCondition) ->
@@ -238,7 +238,7 @@ class SymptomEvaluatorTest {
 
     stage.see(3605, StageObservations.at(3605).partition(0, 10, 1010).partition(1, 0, 5));
     assertThat(stage.verdict(SymptomType.INPUT_WITHOUT_OUTPUT, 3605 + 299).status())
-        .isEqualTo(FALSE);
+        .isEqualTo(UNKNOWN);
     var silent = stage.verdict(SymptomType.INPUT_WITHOUT_OUTPUT, 3605 + 300);
     assertThat(silent.status()).isEqualTo(TRUE);
     assertThat(silent.message()).contains("for 5m while 1005 records wait", "1000 of them in in-0");
@@ -284,12 +284,12 @@ class SymptomEvaluatorTest {
   }
 
   @Test
-  void workerThatHasNotStartedChangesNoCondition() {
+  void workerThatHasNotStartedIsNoWitness() {
     stage.see(0, caughtUp(0).unresponsiveWorker("w-0").worker(Report.of("w-1", 1).report()));
     assertThat(stage.verdict(SymptomType.POISON_RECORDS).status()).isEqualTo(FALSE);
 
     stage.see(5, caughtUp(5).unresponsiveWorker("w-2"));
-    assertThat(stage.verdict(SymptomType.POISON_RECORDS).keepsEarlier()).isTrue();
+    assertThat(stage.verdict(SymptomType.POISON_RECORDS).reason()).isEqualTo("NoWorkers");
   }
 
   @Test

@@ -244,7 +244,9 @@ class ObservationWindowTest {
             span, PersistedWindow.EMPTY, StageObservations.at(0).worker(report).build());
 
     for (long dead = 1; dead <= 2; dead++) {
-      var silent = new WorkerObservation("w-0", "Running", false, 1, dead, null, null, "refused");
+      var silent =
+          new WorkerObservation(
+              "w-0", "Running", false, 1, dead, null, null, "refused", false, ContainerEnd.NONE);
       window = window.plus(span, StageObservations.at(5 * dead).worker(silent).build());
       assertThat(window.latest().reports()).hasSize(dead < report.restart() ? 1 : 0);
     }

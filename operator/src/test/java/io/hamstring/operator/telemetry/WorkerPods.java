@@ -74,6 +74,7 @@ public final class WorkerPods {
         "template",
         0,
         hasProxy,
-        reportUri == null ? null : reportUri.toString());
+        reportUri == null ? null : reportUri.toString(),
+        ContainerEnd.NONE);
   }
 }

@@ -104,7 +104,11 @@ class ConditionScenariosTest {
     blocked = newPipeline("blocked").create(SHORT_ALERT_WINDOWS);
     stalled =
         newPipeline("troubled")
-            .create(SHORT_ALERT_WINDOWS, SHORT_TIMEOUTS, "timeouts: {maxPollInterval: 5m}");
+            .create(
+                SHORT_ALERT_WINDOWS,
+                SHORT_TIMEOUTS,
+                "timeouts: {maxPollInterval: 5m}",
+                "stage: {concurrency: 2}");
     slow =
         newPipeline("slow")
             .create(
@@ -374,12 +378,19 @@ class ConditionScenariosTest {
   void stalledPartitionAndForeignGroupMember() {
     stalled.awaitConditionFalse("PartitionStalled");
     stalled.send(0, Stream.of("wait:30000"));
-    stalled.awaitCondition(
-        "PartitionStalled",
-        "True",
-        "PartitionNotProcessed",
-        "troubled-in-0",
-        "the consumer group assigns it to");
+    // Another partition continues, which needs a second thread.
+    var sender = Executors.newSingleThreadScheduledExecutor();
+    sender.scheduleWithFixedDelay(() -> stalled.send(1, Stream.of("fine")), 0, 1, TimeUnit.SECONDS);
+    try {
+      stalled.awaitCondition(
+          "PartitionStalled",
+          "True",
+          "PartitionNotProcessed",
+          "troubled-in-0",
+          "the consumer group assigns it to");
+    } finally {
+      sender.shutdown();
+    }
     stalled.awaitConditionFalse("PartitionStalled");
 
     stalled.awaitConditionFalse("GhostMember");

@@ -1,0 +1,63 @@
+package io.hamstring.operator.symptom;
+
+import io.hamstring.operator.telemetry.MembershipLoss;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** The symptom of workers that die or lose their group membership again and again. */
+final class MembershipRules {
+
+  private MembershipRules() {}
+
+  static ObservedCondition repeatedMembershipLoss(StageEvidence evidence) {
+    var alerts = evidence.thresholds().alerts();
+    var losses = evidence.window().lossesAfter(evidence.now().minus(alerts.membershipLossWindow()));
+    if (losses.size() < alerts.membershipLosses()) {
+      return evidence.healthyIfAllReported(SymptomType.REPEATED_MEMBERSHIP_LOSS);
+    }
+    var byPod =
+        losses.stream()
+            .collect(
+                Collectors.groupingBy(MembershipLoss::pod, TreeMap::new, Collectors.counting()));
+    var byCause =
+        losses.stream()
+            .collect(
+                Collectors.groupingBy(MembershipLoss::cause, TreeMap::new, Collectors.toList()));
+    return evidence.alert(
+        "MembershipsLost",
+        losses.size(),
+        "stage %s lost its group membership %s times within %s (%s): %s; %s",
+        losses.size(),
+        StageEvidence.text(alerts.membershipLossWindow()),
+        StageEvidence.listed(
+            byPod.entrySet().stream().map(pod -> pod.getKey() + ": " + pod.getValue()).toList()),
+        byCause.entrySet().stream()
+            .map(cause -> cause.getValue().size() + " " + describe(cause.getKey()))
+            .collect(Collectors.joining(", ")),
+        byCause.values().stream()
+            .map(same -> remedyFor(evidence, same.get(same.size() - 1)))
+            .collect(Collectors.joining("; ")));
+  }
+
+  private static String describe(MembershipLoss.Cause cause) {
+    return switch (cause) {
+      case OUT_OF_MEMORY -> "ran out of memory";
+      case FROZEN -> "froze until the container ended";
+      case CRASHED -> "crashed or got killed";
+      case UNRESPONSIVE -> "stopped answering";
+      case REPORTED -> "dropped out while the process ran";
+    };
+  }
+
+  private static String remedyFor(StageEvidence evidence, MembershipLoss loss) {
+    return switch (loss.cause()) {
+      case OUT_OF_MEMORY -> "raise template.resources.limits.memory";
+      case FROZEN -> "check the pods' CPU limit, garbage collection and nodes";
+      case CRASHED -> "read " + evidence.stage().logsCommand(loss.pod()) + " -c worker --previous";
+      case UNRESPONSIVE -> "check the pods' nodes and their network";
+      case REPORTED ->
+          "check for CPU throttling, an unstable network, and pauses longer than the session or maxPollInterval (%s)"
+              .formatted(StageEvidence.text(evidence.thresholds().maxPollInterval()));
+    };
+  }
+}

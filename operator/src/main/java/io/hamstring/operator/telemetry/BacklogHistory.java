@@ -1,0 +1,153 @@
+package io.hamstring.operator.telemetry;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * Samples of a stage's offsets, which show when its waiting records arrived. A sample is dropped
+ * when all its records are processed, and older ones lie further apart. So a stage that keeps up
+ * has one or two. Immutable.
+ */
+public final class BacklogHistory {
+
+  static final BacklogHistory EMPTY = new BacklogHistory(List.of(), List.of(), null);
+
+  /** Enough for more than a day. */
+  private static final int MAX_SAMPLES = 100;
+
+  /** The distance between two samples is at most their age divided by this. */
+  private static final int RESOLUTION = 6;
+
+  /** After a longer time without offsets, it is unknown when records arrived. */
+  private static final Duration MAX_GAP = Duration.ofMinutes(2);
+
+  private final List<Partition> partitions;
+  private final List<Sample> samples;
+  private final Instant startedAt;
+
+  /** Has arrays in the order of the partitions, because thousands of stages can lag at once. */
+  private record Sample(Instant at, long[] ends, long[] positions) {}
+
+  /** How many offsets became readable in some time, and how many the stage committed. */
+  public record Flow(long arrived, long processed, Duration time) {
+
+    public boolean hasLagShrunk() {
+      return processed > arrived;
+    }
+
+    public double arrivedPerSecond() {
+      return perSecond(arrived);
+    }
+
+    public double processedPerSecond() {
+      return perSecond(processed);
+    }
+
+    private double perSecond(long offsets) {
+      return offsets * 1000.0 / Math.max(1, time.toMillis());
+    }
+
+    private Flow plus(Flow other) {
+      return new Flow(arrived + other.arrived, processed + other.processed, other.time);
+    }
+  }
+
+  private BacklogHistory(List<Partition> partitions, List<Sample> samples, Instant startedAt) {
+    this.partitions = partitions;
+    this.samples = samples;
+    this.startedAt = startedAt;
+  }
+
+  BacklogHistory plus(StageObservation poll) {
+    if (!poll.lag().isComplete()) {
+      return this;
+    }
+    var polled = List.copyOf(poll.partitions().keySet());
+    var ends =
+        polled.stream().mapToLong(one -> poll.partitions().get(one).lastStable().value()).toArray();
+    var positions =
+        IntStream.range(0, ends.length)
+            .mapToLong(i -> ends[i] - poll.lagOf(polled.get(i)).value())
+            .toArray();
+    var sample = new Sample(poll.at(), ends, positions);
+    if (!polled.equals(partitions)
+        || isAnyAbove(newest().positions, positions)
+        || newest().at.plus(MAX_GAP).isBefore(poll.at())) {
+      return new BacklogHistory(polled, List.of(sample), poll.at());
+    }
+    var kept = new ArrayList<>(samples);
+    kept.removeIf(earlier -> !isAnyAbove(earlier.ends, positions));
+    kept.add(sample);
+    return new BacklogHistory(polled, thinned(kept, poll.at()), startedAt);
+  }
+
+  private static boolean isAnyAbove(long[] offsets, long[] others) {
+    return IntStream.range(0, offsets.length).anyMatch(i -> offsets[i] > others[i]);
+  }
+
+  private static List<Sample> thinned(List<Sample> all, Instant now) {
+    var kept = new ArrayList<>(all);
+    for (int i = kept.size() - 2; i > 0; i--) {
+      var next = kept.get(i + 1).at;
+      var gap = Duration.between(kept.get(i - 1).at, next);
+      if (gap.multipliedBy(RESOLUTION).compareTo(Duration.between(next, now)) <= 0) {
+        kept.remove(i);
+      }
+    }
+    return List.copyOf(kept.subList(Math.max(0, kept.size() - MAX_SAMPLES), kept.size()));
+  }
+
+  private Sample newest() {
+    return samples.get(samples.size() - 1);
+  }
+
+  /** The partitions that the other methods know, sorted. */
+  public List<Partition> partitions() {
+    return partitions;
+  }
+
+  /** How long the partition's oldest record has waited at least. */
+  public Duration waitIn(Partition partition) {
+    return Duration.between(firstSeen(partition).orElse(newest().at), newest().at);
+  }
+
+  /** Whether a record waits that was there when this history began, and so may be much older. */
+  public boolean mayHaveWaitedLonger(Partition partition) {
+    return firstSeen(partition).filter(startedAt::equals).isPresent();
+  }
+
+  private Optional<Instant> firstSeen(Partition partition) {
+    int index = Collections.binarySearch(partitions, partition);
+    return samples.stream()
+        .filter(sample -> sample.ends[index] > newest().positions[index])
+        .map(Sample::at)
+        .findFirst();
+  }
+
+  /** The flow since the newest sample of this age, or since the oldest one. */
+  public Flow flowIn(Partition partition, Duration time) {
+    int index = Collections.binarySearch(partitions, partition);
+    var last = newest();
+    var start = last.at.minus(time);
+    var first =
+        samples.stream()
+            .filter(sample -> !sample.at.isAfter(start))
+            .reduce(samples.get(0), (earlier, later) -> later);
+    return new Flow(
+        last.ends[index] - first.ends[index],
+        last.positions[index] - first.positions[index],
+        Duration.between(first.at, last.at));
+  }
+
+  /** The sum of {@link #flowIn} over all partitions. */
+  public Flow flow(Duration time) {
+    return partitions.stream()
+        .map(one -> flowIn(one, time))
+        .reduce(new Flow(0, 0, time), Flow::plus);
+  }
+}

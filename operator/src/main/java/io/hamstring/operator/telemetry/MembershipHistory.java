@@ -1,0 +1,236 @@
+package io.hamstring.operator.telemetry;
+
+import io.hamstring.contract.names.Incarnation.GroupInstanceId;
+import io.hamstring.contract.report.WorkerProblem;
+import io.hamstring.contract.report.WorkerReport;
+import io.hamstring.contract.report.WorkerRole;
+import io.hamstring.operator.telemetry.MembershipLoss.Cause;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * The lost memberships of a stage. The worker, the kubelet and the group's coordinator can each
+ * show a loss, and it counts once. All of this comes from polls, so it needs no fencing. Immutable.
+ *
+ * @param isMember by pod, whether its worker was last seen in the group or outside of it
+ * @param outage the latest time in which Kafka did not answer, or null
+ */
+record MembershipHistory(
+    List<MembershipLoss> losses, Map<String, Boolean> isMember, Outage outage) {
+
+  /** The highest threshold that a spec can set. */
+  private static final int MAX_LOSSES = 1000;
+
+  /** Workers that are lost within this time have a common cause, such as their node. */
+  private static final Duration SAME_MOMENT = Duration.ofSeconds(10);
+
+  /** The liveness probe needs longer than this to end a worker that does not answer. */
+  private static final Duration MIN_FREEZE = Duration.ofSeconds(15);
+
+  /** The first and the last poll without an answer from Kafka. */
+  record Outage(Instant from, Instant until) {
+
+    /** Workers notice an outage before the operator does, and a loss only after their back-off. */
+    private static final Duration MARGIN = Duration.ofMinutes(1);
+
+    boolean covers(Instant moment) {
+      return moment.isAfter(from.minus(MARGIN)) && moment.isBefore(until.plus(MARGIN));
+    }
+  }
+
+  static MembershipHistory of(PersistedWindow memory) {
+    return new MembershipHistory(memory.readLosses(), Map.of(), null);
+  }
+
+  /**
+   * Adds what a poll shows.
+   *
+   * @param earlier the workers of the previous poll by pod; none at the operator's first poll
+   * @param span how long losses are kept
+   */
+  MembershipHistory plus(
+      Map<String, WorkerObservation> earlier,
+      StageObservation poll,
+      List<WorkerRecovery> recoveries,
+      Duration span) {
+    var listed =
+        poll.group().members().stream()
+            .flatMap(member -> GroupInstanceId.of(member.instanceId()).stream())
+            .map(GroupInstanceId::pod)
+            .collect(Collectors.toSet());
+    var next = new MembershipHistory(losses, nextIsMember(poll, listed), nextOutage(poll));
+    for (var worker : poll.workers()) {
+      if (worker.terminating()) {
+        continue;
+      }
+      var before = earlier.get(worker.pod());
+      if (hasEndedAsMember(before, worker, next.isMember)) {
+        next = next.withEnd(before, worker, poll.at());
+      } else if (isMember.getOrDefault(worker.pod(), false)
+          && isUnresponsive(before)
+          && isUnresponsive(worker)
+          && poll.group().isKnown()
+          && !listed.contains(worker.pod())) {
+        next = next.withUnresponsive(worker);
+      }
+      for (var recovery : recoveries) {
+        if (recovery.pod().equals(worker.pod())) {
+          next = next.withRecovery(recovery);
+        }
+      }
+    }
+    return next.without(loss -> loss.at().isBefore(poll.at().minus(span)));
+  }
+
+  private Map<String, Boolean> nextIsMember(StageObservation poll, Set<String> listed) {
+    var next = new HashMap<>(isMember);
+    next.keySet().retainAll(poll.workersByPod().keySet());
+    for (var worker : poll.workers()) {
+      if (worker.hasNewReport() && isOutside(worker.report())) {
+        next.put(worker.pod(), false);
+      } else if (listed.contains(worker.pod())
+          || worker.hasNewReport() && worker.report().memberId() != null) {
+        next.put(worker.pod(), true);
+      }
+    }
+    return Map.copyOf(next);
+  }
+
+  private static boolean isOutside(WorkerReport report) {
+    return report.role() != WorkerRole.ACTIVE
+        || report.diagnostics().problem(WorkerProblem.Kind.TRIAL_FAILED).isPresent()
+        || report.recovery() != null && report.memberId() == null;
+  }
+
+  private Outage nextOutage(StageObservation poll) {
+    boolean isDown =
+        poll.cluster().state() == ClusterConnectivity.State.UNREACHABLE
+            || poll.partitions().values().stream().anyMatch(one -> one.committed().isUnanswered());
+    if (!isDown) {
+      return outage;
+    }
+    return new Outage(
+        outage != null && outage.covers(poll.at()) ? outage.from : poll.at(), poll.at());
+  }
+
+  /** An end before the pod's role was known counts if the pod turns out to be a member. */
+  private boolean hasEndedAsMember(
+      WorkerObservation before, WorkerObservation worker, Map<String, Boolean> nextIsMember) {
+    if (isMember.containsKey(worker.pod())) {
+      return isMember.get(worker.pod()) && worker.lastDeadRestart() > before.lastDeadRestart();
+    }
+    return nextIsMember.getOrDefault(worker.pod(), false)
+        && worker.lastDeadRestart() > 0
+        && worker.lastEnd().at() != null;
+  }
+
+  private static boolean isUnresponsive(WorkerObservation worker) {
+    return worker != null
+        && worker.report() != null
+        && worker.wasPolled()
+        && !worker.hasNewReport();
+  }
+
+  private MembershipHistory withEnd(
+      WorkerObservation before, WorkerObservation worker, Instant now) {
+    Predicate<MembershipLoss> isSame =
+        loss ->
+            loss.cause() != Cause.REPORTED
+                && loss.pod().equals(worker.pod())
+                && loss.restart() == worker.lastDeadRestart();
+    var known = losses.stream().filter(isSame).findFirst();
+    if (known.filter(loss -> loss.cause() != Cause.UNRESPONSIVE).isPresent()) {
+      return this;
+    }
+    var endedAt = Objects.requireNonNullElse(worker.lastEnd().at(), now);
+    var lastAnswer =
+        known
+            .map(MembershipLoss::at)
+            .orElse(isUnresponsive(before) ? before.reportedAt() : endedAt);
+    var cause = lastAnswer.plus(MIN_FREEZE).isBefore(endedAt) ? Cause.FROZEN : Cause.CRASHED;
+    return with(
+        worker.pod(),
+        worker.lastDeadRestart(),
+        lastAnswer,
+        worker.lastEnd().isOutOfMemory() ? Cause.OUT_OF_MEMORY : cause,
+        known);
+  }
+
+  private MembershipHistory withUnresponsive(WorkerObservation worker) {
+    boolean isKnown =
+        losses.stream()
+            .anyMatch(
+                loss -> loss.pod().equals(worker.pod()) && loss.at().equals(worker.reportedAt()));
+    return isKnown
+        ? this
+        : with(
+            worker.pod(),
+            worker.report().restart(),
+            worker.reportedAt(),
+            Cause.UNRESPONSIVE,
+            Optional.empty());
+  }
+
+  /** A trial's report can excuse a loss that was counted before. */
+  private MembershipHistory withRecovery(WorkerRecovery recovery) {
+    if (!recovery.lostMembership()) {
+      return without(loss -> loss.isReportedAs(recovery));
+    }
+    if (losses.stream().anyMatch(loss -> loss.isReportedAs(recovery))) {
+      return this;
+    }
+    var known =
+        losses.stream()
+            .filter(loss -> loss.cause() == Cause.UNRESPONSIVE && loss.pod().equals(recovery.pod()))
+            .filter(loss -> loss.at().isBefore(recovery.startedAt().plus(SAME_MOMENT)))
+            .max(Comparator.comparing(MembershipLoss::at));
+    return with(recovery.pod(), 0, recovery.startedAt(), Cause.REPORTED, known);
+  }
+
+  /** Adds a loss. It replaces {@code known}, which is the same loss as it was seen first. */
+  private MembershipHistory with(
+      String pod, long restart, Instant at, Cause cause, Optional<MembershipLoss> known) {
+    var incident =
+        known
+            .or(
+                () ->
+                    losses.stream()
+                        .filter(other -> hasCommonCause(other, pod, at, cause))
+                        .findFirst())
+            .map(MembershipLoss::incident)
+            .orElse(at);
+    var all = new ArrayList<>(losses);
+    known.ifPresent(all::remove);
+    all.add(new MembershipLoss(pod, restart, at, cause, incident));
+    return new MembershipHistory(
+        List.copyOf(all.subList(Math.max(0, all.size() - MAX_LOSSES), all.size())),
+        isMember,
+        outage);
+  }
+
+  private boolean hasCommonCause(MembershipLoss other, String pod, Instant at, Cause cause) {
+    if (cause == Cause.OUT_OF_MEMORY || other.cause() == Cause.OUT_OF_MEMORY) {
+      return false;
+    }
+    boolean isInOutage =
+        cause == Cause.REPORTED && outage != null && outage.covers(at) && outage.covers(other.at());
+    return isInOutage
+        || !other.pod().equals(pod)
+            && Duration.between(other.incident(), at).abs().compareTo(SAME_MOMENT) <= 0;
+  }
+
+  private MembershipHistory without(Predicate<MembershipLoss> unwanted) {
+    return new MembershipHistory(
+        losses.stream().filter(unwanted.negate()).toList(), isMember, outage);
+  }
+}

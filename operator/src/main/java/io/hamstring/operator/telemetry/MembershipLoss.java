@@ -1,0 +1,61 @@
+package io.hamstring.operator.telemetry;
+
+import io.hamstring.contract.names.Incarnation.GroupInstanceId;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The unplanned end of a worker's membership in its consumer group.
+ *
+ * @param restart the restart number in the member's ID; only losses that the operator saw need it
+ * @param incident losses with a common cause have the same value: the time of one of them
+ */
+public record MembershipLoss(String pod, long restart, Instant at, Cause cause, Instant incident) {
+
+  /** How the membership ended. The names are stored in the status. */
+  public enum Cause {
+    OUT_OF_MEMORY,
+    /** The container ended after the worker had stopped answering. */
+    FROZEN,
+    /** The container ended in another way. */
+    CRASHED,
+    /** The worker does not answer, and the group no longer lists it. */
+    UNRESPONSIVE,
+    /** The worker has survived, and reports the loss. */
+    REPORTED
+  }
+
+  /** One loss for each incident, the oldest first. */
+  public static List<MembershipLoss> onePerIncident(List<MembershipLoss> losses) {
+    var first = new TreeMap<Instant, MembershipLoss>();
+    losses.forEach(loss -> first.putIfAbsent(loss.incident, loss));
+    return List.copyOf(first.values());
+  }
+
+  /** Reads an entry of {@link PersistedWindow#losses}; empty if it is not readable. */
+  static Optional<MembershipLoss> parse(String text, PersistedWindow.LossDetail detail) {
+    var parts = text.split("@", 2);
+    var id = GroupInstanceId.of(parts[0]).orElse(new GroupInstanceId("", parts[0], 0));
+    try {
+      var at = Instant.parse(parts[parts.length - 1]);
+      return Optional.of(
+          detail == null
+              ? new MembershipLoss(id.pod(), id.restart(), at, Cause.REPORTED, at)
+              : new MembershipLoss(
+                  id.pod(), detail.restart(), at, detail.cause(), detail.incident()));
+    } catch (DateTimeParseException unreadable) {
+      return Optional.empty();
+    }
+  }
+
+  String toText() {
+    return pod + "@" + at;
+  }
+
+  boolean isReportedAs(WorkerRecovery recovery) {
+    return cause == Cause.REPORTED && pod.equals(recovery.pod()) && at.equals(recovery.startedAt());
+  }
+}

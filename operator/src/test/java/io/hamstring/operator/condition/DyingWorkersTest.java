@@ -1,0 +1,199 @@
+package io.hamstring.operator.condition;
+
+import static io.hamstring.operator.telemetry.StageObservations.T0;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.report.Diagnostics;
+import io.hamstring.contract.report.WorkerProblem;
+import io.hamstring.contract.report.WorkerRole;
+import io.hamstring.operator.symptom.SymptomType;
+import io.hamstring.operator.telemetry.MembershipLoss.Cause;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What the conditions say when workers cannot report their own trouble. */
+class DyingWorkersTest {
+
+  private final PolledStage stage = new PolledStage();
+  private final PolledStage.Worker worker = stage.worker("w-0");
+
+  private void dieAndReturn(boolean isOutOfMemory) {
+    worker.die(isOutOfMemory);
+    stage.run(10);
+    worker.start();
+    stage.run(10);
+  }
+
+  @Test
+  void threeDeathsAreReportedWithTheirRemediesUntilTheWindowHasPassed() {
+    stage.run(10);
+    dieAndReturn(true);
+    dieAndReturn(false);
+    assertThat(stage.raised()).isEmpty();
+
+    dieAndReturn(true);
+    assertThat(stage.condition("RepeatedMembershipLoss"))
+        .startsWith("True")
+        .contains(
+            "3 times",
+            "2 ran out of memory, 1 crashed",
+            "limits.memory",
+            "w-0 -c worker --previous");
+    stage.run(720);
+    assertThat(stage.condition("Healthy")).startsWith("True");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aKillByTheLivenessProbeCountsOnce(boolean isFenced) {
+    stage.run(10);
+    worker.freeze();
+    if (isFenced) {
+      worker.leaveGroup();
+    }
+    stage.run(25);
+    dieAndReturn(false);
+
+    assertThat(stage.losses()).containsExactly(Cause.FROZEN);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
+  void eachLossCountsOnceWheneverTheOperatorRestarts(int seed) {
+    var random = new Random(seed);
+    stage.run(10);
+    for (int losses = 1; losses <= 3; losses++) {
+      List<Runnable> steps =
+          switch (random.nextInt(3)) {
+            case 0 -> List.of(worker::freeze, worker::leaveGroup, worker::rejoin);
+            case 1 ->
+                List.of(worker::freeze, worker::leaveGroup, () -> worker.die(false), worker::start);
+            default -> List.of(() -> worker.die(true), worker::leaveGroup, worker::start);
+          };
+      for (var step : steps) {
+        if (random.nextInt(3) == 0) {
+          stage.restartOperator();
+        }
+        step.run();
+        stage.run(5 + random.nextInt(20));
+      }
+      assertThat(stage.losses()).hasSize(losses);
+    }
+  }
+
+  @Test
+  void aLostNodeIsOneLossAlsoWhenItReturns() {
+    var all = List.of(worker, stage.worker("w-1"), stage.worker("w-2"));
+    stage.run(10);
+    all.forEach(PolledStage.Worker::freeze);
+    all.forEach(PolledStage.Worker::leaveGroup);
+    stage.run(30);
+    assertThat(stage.losses()).containsExactly(Cause.UNRESPONSIVE);
+
+    stage.restartOperator();
+    for (var one : all) {
+      one.rejoin();
+      stage.run(15);
+    }
+    assertThat(stage.losses()).hasSize(1);
+  }
+
+  @Test
+  void aKafkaOutageIsOneLoss() {
+    var all = List.of(worker, stage.worker("w-1"), stage.worker("w-2"), worker);
+    stage.run(10);
+    stage.setKafkaDown(true);
+    stage.run(180);
+    stage.setKafkaDown(false);
+    for (var one : all) {
+      one.rejoin();
+      stage.run(15);
+    }
+    stage.restartOperator();
+    stage.run(10);
+
+    assertThat(stage.losses()).hasSize(1);
+  }
+
+  @Test
+  void terminatingStandbyAndWithdrawnWorkersLoseNothing() {
+    var standby = stage.worker("standby");
+    var withdrawn = stage.worker("withdrawn");
+    stage.run(10);
+    worker.terminate();
+    standby.report().role(WorkerRole.STANDBY);
+    var failed = new WorkerProblem(WorkerProblem.Kind.TRIAL_FAILED, "bad", T0);
+    withdrawn.report().diagnostics(new Diagnostics(List.of(failed), List.of(), Duration.ZERO));
+    var all = List.of(worker, standby, withdrawn);
+    all.forEach(PolledStage.Worker::leaveGroup);
+    stage.run(10);
+    all.forEach(PolledStage.Worker::freeze);
+    stage.run(20);
+    all.forEach(one -> one.die(false));
+    stage.run(20);
+    standby.start();
+    stage.run(20);
+
+    assertThat(stage.losses()).isEmpty();
+  }
+
+  @Test
+  void theAllowanceForStartingEndsAtTheSecondDeathSinceACommit() {
+    stage.receive(10, 0);
+    stage.run(10);
+    dieAndReturn(true);
+    stage.process(0, 0);
+    worker.die(true);
+    stage.run(150);
+    assertThat(stage.condition("InputWithoutOutput")).startsWith("Unknown NoWorkers");
+
+    worker.die(true);
+    stage.run(5);
+    assertThat(stage.condition("InputWithoutOutput"))
+        .startsWith("True")
+        .contains("w-0 has died 2 times", "limits.memory");
+    assertThat(stage.raised())
+        .as("an idle partition does not continue")
+        .doesNotContain(SymptomType.PARTITION_STALLED);
+  }
+
+  @Test
+  void withoutWorkersOnlyWhatKafkaShowsStaysFalse() {
+    stage.run(10);
+    worker.die(false);
+    stage.run(70);
+
+    assertThat(falseConditions())
+        .containsExactly("InputWithoutOutput", "PartitionStalled", "GhostMember", "FallingBehind");
+  }
+
+  private List<String> falseConditions() {
+    return Stream.of(SymptomType.values())
+        .map(SymptomType::id)
+        .filter(type -> stage.condition(type).startsWith("False"))
+        .toList();
+  }
+
+  @Test
+  void readyBlamesKafkaOnlyIfItKeepsTheWorkersOut() {
+    stage.run(10);
+    stage.setKafkaDown(true);
+    worker.die(false);
+    stage.run(70);
+    assertThat(stage.condition("Ready")).startsWith("False WorkersNotReady");
+
+    worker.start();
+    worker.report().recovering(FailureKind.TRANSPORT_LOST, 80);
+    stage.run(5);
+    assertThat(stage.condition("Ready"))
+        .startsWith("False KafkaUnreachable")
+        .contains("cannot reach Kafka", "0/1 workers ready");
+    assertThat(stage.condition("WorkersNotReady")).startsWith("True");
+  }
+}

@@ -1,0 +1,125 @@
+package io.hamstring.operator.condition;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hamstring.operator.symptom.StagePace;
+import java.time.Duration;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class FallingBehindTest {
+
+  private final PolledStage stage = new PolledStage();
+
+  FallingBehindTest() {
+    stage.worker("w-0").report().owning(0).owning(1);
+    stage.run(10);
+    stage.receive(20, 10);
+    stage.process(2, 1);
+  }
+
+  private String condition() {
+    return stage.condition("FallingBehind");
+  }
+
+  @Test
+  void aSlowStageIsReportedUntilItsBacklogDrains() {
+    stage.run(330);
+    assertThat(stage.raised()).isEmpty();
+
+    stage.run(60);
+    assertThat(condition())
+        .startsWith("True TooFewWorkers")
+        .contains("gets 30 records/s and processes 3.0", "replicas");
+    assertThat(stage.condition("Ready")).startsWith("True");
+    assertThat(stage.condition("Healthy")).startsWith("False FallingBehind");
+
+    stage.process(22, 11);
+    stage.run(140);
+    assertThat(condition()).startsWith("False");
+  }
+
+  @Test
+  void theRemedyFitsTheCause() {
+    stage.worker("w-1").report().owning(1);
+    stage.run(400);
+    assertThat(condition()).startsWith("True SlowProcessing").contains("parallelRecords");
+
+    stage.receive(20, 1);
+    stage.process(2, 100);
+    stage.run(400);
+    assertThat(condition()).startsWith("True HotPartition").contains("in-0", "alone gets 20");
+
+    stage.setPace(new StagePace(Duration.ZERO, 3, false));
+    stage.run(5);
+    assertThat(condition()).startsWith("True RateLimited");
+
+    stage.process(0, 0);
+    stage.run(200);
+    assertThat(condition()).startsWith("True NothingProcessed");
+    assertThat(stage.condition("Healthy")).startsWith("False InputWithoutOutput");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {5, 60, 200})
+  void aBacklogThatDrainsIsSilent(int secondsOfArrival) {
+    stage.receive(5000, 5000);
+    stage.run(secondsOfArrival);
+    stage.receive(1, 0);
+    stage.run(1200);
+
+    assertThat(stage.raised()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4})
+  void burstsAndRestartsOfTheOperatorDoNotEndIt(int seed) {
+    var random = new Random(seed);
+    stage.run(400);
+    stage.restartOperator();
+    for (int burst = 0; burst < 20; burst++) {
+      stage.receive(20, 10);
+      stage.run(60);
+      stage.receive(0, 0);
+      stage.run(random.nextInt(180));
+      assertThat(condition()).startsWith("True");
+    }
+  }
+
+  @Test
+  void aReplayAndAResumptionBeginANewWindow() {
+    stage.run(290);
+    stage.rewind();
+    stage.run(290);
+    stage.suspendAndResume();
+    stage.run(290);
+    assertThat(stage.raised()).isEmpty();
+
+    stage.run(30);
+    assertThat(condition()).startsWith("True");
+  }
+
+  @Test
+  void theBatchTimeoutIsAdded() {
+    stage.setPace(new StagePace(Duration.ofMinutes(10), 0, false));
+    stage.run(990);
+    assertThat(stage.raised()).isEmpty();
+
+    stage.run(200);
+    assertThat(condition()).startsWith("True");
+  }
+
+  @Test
+  void withOldestFirstAPartitionMayWaitWhileTheWholeBacklogDrains() {
+    stage.setPace(new StagePace(Duration.ZERO, 0, true));
+    stage.receive(50_000, 10);
+    stage.run(5);
+    stage.receive(10, 10);
+    stage.process(100, 1);
+    stage.run(900);
+
+    assertThat(stage.raised()).isEmpty();
+  }
+}

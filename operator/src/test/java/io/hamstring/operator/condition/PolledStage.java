@@ -1,0 +1,228 @@
+package io.hamstring.operator.condition;
+
+import static io.hamstring.operator.telemetry.StageObservations.T0;
+
+import io.hamstring.contract.FailureKind;
+import io.hamstring.operator.spec.Mappers;
+import io.hamstring.operator.symptom.StagePace;
+import io.hamstring.operator.symptom.SymptomEvaluator;
+import io.hamstring.operator.symptom.SymptomEvaluator.MonitoredStage;
+import io.hamstring.operator.symptom.SymptomType;
+import io.hamstring.operator.telemetry.ContainerEnd;
+import io.hamstring.operator.telemetry.MembershipLoss;
+import io.hamstring.operator.telemetry.ObservationWindow;
+import io.hamstring.operator.telemetry.PersistedWindow;
+import io.hamstring.operator.telemetry.PipelineKey;
+import io.hamstring.operator.telemetry.StageKey;
+import io.hamstring.operator.telemetry.StageObservation;
+import io.hamstring.operator.telemetry.StageObservations;
+import io.hamstring.operator.telemetry.StageObservations.Report;
+import io.hamstring.operator.telemetry.StagePhase;
+import io.hamstring.operator.telemetry.StageWorkerStatus;
+import io.hamstring.operator.telemetry.TelemetryStore;
+import io.hamstring.operator.telemetry.TimeScale;
+import io.hamstring.operator.telemetry.WorkerObservation;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * A stage with two partitions whose rates and workers a test sets, and the operator that polls it.
+ */
+final class PolledStage {
+
+  private final Map<String, Worker> workers = new TreeMap<>();
+  private final Set<SymptomType> raised = EnumSet.noneOf(SymptomType.class);
+  private final TelemetryStore store = new TelemetryStore();
+  private final StageKey key = new PipelineKey("security", "p").stage("a");
+  private final long[] ends = new long[2];
+  private final long[] committed = new long[2];
+  private int[] arriving = {0, 0};
+  private int[] capacity = {100, 100};
+  private StagePace pace = new StagePace(Duration.ZERO, 0, false);
+  private PipelineConditions conditions = PipelineConditions.notObserved();
+  private boolean isKafkaDown;
+  private long second;
+
+  /** A pod, whose changes the next poll sees. */
+  final class Worker {
+    private final String pod;
+    private Report report;
+    private ContainerEnd end = ContainerEnd.NONE;
+    private boolean answers;
+    private boolean isListed;
+    private boolean terminating;
+
+    private Worker(String pod) {
+      this.pod = pod;
+      start();
+    }
+
+    void start() {
+      report = Report.of(pod, end.count() + 1).startedAt(second);
+      answers = true;
+      isListed = true;
+    }
+
+    Report report() {
+      return report;
+    }
+
+    void freeze() {
+      answers = false;
+    }
+
+    void leaveGroup() {
+      isListed = false;
+    }
+
+    void rejoin() {
+      report.recovered(FailureKind.MEMBERSHIP_LOST, second);
+      answers = true;
+      isListed = true;
+    }
+
+    void die(boolean isOutOfMemory) {
+      answers = false;
+      end = new ContainerEnd(end.count() + 1, T0.plusSeconds(second), isOutOfMemory);
+    }
+
+    void terminate() {
+      terminating = true;
+    }
+
+    private boolean isReady() {
+      return answers && report.report().recovery() == null;
+    }
+
+    private void addTo(StageObservations poll) {
+      poll.worker(
+          new WorkerObservation(
+                  pod,
+                  "Running",
+                  isReady(),
+                  end.count(),
+                  end.count(),
+                  answers ? report.report() : null,
+                  null,
+                  answers ? null : "timed out",
+                  terminating,
+                  end)
+              .at(T0.plusSeconds(second)));
+      if (isListed) {
+        poll.member(report.report().instanceId());
+      }
+    }
+  }
+
+  Worker worker(String pod) {
+    return workers.computeIfAbsent(pod, Worker::new);
+  }
+
+  /** Records a second in each partition. */
+  void receive(int... rates) {
+    arriving = rates;
+  }
+
+  void process(int... rates) {
+    capacity = rates;
+  }
+
+  void setPace(StagePace other) {
+    pace = other;
+  }
+
+  void setKafkaDown(boolean isDown) {
+    isKafkaDown = isDown;
+  }
+
+  void rewind() {
+    Arrays.fill(committed, 0);
+  }
+
+  void suspendAndResume() {
+    store.markWithoutWorkers(key);
+  }
+
+  void restartOperator() {
+    var memory = window().toPersistedWindow().withLosses(3);
+    var mapper = Mappers.acrossReleases().build();
+    store.retainStages(key.pipeline(), Set.of());
+    store.restoreWindow(
+        key, mapper.convertValue(mapper.valueToTree(memory), PersistedWindow.class));
+    conditions =
+        PipelineConditions.restored(
+            conditions.conditions(), 1, List.of("a"), conditions.activeSymptoms());
+  }
+
+  void run(int seconds) {
+    for (long end = second + seconds; second < end; ) {
+      second += StageTimeline.POLL_SECONDS;
+      store.record(key, StageTimeline.THRESHOLDS.longestWindow(), poll());
+      judge(T0.plusSeconds(second));
+    }
+  }
+
+  private StageObservation poll() {
+    var poll = StageObservations.at(second);
+    workers.values().forEach(worker -> worker.addTo(poll));
+    if (isKafkaDown) {
+      return poll.unreachable().build();
+    }
+    for (int i = 0; i < ends.length; i++) {
+      ends[i] += (long) arriving[i] * StageTimeline.POLL_SECONDS;
+      committed[i] =
+          Math.min(ends[i], committed[i] + (long) capacity[i] * StageTimeline.POLL_SECONDS);
+      poll.partition(i, committed[i], ends[i]);
+    }
+    return poll.build();
+  }
+
+  private void judge(Instant now) {
+    int ready = (int) workers.values().stream().filter(Worker::isReady).count();
+    var status = new StageWorkerStatus("a", workers.size(), ready, 0, StagePhase.RUNNING, null, "");
+    var symptoms =
+        SymptomEvaluator.evaluate(
+            new MonitoredStage("security", "a", "p-a", null, false, pace),
+            window(),
+            StageTimeline.THRESHOLDS,
+            now);
+    symptoms.put(SymptomType.WORKERS_NOT_READY, WorkersSymptom.of(status, now));
+    var look =
+        new PipelineObservation(
+            1,
+            PipelineObservation.Activity.ACTIVE,
+            List.of(),
+            List.of(),
+            List.of(),
+            ReconcileBlocker.NONE,
+            List.of(status),
+            Map.of("a", symptoms));
+    conditions = conditions.afterObservation(look, TimeScale.REAL_TIME, now);
+    conditions.activeSymptoms().values().forEach(active -> raised.addAll(active.keySet()));
+  }
+
+  private ObservationWindow window() {
+    return store.of(key).orElseThrow();
+  }
+
+  List<MembershipLoss.Cause> losses() {
+    return window().lossesAfter(Instant.EPOCH).stream().map(MembershipLoss::cause).toList();
+  }
+
+  /** Status, reason and message. */
+  String condition(String type) {
+    var observed = conditions.conditions().get(type).observed();
+    return observed.status().text() + " " + observed.reason() + ": " + observed.message();
+  }
+
+  /** The symptoms that have ever been active. */
+  Set<SymptomType> raised() {
+    return raised;
+  }
+}
