@@ -22,5 +22,34 @@ conditions:
   - {condition: DeadLetterUnavailable, severity: critical, for: 1m, summary: the dead-letter topic is missing or rejects records}
   - {condition: RetentionRisk, severity: warning, for: 1m, summary: Kafka will soon delete offsets or unread records}
   - {condition: PoisonRecords, severity: warning, for: 1m, summary: records cannot be processed}
+  - {condition: PoisonRecords, reasons: [PartitionBlocked], alert: PartitionBlocked, severity: critical, for: 1m, summary: a partition waits at a record that cannot be processed}
+  - {condition: FallingBehind, severity: warning, for: 1m, summary: records wait for long and the lag does not shrink}
   - {condition: RecordsRejected, severity: warning, for: 1m, summary: a stage drops many records as invalid}
   - {condition: SlowBatches, severity: warning, for: 1m, summary: batches take almost as long as maxPollInterval}
+
+# While the alert of a cause fires, and for two more minutes, the alerts that it explains are silent for the same stage. A pair
+# applies only if the cause is enabled and at least as severe. With `reasons`, only these reasons of the condition are a cause.
+causes:
+  KafkaUnreachable:
+    reasons: [WorkersDisconnected, PartitionsUnavailable]
+    explains: &stoppedWorkers [WorkersNotReady, InputWithoutOutput, PartitionStalled, AbortsWhileLagGrows, FallingBehind]
+  NotAuthorized: {reasons: [WorkersNotAuthorized], explains: *stoppedWorkers}
+  Misconfigured: {reasons: [WorkerSettingsRejected, ListenerExpectsTls, NotAKafkaListener], explains: *stoppedWorkers}
+  TopicMissing: {explains: *stoppedWorkers}
+  IdentityConflict: {reasons: [InstanceFenced], explains: *stoppedWorkers}
+  ProcessorUnavailable: {explains: *stoppedWorkers}
+  SinkUnavailable: {explains: *stoppedWorkers}
+  DeadLetterUnavailable:
+    explains: &waitingRecords [InputWithoutOutput, PartitionStalled, AbortsWhileLagGrows, FallingBehind]
+  BlockedByTransaction: {reasons: [OffsetsNotStable, TransactionMarkerMissing], explains: *waitingRecords}
+  StateDegraded:
+    reasons: [StateMismatch, UnprovenState, StateMemoryFull, SlowRestore, WaitingForChangelog]
+    explains: *waitingRecords
+  WritesDelayed: {explains: *waitingRecords}
+  PartitionBlocked: {explains: [PoisonRecords, InputWithoutOutput, PartitionStalled, AbortsWhileLagGrows, FallingBehind]}
+  RepeatedMembershipLoss: {explains: [WorkersNotReady, AbortsWhileLagGrows]}
+  WorkersNotReady: {reasons: [PodsNotReady], explains: [PartitionStalled, FallingBehind]}
+  GhostMember: {explains: [PartitionStalled, FallingBehind]}
+  InputWithoutOutput: {explains: [PartitionStalled, FallingBehind]}
+  PartitionStalled: {explains: [FallingBehind]}
+  AbortsWhileLagGrows: {explains: [FallingBehind]}

@@ -2,36 +2,51 @@
 {{- $values := .Values.prometheusRule }}
 {{- $job := printf "job=%q,namespace=%q" (include "hamstring.fullname" .) .Release.Namespace }}
 {{- $pipeline := "{{ $labels.namespace }}/{{ $labels.pipeline }}" }}
+{{- $file := .Files.Get "files/alerts.yaml" | fromYaml }}
+{{- $causes := list }}
+{{- range $row := $file.conditions }}
+{{- $_ := set $row "name" (printf "Hamstring%s" (default .condition .alert)) }}
+{{- $cause := get $file.causes (default .condition .alert) }}
+{{- if and $cause (not (has .name $values.disabled)) }}
+{{- $causes = append $causes (merge (dict) $cause $row) }}
+{{- end }}
+{{- end }}
 {{- $alerts := list }}
-{{- range (.Files.Get "files/alerts.yaml" | fromYaml).conditions }}
+{{- range $row := $file.conditions }}
+{{- $explainedBy := list }}
+{{- range $causes }}
+{{- if and (has (default $row.condition $row.alert) .explains) (has .severity (list "critical" $row.severity)) }}
+{{- $explainedBy = append $explainedBy .name }}
+{{- end }}
+{{- end }}
 {{- $alerts = append $alerts (dict
-    "name" (printf "Hamstring%s" .condition) "section" .condition "for" .for "severity" .severity
-    "expr" (printf "max by (namespace, pipeline) (hamstring_pipeline_condition{condition=%q,status=\"true\"}) == 1" .condition)
+    "name" .name "section" .condition "for" .for "severity" .severity "held" true
+    "expr" (include "hamstring.alerts.active" (dict "row" $row "causes" $explainedBy))
     "summary" (printf "%s: %s" $pipeline .summary)
-    "description" (printf "kubectl -n {{ $labels.namespace }} get hpl {{ $labels.pipeline }} -o jsonpath='{.status.conditions[?(@.type==%q)].message}' says which stage, pod and partition, and what to do." .condition)) }}
+    "description" (printf "%skubectl -n {{ $labels.namespace }} get hpl {{ $labels.pipeline }} -o jsonpath='{.status.conditions[?(@.type==%q)].message}' says which pod and partition, and what to do." (include "hamstring.alerts.stages" $row) .condition)) }}
 {{- end }}
 {{- $operator := list
-    (dict "name" "HamstringSpecInvalid" "section" "SpecValid" "for" "5m" "severity" "warning"
+    (dict "name" "HamstringSpecInvalid" "section" "SpecValid" "for" "5m" "severity" "warning" "held" true
       "expr" "max by (namespace, pipeline) (hamstring_pipeline_condition{condition=\"SpecValid\",status=\"false\"}) == 1"
       "summary" (printf "%s: the spec is invalid" $pipeline)
       "description" "Running workers continue with the last valid spec. The condition SpecValid lists all problems.")
-    (dict "name" "HamstringStalled" "section" "Stalled" "for" "5m" "severity" "warning"
+    (dict "name" "HamstringStalled" "section" "Stalled" "for" "5m" "severity" "warning" "held" true
       "expr" "max by (namespace, pipeline) (hamstring_pipeline_condition{condition=\"Stalled\",status=\"true\"}) == 1 unless on (namespace, pipeline) (hamstring_pipeline_condition{condition=\"SpecValid\",status=\"false\"} == 1 or hamstring_pipeline_condition{condition=\"IdentityConflict\",status=\"true\"} == 1)"
       "summary" (printf "%s: the latest spec does not run, and a person must act" $pipeline)
       "description" "A rollout has failed, or the operator cannot apply an object. The condition Stalled says why.")
-    (dict "name" "HamstringStatusWritesFail" "for" "5m" "severity" "warning"
+    (dict "name" "HamstringStatusWritesFail" "for" "5m" "severity" "warning" "held" true
       "expr" "max by (namespace, pipeline) (hamstring_pipeline_status_write_failing) == 1"
       "summary" (printf "%s: the operator cannot write its status" $pipeline)
       "description" "What kubectl shows is outdated; metrics and the status page are not. The Event StatusRejected or the operator's log names the cause.")
-    (dict "name" "HamstringNotReady" "section" "Ready" "for" "15m" "severity" "warning"
+    (dict "name" "HamstringNotReady" "section" "Ready" "for" "15m" "severity" "warning" "held" true
       "expr" "max by (namespace, pipeline) (hamstring_pipeline_condition{condition=\"Ready\",status=\"false\"}) == 1 and sum by (namespace, pipeline) (hamstring_stage_workers{state=\"wanted\"}) > 0"
       "summary" (printf "%s: not ready for 15 minutes" $pipeline)
       "description" "The condition Ready names the most severe reason: a problem with its own alert, or workers that do not start.")
-    (dict "name" "HamstringReadyUnknown" "section" "Ready" "for" "15m" "severity" "warning"
+    (dict "name" "HamstringReadyUnknown" "section" "Ready" "for" "15m" "severity" "warning" "held" true
       "expr" "max by (namespace, pipeline) (hamstring_pipeline_condition{condition=\"Ready\",status=\"unknown\"}) == 1"
       "summary" (printf "%s: its state is unknown" $pipeline)
       "description" "The operator has had no recent information from the workers or from Kafka for 15 minutes. The condition Ready names what is missing.")
-    (dict "name" "HamstringOperatorDown" "for" "5m" "severity" "critical"
+    (dict "name" "HamstringOperatorDown" "for" "2m" "severity" "critical"
       "expr" (printf "absent(operator_sdk_reconciliations_queue_size_hamstringpipeline{%s})" $job)
       "summary" "no operator is running, or Prometheus does not scrape it"
       "description" "The workers continue, but they are not monitored, repaired or scaled.")
@@ -64,13 +79,23 @@ metadata:
     {{- merge (include "hamstring.labels" . | fromYaml) $values.labels | toYaml | nindent 4 }}
 spec:
   groups:
-    {{- range $group := list (dict "name" "hamstring-pipelines" "rules" $alerts) (dict "name" "hamstring-operator" "rules" $operator) }}
+    {{- range $group := list (dict "name" "hamstring-pipelines" "causes" $causes "rules" $alerts) (dict "name" "hamstring-operator" "rules" $operator) }}
     - name: {{ $group.name }}
       rules:
+        {{- range $group.causes }}
+        - record: hamstring:stage_cause
+          expr: {{ include "hamstring.alerts.cause" . | quote }}
+          labels: {cause: {{ .name }}}
+        {{- end }}
         {{- range $group.rules }}
         {{- if not (has .name $values.disabled) }}
         - alert: {{ .name }}
+          {{- if .held }}
+          expr: |-
+            {{- include "hamstring.alerts.held" (dict "name" .name "expr" .expr "job" $job) | nindent 12 }}
+          {{- else }}
           expr: {{ .expr | quote }}
+          {{- end }}
           for: {{ .for }}
           labels:
             {{- merge (dict "severity" .severity) $values.alertLabels | toYaml | nindent 12 }}

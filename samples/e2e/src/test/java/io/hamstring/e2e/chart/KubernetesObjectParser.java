@@ -64,7 +64,8 @@ final class KubernetesObjectParser {
   private static final Map<String, Set<String>> FIELDS =
       Map.of(
           MONITORING + "PrometheusRule",
-          Set.of("groups", "name", "rules", "alert", "expr", "for", "labels", "annotations"),
+          Set.of(
+              "groups", "name", "rules", "alert", "record", "expr", "for", "labels", "annotations"),
           MONITORING + "ServiceMonitor",
           Set.of("selector", "matchLabels", "endpoints", "port", "path", "interval", "honorLabels"),
           MONITORING + "PodMonitor",

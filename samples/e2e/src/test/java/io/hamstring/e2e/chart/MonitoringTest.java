@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -37,6 +38,10 @@ class MonitoringTest {
   private static final Pattern LABEL_VALUES = Pattern.compile("label_values\\((.*), (\\w+)\\)");
   private static final Path RUNBOOK = Path.of("../../operator/docs/runbook.md");
   private static final ObjectMapper JSON = new ObjectMapper();
+
+  /** A healthy pipeline has no series of these; PipelineMetricsTest checks them. */
+  private static final Set<String> ONLY_WITH_PROBLEMS =
+      Set.of("hamstring_pipeline_problem", "hamstring_pipeline_unjudged");
 
   @TempDir static Path folder;
   private static ExportedMetrics exportedMetrics;
@@ -61,6 +66,7 @@ class MonitoringTest {
         .findValues("rules")
         .stream()
         .flatMap(rules -> StreamSupport.stream(rules.spliterator(), false))
+        .filter(rule -> rule.has("alert"))
         .toList();
   }
 
@@ -157,20 +163,39 @@ class MonitoringTest {
       METRIC.matcher(expression).results().forEach(found -> asked.add(found.group(1)));
     }
 
+    asked.removeAll(ONLY_WITH_PROBLEMS);
     assertThat(asked).hasSizeGreaterThan(25);
     assertThat(exportedMetrics.names()).containsAll(asked);
   }
 
   @Test
-  void documentedMetricsAreExported() throws IOException {
+  void exactlyTheDocumentedMetricsAreExported() throws IOException {
     var page = Files.readString(Path.of("../../operator/docs/monitoring.md"));
     var documented =
-        Pattern.compile("`(hamstring_\\w+)").matcher(page).results().map(found -> found.group(1));
+        Pattern.compile("`(hamstring_\\w+)")
+            .matcher(page)
+            .results()
+            .map(found -> found.group(1))
+            .toList();
 
     // A timer has no metric of its own name, but one with the suffix "_count".
-    assertThat(documented.toList())
+    assertThat(documented)
+        .filteredOn(name -> !ONLY_WITH_PROBLEMS.contains(name))
         .allSatisfy(
             name -> assertThat(exportedMetrics.names()).containsAnyOf(name, name + "_count"));
+    assertThat(exportedMetrics.names())
+        .filteredOn(name -> name.startsWith("hamstring_"))
+        .map(name -> name.replaceAll("_(count|sum|max|bucket)$", ""))
+        .isSubsetOf(documented);
+  }
+
+  @Test
+  void noQueryAddsUpStagesOfDifferentPipelines() throws IOException {
+    assertThat(queries())
+        .extracting(Query::expression)
+        .filteredOn(query -> query.matches(".* by \\([^)]*stage.*"))
+        .isNotEmpty()
+        .allMatch(query -> query.contains("by (namespace, pipeline, stage"));
   }
 
   @Test
@@ -236,22 +261,21 @@ class MonitoringTest {
   @Test
   void alertsFireAndResolve() throws Exception {
     assumeInstalled("promtool");
-    var rules = rules();
-    file("rules.yaml", groups(rules));
-    var tests = rules.stream().map(this::alertTest).toList();
-
-    promtool(
-        "test",
-        "rules",
-        file(
-            "tests.yaml",
-            Map.of(
-                "rule_files",
-                List.of("rules.yaml"),
-                "evaluation_interval",
-                "30s",
-                "tests",
-                tests)));
+    for (var rule : rules()) {
+      file("rules.yaml", groups(List.of(rule)));
+      promtool(
+          "test",
+          "rules",
+          file(
+              "tests.yaml",
+              Map.of(
+                  "rule_files",
+                  List.of("rules.yaml"),
+                  "evaluation_interval",
+                  "30s",
+                  "tests",
+                  List.of(alertTest(rule)))));
+    }
   }
 
   private Map<String, Object> alertTest(JsonNode rule) {
@@ -259,6 +283,8 @@ class MonitoringTest {
     var inputs = new ArrayList<Map<String, String>>();
     var labels = new LinkedHashMap<String, String>();
     labels.put("severity", rule.at("/labels/severity").asText());
+    inputs.add(input("hamstring_operator_leading", "1x200"));
+    var stages = "";
     // The problem starts after 20 minutes and ends 40 minutes later.
     switch (alert) {
       case "HamstringOperatorDown" -> {
@@ -281,6 +307,17 @@ class MonitoringTest {
         inputs.add(input("hamstring_pipeline_status_write_failing", "0x40 1x80 0x80"));
         labels.put("namespace", "default");
         labels.put("pipeline", "minimal");
+      }
+      case "HamstringPartitionBlocked" -> {
+        inputs.add(
+            Map.of(
+                "series",
+                "hamstring_pipeline_problem{namespace='default',pipeline='minimal',stage='a',condition='PoisonRecords',reason='PartitionBlocked'}",
+                "values",
+                "_x40 1x80 stale"));
+        labels.put("namespace", "default");
+        labels.put("pipeline", "minimal");
+        stages = "Stage a: PartitionBlocked. ";
       }
       case "HamstringOperatorQueueStuck" -> {
         var series = input("operator_sdk_reconciliations_queue_size", "0x40 50x80 0x80");
@@ -309,7 +346,8 @@ class MonitoringTest {
     fires.put("exp_labels", labels);
     var annotations = new LinkedHashMap<String, String>();
     for (var annotation : rule.path("annotations").properties()) {
-      annotations.put(annotation.getKey(), expandLabels(annotation.getValue().asText(), labels));
+      var text = annotation.getValue().asText().replaceFirst("^\\{\\{ range .* end }}", stages);
+      annotations.put(annotation.getKey(), expandLabels(text, labels));
     }
     fires.put("exp_annotations", annotations);
     return Map.of(
@@ -353,7 +391,7 @@ class MonitoringTest {
             .findFirst()
             .orElseThrow(() -> new AssertionError("there is no exported series " + start));
     var target = "job=\"hamstring-operator\",pod=\"operator-0\"";
-    if (!found.startsWith("hamstring_")) {
+    if (!found.contains("namespace=")) {
       target += ",namespace=\"ops\"";
     }
     return Map.of(
@@ -389,10 +427,10 @@ class MonitoringTest {
         program + " is not on the PATH; it comes with Debian's package prometheus");
   }
 
-  private static void promtool(String command, String sub, Path file) throws Exception {
+  static void promtool(String command, String sub, Path file) throws Exception {
     var process =
         new ProcessBuilder("promtool", command, sub, file.getFileName().toString())
-            .directory(folder.toFile())
+            .directory(file.getParent().toFile())
             .redirectErrorStream(true)
             .start();
     var output = new String(process.getInputStream().readAllBytes());

@@ -1,0 +1,57 @@
+{{/* The pipelines for which the alert of this name fires. */}}
+{{- define "hamstring.alerts.firing" -}}
+max by (namespace, pipeline) (ALERTS{alertname="{{ . }}",alertstate="firing"})
+{{- end }}
+
+{{/* The active problems of a row of files/alerts.yaml. */}}
+{{- define "hamstring.alerts.problems" -}}
+hamstring_pipeline_problem{condition="{{ .condition }}"{{ with .reasons }},reason=~"{{ join "|" . }}"{{ end }}}
+{{- end }}
+
+{{/* The stages that have a cause: 1 if its alert fires, and 0 before that. */}}
+{{- define "hamstring.alerts.cause" -}}
+{{- $stages := printf "max by (namespace, pipeline, stage) (%s)" (include "hamstring.alerts.problems" .) -}}
+({{ $stages }} and on (namespace, pipeline) {{ include "hamstring.alerts.firing" .name }}) or 0 * {{ $stages }}
+{{- end }}
+
+{{/*
+The pipelines that have the problem of .row in a stage in which none of .causes explains it. A cause that does not fire yet
+delays only a problem of the last minute, so that a cause that comes and goes hides nothing. An operator of an earlier release
+exports only the condition.
+*/}}
+{{- define "hamstring.alerts.active" -}}
+{{- $problems := include "hamstring.alerts.problems" .row -}}
+{{- $condition := printf "max by (namespace, pipeline) (hamstring_pipeline_condition{condition=%q,status=\"true\"}) == 1" .row.condition -}}
+{{- if .causes -}}
+{{- $causes := printf "hamstring:stage_cause{cause=~%q}" (join "|" .causes) -}}
+({{ $condition }} unless on (namespace, pipeline) {{ $problems }})
+or max by (namespace, pipeline) ({{ $problems }} unless on (namespace, pipeline, stage) (
+  max_over_time({{ $causes }}[2m]) == 1
+  or ({{ $causes }}
+    unless on (namespace, pipeline, stage) {{ $problems }} offset 1m
+    unless on (namespace, pipeline) {{ include "hamstring.alerts.firing" .row.name }})))
+{{- else if .row.reasons -}}
+max by (namespace, pipeline) ({{ $problems }})
+{{- else -}}
+{{ $condition }}
+{{- end -}}
+{{- end }}
+
+{{/* Keeps an alert firing while the leader has not polled its pipeline, has not listed its namespace, or is gone. */}}
+{{- define "hamstring.alerts.held" -}}
+{{- $firing := include "hamstring.alerts.firing" .name -}}
+({{ .expr }})
+or ({{ $firing }} and on (namespace, pipeline) hamstring_pipeline_unjudged)
+or ({{ $firing }} and on (namespace) hamstring_pipeline_unjudged{pipeline=""})
+or ({{ $firing }}
+  unless on (namespace, pipeline) hamstring_pipeline_condition{condition="Ready"}
+  unless on () hamstring_operator_leading{ {{- .job }}} == 1)
+{{- end }}
+
+{{/* A template for Prometheus that names stage and reason of each problem of a row. A held alert names the latest ones. */}}
+{{- define "hamstring.alerts.stages" -}}
+{{- $problems := include "hamstring.alerts.problems" . | replace "}" ",namespace=%[1]q,pipeline=%[2]q}" -}}
+{{- $query := printf "max by (stage, reason) (%s or on () last_over_time(%s[1h]))" $problems $problems -}}
+{{ printf "{{ range printf `%s` $labels.namespace $labels.pipeline | query | sortByLabel `stage` }}" $query -}}
+{{ "{{ with .Labels.stage }}Stage {{ . }}: {{ end }}{{ .Labels.reason }}. {{ end }}" -}}
+{{- end }}

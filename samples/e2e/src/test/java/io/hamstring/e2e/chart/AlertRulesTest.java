@@ -1,0 +1,187 @@
+package io.hamstring.e2e.chart;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Evaluates the chart's rules with promtool. A timeline has one character for each 30 seconds:
+ * {@code #} while a problem is active or an alert fires, and a space while the operator exports
+ * nothing.
+ */
+@Tag("slow")
+class AlertRulesTest {
+
+  private static final String PIPELINE = "namespace='shop',pipeline='pay'";
+  private static final String OPERATOR = "{job='hamstring-operator',namespace='ops'}";
+  private static final String KAFKA_DOWN = "KafkaUnreachable/WorkersDisconnected";
+  private static final String SILENCE = "InputWithoutOutput/NothingCommitted";
+  private static final String BLOCKED = "PoisonRecords/PartitionBlocked";
+  private static final int STEPS = 16;
+
+  private final Map<String, String> series = new HashMap<>();
+  private String disabled = "";
+  @TempDir private Path folder;
+
+  AlertRulesTest() {
+    operator("#".repeat(STEPS));
+  }
+
+  @Test
+  void aConsequenceIsSilentUntilTwoMinutesAfterItsCause() throws Exception {
+    problem("a", KAFKA_DOWN, "######..........");
+    problem("a", "WorkersNotReady/PodsNotReady", ".#########......");
+    problem("a", SILENCE, ".##############.");
+
+    expect(
+        Map.of("KafkaUnreachable", "..####..........", "InputWithoutOutput", "............###."));
+  }
+
+  @Test
+  void aConsequenceWaitsForACauseThatIsNoticedLater() throws Exception {
+    problem("a", SILENCE, "########........");
+    problem("a", "NotAuthorized/WorkersNotAuthorized", ".#######........");
+
+    expect(Map.of("NotAuthorized", "...#####........"));
+  }
+
+  @Test
+  void aCauseThatNeverFiresHidesNothing() throws Exception {
+    problem("a", KAFKA_DOWN, "##.##.##.##.##..");
+    problem("a", SILENCE, "##############..");
+
+    expect(Map.of("InputWithoutOutput", "....##########.."));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+          b, KafkaUnreachable/WorkersDisconnected,  InputWithoutOutput
+          a, KafkaUnreachable/OperatorDisconnected, InputWithoutOutput
+          a, StateDegraded/StateMismatch,           InputWithoutOutput
+          a, KafkaUnreachable/WorkersDisconnected,  RetentionRisk
+          """)
+  void anotherStageReasonSeverityOrPairHidesNothing(String stage, String cause, String other)
+      throws Exception {
+    problem(stage, cause, "######..........");
+    problem("a", other + "/Any", "######..........");
+
+    expect(Map.of(cause.split("/")[0], "..####..........", other, "..####.........."));
+  }
+
+  @Test
+  void aDisabledCauseHidesNothing() throws Exception {
+    disabled = "HamstringPartitionBlocked";
+    problem("a", BLOCKED, "######..........");
+
+    expect(Map.of("PoisonRecords", "..####.........."));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {PIPELINE, "namespace='shop'"})
+  void anAlertIsHeldUntilItsPipelineIsJudgedAgain(String unjudged) throws Exception {
+    operator("####      ######");
+    problem("a", BLOCKED, "####        ##..");
+    problem("a", "SlowBatches/NotFiringYet", "...#        ....");
+    series.put("hamstring_pipeline_unjudged{" + unjudged + "}", "          ##    ");
+
+    expect(Map.of("PartitionBlocked", "..############..", "OperatorDown", "........##......"));
+  }
+
+  @Test
+  void anAlertEndsWhenALeaderFindsItsPipelineDeleted() throws Exception {
+    operator("####  ..########");
+    problem("a", BLOCKED, "####            ");
+
+    expect(Map.of("PartitionBlocked", "..######........"));
+  }
+
+  @Test
+  void pairsNameAlertsAndNeverHideALoss() throws IOException {
+    var file = Chart.YAML.readTree(Chart.FOLDER.resolve("files/alerts.yaml").toFile());
+    var names =
+        file.path("conditions")
+            .valueStream()
+            .map(row -> row.path("alert").asText(row.path("condition").asText()))
+            .toList();
+
+    assertThat(file.path("causes").properties()).extracting(Map.Entry::getKey).isSubsetOf(names);
+    assertThat(
+            file.findValues("explains").stream()
+                .flatMap(JsonNode::valueStream)
+                .map(JsonNode::asText))
+        .isSubsetOf(names)
+        .doesNotContain("DataLoss", "RetentionRisk");
+  }
+
+  /** With a dot, it runs but does not lead yet. */
+  private void operator(String timeline) {
+    series.put("hamstring_operator_leading" + OPERATOR, timeline);
+    series.put("operator_sdk_reconciliations_queue_size_hamstringpipeline" + OPERATOR, timeline);
+  }
+
+  private void problem(String stage, String conditionAndReason, String timeline) {
+    var parts = conditionAndReason.split("/");
+    var condition = "hamstring_pipeline_condition{%s,condition='%s',status='true'}";
+    series.put(condition.formatted(PIPELINE, parts[0]), timeline);
+    series.put(condition.formatted(PIPELINE, "Ready"), timeline.replace('.', '#'));
+    series.put(
+        "hamstring_pipeline_problem{%s,stage='%s',condition='%s',reason='%s'}"
+            .formatted(PIPELINE, stage, parts[0], parts[1]),
+        timeline.replace('.', ' '));
+  }
+
+  /** Exactly these alerts fire, by their names without the prefix. */
+  private void expect(Map<String, String> timelines) throws Exception {
+    MonitoringTest.assumeInstalled("promtool");
+    var chart =
+        Chart.render(
+            Chart.WITHOUT_CRD + "prometheusRule: {enabled: true, disabled: [" + disabled + "]}");
+    Chart.YAML.writeValue(
+        folder.resolve("rules.yaml").toFile(),
+        Chart.findOnly(chart, "PrometheusRule").path("spec"));
+
+    var file = Chart.YAML.createObjectNode().put("evaluation_interval", "30s");
+    file.putArray("rule_files").add("rules.yaml");
+    var test = file.putArray("tests").addObject().put("interval", "30s");
+    var inputs = test.putArray("input_series");
+    series.forEach(
+        (name, timeline) ->
+            inputs
+                .addObject()
+                .put("series", name)
+                .put(
+                    "values",
+                    timeline.replace(" ", "stale ").replace("#", "1 ").replace(".", "0 ").strip()));
+    var checks = test.putArray("promql_expr_test");
+    for (int step = 0; step < STEPS; step++) {
+      var samples =
+          checks
+              .addObject()
+              .put("expr", "count by (alertname) (ALERTS{alertstate='firing'})")
+              .put("eval_time", 30 * step + "s")
+              .putArray("exp_samples");
+      for (var alert : timelines.entrySet()) {
+        if (alert.getValue().charAt(step) == '#') {
+          samples
+              .addObject()
+              .put("labels", "{alertname='Hamstring" + alert.getKey() + "'}")
+              .put("value", 1);
+        }
+      }
+    }
+    Chart.YAML.writeValue(folder.resolve("tests.yaml").toFile(), file);
+    MonitoringTest.promtool("test", "rules", folder.resolve("tests.yaml"));
+  }
+}
