@@ -1,0 +1,204 @@
+# shellcheck shell=bash disable=SC2154
+# The incidents of .ci/alerts-test: each function causes one, waits for its alerts, and applies the remedy.
+
+# mark began|judged: from "began", the time of the runbook counts. After "judged", the operator may be stopped.
+mark() { date +%s >"$work/marks/$incident.$1"; }
+marked_at() { cat "$work/marks/$incident.$1" 2>/dev/null || echo 0; }
+
+are_others_judged() {
+  local name
+  for name in "${incidents[@]}"; do [[ $name == "$incident" || -e $work/marks/$name.judged ]] || return 1; done
+}
+
+# die_three_times COMMAND...
+die_three_times() {
+  local restarts
+  for restarts in 1 2 3; do
+    mark began
+    "$@"
+    wait_until 150 is_back $restarts
+    wait_until 60 has_caught_up
+    sleep 10
+  done
+  await_alerts
+  wait_until 40 says RepeatedMembershipLoss 'membership 3 times'
+}
+
+signal_worker() { kill "-$1" "$(worker_pid)"; }
+
+play_freezes() {
+  die_three_times signal_worker STOP
+  wait_until 40 says RepeatedMembershipLoss '3 froze'
+}
+
+play_out_of_memory() {
+  die_three_times fault leak-once
+  wait_until 40 says RepeatedMembershipLoss '3 ran out of memory; raise template.resources.limits.memory'
+}
+
+play_crash_loop() {
+  mark began
+  fault leak
+  await_alerts
+  wait_until 40 says InputWithoutOutput 'is out of memory'
+  mend leak
+  # More memory would bring a new pod too, which has no back-off.
+  kubectl delete pod "$(worker metadata.name)" >/dev/null
+}
+
+# Longer than the session and the poll interval, but too short for the liveness probe.
+play_pauses() {
+  local pid
+  pid=$(worker_pid)
+  for _ in 1 2 3; do
+    mark began
+    kill -STOP "$pid"
+    sleep 19
+    kill -CONT "$pid"
+    sleep 15
+  done
+  await_alerts
+  wait_until 40 says RepeatedMembershipLoss 'membership 3 times'
+}
+
+play_slow() {
+  mark began
+  fault delay 700
+  await_alerts
+  wait_until 20 is_annotated 'Stage work: TooFewWorkers.'
+  mend delay
+}
+
+block_partition() {
+  fault reject
+  wait_until 180 fires HamstringPartitionBlocked
+  wait_until 20 is_annotated 'Stage work: PartitionBlocked.'
+}
+
+# A new worker tries the record again.
+unblock_partition() {
+  mend reject
+  kubectl delete pod "$(worker metadata.name)" >/dev/null
+}
+
+play_blocked() {
+  mark began
+  block_partition
+  wait_until 400 has_reason "$incident" FallingBehind NothingProcessed
+  # The alert of this consequence would fire meanwhile.
+  sleep 75
+  unblock_partition
+}
+
+play_dead_letter() {
+  mark began
+  fault reject-once
+  await_alerts
+  edit '{"alerts": {"deadLetterPercent": 1}}'
+}
+
+# drop_large_packets --append|--delete: as with a wrong MTU, the worker can join its group and read, but cannot write.
+drop_large_packets() {
+  nsenter --net --target "$(worker_pid)" iptables "$1" OUTPUT -p tcp --dport 9092 -m length --length 800:65535 -j DROP
+}
+
+play_lost_writes() {
+  mark began
+  drop_large_packets --append
+  await_alerts
+  wait_until 120 has_reason "$incident" InputWithoutOutput NothingCommitted
+  wait_until 180 has_reason "$incident" AbortsWhileLagGrows LagGrowsWithAborts
+  drop_large_packets --delete
+}
+
+play_kafka_down() {
+  # Some records wait during the outage. The feed pauses, because it would give up new ones.
+  fault delay 300
+  sleep 5
+  touch "$work/control/$incident.paused"
+  sleep 1
+  mark began
+  kubectl set selector service "$incident" app=none >/dev/null
+  kill_process default "$incident"
+  mend delay
+  sleep 180
+  await_alerts
+  wait_until 10 has_reason "$incident" Ready KafkaUnreachable
+  kubectl set selector service "$incident" "app=$incident" >/dev/null
+  rm "$work/control/$incident.paused"
+}
+
+scale_operator() { kubectl -n hamstring scale deployment/hamstring-operator "--replicas=$1" >/dev/null; }
+
+# The alerts that other incidents still have must outlast this too.
+play_operator_down() {
+  block_partition
+  wait_until 720 are_others_judged
+  mark began
+  scale_operator 0
+  local status=0
+  (await_alerts && wait_until 10 is_annotated 'Stage work: PartitionBlocked.') || status=1
+  scale_operator 1
+  wait_until 180 is_judged_again
+  fires HamstringPartitionBlocked || fail "the alert was not held"
+  unblock_partition
+  return $status
+}
+
+is_judged_again() { [ "$(value_of 'hamstring_operator_leading unless on () hamstring_pipeline_unjudged')" = 1 ]; }
+
+# --- Incidents without an alert ------------------------------------------------------------------------------------------
+
+# Three times, because that many losses would be an alert.
+play_rollout() {
+  local size
+  for size in 51 52 53; do
+    edit "{\"batch\": {\"size\": $size}}"
+    wait_until 240 is_settled "$incident"
+  done
+}
+
+# kubectl drain evicts in the same way, but it would also close the only node for the other incidents.
+play_drain() {
+  local pod
+  for _ in 1 2 3; do
+    sleep 60
+    pod=$(worker metadata.name)
+    wait_until 120 evict "$pod"
+    kubectl wait --for=delete "pod/$pod" --timeout=2m >/dev/null
+  done
+}
+
+evict() {
+  kubectl create --raw "/api/v1/namespaces/default/pods/$1/eviction" -f - \
+    <<<"{\"apiVersion\": \"policy/v1\", \"kind\": \"Eviction\", \"metadata\": {\"name\": \"$1\"}}"
+}
+
+play_suspension() {
+  edit '{"suspend": true}'
+  sleep 400
+  edit '{"suspend": false}'
+  wait_until 120 has_caught_up
+}
+
+play_kill() {
+  signal_worker KILL
+  wait_until 120 is_back 1
+}
+
+play_kafka_restart() {
+  # Not while the workers of the other incidents start, which would make it an outage.
+  sleep 270
+  kill_process default "$incident"
+  sleep 60
+}
+
+# The stage gets 600 records and then no more, and would need ten minutes for them.
+play_backlog() {
+  fault delay 1000
+  sleep 60
+  touch "$work/control/$incident.paused"
+  sleep 380
+  ! has_caught_up || fail "the backlog has drained too soon"
+  mend delay
+}

@@ -1,0 +1,65 @@
+package io.hamstring.e2e.drill;
+
+import io.hamstring.stage.InputRecord;
+import io.hamstring.stage.RecordOutput;
+import io.hamstring.stage.RecordProcessor;
+import io.hamstring.stage.StageContext;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * Copies records, with the faults that files in the folder {@code config.faults} ask for. With
+ * {@code delay}, a record takes as many milliseconds as the file says. With {@code leak}, the stage
+ * fills its memory, and with {@code reject} it rejects the records of partition 0. With the suffix
+ * {@code -once}, these two happen once.
+ */
+public final class TroubledStage implements RecordProcessor {
+
+  private static final int LEAKED_BYTES = 1 << 20;
+  private static final int PADDING_BYTES = 1000;
+
+  private final List<byte[]> leaked = new ArrayList<>();
+  private Path faults;
+
+  @Override
+  public void init(StageContext context) {
+    faults = Path.of(context.config().get("faults").toString());
+  }
+
+  @Override
+  public void process(InputRecord record, RecordOutput output)
+      throws IOException, InterruptedException {
+    Thread.sleep(delayMillis());
+    if (has("leak")) {
+      while (!Thread.interrupted()) {
+        leaked.add(new byte[LEAKED_BYTES]);
+      }
+    }
+    if (record.partition().number() == 0 && has("reject")) {
+      output.reject("the test rejects it");
+    } else {
+      // Random bytes keep the requests large in spite of compression.
+      var padding = new byte[PADDING_BYTES];
+      ThreadLocalRandom.current().nextBytes(padding);
+      output.header("padding", padding).send(record.key(), record.value());
+    }
+  }
+
+  private boolean has(String fault) throws IOException {
+    return Files.exists(faults.resolve(fault))
+        || Files.deleteIfExists(faults.resolve(fault + "-once"));
+  }
+
+  private long delayMillis() throws IOException {
+    try {
+      return Long.parseLong(Files.readString(faults.resolve("delay")));
+    } catch (NoSuchFileException none) {
+      return 0;
+    }
+  }
+}
