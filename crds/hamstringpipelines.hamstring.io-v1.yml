@@ -1128,6 +1128,12 @@ spec:
               schemaRegistry:
                 description: "Schema registry for stages that read or write Avro, Protobuf or JSON Schema. A stage uses it with inputs.valueFormat, inputs.keyFormat or outputs.schemas."
                 properties:
+                  mapping:
+                    description: "How records become JSON and keys. Use v2 for a new pipeline: it names the records of unions, and gives text keys without quotes. The default is v1, because a change can alter the keys and values that your tables and topics hold."
+                    enum:
+                    - v1
+                    - v2
+                    type: string
                   passwordSecret:
                     description: Secret entry with the user's password.
                     properties:

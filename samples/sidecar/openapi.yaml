@@ -101,6 +101,7 @@ components:
         keyBase64: {type: string, format: byte, description: A key that is not valid UTF-8.}
         value: {nullable: true, description: The value as JSON. Null if the record has no value.}
         valueBase64: {type: string, format: byte, description: 'A value that is not valid JSON, or is the JSON text null. With the setting values: base64, all values.'}
+        typeName: {type: string, description: 'With inputs.valueFormat: registry, the full name of the Avro record or Protobuf message, or the title of the JSON Schema. Missing if the value has none.'}
         state:
           nullable: true
           description: >-

@@ -52,6 +52,7 @@ class Record:
     timestamp: int = 0  # milliseconds since 1970
     unique_id: str = ""  # the same in each attempt: an idempotency key for calls to other systems
     headers: Sequence[Header] = ()  # names and values in their order; a name can occur several times
+    type_name: str | None = None  # the name of the value's type in a schema registry, such as "bank.Withdrawn"
     _value_bytes: bytes | None = field(default=None, init=False, repr=False, compare=False)
     _state_bytes: bytes | None = field(default=None, init=False, repr=False, compare=False)
 
@@ -253,7 +254,9 @@ class _Answer:
         else:
             state = a2b_base64(item["stateBase64"]) if "stateBase64" in item else _inline(item.get("state"))
         headers = [_header_of(header) for header in item["headers"]] if item.get("headers") else []
-        record = Record(key, _decode(value), _decode(state), self._topic, item["timestamp"], item["uniqueId"], headers)
+        record = Record(
+            key, _decode(value), _decode(state), self._topic, item["timestamp"], item["uniqueId"], headers, item.get("typeName")
+        )
         record._value_bytes = value
         record._state_bytes = state
         return record

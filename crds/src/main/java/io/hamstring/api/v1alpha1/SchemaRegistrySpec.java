@@ -1,5 +1,6 @@
 package io.hamstring.api.v1alpha1;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
@@ -32,4 +33,17 @@ public class SchemaRegistrySpec extends ApiObject {
           + "address. By default, the workers trust the public authorities that Java knows.")
   @Size(max = 16)
   public List<CertificateRef> trustedCertificates;
+
+  @JsonPropertyDescription(
+      "How records become JSON and keys. Use v2 for a new pipeline: it names the records of "
+          + "unions, and gives text keys without quotes. The default is v1, because a change "
+          + "can alter the keys and values that your tables and topics hold.")
+  public Mapping mapping;
+
+  public enum Mapping {
+    @JsonProperty("v1")
+    V1,
+    @JsonProperty("v2")
+    V2
+  }
 }

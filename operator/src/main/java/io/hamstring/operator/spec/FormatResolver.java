@@ -6,6 +6,7 @@ import io.hamstring.api.v1alpha1.StageSpec.OutputSchemasSpec;
 import io.hamstring.api.v1alpha1.StageSpec.SchemaVersionSpec;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.settings.FormatSettings;
+import io.hamstring.contract.settings.FormatSettings.Mapping;
 import io.hamstring.contract.settings.FormatSettings.OutputSchemas;
 import io.hamstring.contract.settings.FormatSettings.Registry;
 import io.hamstring.contract.settings.FormatSettings.SchemaVersion;
@@ -163,7 +164,8 @@ record FormatResolver(SchemaRegistrySpec registry, StageGraph graph, ProblemColl
                 FIELD + ".passwordSecret",
                 Content.PASSWORD),
         files.addCertificates(
-            "registry-trusted", registry.trustedCertificates, FIELD + ".trustedCertificates"));
+            "registry-trusted", registry.trustedCertificates, FIELD + ".trustedCertificates"),
+        registry.mapping == SchemaRegistrySpec.Mapping.V2 ? Mapping.V2 : Mapping.V1);
   }
 
   private List<OutputSchemas> outputs(Node writer) {

@@ -8,6 +8,8 @@ import java.util.stream.Stream;
 /** Finds the warnings about state in the reports of a stage's workers. */
 public final class StateWarnings {
 
+  private static final int MAX_REPORTED = 5;
+
   private StateWarnings() {}
 
   /** The complete warnings of one kind. */
@@ -19,15 +21,27 @@ public final class StateWarnings {
         .filter(warning -> warning.detail() != null && warning.at() != null);
   }
 
-  /** Warnings about the design of a stage, one of each kind. They are no symptom. */
+  /**
+   * Warnings about the design of a stage: those about its state, one of each kind, and its others.
+   * They are no symptom.
+   */
   public static List<String> lasting(StageObservation observation) {
-    return Stream.of(Warning.Kind.LOSSY_KEYS, Warning.Kind.SEVERAL_INPUTS)
-        .flatMap(
-            kind ->
-                in(observation.reports(), kind)
-                    .map(warning -> ReportedText.shortened(warning.detail()))
-                    .sorted()
-                    .limit(1))
-        .toList();
+    var ofState =
+        Stream.of(Warning.Kind.LOSSY_KEYS, Warning.Kind.SEVERAL_INPUTS)
+            .flatMap(
+                kind ->
+                    in(observation.reports(), kind)
+                        .map(warning -> ReportedText.shortened(warning.detail()))
+                        .sorted()
+                        .limit(1));
+    var others =
+        observation
+            .reports()
+            .flatMap(report -> report.diagnostics().warnings().stream())
+            .map(ReportedText::shortened)
+            .distinct()
+            .sorted()
+            .limit(MAX_REPORTED);
+    return Stream.concat(ofState, others).toList();
   }
 }

@@ -6,6 +6,7 @@ import io.hamstring.contract.settings.FormatSettings;
 import io.hamstring.contract.settings.FormatSettings.OutputSchemas;
 import io.hamstring.contract.settings.FormatSettings.SchemaVersion;
 import io.hamstring.contract.settings.WorkerConfigFormat;
+import io.hamstring.contract.settings.WorkerSettings;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +66,22 @@ class FormatResolverTest {
 
     assertThat(WorkerConfigFormat.parse(document, Map.of()).stage()).isEqualTo(settings.stage());
     assertThat(document.toString()).contains("type=custom with a schema registry");
+  }
+
+  @Test
+  void onlyTheSecondMappingStopsAWorkerThatDoesNotKnowIt() {
+    var second = settings("{url: 'https://a', mapping: v2}");
+    var document = WorkerConfigFormat.toDocument(second);
+
+    assertThat(WorkerConfigFormat.parse(document, Map.of()).stage()).isEqualTo(second.stage());
+    assertThat(document.toString()).contains("type=custom with a schema registry and mapping v2");
+    assertThat(
+            WorkerConfigFormat.toDocument(settings("{url: 'https://a', mapping: v1}")).toString())
+        .doesNotContain("mapping");
+  }
+
+  private static WorkerSettings settings(String registry) {
+    return resolve(registry, SCHEMAS).pipeline().orElseThrow().stages().get(0).settings();
   }
 
   @Test

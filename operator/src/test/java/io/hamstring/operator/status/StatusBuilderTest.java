@@ -81,7 +81,9 @@ class StatusBuilderTest {
         if (stateWarning != null) {
           var state =
               new StateReport(1, 9, 1, 0, 0, Duration.ZERO, null, 0, null, List.of(stateWarning));
-          report.diagnostics(new Diagnostics(List.of(), List.of(), Duration.ZERO, state));
+          report.diagnostics(
+              new Diagnostics(List.of(), List.of(), Duration.ZERO, state)
+                  .withWarnings(List.of("name a schema")));
         }
         var observation =
             StageObservations.at(second)
@@ -144,14 +146,14 @@ class StatusBuilderTest {
   }
 
   @Test
-  void severalInputsOfAStageWithStateAreAWarningOfAHealthyPipeline() {
+  void warningsAboutStateAndSchemasLeaveAPipelineHealthy() {
     stateWarning =
         new StateReport.Warning(
             StateReport.Warning.Kind.SEVERAL_INPUTS, "merge them", StageObservations.T0);
 
     var status = status(null);
 
-    assertThat(status.stages.get(0).warnings).containsExactly("merge them");
+    assertThat(status.stages.get(0).warnings).containsExactly("merge them", "name a schema");
     assertThat(condition(status, "Healthy")).startsWith("True");
   }
 

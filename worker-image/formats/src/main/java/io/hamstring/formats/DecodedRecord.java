@@ -1,5 +1,6 @@
 package io.hamstring.formats;
 
+import io.hamstring.formats.runtime.SchemaCache.Parsed;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.OriginalRecord;
 import io.hamstring.stage.Partition;
@@ -7,8 +8,29 @@ import io.hamstring.stage.RecordHeader;
 import java.util.List;
 import java.util.Optional;
 
-/** A record as the stage sees it. Only {@link #key()} is always what Kafka has. */
-record DecodedRecord(InputRecord encoded, byte[] decodedKey, byte[] value) implements InputRecord {
+/**
+ * A record as the stage sees it. Only {@link #key()} is always what Kafka has.
+ *
+ * @param keySchema null if the key was not decoded
+ * @param valueSchema the same for the value
+ */
+record DecodedRecord(
+    InputRecord encoded,
+    byte[] decodedKey,
+    byte[] value,
+    String typeName,
+    Parsed keySchema,
+    Parsed valueSchema)
+    implements InputRecord {
+
+  /** The length of what was decoded. */
+  int jsonBytes() {
+    return (keySchema == null ? 0 : length(decodedKey)) + (valueSchema == null ? 0 : length(value));
+  }
+
+  static int length(byte[] bytes) {
+    return bytes == null ? 0 : bytes.length;
+  }
 
   /** The record that the worker has passed, which a dead letter must contain. */
   static InputRecord encoded(InputRecord record) {

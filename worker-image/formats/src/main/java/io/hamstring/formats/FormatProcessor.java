@@ -1,7 +1,7 @@
 package io.hamstring.formats;
 
 import io.hamstring.contract.settings.FormatSettings;
-import io.hamstring.formats.registry.RegistryException;
+import io.hamstring.formats.runtime.LargeRecords;
 import io.hamstring.formats.runtime.SchemaCache;
 import io.hamstring.formats.schema.MismatchException;
 import io.hamstring.stage.Batch;
@@ -41,6 +41,9 @@ public class FormatProcessor<S> implements StageProcessor<S> {
   private final FormatSettings settings;
   private final Destinations destinations;
   private final SchemaCache schemas;
+  private final FormatWarnings warnings = new FormatWarnings();
+  private final LargeRecords large = new LargeRecords(Runtime.getRuntime().maxMemory());
+  private final InputDecoder decoder;
   private volatile OutputEncoder encoder;
 
   /**
@@ -55,6 +58,7 @@ public class FormatProcessor<S> implements StageProcessor<S> {
     this.settings = settings;
     this.destinations = Destinations.of(outputs);
     this.schemas = schemas;
+    decoder = new InputDecoder(settings, schemas, large, warnings);
   }
 
   /** Wraps a stage. Closing the result closes the stage and the cache. */
@@ -68,31 +72,51 @@ public class FormatProcessor<S> implements StageProcessor<S> {
         : new FormatProcessor<>(stage, settings, outputTopics, schemas);
   }
 
+  /** What can make the results wrong, among the schemas and keys that this worker has seen. */
+  public List<String> warnings() {
+    return warnings.all();
+  }
+
   @Override
   public PartialResult<S> processUntilStopped(Batch batch, S state, BooleanSupplier shouldStop)
       throws Exception {
     var outputs = encoder();
-    int limit = Math.min(batch.size(), limits.getOrDefault(batch.partition(), batch.size()));
-    var records = new ArrayList<InputRecord>(limit);
-    Exception undecodable = null;
+    var records = new ArrayList<InputRecord>();
+    var turn = LargeRecords.Turn.FREE;
     try {
-      for (long bytes = 0; records.size() < limit && bytes < CALL_BYTES; ) {
-        var record = decode(batch.records().get(records.size()));
-        records.add(record);
-        bytes += length(record.decodedKey()) + length(record.value());
+      try {
+        int largeBytes = decodeSmallRecords(batch, records);
+        if (records.isEmpty()) {
+          // It is decoded again, so that it takes no memory while it waits.
+          turn = large.toProcess(largeBytes);
+          records.add(decoder.decode(batch.records().get(0)));
+        }
+      } catch (RecordRejectedException
+          | ProcessorUnavailableException
+          | UndecidedFailureException undecodable) {
+        if (records.isEmpty()) {
+          return new PartialResult<>(new Result.Builder().build(state), 0, undecodable);
+        }
       }
-    } catch (MismatchException mismatch) {
-      undecodable = new RecordRejectedException(mismatch.getMessage());
-    } catch (RegistryException missing) {
-      undecodable =
-          missing.isOutage()
-              ? new ProcessorUnavailableException(missing.getMessage(), null)
-              : new UndecidedFailureException(missing.getMessage(), null);
+      return call(part(batch, records), state, shouldStop, outputs);
+    } finally {
+      turn.end();
     }
-    if (records.isEmpty()) {
-      return new PartialResult<>(new Result.Builder().build(state), 0, undecodable);
+  }
+
+  /** Adds the records of one call. Returns the size of a large record that follows them, or 0. */
+  private int decodeSmallRecords(Batch batch, List<InputRecord> records)
+      throws ProcessorUnavailableException, UndecidedFailureException, InterruptedException {
+    int limit = Math.min(batch.size(), limits.getOrDefault(batch.partition(), batch.size()));
+    for (long bytes = 0; records.size() < limit && bytes < CALL_BYTES; ) {
+      var record = decoder.decode(batch.records().get(records.size()));
+      if (record.jsonBytes() > LargeRecords.JSON_BYTES) {
+        return record.jsonBytes();
+      }
+      records.add(record);
+      bytes += DecodedRecord.length(record.decodedKey()) + DecodedRecord.length(record.value());
     }
-    return call(part(batch, records), state, shouldStop, outputs);
+    return 0;
   }
 
   private PartialResult<S> call(
@@ -120,18 +144,6 @@ public class FormatProcessor<S> implements StageProcessor<S> {
     }
   }
 
-  private DecodedRecord decode(InputRecord record)
-      throws MismatchException, RegistryException, InterruptedException {
-    return new DecodedRecord(
-        record,
-        settings.readsKeys() ? WireFormat.KEY.decode(record.key(), schemas) : record.key(),
-        settings.readsValues() ? WireFormat.VALUE.decode(record.value(), schemas) : record.value());
-  }
-
-  private static int length(byte[] bytes) {
-    return bytes == null ? 0 : bytes.length;
-  }
-
   private static Batch part(Batch batch, List<? extends InputRecord> records) {
     return new Batch(
         batch.partition(), records, batch.topicId(), batch.position(), batch.mayReject());
@@ -139,7 +151,7 @@ public class FormatProcessor<S> implements StageProcessor<S> {
 
   private OutputEncoder encoder() throws ProcessorUnavailableException, InterruptedException {
     if (encoder == null) {
-      encoder = new OutputEncoder(settings, destinations, schemas);
+      encoder = new OutputEncoder(settings, destinations, schemas, large, warnings);
     }
     return encoder;
   }

@@ -4,9 +4,11 @@ import io.hamstring.contract.settings.FormatSettings;
 import io.hamstring.contract.settings.FormatSettings.OutputSchemas;
 import io.hamstring.contract.settings.FormatSettings.SchemaVersion;
 import io.hamstring.formats.registry.RegistryException;
+import io.hamstring.formats.runtime.LargeRecords;
 import io.hamstring.formats.runtime.SchemaCache;
 import io.hamstring.formats.runtime.SchemaCache.Parsed;
 import io.hamstring.formats.schema.MismatchException;
+import io.hamstring.formats.schema.Original;
 import io.hamstring.formats.schema.SchemaSource;
 import io.hamstring.stage.Destinations;
 import io.hamstring.stage.InputRecord;
@@ -18,7 +20,6 @@ import io.hamstring.stage.Result;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -30,21 +31,34 @@ final class OutputEncoder {
 
   private final Map<String, Schemas> byDestination = new HashMap<>();
   private final boolean readsKeys;
+  private final Destinations destinations;
+  private final LargeRecords large;
+  private final FormatWarnings warnings;
 
   /** Each is null if that part is written as it is. */
   private record Schemas(Parsed key, Parsed value) {}
 
   /** Fetches the schemas of all outputs at the same time. */
-  OutputEncoder(FormatSettings settings, Destinations destinations, SchemaCache cache)
+  OutputEncoder(
+      FormatSettings settings,
+      Destinations destinations,
+      SchemaCache cache,
+      LargeRecords large,
+      FormatWarnings warnings)
       throws ProcessorUnavailableException, InterruptedException {
     readsKeys = settings.readsKeys();
+    this.destinations = destinations;
+    this.large = large;
+    this.warnings = warnings;
     settings.outputs().stream()
         .flatMap(output -> Stream.of(output.key(), output.value()))
         .filter(Objects::nonNull)
         .forEach(schema -> cache.prefetch(schema.subject(), "" + schema.version()));
     for (var output : settings.outputs()) {
       var schemas =
-          new Schemas(fetch(output, output.key(), cache), fetch(output, output.value(), cache));
+          new Schemas(
+              fetch(output, WireFormat.KEY, output.key(), cache),
+              fetch(output, WireFormat.VALUE, output.value(), cache));
       byDestination.put(output.topic(), schemas);
       destinations.names().stream()
           .filter(name -> destinations.topicOf(name).orElseThrow().equals(output.topic()))
@@ -52,7 +66,8 @@ final class OutputEncoder {
     }
   }
 
-  private static Parsed fetch(OutputSchemas output, SchemaVersion version, SchemaCache cache)
+  private Parsed fetch(
+      OutputSchemas output, WireFormat part, SchemaVersion version, SchemaCache cache)
       throws ProcessorUnavailableException, InterruptedException {
     if (version == null) {
       return null;
@@ -68,6 +83,15 @@ final class OutputEncoder {
                 + " remove the entry and serialize the records in the stage",
             null);
       }
+      if (schema.encryption().isPresent()) {
+        throw new ProcessorUnavailableException(
+            field
+                + version
+                + WireFormat.clearText(schema)
+                + "; encrypt the records with Confluent's serializer in the stage, and only then remove the entry",
+            null);
+      }
+      warnings.checkOutput(output.topic(), part, schema);
       return schema;
     } catch (RegistryException missing) {
       throw new ProcessorUnavailableException(field + missing.getMessage(), null);
@@ -75,10 +99,24 @@ final class OutputEncoder {
   }
 
   /** The result with encoded outputs, and with the records that the worker has passed. */
-  <S> Result<S> encode(Result<S> result) throws MismatchException {
+  <S> Result<S> encode(Result<S> result) throws MismatchException, InterruptedException {
     var outputs = new ArrayList<OutputRecord>(result.outputs().size());
-    for (var output : result.outputs()) {
-      outputs.add(encode(output));
+    InputRecord source = null;
+    var original = Original.NONE;
+    var turn = large.toConvert(byDestination.isEmpty() ? 0 : largestDocument(result));
+    try {
+      for (var output : result.outputs()) {
+        if (output.source() != source) {
+          source = output.source();
+          original =
+              source instanceof DecodedRecord decoded
+                  ? WireFormat.original(decoded.encoded().value(), decoded.valueSchema())
+                  : Original.NONE;
+        }
+        outputs.add(encode(output, original));
+      }
+    } finally {
+      turn.end();
     }
     var withoutOutput = new ArrayList<RecordWithoutOutput>(result.recordsWithoutOutput().size());
     for (var one : result.recordsWithoutOutput()) {
@@ -92,16 +130,28 @@ final class OutputEncoder {
     return new Result<>(outputs, withoutOutput, rejected, result.state());
   }
 
-  private OutputRecord encode(OutputRecord output) throws MismatchException {
+  private static int largestDocument(Result<?> result) {
+    int largest = 0;
+    for (var output : result.outputs()) {
+      int source = output.source() instanceof DecodedRecord decoded ? decoded.jsonBytes() : 0;
+      largest =
+          Math.max(
+              largest,
+              source + DecodedRecord.length(output.key()) + DecodedRecord.length(output.value()));
+    }
+    return largest;
+  }
+
+  private OutputRecord encode(OutputRecord output, Original original) throws MismatchException {
     var schemas = byDestination.getOrDefault(output.topic(), NONE);
     var sources = output.sources();
     try {
       return new OutputRecord(
           output.topic(),
-          key(output.key(), sources, schemas.key),
-          schemas.value == null
+          key(output, schemas.key),
+          schemas.value == null || output.value() == null
               ? output.value()
-              : WireFormat.VALUE.encode(output.value(), schemas.value),
+              : WireFormat.VALUE.encode(output.value(), schemas.value, original),
           output.headers(),
           DecodedRecord.encoded(output.source()),
           sources.size() == 1 ? null : sources.stream().map(DecodedRecord::encoded).toList(),
@@ -118,19 +168,40 @@ final class OutputEncoder {
    * A stage may pass on the key of a source in either of its forms. Without a schema it keeps its
    * bytes, and so its partition.
    */
-  private byte[] key(byte[] key, List<? extends InputRecord> sources, Parsed schema)
-      throws MismatchException {
-    for (int i = 0; readsKeys && i < sources.size(); i++) {
-      var source = sources.get(i);
-      if (Arrays.equals(key, source.key()) || Arrays.equals(key, source.decodedKey())) {
-        return schema == null ? source.key() : WireFormat.KEY.encode(source.decodedKey(), schema);
+  private byte[] key(OutputRecord output, Parsed schema) throws MismatchException {
+    var key = output.key();
+    var source = readsKeys ? sourceOfKey(output) : null;
+    if (schema == null) {
+      var written = source == null ? key : source.key();
+      if (readsKeys && written != null) {
+        warnings.checkKey(
+            destinations.topicOf(output.topic()).orElse(output.topic()),
+            WireFormat.hasHeader(written));
       }
+      return written;
     }
-    if (schema != null && WireFormat.hasHeader(key)) {
+    if (source != null) {
+      return WireFormat.KEY.encode(
+          source.decodedKey(), schema, WireFormat.original(source.key(), source.keySchema()));
+    }
+    if (WireFormat.hasHeader(key)) {
       throw new MismatchException(
           "the key is already in the format of a registry; set inputs.keyFormat to registry and"
               + " send its JSON, or remove the schema of the key");
     }
-    return schema == null ? key : WireFormat.KEY.encode(key, schema);
+    return WireFormat.KEY.encode(key, schema);
+  }
+
+  /** The source whose key the output has, or null. */
+  private static DecodedRecord sourceOfKey(OutputRecord output) {
+    for (var source : output.sources()) {
+      if (source instanceof DecodedRecord decoded
+          && source.key() != null
+          && (Arrays.equals(output.key(), source.key())
+              || Arrays.equals(output.key(), source.decodedKey()))) {
+        return decoded;
+      }
+    }
+    return null;
   }
 }

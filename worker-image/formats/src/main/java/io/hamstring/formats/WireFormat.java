@@ -4,13 +4,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.hamstring.contract.settings.FormatSettings.Mapping;
 import io.hamstring.formats.registry.RegistryException;
 import io.hamstring.formats.runtime.SchemaCache;
 import io.hamstring.formats.runtime.SchemaCache.Parsed;
+import io.hamstring.formats.schema.Decoded;
 import io.hamstring.formats.schema.MismatchException;
+import io.hamstring.formats.schema.Original;
 import io.hamstring.support.Json;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.util.Arrays;
 import java.util.Locale;
 
 /**
@@ -18,47 +22,83 @@ import java.util.Locale;
  * byte, the ID of a schema in four bytes, and the content. Null stays null.
  */
 public enum WireFormat {
-  /** A key whose schema is a string is its text, without the quotes of JSON. */
+  /** A key whose schema has only text is that text, without the quotes of JSON. */
   KEY,
   VALUE;
 
   private static final byte MAGIC = 0;
   private static final int HEADER_BYTES = 1 + Integer.BYTES;
+  private static final byte[] NULL = "null".getBytes(UTF_8);
 
   /** Whether the bytes begin as this format does. JSON and text never do. */
   public static boolean hasHeader(byte[] bytes) {
     return bytes != null && bytes.length >= HEADER_BYTES && bytes[0] == MAGIC;
   }
 
-  /** Reads the bytes with the schema that they name. */
-  public byte[] decode(byte[] bytes, SchemaCache schemas)
+  /** The subject that has this part's schemas, if subjects are named after topics. */
+  public String subjectOf(String topic) {
+    return topic + (this == KEY ? "-key" : "-value");
+  }
+
+  /** Reads the bytes of a topic with the schema that they name. */
+  public byte[] decode(byte[] bytes, String topic, SchemaCache schemas)
       throws MismatchException, RegistryException, InterruptedException {
-    if (bytes == null) {
-      return null;
-    }
+    return bytes == null ? null : decode(bytes, schemaOf(bytes, topic, schemas)).content();
+  }
+
+  Parsed schemaOf(byte[] bytes, String topic, SchemaCache schemas)
+      throws MismatchException, RegistryException, InterruptedException {
     if (!hasHeader(bytes)) {
       throw new MismatchException(
           "the %s does not begin with the magic byte and a schema ID, but inputs.%1$sFormat is registry"
               .formatted(this));
     }
-    var schema = schemas.byId(ByteBuffer.wrap(bytes).getInt(1));
+    return schemas.byId(idOf(bytes), subjectOf(topic));
+  }
+
+  static int idOf(byte[] bytes) {
+    return ByteBuffer.wrap(bytes).getInt(1);
+  }
+
+  Decoded decode(byte[] bytes, Parsed schema) throws MismatchException {
     try {
       var json = schema.codec().toJson(bytes, HEADER_BYTES);
-      return isText(schema)
-          ? Json.document(json).map(JsonNode::asText).orElseThrow().getBytes(UTF_8)
-          : json;
+      return this == KEY ? new Decoded(key(json.content(), schema), json.typeName()) : json;
     } catch (MismatchException mismatch) {
       throw mismatch(schema, mismatch.getMessage());
     }
   }
 
-  /** Writes JSON with a schema. */
-  public byte[] encode(byte[] json, Parsed schema) throws MismatchException {
-    if (json == null) {
+  private byte[] key(byte[] json, Parsed schema) {
+    if (schema.mapping() != Mapping.V1 && Arrays.equals(json, NULL)) {
       return null;
     }
+    return isText(schema)
+        ? Json.document(json)
+            .map(JsonNode::textValue)
+            .map(text -> text.getBytes(UTF_8))
+            .orElse(json)
+        : json;
+  }
+
+  /** The types in decoded bytes. The schema is null if they were not decoded. */
+  static Original original(byte[] bytes, Parsed schema) {
+    return schema == null ? Original.NONE : schema.codec().original(bytes, HEADER_BYTES);
+  }
+
+  /** Writes JSON with a schema. */
+  public byte[] encode(byte[] json, Parsed schema) throws MismatchException {
+    return json == null ? null : encode(json, schema, Original.NONE);
+  }
+
+  /** Here, null is the null of the schema. */
+  byte[] encode(byte[] json, Parsed schema, Original original) throws MismatchException {
+    if (schema.encryption().isPresent()) {
+      throw new MismatchException("the schema with the ID " + schema.id() + clearText(schema));
+    }
     try {
-      var content = schema.codec().fromJson(isText(schema) ? quoted(json) : json);
+      var document = json != null && isText(schema) ? quoted(json) : json;
+      var content = schema.codec().fromJson(document == null ? NULL : document, original);
       return ByteBuffer.allocate(HEADER_BYTES + content.length)
           .put(MAGIC)
           .putInt(schema.id())
@@ -69,8 +109,14 @@ public enum WireFormat {
     }
   }
 
+  /** The rest of a sentence about a schema that demands encryption. */
+  static String clearText(Parsed schema) {
+    return " has the rule %s, which Hamstring does not run, so it would be written in clear text"
+        .formatted(schema.encryption().orElseThrow());
+  }
+
   private boolean isText(Parsed schema) {
-    return this == KEY && schema.codec().isString();
+    return this == KEY && schema.codec().hasTextKeys();
   }
 
   private static byte[] quoted(byte[] text) throws MismatchException {

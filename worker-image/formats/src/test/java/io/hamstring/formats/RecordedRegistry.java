@@ -3,10 +3,12 @@ package io.hamstring.formats;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsServer;
+import io.hamstring.contract.settings.FormatSettings.Mapping;
 import io.hamstring.contract.settings.FormatSettings.Registry;
 import io.hamstring.support.Json;
 import java.io.IOException;
@@ -94,13 +96,25 @@ public final class RecordedRegistry implements AutoCloseable {
     return new Registry(url(), null, null, null, List.of());
   }
 
+  public Registry settings(Mapping mapping) {
+    return new Registry(url(), null, null, null, List.of(), mapping);
+  }
+
   /** Adds a schema in the form of the recorded ones, and returns its ID. */
-  int add(String type, String schema) {
-    var answer = Json.object().put("status", 200);
-    answer.putObject("body").put("schemaType", type).put("schema", schema);
+  public int add(String type, String schema) {
+    return add(Json.object().put("schemaType", type).put("schema", schema));
+  }
+
+  /** The schema is also version 1 of the subject whose name is its ID. */
+  int add(ObjectNode body) {
     int id = lastId.incrementAndGet();
-    answers.put("/schemas/ids/" + id, answer);
+    put("/schemas/ids/" + id, body);
+    put("/subjects/" + id + "/versions/1?deleted=true", body.put("id", id));
     return id;
+  }
+
+  void put(String request, JsonNode body) {
+    answers.put(request, Json.object().put("status", 200).set("body", body));
   }
 
   /** Lets another handler take all further requests. */
@@ -108,11 +122,11 @@ public final class RecordedRegistry implements AutoCloseable {
     handler = other;
   }
 
-  /** Sends the recorded answer. */
+  /** Sends the recorded answer. Apicurio ignores the subject beside an ID. */
   public void answer(HttpExchange exchange) throws IOException {
-    var answer =
-        answers.getOrDefault(
-            exchange.getRequestURI().toString(), answers.get("/schemas/ids/" + UNKNOWN_ID));
+    var request = exchange.getRequestURI().toString();
+    var known = answers.containsKey(request) ? request : request.replaceFirst("\\?subject=.*", "");
+    var answer = answers.getOrDefault(known, answers.get("/schemas/ids/" + UNKNOWN_ID));
     send(exchange, answer.get("status").asInt(), answer.get("body").toString());
   }
 

@@ -52,7 +52,7 @@ class WireFormatTest {
   }
 
   private static String read(byte[] bytes) throws Exception {
-    return new String(WireFormat.VALUE.decode(bytes, schemas), UTF_8);
+    return new String(WireFormat.VALUE.decode(bytes, "in", schemas), UTF_8);
   }
 
   private static byte[] write(int id, String json) throws Exception {
@@ -77,7 +77,7 @@ class WireFormatTest {
   @MethodSource("examples")
   void readsWhatConfluentsClientHasWritten(Example example) throws Exception {
     assertThat(read(example.value())).isEqualTo(example.json());
-    assertThat(new String(WireFormat.KEY.decode(example.key(), schemas), UTF_8))
+    assertThat(new String(WireFormat.KEY.decode(example.key(), "in", schemas), UTF_8))
         .isEqualTo(example.json().split(",")[0] + "}");
   }
 
@@ -299,7 +299,7 @@ class WireFormatTest {
     int string = registry.add("AVRO", "\"string\"");
     int bytes = registry.add("AVRO", "\"bytes\"");
 
-    assertThat(WireFormat.KEY.decode(framed(string, "046122"), schemas))
+    assertThat(WireFormat.KEY.decode(framed(string, "046122"), "in", schemas))
         .asString()
         .isEqualTo("a\"");
     assertThat(WireFormat.KEY.encode("a\"".getBytes(UTF_8), schemas.byId(string)))
@@ -320,7 +320,7 @@ class WireFormatTest {
         bytes[5 + random.nextInt(bytes.length - 5)] = (byte) random.nextInt();
       }
       try {
-        assertThat(Json.document(WireFormat.VALUE.decode(bytes, schemas))).isPresent();
+        assertThat(Json.document(WireFormat.VALUE.decode(bytes, "in", schemas))).isPresent();
       } catch (MismatchException expected) {
         refused++;
       }

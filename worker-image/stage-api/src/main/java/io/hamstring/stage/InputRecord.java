@@ -51,6 +51,15 @@ public interface InputRecord {
     return value() == null ? null : new String(value(), StandardCharsets.UTF_8);
   }
 
+  /**
+   * With {@code inputs.valueFormat: registry}, the name of the value's type: the full name of an
+   * Avro record or a Protobuf message, or the title of a JSON Schema. Otherwise null, as for a
+   * tombstone and a type without a name.
+   */
+  default String typeName() {
+    return null;
+  }
+
   /** All headers in order. */
   default List<RecordHeader> headers() {
     return List.of();

@@ -175,7 +175,7 @@ public final class StageTestDriver<S> {
   public InputRecord record(
       String key, String value, Instant timestamp, List<RecordHeader> headers) {
     return new Record(
-        partition, nextOffset++, timestamp.toEpochMilli(), bytes(key), bytes(value), headers);
+        partition, nextOffset++, timestamp.toEpochMilli(), bytes(key), bytes(value), headers, null);
   }
 
   /**
@@ -183,7 +183,17 @@ public final class StageTestDriver<S> {
    */
   public InputRecord binaryRecord(byte[] key, byte[] value) {
     long timestamp = nextOffset + worker.clock.toMillis();
-    return new Record(partition, nextOffset++, timestamp, key, value, List.of());
+    return new Record(partition, nextOffset++, timestamp, key, value, List.of(), null);
+  }
+
+  /**
+   * Creates the next record as a schema registry describes it, with a {@link
+   * InputRecord#typeName()}.
+   */
+  public InputRecord typedRecord(String typeName, String key, String value) {
+    long timestamp = nextOffset + worker.clock.toMillis();
+    return new Record(
+        partition, nextOffset++, timestamp, bytes(key), bytes(value), List.of(), typeName);
   }
 
   /**
@@ -416,7 +426,8 @@ public final class StageTestDriver<S> {
       long timestamp,
       byte[] key,
       byte[] value,
-      List<RecordHeader> headers)
+      List<RecordHeader> headers,
+      String typeName)
       implements InputRecord {
 
     @Override

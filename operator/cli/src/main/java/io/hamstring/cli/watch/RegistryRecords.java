@@ -77,7 +77,7 @@ public final class RegistryRecords implements AutoCloseable {
       return json;
     }
     try {
-      return part.encode(json, schemas.byVersion(topic + "-" + part, "latest"));
+      return part.encode(json, schemas.byVersion(part.subjectOf(topic), "latest"));
     } catch (MismatchException mismatch) {
       var remedy =
           "; give the %s as JSON that fits, or as %1$sBase64 with the magic byte and a schema ID"
@@ -106,15 +106,15 @@ public final class RegistryRecords implements AutoCloseable {
         record.timestampType(),
         record.serializedKeySize(),
         record.serializedValueSize(),
-        decode(WireFormat.KEY, record.key()),
-        decode(WireFormat.VALUE, record.value()),
+        decode(WireFormat.KEY, record.topic(), record.key()),
+        decode(WireFormat.VALUE, record.topic(), record.value()),
         record.headers(),
         record.leaderEpoch());
   }
 
-  private byte[] decode(WireFormat part, byte[] bytes) {
+  private byte[] decode(WireFormat part, String topic, byte[] bytes) {
     try {
-      return part.decode(bytes, schemas);
+      return part.decode(bytes, topic, schemas);
     } catch (MismatchException | RegistryException other) {
       return bytes;
     } catch (InterruptedException interrupted) {

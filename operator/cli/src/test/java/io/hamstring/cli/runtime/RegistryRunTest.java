@@ -40,7 +40,7 @@ class RegistryRunTest {
       metadata: {name: shop}
       spec:
         kafka: {bootstrapServers: 'kafka:9092', topics: {partitions: 1}}
-        schemaRegistry: {url: '%s', username: shop, passwordSecret: {name: registry, key: password}}
+        schemaRegistry: {url: '%s', mapping: v2, username: shop, passwordSecret: {name: registry, key: password}}
         stages:
           - name: copy
             type: custom

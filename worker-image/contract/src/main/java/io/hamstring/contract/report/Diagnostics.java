@@ -2,6 +2,7 @@ package io.hamstring.contract.report;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
  * @param state null if the stage has no state store
  * @param trial null if the worker's version needed no trial, or its release does not report it
  * @param deliveries null unless the stage stores its own offsets, and they have been compared
+ * @param warnings what can make the results of the stage wrong, although it works
  */
 public record Diagnostics(
     List<WorkerProblem> problems,
@@ -23,7 +25,8 @@ public record Diagnostics(
     Duration recordAgeMax,
     StateReport state,
     TrialReport trial,
-    DeliveryReport deliveries) {
+    DeliveryReport deliveries,
+    List<String> warnings) {
 
   public static final Diagnostics NONE = new Diagnostics(List.of(), List.of(), Duration.ZERO);
 
@@ -36,6 +39,18 @@ public record Diagnostics(
             ? List.of()
             : offsetJumps.stream().filter(one -> one.kind() != null).toList();
     recordAgeMax = recordAgeMax == null ? Duration.ZERO : recordAgeMax;
+    warnings = warnings == null ? List.of() : warnings.stream().filter(Objects::nonNull).toList();
+  }
+
+  /** Creates diagnostics without warnings. */
+  public Diagnostics(
+      List<WorkerProblem> problems,
+      List<OffsetJump> offsetJumps,
+      Duration recordAgeMax,
+      StateReport state,
+      TrialReport trial,
+      DeliveryReport deliveries) {
+    this(problems, offsetJumps, recordAgeMax, state, trial, deliveries, List.of());
   }
 
   /** Creates the diagnostics of a stage without a state store. */
@@ -66,7 +81,12 @@ public record Diagnostics(
   /** These diagnostics with the state of a trial, and with its problems. */
   public Diagnostics withTrial(TrialReport report, List<WorkerProblem> moreProblems) {
     var all = Stream.concat(problems.stream(), moreProblems.stream()).toList();
-    return new Diagnostics(all, offsetJumps, recordAgeMax, state, report, deliveries);
+    return new Diagnostics(all, offsetJumps, recordAgeMax, state, report, deliveries, warnings);
+  }
+
+  /** These diagnostics with other warnings. */
+  public Diagnostics withWarnings(List<String> others) {
+    return new Diagnostics(problems, offsetJumps, recordAgeMax, state, trial, deliveries, others);
   }
 
   /** Whether the worker still has to show that its version works. */

@@ -2,6 +2,7 @@ package io.hamstring.contract.settings;
 
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -31,10 +32,31 @@ public record FormatSettings(
       String username,
       String usernameFile,
       String passwordFile,
-      List<String> certificateFiles) {
+      List<String> certificateFiles,
+      Mapping mapping) {
 
     public Registry {
       certificateFiles = List.copyOf(certificateFiles);
+    }
+
+    /** A registry with the default mapping. */
+    public Registry(
+        String url,
+        String username,
+        String usernameFile,
+        String passwordFile,
+        List<String> certificateFiles) {
+      this(url, username, usernameFile, passwordFile, certificateFiles, Mapping.V1);
+    }
+  }
+
+  /** The rules by which records become JSON and keys. Tables hold the results of each. */
+  public enum Mapping {
+    V1,
+    V2;
+
+    String id() {
+      return name().toLowerCase(Locale.ROOT);
     }
   }
 
@@ -61,6 +83,7 @@ public record FormatSettings(
     putIfSet(document, "username_file", registry.usernameFile);
     putIfSet(document, "password_file", registry.passwordFile);
     document.put("certificate_files", registry.certificateFiles);
+    putIfSet(document, "mapping", registry.mapping == Mapping.V1 ? null : registry.mapping.id());
     document.put("reads_keys", readsKeys);
     document.put("reads_values", readsValues);
     document.put("outputs", outputs.stream().map(FormatSettings::toDocument).toList());
@@ -98,7 +121,8 @@ public record FormatSettings(
             section.text("username", null),
             section.text("username_file", null),
             section.text("password_file", null),
-            section.texts("certificate_files")),
+            section.texts("certificate_files"),
+            section.choice("mapping", List.of(Mapping.values()), Mapping::id, Mapping.V1)),
         section.flag("reads_keys", false),
         section.flag("reads_values", false),
         section.sections("outputs").stream()

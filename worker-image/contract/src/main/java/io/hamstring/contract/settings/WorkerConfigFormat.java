@@ -72,7 +72,7 @@ public final class WorkerConfigFormat {
             "name",
             stage.name(),
             "type",
-            typeName(stage.type(), stage.formats().usesRegistry()),
+            typeName(stage.type(), stage.formats()),
             "topic_name",
             stage.topicName(),
             "group",
@@ -238,14 +238,14 @@ public final class WorkerConfigFormat {
       stage.problem("type", "is required");
     }
     var onPoison = stage.section("on_poison");
-    boolean usesRegistry = stage.has(SCHEMA_REGISTRY);
+    var formats =
+        stage.has(SCHEMA_REGISTRY)
+            ? FormatSettings.parse(stage.section(SCHEMA_REGISTRY))
+            : FormatSettings.NONE;
     return new Stage(
         name,
         stage.choice(
-            "type",
-            List.of(StageType.values()),
-            type -> typeName(type, usesRegistry),
-            StageType.CUSTOM),
+            "type", List.of(StageType.values()), type -> typeName(type, formats), StageType.CUSTOM),
         stage.text("topic_name", name),
         stage.requiredText("group"),
         inputs,
@@ -270,15 +270,22 @@ public final class WorkerConfigFormat {
             stage.integer("max_records_per_second", 0, 1, Integer.MAX_VALUE)),
         stage.flag("oldest_first", false),
         null,
-        usesRegistry ? FormatSettings.parse(stage.section(SCHEMA_REGISTRY)) : FormatSettings.NONE);
+        formats);
   }
 
   /**
    * Workers ignore unknown keys, so an image that is too old for a registry would write JSON into a
-   * topic of Avro. It refuses to start with an unknown type.
+   * topic of Avro, and one that lacks a mapping would write other keys. It refuses to start with an
+   * unknown type.
    */
-  private static String typeName(StageType type, boolean usesRegistry) {
-    return usesRegistry ? type.id() + " with a schema registry" : type.id();
+  private static String typeName(StageType type, FormatSettings formats) {
+    if (!formats.usesRegistry()) {
+      return type.id();
+    }
+    var mapping = formats.registry().mapping();
+    return type.id()
+        + " with a schema registry"
+        + (mapping == FormatSettings.Mapping.V1 ? "" : " and mapping " + mapping.id());
   }
 
   private static OnPoison.Retry retry(ConfigSection retry) {

@@ -1,21 +1,37 @@
 package io.hamstring.formats.codec;
 
+import io.hamstring.contract.settings.FormatSettings.Mapping;
 import io.hamstring.formats.schema.Codec;
+import io.hamstring.formats.schema.Decoded;
 import io.hamstring.formats.schema.MismatchException;
+import io.hamstring.formats.schema.Original;
 import io.hamstring.formats.schema.SchemaSource;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.apache.avro.NameValidator;
 import org.apache.avro.Schema;
+import org.apache.avro.io.BinaryDecoder;
 import org.apache.avro.io.DecoderFactory;
+import org.apache.avro.io.EncoderFactory;
 
 /** Avro's binary encoding, as Confluent's serializers write it. */
 final class AvroCodec implements Codec {
 
   private final Schema schema;
   private final AvroReader reader;
+  private final Mapping mapping;
+  private final boolean isBareBytes;
+  private final boolean hasTextKeys;
+  private final String valueFault;
+  private final String keyFault;
 
-  AvroCodec(SchemaSource source) {
+  AvroCodec(SchemaSource source, Mapping mapping) {
+    this.mapping = mapping;
     // Registries contain schemas from releases of Avro that checked neither names nor defaults.
     var parser = new Schema.Parser(NameValidator.NO_VALIDATION).setValidateDefaults(false);
     source.references().stream()
@@ -23,30 +39,66 @@ final class AvroCodec implements Codec {
         .distinct()
         .forEach(parser::parse);
     schema = parser.parse(source.text());
-    reader = new AvroReader(schema);
+    reader = new AvroReader(schema, mapping);
+    isBareBytes = isBareBytes(mapping);
+    hasTextKeys = hasTextKeys(mapping);
+    valueFault =
+        isBareBytes(Mapping.V1) == isBareBytes(Mapping.V2)
+            ? faultIn(schema, new HashSet<>())
+            : "is a decimal that is read and written with a length, unlike in Confluent's serializers";
+    keyFault =
+        valueFault == null
+                && (schema.isNullable() || hasTextKeys(Mapping.V1) != hasTextKeys(Mapping.V2))
+            ? QUOTED_KEYS
+            : valueFault;
+  }
+
+  Schema schema() {
+    return schema;
   }
 
   @Override
-  public byte[] toJson(byte[] bytes, int offset) throws MismatchException {
-    int length = bytes.length - offset;
-    if (isBareBytes()) {
-      return BoundedJson.write(2 * length, json -> json.writeBinary(bytes, offset, length));
+  public Decoded toJson(byte[] bytes, int offset) throws MismatchException {
+    var content = BoundedJson.write(0, json -> reader.read(decoder(bytes, offset), json));
+    try {
+      var type =
+          schema.isUnion() ? schema.getTypes().get(decoder(bytes, offset).readIndex()) : schema;
+      return new Decoded(
+          content,
+          switch (type.getType()) {
+            case RECORD, ENUM, FIXED -> type.getFullName();
+            default -> null;
+          });
+    } catch (IOException invalid) {
+      throw new MismatchException(invalid.getMessage());
     }
-    var decoder = DecoderFactory.get().binaryDecoder(bytes, offset, length, null);
-    return BoundedJson.write(0, json -> reader.read(decoder, json));
+  }
+
+  BinaryDecoder decoder(byte[] bytes, int offset) throws IOException {
+    int length = bytes.length - offset;
+    if (!isBareBytes) {
+      return DecoderFactory.get().binaryDecoder(bytes, offset, length, null);
+    }
+    var withLength = new ByteArrayOutputStream();
+    EncoderFactory.get().directBinaryEncoder(withLength, null).writeBytes(bytes, offset, length);
+    return DecoderFactory.get().binaryDecoder(withLength.toByteArray(), null);
   }
 
   @Override
-  public byte[] fromJson(byte[] json) throws MismatchException {
-    var output = new ByteArrayOutputStream();
-    new AvroWriter().write(schema, BoundedJson.read(json, 0), output);
-    var bytes = output.toByteArray();
-    return isBareBytes() ? withoutLength(bytes) : bytes;
+  public Original original(byte[] bytes, int offset) {
+    return new AvroOriginal(this, bytes, offset);
+  }
+
+  @Override
+  public byte[] fromJson(byte[] json, Original original) throws MismatchException {
+    var bytes = AvroWriter.write(schema, mapping, BoundedJson.read(json, 0), original);
+    return isBareBytes ? withoutLength(bytes) : bytes;
   }
 
   /** Confluent's serializers write these without their length. */
-  private boolean isBareBytes() {
-    return schema.getType() == Schema.Type.BYTES && AvroMeaning.of(schema) == AvroMeaning.PLAIN;
+  private boolean isBareBytes(Mapping rules) {
+    return schema.getType() == Schema.Type.BYTES
+        && (rules != Mapping.V1 || AvroMeaning.of(schema, rules) == AvroMeaning.PLAIN);
   }
 
   private static byte[] withoutLength(byte[] bytes) {
@@ -58,7 +110,54 @@ final class AvroCodec implements Codec {
   }
 
   @Override
-  public boolean isString() {
-    return schema.getType() == Schema.Type.STRING;
+  public boolean hasTextKeys() {
+    return hasTextKeys;
+  }
+
+  /** Beside a number, a text needs its quotes, or "1" and 1 would be the same key. */
+  private boolean hasTextKeys(Mapping rules) {
+    if (rules == Mapping.V1) {
+      return schema.getType() == Schema.Type.STRING;
+    }
+    var types = schema.isUnion() ? schema.getTypes() : List.of(schema);
+    return types.stream()
+        .filter(type -> !type.isNullable())
+        .allMatch(new AvroUnions(rules)::isText);
+  }
+
+  @Override
+  public Optional<String> faultOfFirstMapping(boolean isKey) {
+    return Optional.ofNullable(isKey ? keyFault : valueFault);
+  }
+
+  /** Null if both mappings give the same JSON. */
+  private static String faultIn(Schema type, Set<String> seen) {
+    if (AvroUnions.hasSeveralRecords(type)) {
+      return "has a union of several records, and a new or changed one is written as the first that fits";
+    }
+    var meaning = AvroMeaning.of(type, Mapping.V2);
+    if (meaning != AvroMeaning.of(type, Mapping.V1)) {
+      return meaning.isTime()
+          ? "has a time in which Debezium's infinity becomes a distant year"
+          : "has a decimal of Kafka Connect that stays Base64";
+    }
+    List<Schema> parts =
+        switch (type.getType()) {
+          case UNION -> type.getTypes();
+          case ARRAY -> List.of(type.getElementType());
+          case MAP -> List.of(type.getValueType());
+          case RECORD ->
+              seen.add(type.getFullName())
+                  ? type.getFields().stream().map(Schema.Field::schema).toList()
+                  : List.of();
+          default -> List.of();
+        };
+    for (var part : parts) {
+      var fault = faultIn(part, seen);
+      if (fault != null) {
+        return fault;
+      }
+    }
+    return null;
   }
 }

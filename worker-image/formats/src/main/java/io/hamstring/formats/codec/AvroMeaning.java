@@ -1,5 +1,7 @@
 package io.hamstring.formats.codec;
 
+import io.hamstring.contract.settings.FormatSettings.Mapping;
+import java.util.Map;
 import org.apache.avro.LogicalTypes;
 import org.apache.avro.Schema;
 import org.apache.avro.Schema.Type;
@@ -9,8 +11,12 @@ enum AvroMeaning {
   PLAIN,
   /** A number with a {@link TimeType}. */
   TIME,
+  /** A date or timestamp in which Debezium has numbers of its own for infinity. */
+  DEBEZIUM_TIME,
   /** Bytes with the scale of the schema. */
   DECIMAL,
+  /** Kafka Connect's decimal where Avro's is invalid, as with a scale above the precision. */
+  CONNECT_DECIMAL,
   /** Bytes that contain the digits and their scale. */
   BIG_DECIMAL,
   /** Debezium's record of scale and digits. */
@@ -20,7 +26,49 @@ enum AvroMeaning {
 
   private static final int UUID_BYTES = 16;
 
-  static AvroMeaning of(Schema schema) {
+  /** What Connect's converters write if a decimal has none. */
+  private static final Integer CONNECT_PRECISION = 64;
+
+  static AvroMeaning of(Schema schema, Mapping mapping) {
+    var meaning = inFirstMapping(schema);
+    if (mapping == Mapping.V1) {
+      return meaning;
+    }
+    if (meaning == TIME && DebeziumInfinity.of(schema) != null) {
+      return DEBEZIUM_TIME;
+    }
+    boolean isBinary = schema.getType() == Type.BYTES || schema.getType() == Type.FIXED;
+    return meaning == PLAIN && isBinary && connectScale(schema) != null ? CONNECT_DECIMAL : meaning;
+  }
+
+  /** Whether the type is a record that is an object in JSON. */
+  static boolean isRecord(Schema schema) {
+    return schema.getType() == Type.RECORD && !isVariableScaleDecimal(schema);
+  }
+
+  boolean isTime() {
+    return this == TIME || this == DEBEZIUM_TIME;
+  }
+
+  /** The scale of Connect's decimal, or null for another type. */
+  static Integer connectScale(Schema schema) {
+    boolean isDecimal =
+        "org.apache.kafka.connect.data.Decimal".equals(schema.getProp("connect.name"))
+            || "decimal".equals(schema.getProp("logicalType"))
+                && CONNECT_PRECISION.equals(schema.getObjectProp("precision"));
+    if (!isDecimal) {
+      return null;
+    }
+    var scale =
+        String.valueOf(
+            schema.getObjectProp("connect.parameters") instanceof Map<?, ?> parameters
+                    && parameters.containsKey("scale")
+                ? parameters.get("scale")
+                : schema.getObjectProp("scale"));
+    return scale.matches("-?\\d{1,4}") ? Integer.valueOf(scale) : null;
+  }
+
+  private static AvroMeaning inFirstMapping(Schema schema) {
     var name = schema.getProp("logicalType");
     return switch (schema.getType()) {
       case INT, LONG -> timeType(schema) == null ? PLAIN : TIME;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.io.SerializedString;
+import io.hamstring.contract.settings.FormatSettings.Mapping;
 import io.hamstring.formats.schema.Codec;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -25,6 +26,7 @@ import org.apache.avro.io.DecoderFactory;
 final class AvroReader {
 
   private final Map<Schema, Step> records = new IdentityHashMap<>();
+  private final Mapping mapping;
   private final Step root;
 
   /** Copies one value. */
@@ -33,7 +35,8 @@ final class AvroReader {
     void copy(BinaryDecoder avro, JsonGenerator json) throws IOException;
   }
 
-  AvroReader(Schema schema) {
+  AvroReader(Schema schema, Mapping mapping) {
+    this.mapping = mapping;
     root = step(schema);
   }
 
@@ -50,11 +53,19 @@ final class AvroReader {
   }
 
   private Step step(Schema schema) {
-    return switch (AvroMeaning.of(schema)) {
+    return switch (AvroMeaning.of(schema, mapping)) {
       case PLAIN -> plain(schema);
       case TIME -> {
         var type = AvroMeaning.timeType(schema);
         yield (avro, json) -> json.writeString(type.format(avro.readLong()));
+      }
+      case DEBEZIUM_TIME -> {
+        var type = DebeziumInfinity.of(schema);
+        yield (avro, json) -> json.writeString(type.format(avro.readLong()));
+      }
+      case CONNECT_DECIMAL -> {
+        int scale = AvroMeaning.connectScale(schema);
+        yield (avro, json) -> BoundedJson.writeDecimal(json, bytes(avro, schema), scale);
       }
       case DECIMAL -> {
         int scale = ((LogicalTypes.Decimal) schema.getLogicalType()).getScale();
@@ -98,28 +109,47 @@ final class AvroReader {
             json.writeString(symbols.get(index(avro.readEnum(), symbols.size(), "enum")));
       }
       case UNION -> {
-        var branches = schema.getTypes().stream().map(this::step).toArray(Step[]::new);
+        boolean hasNames = mapping != Mapping.V1 && AvroUnions.hasSeveralRecords(schema);
+        var branches =
+            schema.getTypes().stream()
+                .map(
+                    branch ->
+                        hasNames && AvroUnions.canBeNamed(branch)
+                            ? record(branch, branch.getFullName())
+                            : step(branch))
+                .toArray(Step[]::new);
         yield (avro, json) ->
             branches[index(avro.readIndex(), branches.length, "union")].copy(avro, json);
       }
       case ARRAY -> array(step(schema.getElementType()));
       case MAP -> map(step(schema.getValueType()));
-      case RECORD -> records.containsKey(schema) ? records.get(schema) : record(schema);
+      case RECORD -> record(schema, null);
     };
   }
 
-  private Step record(Schema schema) {
+  /** The name is null if the JSON has none. */
+  private Step record(Schema schema, String name) {
+    var fields = records.containsKey(schema) ? records.get(schema) : fields(schema);
+    return (avro, json) -> {
+      json.writeStartObject();
+      if (name != null) {
+        json.writeStringField(AvroUnions.TYPE, name);
+      }
+      fields.copy(avro, json);
+      json.writeEndObject();
+    };
+  }
+
+  private Step fields(Schema schema) {
     var fields = schema.getFields();
     var names = new SerializedString[fields.size()];
     var values = new Step[fields.size()];
     Step record =
         (avro, json) -> {
-          json.writeStartObject();
           for (int i = 0; i < names.length; i++) {
             json.writeFieldName(names[i]);
             values[i].copy(avro, json);
           }
-          json.writeEndObject();
         };
     // A field may have the type of its own record.
     records.put(schema, record);

@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.time.DateTimeException;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.Set;
 import java.util.UUID;
@@ -29,9 +30,10 @@ final class AvroScalars {
 
   private AvroScalars() {}
 
-  static void write(Schema schema, JsonNode json, Encoder avro) throws IOException {
+  static void write(Schema schema, AvroMeaning meaning, JsonNode json, Encoder avro)
+      throws IOException {
     try {
-      switch (AvroMeaning.of(schema)) {
+      switch (meaning) {
         case PLAIN -> plain(schema, json, avro);
         case TIME ->
             integer(
@@ -40,6 +42,15 @@ final class AvroScalars {
                     ? AvroMeaning.timeType(schema).parse(json.textValue())
                     : number(json).longValueExact(),
                 avro);
+        case DEBEZIUM_TIME ->
+            integer(
+                schema,
+                json.isTextual()
+                    ? DebeziumInfinity.of(schema).parse(json.textValue())
+                    : number(json).longValueExact(),
+                avro);
+        case CONNECT_DECIMAL ->
+            digits(schema, number(json).setScale(AvroMeaning.connectScale(schema)), avro);
         case DECIMAL -> decimal(schema, number(json), avro);
         case BIG_DECIMAL ->
             avro.writeBytes(
@@ -58,16 +69,19 @@ final class AvroScalars {
         }
       }
     } catch (IllegalArgumentException | ArithmeticException | DateTimeException invalid) {
-      throw new IOException("it does not fit " + describe(schema), invalid);
+      throw new IOException("it does not fit " + describe(schema, meaning), invalid);
     }
   }
 
   /** The type, for messages. */
-  static String describe(Schema schema) {
+  static String describe(Schema schema, AvroMeaning meaning) {
+    if (meaning == AvroMeaning.CONNECT_DECIMAL) {
+      return "a decimal with the scale " + AvroMeaning.connectScale(schema);
+    }
     if (schema.getLogicalType() instanceof LogicalTypes.Decimal decimal) {
       return "decimal(%d, %d)".formatted(decimal.getPrecision(), decimal.getScale());
     }
-    if (AvroMeaning.of(schema) == AvroMeaning.TIME) {
+    if (meaning.isTime()) {
       return "a time such as " + AvroMeaning.timeType(schema).example();
     }
     if (schema.getLogicalType() != null) {
@@ -130,11 +144,19 @@ final class AvroScalars {
     var type = (LogicalTypes.Decimal) schema.getLogicalType();
     var scaled = number.setScale(type.getScale());
     require(scaled.precision() <= type.getPrecision());
-    var conversion = new Conversions.DecimalConversion();
+    digits(schema, scaled, avro);
+  }
+
+  private static void digits(Schema schema, BigDecimal number, Encoder avro) throws IOException {
+    var digits = number.unscaledValue().toByteArray();
     if (schema.getType() == Type.FIXED) {
-      avro.writeFixed(conversion.toFixed(scaled, schema, type).bytes());
+      require(digits.length <= schema.getFixedSize());
+      var sign = new byte[schema.getFixedSize() - digits.length];
+      Arrays.fill(sign, (byte) (number.signum() < 0 ? -1 : 0));
+      avro.writeFixed(sign);
+      avro.writeFixed(digits);
     } else {
-      avro.writeBytes(conversion.toBytes(scaled, schema, type));
+      avro.writeBytes(digits);
     }
   }
 

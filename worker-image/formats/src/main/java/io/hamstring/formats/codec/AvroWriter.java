@@ -2,14 +2,17 @@ package io.hamstring.formats.codec;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
+import io.hamstring.contract.settings.FormatSettings.Mapping;
 import io.hamstring.formats.schema.MismatchException;
+import io.hamstring.formats.schema.Original;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Optional;
 import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.Schema;
 import org.apache.avro.Schema.Type;
@@ -24,16 +27,30 @@ final class AvroWriter {
   /** Unions within unions can need a number of attempts that doubles with each level. */
   private static final int MAX_FAILED_BRANCHES = 100_000;
 
-  private final List<Object> path = new ArrayList<>();
+  private final Mapping mapping;
+  private final AvroUnions unions;
+  private final OutputPath path;
   private int failedBranches;
 
-  void write(Schema schema, JsonNode json, OutputStream output) throws MismatchException {
+  /** While a branch is tried, each unknown field counts against it, even if it is null. */
+  private int openAttempts;
+
+  private AvroWriter(Mapping mapping, OutputPath path) {
+    this.mapping = mapping;
+    this.path = path;
+    unions = new AvroUnions(mapping);
+  }
+
+  static byte[] write(Schema schema, Mapping mapping, JsonNode json, Original original)
+      throws MismatchException {
+    var path = new OutputPath(json, original);
+    var output = new ByteArrayOutputStream();
     try {
-      write(schema, json, encoder(output));
+      new AvroWriter(mapping, path).write(schema, json, encoder(output));
     } catch (IOException | AvroRuntimeException invalid) {
-      var pointer = path.stream().map(step -> "/" + step).collect(Collectors.joining());
-      throw BoundedJson.mismatch(pointer, invalid.getMessage());
+      throw BoundedJson.mismatch(path.pointer(), invalid.getMessage());
     }
+    return output.toByteArray();
   }
 
   private static BinaryEncoder encoder(OutputStream output) {
@@ -43,8 +60,8 @@ final class AvroWriter {
   private void write(Schema schema, JsonNode json, BinaryEncoder avro) throws IOException {
     if (schema.isUnion()) {
       union(schema, json, avro);
-    } else if (!hasKindOf(schema, json)) {
-      throw unexpected(json, AvroScalars.describe(schema));
+    } else if (!unions.hasKindOf(schema, json)) {
+      throw unexpected(json, unions.describe(List.of(schema)));
     } else if (json.isArray()) {
       array(schema.getElementType(), json, avro);
     } else if (schema.getType() == Type.MAP) {
@@ -52,24 +69,8 @@ final class AvroWriter {
     } else if (json.isObject()) {
       record(schema, json, avro);
     } else {
-      AvroScalars.write(schema, json, avro);
+      AvroScalars.write(schema, AvroMeaning.of(schema, mapping), json, avro);
     }
-  }
-
-  private static boolean hasKindOf(Schema schema, JsonNode json) {
-    if (AvroMeaning.of(schema) != AvroMeaning.PLAIN) {
-      return json.isTextual() || json.isNumber();
-    }
-    return switch (schema.getType()) {
-      case NULL -> json.isNull();
-      case BOOLEAN -> json.isBoolean();
-      case INT -> json.isNumber();
-      case LONG, FLOAT, DOUBLE -> json.isNumber() || json.isTextual();
-      case STRING, ENUM, BYTES, FIXED -> json.isTextual();
-      case ARRAY -> json.isArray();
-      case MAP, RECORD -> json.isObject();
-      case UNION -> false;
-    };
   }
 
   private static IOException unexpected(JsonNode json, String expected) {
@@ -85,59 +86,136 @@ final class AvroWriter {
     return new IOException("it is " + kind + ", but the schema has " + expected);
   }
 
-  /** Takes the first branch that fits, among those that keep the value best. */
-  private void union(Schema schema, JsonNode json, BinaryEncoder avro) throws IOException {
-    var branches = schema.getTypes();
-    var candidates =
-        branches.stream()
-            .filter(branch -> hasKindOf(branch, json))
-            .sorted(Comparator.comparingInt(branch -> rank(branch, json)))
-            .toList();
+  private void union(Schema union, JsonNode json, BinaryEncoder avro) throws IOException {
+    var candidates = unions.candidates(union, json);
     if (candidates.isEmpty()) {
-      throw unexpected(
-          json, branches.stream().map(AvroScalars::describe).collect(Collectors.joining(" or ")));
+      throw unexpected(json, unions.describe(union.getTypes()));
     }
-    for (var branch : candidates.subList(0, candidates.size() - 1)) {
-      var bytes = attempt(branch, json);
-      if (bytes != null) {
-        avro.writeIndex(schema.getIndexNamed(branch.getFullName()));
-        avro.writeFixed(bytes);
-        return;
-      }
+    var known = candidates.size() == 1 ? candidates.get(0) : knownObject(candidates, json);
+    if (known != null) {
+      branch(union, known, json, avro);
+    } else if (mapping != Mapping.V1 && json.isObject() && AvroUnions.hasSeveralRecords(union)) {
+      avro.writeFixed(onlyFit(union, candidates, json));
+    } else {
+      avro.writeFixed(firstFit(union, candidates, json));
     }
-    var last = candidates.get(candidates.size() - 1);
-    avro.writeIndex(schema.getIndexNamed(last.getFullName()));
-    write(last, json, avro);
   }
 
-  private static int rank(Schema branch, JsonNode json) {
-    if (AvroMeaning.of(branch) != AvroMeaning.PLAIN) {
-      return AvroMeaning.of(branch) == AvroMeaning.TIME && json.isTextual() ? 0 : 1;
-    }
-    return switch (branch.getType()) {
-      case LONG -> json.isNumber() ? 0 : 2;
-      case DOUBLE -> 3;
-      case FLOAT -> 4;
-      case BYTES, FIXED -> 5;
-      default -> 0;
-    };
+  private void branch(Schema union, Schema branch, JsonNode json, BinaryEncoder avro)
+      throws IOException {
+    avro.writeIndex(union.getIndexNamed(branch.getFullName()));
+    write(branch, json, avro);
   }
 
-  /** The value in this branch, or null if it does not fit. */
-  private byte[] attempt(Schema branch, JsonNode json) throws IOException {
-    int depth = path.size();
-    var output = new ByteArrayOutputStream();
-    try {
-      write(branch, json, encoder(output));
-      return output.toByteArray();
-    } catch (IOException misfit) {
-      if (++failedBranches > MAX_FAILED_BRANCHES) {
-        throw new IOException(
-            "more than " + MAX_FAILED_BRANCHES + " branches of unions do not fit", misfit);
-      }
-      path.subList(depth, path.size()).clear();
+  /** The branch that an object names or has had, or null. It never becomes another one. */
+  private Schema knownObject(List<Schema> candidates, JsonNode json) throws IOException {
+    if (!json.isObject()) {
       return null;
     }
+    // In a map, the member is an ordinary entry.
+    if (mapping != Mapping.V1
+        && json.has(AvroUnions.TYPE)
+        && (candidates.stream().allMatch(AvroUnions::canBeNamed)
+            || path.origin().map(origin -> AvroUnions.canBeNamed(origin.type())).orElse(true))) {
+      return named(candidates, json.get(AvroUnions.TYPE).asText())
+          .orElseThrow(() -> otherType(candidates));
+    }
+    return path.origin()
+        .filter(OutputPath.Origin::isUnchanged)
+        .flatMap(origin -> named(candidates, origin.type().getFullName()))
+        .orElse(null);
+  }
+
+  private static Optional<Schema> named(List<Schema> types, String name) {
+    return types.stream()
+        .filter(type -> AvroUnions.hasName(type, name))
+        .min(Comparator.comparing(type -> !type.getFullName().equals(name)));
+  }
+
+  private IOException otherType(List<Schema> types) {
+    path.enter(AvroUnions.TYPE);
+    return new IOException(
+        "it names another type than " + unions.describe(types) + "; change or remove it");
+  }
+
+  private byte[] onlyFit(Schema union, List<Schema> candidates, JsonNode json) throws IOException {
+    var fits = new LinkedHashMap<Schema, byte[]>();
+    for (var branch : candidates) {
+      attempt(union, branch, json).ifPresent(bytes -> fits.put(branch, bytes));
+    }
+    // A map cannot be named, so it stays one, and otherwise gives way to a record.
+    var map = named(List.copyOf(fits.keySet()), Type.MAP.getName());
+    if (fits.size() > 1 && map.isPresent()) {
+      countFailedBranch();
+      var bytes = fits.remove(map.get());
+      if (path.origin().filter(origin -> origin.type().getType() == Type.MAP).isPresent()) {
+        return bytes;
+      }
+    }
+    if (fits.size() == 1) {
+      return fits.values().iterator().next();
+    }
+    var remedy = "; name its record in the member " + AvroUnions.TYPE;
+    if (fits.isEmpty()) {
+      throw new IOException("it fits none of " + unions.describe(candidates) + remedy);
+    }
+    // Unlike a misfit, this must not make an outer union take another branch.
+    throw new AvroRuntimeException(
+        "it could be " + unions.describe(List.copyOf(fits.keySet())) + remedy);
+  }
+
+  /** The branch of the input comes first. If none fits, the last one gives the reason. */
+  private byte[] firstFit(Schema union, List<Schema> candidates, JsonNode json) throws IOException {
+    var ordered = new ArrayList<>(candidates);
+    path.origin()
+        .flatMap(
+            origin ->
+                named(candidates, origin.type().getFullName())
+                    .filter(
+                        branch ->
+                            AvroMeaning.of(branch, mapping)
+                                == AvroMeaning.of(origin.type(), mapping))
+                    .filter(
+                        branch ->
+                            origin.isUnchanged()
+                                || mapping != Mapping.V1 && unions.keeps(branch, json)))
+        .ifPresent(branch -> ordered.sort(Comparator.comparing(other -> other != branch)));
+    for (var branch : ordered.subList(0, ordered.size() - 1)) {
+      var bytes = attempt(union, branch, json);
+      if (bytes.isPresent()) {
+        return bytes.get();
+      }
+    }
+    return exactly(union, ordered.get(ordered.size() - 1), json);
+  }
+
+  /** The value in this branch, if it fits. */
+  private Optional<byte[]> attempt(Schema union, Schema branch, JsonNode json) throws IOException {
+    int depth = path.depth();
+    try {
+      return Optional.of(exactly(union, branch, json));
+    } catch (IOException misfit) {
+      countFailedBranch();
+      path.returnTo(depth);
+      return Optional.empty();
+    }
+  }
+
+  private void countFailedBranch() throws IOException {
+    if (++failedBranches > MAX_FAILED_BRANCHES) {
+      throw new IOException("more than " + MAX_FAILED_BRANCHES + " branches of unions do not fit");
+    }
+  }
+
+  private byte[] exactly(Schema union, Schema branch, JsonNode json) throws IOException {
+    var output = new ByteArrayOutputStream();
+    openAttempts++;
+    try {
+      branch(union, branch, json, encoder(output));
+    } finally {
+      openAttempts--;
+    }
+    return output.toByteArray();
   }
 
   private void array(Schema items, JsonNode json, BinaryEncoder avro) throws IOException {
@@ -164,8 +242,7 @@ final class AvroWriter {
   private void record(Schema schema, JsonNode json, BinaryEncoder avro) throws IOException {
     for (var property : json.properties()) {
       if (schema.getField(property.getKey()) == null) {
-        path.add(property.getKey());
-        throw new IOException("the record " + schema.getFullName() + " has no such field");
+        skipUnknown(schema, property.getKey(), property.getValue());
       }
     }
     for (var field : schema.getFields()) {
@@ -173,10 +250,21 @@ final class AvroWriter {
       if (value != null) {
         writeAt(field.name(), field.schema(), value, avro);
       } else {
-        path.add(field.name());
+        path.enter(field.name());
         missing(field, avro);
-        path.remove(path.size() - 1);
+        path.returnTo(path.depth() - 1);
       }
+    }
+  }
+
+  private void skipUnknown(Schema record, String name, JsonNode value) throws IOException {
+    if (mapping != Mapping.V1 && AvroUnions.TYPE.equals(name)) {
+      if (!AvroUnions.hasName(record, value.asText())) {
+        throw otherType(List.of(record));
+      }
+    } else if (!value.isNull() || openAttempts > 0) {
+      path.enter(name);
+      throw new IOException("the record " + record.getFullName() + " has no such field");
     }
   }
 
@@ -194,8 +282,8 @@ final class AvroWriter {
   /** After a failure, the path stays at the field that has caused it. */
   private void writeAt(Object step, Schema schema, JsonNode json, BinaryEncoder avro)
       throws IOException {
-    path.add(step);
+    path.enter(step);
     write(schema, json, avro);
-    path.remove(path.size() - 1);
+    path.returnTo(path.depth() - 1);
   }
 }

@@ -1,5 +1,6 @@
 package io.hamstring.formats.codec;
 
+import io.hamstring.contract.settings.FormatSettings.Mapping;
 import io.hamstring.formats.schema.Codec;
 import io.hamstring.formats.schema.SchemaSource;
 
@@ -7,11 +8,11 @@ import io.hamstring.formats.schema.SchemaSource;
 public final class Codecs implements Codec.Factory {
 
   @Override
-  public Codec create(SchemaSource source) {
+  public Codec create(SchemaSource source, Mapping mapping) {
     return switch (source.type()) {
-      case SchemaSource.AVRO -> new AvroCodec(source);
-      case SchemaSource.PROTOBUF -> new ProtobufCodec(source);
-      case SchemaSource.JSON -> new JsonSchemaCodec(source);
+      case SchemaSource.AVRO -> new AvroCodec(source, mapping);
+      case SchemaSource.PROTOBUF -> new ProtobufCodec(source, mapping);
+      case SchemaSource.JSON -> new JsonSchemaCodec(source, mapping);
       default -> throw new IllegalArgumentException("its type " + source.type() + " is unknown");
     };
   }

@@ -1,26 +1,50 @@
 package io.hamstring.formats.codec;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.networknt.schema.Error;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaLocation;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SchemaRegistryConfig;
 import com.networknt.schema.SpecificationVersion;
+import com.networknt.schema.path.NodePath;
+import io.hamstring.contract.settings.FormatSettings.Mapping;
 import io.hamstring.formats.schema.Codec;
+import io.hamstring.formats.schema.Decoded;
 import io.hamstring.formats.schema.MismatchException;
+import io.hamstring.formats.schema.Original;
 import io.hamstring.formats.schema.SchemaSource;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 
-/** JSON that is checked against a JSON Schema, and otherwise passed on as it is. */
+/** JSON that is passed on as it is. Outputs are checked, and with the first mapping inputs too. */
 final class JsonSchemaCodec implements Codec {
 
-  /** The base of relative references. */
-  private static final String LOCATION = "registry:/schema";
+  /** Each round validates the whole output again. */
+  private static final int MAX_REMOVALS = 200;
+
+  private static final Set<String> UNKNOWN_MEMBER =
+      Set.of("additionalProperties", "unevaluatedProperties");
 
   private final Schema schema;
+  private final Mapping mapping;
+  private final String title;
+  private final List<Branch> branches = new ArrayList<>();
+  private final Set<String> types;
+  private final Set<String> propertyNames;
+  private volatile boolean hasRefusedInput;
 
-  JsonSchemaCodec(SchemaSource source) {
+  /** One of several named types that a whole value can have. */
+  private record Branch(String name, Schema schema) {}
+
+  JsonSchemaCodec(SchemaSource source, Mapping mapping) {
+    this.mapping = mapping;
     var config =
         SchemaRegistryConfig.builder()
             .locale(Locale.ENGLISH)
@@ -34,48 +58,148 @@ final class JsonSchemaCodec implements Codec {
                 builder
                     .schemaRegistryConfig(config)
                     .schemaLoader(loader -> loader.fetchRemoteResources(false))
-                    .schemas(address -> textAt(address, source)));
-    schema = registry.getSchema(SchemaLocation.of(LOCATION));
+                    .schemas(address -> JsonSchemaOutline.textAt(address, source)));
+    schema = registry.getSchema(SchemaLocation.of(JsonSchemaOutline.LOCATION));
     schema.initializeValidators();
-  }
-
-  /** A relative name has been resolved against the ID of the schema that uses it. */
-  private static String textAt(String address, SchemaSource source) {
-    if (LOCATION.equals(address)) {
-      return source.text();
-    }
-    return source.references().stream()
-        .filter(
-            other ->
-                address.equals(other.name())
-                    || address.endsWith("/" + other.name().replaceFirst("^(\\.{0,2}/)+", "")))
-        .max(Comparator.comparingInt(other -> other.name().length()))
-        .map(SchemaSource.Reference::text)
-        .orElse(null);
-  }
-
-  @Override
-  public byte[] toJson(byte[] bytes, int offset) throws MismatchException {
-    validate(bytes, offset);
-    return Arrays.copyOfRange(bytes, offset, bytes.length);
-  }
-
-  @Override
-  public byte[] fromJson(byte[] json) throws MismatchException {
-    validate(json, 0);
-    return json;
-  }
-
-  private void validate(byte[] bytes, int offset) throws MismatchException {
-    var errors = schema.validate(BoundedJson.read(bytes, offset));
-    if (!errors.isEmpty()) {
-      var error = errors.get(0);
-      throw BoundedJson.mismatch(error.getInstanceLocation().toString(), error.getMessage());
+    var outline = new JsonSchemaOutline(source);
+    title = outline.title();
+    types = outline.types();
+    propertyNames = outline.propertyNames();
+    var keyword = JsonSchemaOutline.unionKeyword(schema.getSchemaNode());
+    var union = schema.getSchemaNode().path(keyword);
+    for (int i = 0; union.isArray() && i < union.size(); i++) {
+      var name = outline.nameOf(union.get(i));
+      if (name != null) {
+        var branch = schema.getSubSchema(SchemaLocation.Fragment.of("/" + keyword + "/" + i));
+        branch.initializeValidators();
+        branches.add(new Branch(name, branch));
+      }
     }
   }
 
   @Override
-  public boolean isString() {
-    return "string".equals(schema.getSchemaNode().path("type").textValue());
+  public Decoded toJson(byte[] bytes, int offset) throws MismatchException {
+    var json = BoundedJson.read(bytes, offset);
+    var error = mapping == Mapping.V1 ? firstError(json) : null;
+    if (error != null) {
+      hasRefusedInput = true;
+      throw mismatch(error);
+    }
+    return new Decoded(Arrays.copyOfRange(bytes, offset, bytes.length), typeName(json));
+  }
+
+  /** Inputs may have nulls that their branch does not allow. */
+  private String typeName(JsonNode json) {
+    var fitting = branchesOf(json);
+    if (fitting.isEmpty() && !branches.isEmpty() && removeNulls(json, name -> true)) {
+      fitting = branchesOf(json);
+    }
+    return fitting.size() == 1 ? fitting.get(0).name : title;
+  }
+
+  private List<Branch> branchesOf(JsonNode json) {
+    return branches.stream().filter(branch -> branch.schema.validate(json).isEmpty()).toList();
+  }
+
+  @Override
+  public byte[] fromJson(byte[] bytes, Original original) throws MismatchException {
+    var json = BoundedJson.read(bytes, 0);
+    var first = firstError(json);
+    int removals = 0;
+    for (var error = first; error != null; error = firstError(json)) {
+      if (++removals > MAX_REMOVALS || !removeNullsOf(error, json)) {
+        // A required member that was null is missing by now.
+        throw mismatch(
+            "required".equals(error.getKeyword()) && "type".equals(first.getKeyword())
+                ? first
+                : error);
+      }
+    }
+    return first == null
+        ? bytes
+        : BoundedJson.write(bytes.length, output -> output.writeTree(json));
+  }
+
+  /** Removes members that are null and have caused an error. Returns whether there were any. */
+  private boolean removeNullsOf(Error error, JsonNode json) {
+    var place = error.getInstanceLocation();
+    if (isInUnion(error)) {
+      return removeInUnion(error, json);
+    }
+    if (UNKNOWN_MEMBER.contains(String.valueOf(error.getKeyword()))) {
+      return removeNull(json, place.append(error.getProperty()), 0);
+    }
+    return mapping != Mapping.V1 && removeNull(json, place, 0);
+  }
+
+  private static boolean isInUnion(Error error) {
+    return error.getEvaluationPath().contains("oneOf")
+        || error.getEvaluationPath().contains("anyOf");
+  }
+
+  /** Only names that no branch knows are removed, because they cannot decide between them. */
+  private boolean removeInUnion(Error error, JsonNode json) {
+    return removeNulls(json, name -> !propertyNames.contains(name))
+        || mapping != Mapping.V1 && removeNull(json, error.getInstanceLocation(), 0);
+  }
+
+  /** An index stands for all items, so that a long array needs one round. */
+  private static boolean removeNull(JsonNode json, NodePath path, int depth) {
+    if (depth == path.getNameCount()) {
+      return false;
+    }
+    if (json instanceof ObjectNode object) {
+      var name = path.getName(depth);
+      return depth + 1 < path.getNameCount()
+          ? removeNull(json.path(name), path, depth + 1)
+          : json.path(name).isNull() && object.remove(name) != null;
+    }
+    boolean hasRemoved = false;
+    for (var item : json) {
+      hasRemoved |= removeNull(item, path, depth + 1);
+    }
+    return hasRemoved;
+  }
+
+  private static boolean removeNulls(JsonNode json, Predicate<String> names) {
+    boolean hasRemoved =
+        json.isObject()
+            && json.properties()
+                .removeIf(member -> member.getValue().isNull() && names.test(member.getKey()));
+    for (var part : json) {
+      hasRemoved |= removeNulls(part, names);
+    }
+    return hasRemoved;
+  }
+
+  private Error firstError(JsonNode json) {
+    var errors = schema.validate(json);
+    return errors.isEmpty() ? null : errors.get(0);
+  }
+
+  private static MismatchException mismatch(Error error) {
+    return BoundedJson.mismatch(error.getInstanceLocation().toString(), error.getMessage());
+  }
+
+  @Override
+  public boolean hasTextKeys() {
+    return hasTextKeys(mapping);
+  }
+
+  private boolean hasTextKeys(Mapping rules) {
+    return rules == Mapping.V1
+        ? "string".equals(schema.getSchemaNode().path("type").textValue())
+        : Set.of("string", "null").containsAll(types);
+  }
+
+  @Override
+  public Optional<String> faultOfFirstMapping(boolean isKey) {
+    if (hasRefusedInput) {
+      return Optional.of(
+          "has rejected a record, although Confluent's deserializer does not check records by default");
+    }
+    return isKey && (types.contains("null") || hasTextKeys(Mapping.V1) != hasTextKeys(Mapping.V2))
+        ? Optional.of(QUOTED_KEYS)
+        : Optional.empty();
   }
 }

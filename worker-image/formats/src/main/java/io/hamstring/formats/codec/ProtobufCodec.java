@@ -11,12 +11,16 @@ import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.WireFormat;
 import com.google.protobuf.util.JsonFormat;
+import io.hamstring.contract.settings.FormatSettings.Mapping;
 import io.hamstring.formats.schema.Codec;
+import io.hamstring.formats.schema.Decoded;
 import io.hamstring.formats.schema.MismatchException;
+import io.hamstring.formats.schema.Original;
 import io.hamstring.formats.schema.SchemaSource;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 
 /** A Protobuf message, after the positions that name its type within the schema. */
 final class ProtobufCodec implements Codec {
@@ -25,17 +29,26 @@ final class ProtobufCodec implements Codec {
   private static final int MAX_MESSAGES = 50_000;
 
   private final FileDescriptor file;
+  private final Mapping mapping;
 
-  ProtobufCodec(SchemaSource source) {
+  ProtobufCodec(SchemaSource source, Mapping mapping) {
+    this.mapping = mapping;
     file = ProtobufFiles.link(source);
   }
 
   @Override
-  public byte[] toJson(byte[] bytes, int offset) throws MismatchException {
+  public Decoded toJson(byte[] bytes, int offset) throws MismatchException {
     if (bytes.length - offset > MAX_JSON_BYTES) {
       throw new MismatchException(BoundedJson.tooLarge().getMessage());
     }
-    return BoundedJson.write(0, json -> new ProtobufPrinter(json).message(parse(bytes, offset)));
+    try {
+      var message = parse(bytes, offset);
+      return new Decoded(
+          BoundedJson.write(0, json -> new ProtobufPrinter(json).message(message)),
+          message.getDescriptorForType().getFullName());
+    } catch (IOException invalid) {
+      throw new MismatchException(invalid.getMessage());
+    }
   }
 
   private DynamicMessage parse(byte[] bytes, int offset) throws IOException {
@@ -96,7 +109,7 @@ final class ProtobufCodec implements Codec {
 
   /** Writes the schema's first message from Protobuf's own JSON mapping, for test input. */
   @Override
-  public byte[] fromJson(byte[] json) throws MismatchException {
+  public byte[] fromJson(byte[] json, Original original) throws MismatchException {
     if (file.getMessageTypes().isEmpty()) {
       throw new MismatchException("the schema has no message");
     }
@@ -114,7 +127,17 @@ final class ProtobufCodec implements Codec {
   }
 
   @Override
-  public boolean isString() {
-    return false;
+  public boolean hasTextKeys() {
+    return mapping != Mapping.V1 && isWellKnown();
+  }
+
+  @Override
+  public Optional<String> faultOfFirstMapping(boolean isKey) {
+    return isKey && isWellKnown() ? Optional.of(QUOTED_KEYS) : Optional.empty();
+  }
+
+  /** Only such messages, as StringValue and Timestamp, can be text. */
+  private boolean isWellKnown() {
+    return "google.protobuf".equals(file.getPackage()) || "google.type".equals(file.getPackage());
   }
 }

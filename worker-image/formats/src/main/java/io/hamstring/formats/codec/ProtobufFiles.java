@@ -2,6 +2,8 @@ package io.hamstring.formats.codec;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.protobuf.DescriptorProtos;
+import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.Descriptors.DescriptorValidationException;
 import com.google.protobuf.Descriptors.FileDescriptor;
@@ -25,6 +27,8 @@ final class ProtobufFiles {
 
   private ProtobufFiles(SchemaSource source) {
     source.references().forEach(other -> references.put(other.name(), other.text()));
+    // Every file with custom options imports this one, and the library has it compiled.
+    linked.put(DescriptorProtos.getDescriptor().getName(), DescriptorProtos.getDescriptor());
   }
 
   static FileDescriptor link(SchemaSource source) {
@@ -55,8 +59,13 @@ final class ProtobufFiles {
         imports.add(imported);
       }
     }
+    result.getMessageTypeBuilderList().forEach(ProtobufFiles::clearExtensions);
     return FileDescriptor.buildFrom(
         result.clearExtension().clearService().build(), imports.toArray(FileDescriptor[]::new));
+  }
+
+  private static void clearExtensions(DescriptorProto.Builder message) {
+    message.clearExtension().getNestedTypeBuilderList().forEach(ProtobufFiles::clearExtensions);
   }
 
   private FileDescriptor imported(String name) throws IOException, DescriptorValidationException {

@@ -32,7 +32,7 @@ record TimeType(Kind kind, long perSecond) {
   private static final long MICROS = 1_000_000;
   private static final long NANOS = 1_000_000_000;
 
-  /** Debezium sends these numbers for PostgreSQL's infinite timestamps, in each unit. */
+  /** Debezium sends these numbers for PostgreSQL's infinite timestamps. They count in each unit. */
   private static final long INFINITY = 9_223_372_036_825_200_000L;
 
   private static final long NEGATIVE_INFINITY = -9_223_372_036_832_400_000L;

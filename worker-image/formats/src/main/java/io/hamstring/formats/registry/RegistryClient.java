@@ -3,10 +3,10 @@ package io.hamstring.formats.registry;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.hamstring.contract.settings.FormatSettings.Mapping;
 import io.hamstring.contract.settings.FormatSettings.Registry;
 import io.hamstring.contract.settings.InvalidSettingsException;
 import io.hamstring.formats.schema.SchemaSource;
-import io.hamstring.formats.schema.SchemaSource.Reference;
 import io.hamstring.support.HttpClients;
 import io.hamstring.support.HttpSender;
 import io.hamstring.support.Json;
@@ -22,11 +22,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Base64;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Set;
 import javax.net.ssl.SSLException;
 
 /** Reads schemas through the API of Confluent's Schema Registry, and changes none. Thread-safe. */
@@ -35,10 +31,6 @@ public final class RegistryClient {
   private static final int NO_SUCH_SUBJECT = 40401;
   private static final int NO_SUCH_VERSION = 40402;
 
-  /** For each answer, and for a schema together with its references. */
-  private static final int MAX_SCHEMA_BYTES = 2 << 20;
-
-  private static final int MAX_REFERENCES = 200;
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final long LONGEST_PAUSE_SECONDS = 60;
 
@@ -85,9 +77,24 @@ public final class RegistryClient {
     return "the schema registry at " + url;
   }
 
-  /** The schema that a record names. */
-  public SchemaSource byId(int id) throws RegistryException, InterruptedException {
-    return source(id, get("/schemas/ids/" + id, "schema with the ID " + id));
+  public Mapping mapping() {
+    return settings.mapping();
+  }
+
+  /**
+   * The schema that a record names.
+   *
+   * @param subject tells a registry with contexts which one is meant; may be null
+   */
+  public SchemaSource byId(int id, String subject) throws RegistryException, InterruptedException {
+    var path = "/schemas/ids/" + id;
+    var what = "schema with the ID " + id;
+    var answer = send(subject == null ? path : path + "?subject=" + encoded(subject), what);
+    // Subjects can be named after records, and a key that a stage has passed on has none.
+    if (subject != null && (answer.status() == 403 || answer.status() == 404)) {
+      answer = send(path, what);
+    }
+    return source(id, schemaIn(answer, what));
   }
 
   /** A schema by its number in a subject, or by {@code latest}. */
@@ -103,74 +110,49 @@ public final class RegistryClient {
   private JsonNode version(String subject, String version)
       throws RegistryException, InterruptedException {
     // A version that was deleted softly is still valid for the schemas and stages that name it.
-    return get(
+    var path =
         "/subjects/%s/versions/%s%s"
-            .formatted(
-                URLEncoder.encode(subject, UTF_8).replace("+", "%20"),
-                version,
-                "latest".equals(version) ? "" : "?deleted=true"),
-        "version " + version + " of subject " + subject);
+            .formatted(encoded(subject), version, "latest".equals(version) ? "" : "?deleted=true");
+    var what = "version " + version + " of subject " + subject;
+    return schemaIn(send(path, what), what);
+  }
+
+  private static String encoded(String subject) {
+    return URLEncoder.encode(subject, UTF_8).replace("+", "%20");
   }
 
   private SchemaSource source(int id, JsonNode answer)
       throws RegistryException, InterruptedException {
-    var references = new References(id, answer.get("schema").textValue().length());
-    references.addThoseOf(answer);
-    return new SchemaSource(
-        id,
-        answer.path("schemaType").asText(SchemaSource.AVRO),
-        answer.get("schema").textValue(),
-        references.all);
+    return new ReferenceResolver(this::version, mapping(), id).resolve(answer);
   }
 
-  /** Collects the references of one schema, each after its own. */
-  private final class References {
+  private record Answer(HttpResponse<Void> response, JsonNode body) {
 
-    private final List<Reference> all = new ArrayList<>();
-    private final Set<JsonNode> seen = new HashSet<>();
-    private final int id;
-    private int length;
-
-    References(int id, int length) {
-      this.id = id;
-      this.length = length;
-    }
-
-    void addThoseOf(JsonNode schema) throws RegistryException, InterruptedException {
-      for (var reference : schema.path("references")) {
-        if (seen.add(reference)) {
-          int number = reference.path("version").asInt();
-          var other =
-              version(reference.path("subject").asText(), number < 0 ? "latest" : "" + number);
-          length += other.get("schema").textValue().length();
-          if (seen.size() > MAX_REFERENCES || length > MAX_SCHEMA_BYTES) {
-            throw tooLarge("schema with the ID " + id);
-          }
-          addThoseOf(other);
-          all.add(new Reference(reference.path("name").asText(), other.get("schema").textValue()));
-        }
-      }
+    int status() {
+      return response.statusCode();
     }
   }
 
-  private JsonNode get(String path, String what) throws RegistryException, InterruptedException {
+  private Answer send(String path, String what) throws RegistryException, InterruptedException {
     var body = new Body();
     HttpResponse<Void> response;
     try {
       response = HttpSender.send(http, request(path), body::open, TIMEOUT);
     } catch (IOException failure) {
-      throw body.isTooLarge ? tooLarge(what) : unreachable(failure);
+      throw body.isTooLarge ? ReferenceResolver.tooLarge(what) : unreachable(failure);
     }
-    int status = response.statusCode();
-    var answer = Json.document(body.bytes.toByteArray()).orElse(Json.object());
-    if (status == 200 && answer.path("schema").isTextual()) {
-      return answer;
+    return new Answer(response, Json.document(body.bytes.toByteArray()).orElse(Json.object()));
+  }
+
+  private JsonNode schemaIn(Answer answer, String what) throws RegistryException {
+    if (answer.status() == 200 && answer.body.path("schema").isTextual()) {
+      return answer.body;
     }
-    if (status == 404) {
+    if (answer.status() == 404) {
       throw RegistryException.ofSchema(
-          name() + " has no " + what + "; " + remedyOf(answer.path("error_code").asInt()));
+          name() + " has no " + what + "; " + remedyOf(answer.body.path("error_code").asInt()));
     }
-    throw refused(response);
+    throw refused(answer.response);
   }
 
   /** A registry says what it lacks by a code in its answer. A wrong path has none, or only 404. */
@@ -246,12 +228,6 @@ public final class RegistryClient {
         name() + " answers " + how + "; set spec.schemaRegistry.url to the address of its API");
   }
 
-  private static RegistryException tooLarge(String what) {
-    return RegistryException.ofSchema(
-        "the %s exceeds the limit of %d MiB with at most %d references"
-            .formatted(what, MAX_SCHEMA_BYTES >> 20, MAX_REFERENCES));
-  }
-
   /** The body of the latest attempt of a request. */
   private static final class Body {
 
@@ -264,7 +240,7 @@ public final class RegistryClient {
     }
 
     private void add(byte[] chunk) {
-      isTooLarge = bytes.size() + chunk.length > MAX_SCHEMA_BYTES;
+      isTooLarge = bytes.size() + chunk.length > ReferenceResolver.MAX_SCHEMA_BYTES;
       if (isTooLarge) {
         throw new IllegalStateException("the answer is too large");
       }

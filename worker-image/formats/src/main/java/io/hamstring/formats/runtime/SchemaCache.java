@@ -1,5 +1,8 @@
 package io.hamstring.formats.runtime;
 
+import static org.awaitility.Awaitility.await;
+
+import io.hamstring.contract.settings.FormatSettings.Mapping;
 import io.hamstring.formats.registry.RegistryClient;
 import io.hamstring.formats.registry.RegistryException;
 import io.hamstring.formats.schema.Codec;
@@ -7,7 +10,9 @@ import io.hamstring.formats.schema.SchemaSource;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -36,13 +41,24 @@ public final class SchemaCache implements AutoCloseable {
   private final ThreadPoolExecutor threads =
       new ThreadPoolExecutor(
           THREADS, THREADS, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(), SchemaCache::thread);
-  private final Map<Integer, Load> byId = new LinkedHashMap<>(16, 0.75f, true);
+  private final Map<Id, Load> byId = new LinkedHashMap<>(16, 0.75f, true);
 
   /** The schemas of outputs. They stay, so that an outage never stops writing. */
   private final Map<Version, Load> byVersion = new HashMap<>();
 
   /** A schema that is ready for use. */
-  public record Parsed(int id, String type, Codec codec) {}
+  public record Parsed(int id, String type, Codec codec, Mapping mapping, List<String> rules) {
+
+    /** The type of its rule that encrypts fields or the whole content, if it has one. */
+    public Optional<String> encryption() {
+      return rules.isEmpty()
+          ? Optional.empty()
+          : rules.stream().filter(rule -> rule.startsWith("ENCRYPT")).findFirst();
+    }
+  }
+
+  /** Each context of a registry has its own numbers, and the subject selects the context. */
+  private record Id(int number, String subject) {}
 
   private record Version(String subject, String number) {}
 
@@ -82,9 +98,14 @@ public final class SchemaCache implements AutoCloseable {
     return thread;
   }
 
-  /** The schema that a record names. */
+  /** A schema of the registry's default context. */
   public Parsed byId(int id) throws RegistryException, InterruptedException {
-    return await(load(byId, id, () -> client.byId(id)));
+    return byId(id, null);
+  }
+
+  /** The schema that a record of this subject names. */
+  public Parsed byId(int id, String subject) throws RegistryException, InterruptedException {
+    return await(load(byId, new Id(id, subject), () -> client.byId(id, subject)));
   }
 
   /** A schema by its number in a subject, or by {@code latest}. The first answer holds for good. */
@@ -116,7 +137,8 @@ public final class SchemaCache implements AutoCloseable {
   private void fetch(Request request, Load load) {
     try {
       var source = request.send();
-      var parsed = new Parsed(source.id(), source.type(), parse(source));
+      var parsed =
+          new Parsed(source.id(), source.type(), parse(source), client.mapping(), source.rules());
       load.length = source.length();
       load.result.complete(parsed);
     } catch (RegistryException failure) {
@@ -127,10 +149,10 @@ public final class SchemaCache implements AutoCloseable {
     evict();
   }
 
-  private static Codec parse(SchemaSource source) throws RegistryException {
+  private Codec parse(SchemaSource source) throws RegistryException {
     var codecs = IsolatedLibraries.LOADER.codecs();
     try {
-      return codecs.create(source);
+      return codecs.create(source, client.mapping());
     } catch (RuntimeException | StackOverflowError unusable) {
       throw RegistryException.ofSchema(
           "the schema with the ID %d cannot be used: %s"

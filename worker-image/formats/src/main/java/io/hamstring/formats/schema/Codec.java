@@ -1,5 +1,8 @@
 package io.hamstring.formats.schema;
 
+import io.hamstring.contract.settings.FormatSettings.Mapping;
+import java.util.Optional;
+
 /** Converts between JSON and the binary form of one schema. Thread-safe. */
 public interface Codec {
 
@@ -12,14 +15,25 @@ public interface Codec {
   /** The most digits of a decimal number, which is also what JSON parsers accept by default. */
   int MAX_DIGITS = 1000;
 
+  /** A {@link #faultOfFirstMapping} that all formats can have. */
+  String QUOTED_KEYS = "has keys that keep the quotes of JSON, or are the text null";
+
   /** Returns the JSON of the bytes from {@code offset} to the end. */
-  byte[] toJson(byte[] bytes, int offset) throws MismatchException;
+  Decoded toJson(byte[] bytes, int offset) throws MismatchException;
 
-  /** Returns the bytes that follow the schema's ID. */
-  byte[] fromJson(byte[] json) throws MismatchException;
+  /** Prepares bytes that {@link #toJson} has accepted for the outputs that are made of them. */
+  default Original original(byte[] bytes, int offset) {
+    return Original.NONE;
+  }
 
-  /** Whether the whole key or value is a string. */
-  boolean isString();
+  /** Returns the bytes that follow the schema's ID. Unchanged values keep their original types. */
+  byte[] fromJson(byte[] json, Original original) throws MismatchException;
+
+  /** Whether a key is its bare text, without the quotes of JSON. */
+  boolean hasTextKeys();
+
+  /** What the first mapping gets wrong with this schema, as the rest of a sentence about it. */
+  Optional<String> faultOfFirstMapping(boolean isKey);
 
   /** Creates codecs. */
   interface Factory {
@@ -29,6 +43,6 @@ public interface Codec {
      *
      * @throws IllegalArgumentException if the schema cannot be used
      */
-    Codec create(SchemaSource source);
+    Codec create(SchemaSource source, Mapping mapping);
   }
 }

@@ -7,8 +7,10 @@ import java.util.List;
  *
  * @param type the registry's name of the format: AVRO, PROTOBUF or JSON
  * @param references all schemas that it needs, each after those that it needs itself
+ * @param rules the types of the enabled rules of its data contract, and of those of its references
  */
-public record SchemaSource(int id, String type, String text, List<Reference> references) {
+public record SchemaSource(
+    int id, String type, String text, List<Reference> references, List<String> rules) {
 
   public static final String AVRO = "AVRO";
   public static final String PROTOBUF = "PROTOBUF";
@@ -16,6 +18,7 @@ public record SchemaSource(int id, String type, String text, List<Reference> ref
 
   public SchemaSource {
     references = List.copyOf(references);
+    rules = List.copyOf(rules);
   }
 
   /**

@@ -114,7 +114,7 @@ public final class DeadLetterReplay {
         continue;
       }
       if (ReplayedRecord.text(record, DeadLetterHeaders.BODY).equals(DeadLetterHeaders.WHOLE)) {
-        replayed.add(ReplayedRecord.of(record));
+        replayed.add(ReplayedRecord.of(record, settings.stage().inputs()));
       } else {
         var position = record.partition() + "@" + record.offset();
         LOG.warn(

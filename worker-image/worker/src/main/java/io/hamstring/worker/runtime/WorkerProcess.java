@@ -1,8 +1,10 @@
 package io.hamstring.worker.runtime;
 
+import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.settings.BatchSettings.BatchLimits;
 import io.hamstring.contract.settings.InvalidSettingsException;
 import io.hamstring.contract.settings.WorkerSettings;
+import io.hamstring.formats.FormatProcessor;
 import io.hamstring.kafka.KafkaClientFactory;
 import io.hamstring.kafka.LoopMeters;
 import io.hamstring.kafka.RecoveryLogger;
@@ -108,7 +110,7 @@ public record WorkerProcess(
             var http =
                 new WorkerHttpServer(
                     address,
-                    trial::report,
+                    () -> withWarnings(trial.report(), processor),
                     processor::unreadyReason,
                     roleRequests(trial),
                     processingLoop::searchReleasedPartitions,
@@ -163,6 +165,12 @@ public record WorkerProcess(
           limit);
       return ExitCode.SHUTDOWN_TIMEOUT;
     }
+  }
+
+  private static WorkerReport withWarnings(WorkerReport report, StageProcessor<?> processor) {
+    return processor instanceof FormatProcessor<?> formats
+        ? report.with(report.ready(), report.diagnostics().withWarnings(formats.warnings()))
+        : report;
   }
 
   private Duration batchTimeout(StageProcessor<?> processor) {

@@ -140,6 +140,9 @@ final class RequestBody {
     json.writeNumber(record.timestamp());
     writeText(KEY, record.decodedKey());
     writeDocument(VALUE, record.value());
+    if (record.typeName() != null) {
+      json.writeStringField("typeName", record.typeName());
+    }
     if (settings.state()) {
       writeDocument(STATE, state);
     }

@@ -39,7 +39,10 @@ class RegistrySidecarTest {
       var result = process(processor, new Batch(record.partition(), List.of(record)));
 
       assertThat(sidecar.requests().get(0))
-          .contains("\"key\":\"{\\\"number\\\":1}\"", "\"value\":" + order.json());
+          .contains(
+              "\"key\":\"{\\\"number\\\":1}\"",
+              "\"value\":" + order.json(),
+              "\"typeName\":\"shop.Order\"");
       assertThat(result.outputs().get(0).key()).isEqualTo(order.key());
       assertThat(result.outputs().get(0).value()).isEqualTo(order.value());
       assertThat(((StateSnapshot) result.state()).open().get(order.key())).containsExactly('1');

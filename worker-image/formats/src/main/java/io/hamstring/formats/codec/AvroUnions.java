@@ -1,0 +1,101 @@
+package io.hamstring.formats.codec;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.hamstring.contract.settings.FormatSettings.Mapping;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.avro.Schema;
+import org.apache.avro.Schema.Type;
+
+/** Says which branches of a union can hold a JSON value. */
+record AvroUnions(Mapping mapping) {
+
+  /** The member with the name of a record. Avro allows no field with this name. */
+  static final String TYPE = "@type";
+
+  private static final int DOUBLE_BITS = 53;
+  private static final Set<Type> TEXTS = Set.of(Type.STRING, Type.ENUM, Type.BYTES, Type.FIXED);
+
+  static boolean hasSeveralRecords(Schema schema) {
+    return schema.isUnion() && schema.getTypes().stream().filter(AvroMeaning::isRecord).count() > 1;
+  }
+
+  /** Old releases of Avro did not check the names of fields. */
+  static boolean canBeNamed(Schema schema) {
+    return AvroMeaning.isRecord(schema) && schema.getField(TYPE) == null;
+  }
+
+  static boolean hasName(Schema schema, String name) {
+    return schema.getFullName().equals(name)
+        || schema.getType() == Type.RECORD && schema.getAliases().contains(name);
+  }
+
+  /** The branches for this kind of JSON. Those that keep the value best are first. */
+  List<Schema> candidates(Schema union, JsonNode json) {
+    return union.getTypes().stream()
+        .filter(branch -> hasKindOf(branch, json))
+        .sorted(Comparator.comparingInt(branch -> rank(branch, json)))
+        .toList();
+  }
+
+  boolean hasKindOf(Schema schema, JsonNode json) {
+    if (AvroMeaning.of(schema, mapping) != AvroMeaning.PLAIN) {
+      return json.isTextual() || json.isNumber();
+    }
+    return switch (schema.getType()) {
+      case NULL -> json.isNull();
+      case BOOLEAN -> json.isBoolean();
+      case INT -> json.isNumber();
+      case LONG, FLOAT, DOUBLE -> json.isNumber() || json.isTextual();
+      case STRING, ENUM, BYTES, FIXED -> json.isTextual();
+      case ARRAY -> json.isArray();
+      case MAP, RECORD -> json.isObject();
+      case UNION -> false;
+    };
+  }
+
+  private int rank(Schema branch, JsonNode json) {
+    if (AvroMeaning.of(branch, mapping) != AvroMeaning.PLAIN) {
+      return AvroMeaning.of(branch, mapping).isTime() && json.isTextual() ? 0 : 1;
+    }
+    return switch (branch.getType()) {
+      case LONG -> json.isNumber() ? 0 : 2;
+      case DOUBLE -> 3;
+      case FLOAT -> 4;
+      case BYTES, FIXED -> 5;
+      default -> 0;
+    };
+  }
+
+  /** Whether a changed value would be read from the branch as it is now, if it fits at all. */
+  boolean keeps(Schema branch, JsonNode json) {
+    if (json.isContainerNode()) {
+      return true;
+    }
+    if (json.isNumber() && branch.getType() == Type.FLOAT) {
+      return Double.parseDouble(Float.toString(json.floatValue())) == json.doubleValue();
+    }
+    if (json.isIntegralNumber() && branch.getType() == Type.DOUBLE) {
+      return json.bigIntegerValue().bitLength() <= DOUBLE_BITS;
+    }
+    return json.isTextual() == isText(branch);
+  }
+
+  /** Whether all values of a type are strings in JSON. */
+  boolean isText(Schema schema) {
+    return switch (AvroMeaning.of(schema, mapping)) {
+      case TIME, DEBEZIUM_TIME, UUID -> true;
+      case PLAIN -> TEXTS.contains(schema.getType());
+      default -> false;
+    };
+  }
+
+  /** The types, for messages. */
+  String describe(List<Schema> types) {
+    return types.stream()
+        .map(type -> AvroScalars.describe(type, AvroMeaning.of(type, mapping)))
+        .collect(Collectors.joining(" or "));
+  }
+}

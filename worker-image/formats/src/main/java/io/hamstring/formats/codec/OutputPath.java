@@ -1,0 +1,72 @@
+package io.hamstring.formats.codec;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.hamstring.formats.codec.AvroOriginal.Value;
+import io.hamstring.formats.schema.Original;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.apache.avro.Schema;
+
+/** The way to the value of an output that is being written, and what the input had there. */
+final class OutputPath {
+
+  private final List<Object> steps = new ArrayList<>();
+  private final JsonNode document;
+  private final Original original;
+  private JsonFingerprints fingerprints;
+
+  /** The type that a value had in the input. */
+  record Origin(Schema type, boolean isUnchanged) {}
+
+  OutputPath(JsonNode document, Original original) {
+    this.document = document;
+    this.original = original;
+  }
+
+  /** Goes to the member with a name, or the item with an index. */
+  void enter(Object step) {
+    steps.add(step);
+  }
+
+  int depth() {
+    return steps.size();
+  }
+
+  void returnTo(int depth) {
+    while (steps.size() > depth) {
+      steps.remove(steps.size() - 1);
+    }
+  }
+
+  String pointer() {
+    return steps.stream().map(step -> "/" + step).collect(Collectors.joining());
+  }
+
+  /** Follows the same way in the input, and jumps to values that the stage has only moved. */
+  Optional<Origin> origin() {
+    if (!(original instanceof AvroOriginal input)) {
+      return Optional.empty();
+    }
+    fingerprints = fingerprints == null ? new JsonFingerprints() : fingerprints;
+    var json = document;
+    var value = orMoved(input.root(), json, input);
+    for (var step : steps) {
+      json = step instanceof Integer index ? json.path(index) : json.path((String) step);
+      value = value.part(step);
+      if (json.isContainerNode() || step instanceof Integer) {
+        value = orMoved(value, json, input);
+      }
+    }
+    return value == Value.UNKNOWN
+        ? Optional.empty()
+        : Optional.of(new Origin(value.type(), value.fingerprint() == fingerprints.of(json)));
+  }
+
+  private Value orMoved(Value inPlace, JsonNode json, AvroOriginal input) {
+    long fingerprint = fingerprints.of(json);
+    var equal = inPlace.fingerprint() == fingerprint ? inPlace : input.find(fingerprint);
+    return equal == Value.UNKNOWN ? inPlace : equal;
+  }
+}

@@ -1,0 +1,10 @@
+package io.hamstring.formats.schema;
+
+/**
+ * What a codec knows about an input beyond its JSON: the branches of its unions. Not thread-safe.
+ */
+public interface Original {
+
+  /** Nothing is known. */
+  Original NONE = new Original() {};
+}
