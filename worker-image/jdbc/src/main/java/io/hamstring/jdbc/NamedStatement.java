@@ -143,7 +143,7 @@ record NamedStatement(String sql, List<Parameter> parameters) {
             .orElse("value." + name);
     return new IllegalArgumentException(
         ("has the unknown parameter :%s; write :%s, or use another of :value, :key, :header.NAME,"
-                + " :timestamp, :topic, :partition, :offset and :id")
+                + " :timestamp, :topic, :partition, :offset, :id and :typeName")
             .formatted(name + path, meant + path));
   }
 }

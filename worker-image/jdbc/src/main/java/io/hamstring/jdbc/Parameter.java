@@ -21,17 +21,18 @@ record Parameter(String text, Source source, List<String> path, boolean isOption
     TOPIC,
     PARTITION,
     OFFSET,
-    ID;
+    ID,
+    TYPE_NAME;
 
     String keyword() {
-      return name().toLowerCase(Locale.ROOT);
+      return this == TYPE_NAME ? "typeName" : name().toLowerCase(Locale.ROOT);
     }
 
     /** Whether a name has the keyword's letters in any order, with at most one more or less. */
     boolean resembles(String name) {
       var extra = new StringBuilder(name.toLowerCase(Locale.ROOT));
       int missing = 0;
-      for (var letter : keyword().split("")) {
+      for (var letter : keyword().toLowerCase(Locale.ROOT).split("")) {
         int index = extra.indexOf(letter);
         if (index < 0) {
           missing++;

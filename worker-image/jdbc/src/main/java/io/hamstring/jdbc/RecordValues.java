@@ -2,24 +2,42 @@ package io.hamstring.jdbc;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.hamstring.stage.InputRecord;
-import io.hamstring.support.Json;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
 
 /** Takes the values of parameters from one record. It parses the key and the value at most once. */
 final class RecordValues {
 
   private final InputRecord record;
-  private JsonNode value;
-  private JsonNode key;
+  private final Fields fields;
+  private Map<List<String>, Object> value;
+  private Map<List<String>, Object> key;
+  private String wholeValue;
 
-  RecordValues(InputRecord record) {
+  /** The fields that a statement needs of each record. */
+  record Fields(JsonFields ofValue, JsonFields ofKey) {
+
+    Fields(List<Parameter> parameters) {
+      this(of(parameters, Parameter.Source.VALUE), of(parameters, Parameter.Source.KEY));
+    }
+
+    private static JsonFields of(List<Parameter> parameters, Parameter.Source source) {
+      return new JsonFields(
+          parameters.stream()
+              .filter(parameter -> parameter.source() == source)
+              .map(Parameter::path)
+              .toList());
+    }
+  }
+
+  RecordValues(InputRecord record, Fields fields) {
     this.record = record;
+    this.fields = fields;
   }
 
   /**
@@ -30,7 +48,7 @@ final class RecordValues {
   Object of(Parameter parameter) {
     boolean isWhole = parameter.path().isEmpty();
     return switch (parameter.source()) {
-      case VALUE -> isWhole ? text(record.value(), parameter) : field(value(), parameter);
+      case VALUE -> isWhole ? wholeValue(parameter) : field(value(), parameter);
       case KEY -> isWhole ? text(record.decodedKey(), parameter) : field(key(), parameter);
       case HEADER -> header(parameter);
       case TIMESTAMP ->
@@ -41,6 +59,7 @@ final class RecordValues {
       case PARTITION -> (long) record.partition().number();
       case OFFSET -> record.offset();
       case ID -> record.uniqueId();
+      case TYPE_NAME -> record.typeName() == null ? missing(parameter) : record.typeName();
     };
   }
 
@@ -63,21 +82,27 @@ final class RecordValues {
         : "";
   }
 
-  private JsonNode value() {
-    value = value == null ? parse(record.value(), "value") : value;
+  /** A statement can have it several times. */
+  private String wholeValue(Parameter parameter) {
+    wholeValue = wholeValue == null ? text(record.value(), parameter) : wholeValue;
+    return wholeValue;
+  }
+
+  private Map<List<String>, Object> value() {
+    value = value == null ? parse(record.value(), fields.ofValue, "value") : value;
     return value;
   }
 
-  private JsonNode key() {
-    key = key == null ? parse(record.decodedKey(), "key") : key;
+  private Map<List<String>, Object> key() {
+    key = key == null ? parse(record.decodedKey(), fields.ofKey, "key") : key;
     return key;
   }
 
-  private static JsonNode parse(byte[] bytes, String part) {
+  private static Map<List<String>, Object> parse(byte[] bytes, JsonFields fields, String part) {
     return bytes == null
-        ? MissingNode.getInstance()
-        : Json.document(bytes)
-            .filter(JsonNode::isContainerNode)
+        ? Map.of()
+        : fields
+            .read(bytes)
             .orElseThrow(
                 () ->
                     new InvalidRecordException(
@@ -89,23 +114,12 @@ final class RecordValues {
     return bytes == null ? missing(parameter) : text(bytes, parameter);
   }
 
-  private static Object field(JsonNode document, Parameter parameter) {
-    var node = document;
-    for (var name : parameter.path()) {
-      node =
-          node.isArray() && name.matches("[0-9]{1,9}")
-              ? node.path(Integer.parseInt(name))
-              : node.path(name);
+  private static Object field(Map<List<String>, Object> values, Parameter parameter) {
+    var found = values.get(parameter.path());
+    if (found == null && !values.containsKey(parameter.path())) {
+      return missing(parameter);
     }
-    return switch (node.getNodeType()) {
-      case MISSING -> missing(parameter);
-      case NULL -> null;
-      case BOOLEAN -> node.booleanValue();
-      case NUMBER ->
-          node.isInt() || node.isLong() ? (Object) node.longValue() : node.decimalValue();
-      case STRING -> wellFormed(node.textValue(), parameter);
-      default -> wellFormed(node.toString(), parameter);
-    };
+    return found instanceof String text ? wellFormed(text, parameter) : found;
   }
 
   private static Object missing(Parameter parameter) {

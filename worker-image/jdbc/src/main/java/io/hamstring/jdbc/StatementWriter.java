@@ -34,8 +34,9 @@ record StatementWriter(NamedStatement statement, boolean preparesForEachBatch)
         prepareOnServer(prepared);
       }
       boolean isQuery = !CHANGE.matcher(statement.sql()).lookingAt() && returnsRows(prepared);
+      var fields = new RecordValues.Fields(statement.parameters());
       for (var record : records) {
-        var values = new RecordValues(record);
+        var values = new RecordValues(record, fields);
         int index = 1;
         for (var parameter : statement.parameters()) {
           var value = values.of(parameter);

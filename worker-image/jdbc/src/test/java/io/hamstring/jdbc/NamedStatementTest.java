@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.math.BigDecimal;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -83,6 +84,7 @@ class NamedStatementTest {
           :key                 =>
           :key.id?             =>
           :header.shop?        =>
+          :typeName?           =>
           :id                  => first-id-0-9
           """)
   void aParameterGetsItsPartOfTheRecord(String parameter, String expected) {
@@ -106,12 +108,33 @@ class NamedStatementTest {
           :header.shop => {}                => the record has nothing for :header.shop
           :value.a?    => {"a": 1} {"a": 2} => the value is no JSON object or array
           :value.a?    => ~~                => the value is no JSON object or array
+          :value.a     => {"a": 1, "b": [   => the value is no JSON object or array
           :value.a     => {"a": "\\ud800"}  => :value.a is not valid Unicode
           """)
   void aRecordWithoutThatPartIsInvalid(String parameter, String value, String reason) {
     assertThatThrownBy(() -> valueOf(parameter, Payment.of(0, value)))
         .isInstanceOf(InvalidRecordException.class)
         .hasMessage(reason);
+  }
+
+  @Test
+  void fieldsWithinEachOtherAreReadTogetherAndTheLastOfTwoMembersCounts() {
+    var parameters =
+        NamedStatement.parse(
+                ":value.a, :value.a.0, :value.a.01, :value.a.1, :value.b.c?, :value.b.d")
+            .parameters();
+    var payment =
+        Payment.of(
+            0,
+            """
+            {"b": {"c": 1}, "x": [{"a": 0}], "a": [1.10, 12345678901234567890, "\\u00fc"], "b": {"d": 2}}""");
+    var large = new BigDecimal("12345678901234567890");
+
+    var values = new RecordValues(payment, new RecordValues.Fields(parameters));
+
+    assertThat(parameters.stream().map(values::of))
+        .containsExactly(
+            "[1.10,12345678901234567890,\"ü\"]", new BigDecimal("1.10"), large, large, null, 2L);
   }
 
   @Test
@@ -122,6 +145,7 @@ class NamedStatementTest {
   }
 
   private static Object valueOf(String parameter, Payment payment) {
-    return new RecordValues(payment).of(NamedStatement.parse(parameter).parameters().get(0));
+    var parameters = NamedStatement.parse(parameter).parameters();
+    return new RecordValues(payment, new RecordValues.Fields(parameters)).of(parameters.get(0));
   }
 }
