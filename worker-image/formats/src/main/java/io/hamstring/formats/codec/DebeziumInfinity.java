@@ -1,0 +1,56 @@
+package io.hamstring.formats.codec;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.stream.Stream;
+import org.apache.avro.Schema;
+
+/**
+ * The numbers that Debezium sends for PostgreSQL's infinity in days and milliseconds. {@link
+ * TimeType} has those for microseconds.
+ *
+ * @param positive the first one is written
+ */
+record DebeziumInfinity(TimeType type, List<Long> positive, List<Long> negative) {
+
+  private static final List<Long> LAST_MILLIS = List.of(9_223_372_036_825_200L);
+  private static final List<Long> FIRST_MILLIS = List.of(-9_223_372_036_832_400L);
+
+  /** A snapshot has one of the last two days, by time zone. The others are from the log. */
+  private static final List<Long> LAST_DAYS =
+      days("+5877611-06-21", "-5877611-06-21", "+292278994-08-16", "+292278994-08-17");
+
+  private static final List<Long> FIRST_DAYS =
+      days("-5877611-06-22", "+292269055-12-02", "+292269055-12-03");
+
+  /** Debezium cuts them to 32 bits. */
+  private static List<Long> days(String... dates) {
+    return Stream.of(dates).map(date -> (long) (int) LocalDate.parse(date).toEpochDay()).toList();
+  }
+
+  /** Null if the type has no such numbers. */
+  static DebeziumInfinity of(Schema schema) {
+    return switch (String.valueOf(schema.getProp("connect.name"))) {
+      case "io.debezium.time.Timestamp", "org.apache.kafka.connect.data.Timestamp" ->
+          new DebeziumInfinity(AvroMeaning.timeType(schema), LAST_MILLIS, FIRST_MILLIS);
+      case "io.debezium.time.Date", "org.apache.kafka.connect.data.Date" ->
+          new DebeziumInfinity(AvroMeaning.timeType(schema), LAST_DAYS, FIRST_DAYS);
+      default -> null;
+    };
+  }
+
+  String format(long number) {
+    if (positive.contains(number)) {
+      return "infinity";
+    }
+    return negative.contains(number) ? "-infinity" : type.format(number);
+  }
+
+  long parse(String text) {
+    return switch (text) {
+      case "infinity" -> positive.get(0);
+      case "-infinity" -> negative.get(0);
+      default -> type.parse(text);
+    };
+  }
+}

@@ -1,0 +1,82 @@
+package io.hamstring.worker.formats;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.hamstring.broker.PostgresServer;
+import java.io.IOException;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The manual's procedure refuses what a connector with other settings sends. */
+@Tag("slow")
+class DebeziumRecipeTest {
+
+  private static final String DATABASE = "postgres";
+  private static final String ROW = "1|it's|||";
+
+  private static PostgresServer server;
+
+  @BeforeAll
+  static void start() throws IOException {
+    assumeTrue(PostgresServer.programs().isPresent(), "PostgreSQL is not installed");
+    server = new PostgresServer("secret").with("fsync", "off");
+    server.start();
+    server.query(
+        DATABASE,
+        "CREATE TABLE customers (id int PRIMARY KEY, story text, tags text[], photo bytea, pause interval);"
+            + DebeziumManual.block("CREATE PROCEDURE"));
+    apply(
+        """
+        {"op": "r", "source": {}, "after": {"id": 1, "story": "it's", "tags": null}}""");
+  }
+
+  @AfterAll
+  static void stop() {
+    if (server != null) {
+      server.close();
+    }
+  }
+
+  private static void apply(String value) throws IOException {
+    server.query(
+        DATABASE,
+        DebeziumManual.statement()
+            .replace(":key", "'{\"id\": 1}'")
+            .replace(":value", value == null ? "NULL" : "$$" + value + "$$"));
+  }
+
+  @Test
+  void aTombstoneDeletesNothing() throws IOException {
+    apply(null);
+
+    assertThat(server.query(DATABASE, "TABLE customers")).isEqualTo(ROW);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {"id": 1, "story": "flattened"}                                 | not an envelope
+          {"id": 1, "op": "d", "source": "web"}                           | not an envelope
+          {"schema": {}, "payload": {"op": "d"}}                          | schemas.enable=false
+          {"op": "t", "source": {}, "after": null}                        | after a TRUNCATE
+          {"op": "u", "source": {}, "before": null, "after": {"id": 1}}   | REPLICA IDENTITY FULL
+          {"op": "c", "source": {}, "after": {"id": 1, "pause": 1000000}} | interval.handling.mode=string
+          {"op": "c", "source": {}, "after": {"id": 1, "a) --": 1}}       | column "a) --" of relation
+          {"op": "c", "source": {}, "after": {"id": 1, "story": "__debezium_unavailable_value"}} | lacks the value of story
+          {"op": "c", "source": {}, "after": {"id": 1, "tags": ["__debezium_unavailable_value"]}} | lacks the value of tags
+          {"op": "c", "source": {}, "after": {"id": 1, "photo": "X19kZWJleml1bV91bmF2YWlsYWJsZV92YWx1ZQ=="}} | lacks the value of photo
+          """)
+  void aChangeThatWouldCorruptTheTableFails(String value, String reason) {
+    assertThatThrownBy(() -> apply(value)).hasMessageContaining(reason);
+
+    assertThat(server.query(DATABASE, "TABLE customers")).isEqualTo(ROW);
+  }
+}
