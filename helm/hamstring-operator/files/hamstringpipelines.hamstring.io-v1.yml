@@ -1408,13 +1408,17 @@ spec:
                             rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('1ms') && duration(self) <= duration('1h')"
                         outageTolerance:
                           default: 2m
-                          description: "How long a worker keeps trying a failing record while no other record succeeds, as in the outage of a database. With 0s, it gives up after maxAttempts."
+                          description: "How long a worker keeps trying a failing record while no other record succeeds, or while a service times out or answers 429, 502, 503 or 504. With 0s, it gives up after maxAttempts."
                           maxLength: 24
                           minLength: 2
                           type: string
                           x-kubernetes-validations:
                           - message: "use a whole number and a unit from 0s to 24h, for example 30s"
                             rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('0s') && duration(self) <= duration('24h')"
+                        rejectDataErrors:
+                          default: false
+                          description: "Rejects a record at once if the code throws a data error for it: of parsing, null, a cast, an index, an argument or arithmetic. Check the status of a service before you parse its answer, or its error page costs good records."
+                          type: boolean
                         retryDelay:
                           default: 100ms
                           description: Delay after the first failed attempt. It doubles after each further one.

@@ -293,11 +293,19 @@ public class StageSpec extends ApiObject {
     public String maxRetryDelay;
 
     @JsonPropertyDescription(
-        "How long a worker keeps trying a failing record while no other record succeeds, as in "
-            + "the outage of a database. With 0s, it gives up after maxAttempts.")
+        "How long a worker keeps trying a failing record while no other record succeeds, or while "
+            + "a service times out or answers 429, 502, 503 or 504. With 0s, it gives up after "
+            + "maxAttempts.")
     @ValidationRule("duration from 0s to 24h")
     @Default("2m")
     public String outageTolerance;
+
+    @JsonPropertyDescription(
+        "Rejects a record at once if the code throws a data error for it: of parsing, null, a cast, "
+            + "an index, an argument or arithmetic. Check the status of a service before you parse "
+            + "its answer, or its error page costs good records.")
+    @Default("false")
+    public Boolean rejectDataErrors;
 
     @JsonPropertyDescription(
         "Topic for records that the stage rejects, or gives up after maxAttempts and "

@@ -268,7 +268,8 @@ public final class SpecResolver {
         poison.maxAttempts,
         poison.deadLetterTopic,
         OnPoison.Then.valueOf(poison.then.name()),
-        new OnPoison.Retry(delay, maxDelay, parse(poison.outageTolerance)));
+        new OnPoison.Retry(delay, maxDelay, parse(poison.outageTolerance)),
+        poison.rejectDataErrors);
   }
 
   /** Null if the stage writes no monitoring rows. */

@@ -267,7 +267,17 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
      * decide.
      */
     public Builder deadLetterTopic(String topic) {
-      onPoison = new OnPoison(onPoison.maxAttempts(), topic, onPoison.then(), onPoison.retry());
+      onPoison = onPoison.withDeadLetterTopic(topic);
+      return this;
+    }
+
+    /**
+     * Rejects a record at once if the code throws a data error for it: of parsing, null, a cast, an
+     * index, an argument or arithmetic. Check the status of a service before you parse its answer,
+     * or its error page costs good records.
+     */
+    public Builder rejectDataErrors() {
+      onPoison = onPoison.rejectingDataErrors();
       return this;
     }
 
@@ -295,7 +305,7 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
     }
 
     private Builder with(int maxAttempts, OnPoison.Retry retry) {
-      onPoison = new OnPoison(maxAttempts, onPoison.deadLetterTopic(), onPoison.then(), retry);
+      onPoison = onPoison.withRetries(maxAttempts, retry);
       return this;
     }
 

@@ -360,13 +360,31 @@ public record WorkerSettings(
    * @param maxAttempts number of attempts, at least 1
    * @param deadLetterTopic topic for such records, or null
    * @param then what happens without a dead-letter topic
+   * @param rejectDataErrors whether a parse error, a null pointer or the like rejects its record
    */
-  public record OnPoison(int maxAttempts, String deadLetterTopic, Then then, Retry retry) {
+  public record OnPoison(
+      int maxAttempts, String deadLetterTopic, Then then, Retry retry, boolean rejectDataErrors) {
 
     public static final OnPoison DEFAULT = new OnPoison(3, null, Then.STOP);
 
     public OnPoison(int maxAttempts, String deadLetterTopic, Then then) {
       this(maxAttempts, deadLetterTopic, then, Retry.DEFAULT);
+    }
+
+    public OnPoison(int maxAttempts, String deadLetterTopic, Then then, Retry retry) {
+      this(maxAttempts, deadLetterTopic, then, retry, false);
+    }
+
+    public OnPoison withDeadLetterTopic(String topic) {
+      return new OnPoison(maxAttempts, topic, then, retry, rejectDataErrors);
+    }
+
+    public OnPoison withRetries(int attempts, Retry times) {
+      return new OnPoison(attempts, deadLetterTopic, then, times, rejectDataErrors);
+    }
+
+    public OnPoison rejectingDataErrors() {
+      return new OnPoison(maxAttempts, deadLetterTopic, then, retry, true);
     }
 
     /**
