@@ -235,9 +235,8 @@ final class RecordRules {
                 evidence.alertOfProblem(
                     WorkerProblem.Kind.NO_RECORD_SUCCEEDS,
                     "NoRecordSucceeds",
-                    "stage %s: every record fails in %s: %s; check the services that the stage"
-                        + " calls, and its code. The workers try each record for"
-                        + " onPoison.outageTolerance before they give it up"));
+                    "stage %s waits at a failing record in %s: %s. The workers give it up after"
+                        + " onPoison.outageTolerance"));
   }
 
   /** The rows stay in Kafka until they are older than the retention. */

@@ -13,4 +13,14 @@ public interface RemoteFailure {
 
   /** The stack trace as the other process has formatted it, short enough for a header. */
   Optional<String> remoteStackTrace();
+
+  /** The file and line of the user's code at which it has failed. */
+  default Optional<String> remoteLocation() {
+    return Optional.empty();
+  }
+
+  /** The HTTP status with which a service has answered the other process. */
+  default Optional<Integer> serviceStatus() {
+    return Optional.empty();
+  }
 }

@@ -125,7 +125,10 @@ final class OutputEncoder {
     }
     var rejected =
         result.rejectedRecords().stream()
-            .map(one -> new RejectedRecord(DecodedRecord.encoded(one.record()), one.reason()))
+            .map(
+                one ->
+                    new RejectedRecord(
+                        DecodedRecord.encoded(one.record()), one.reason(), one.cause()))
             .toList();
     return new Result<>(outputs, withoutOutput, rejected, result.state());
   }

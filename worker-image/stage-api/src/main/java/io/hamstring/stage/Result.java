@@ -142,7 +142,12 @@ public record Result<S>(
 
     /** Adds an input record that can never be processed. */
     public Builder reject(InputRecord record, String reason) {
-      rejectedRecords.add(new RejectedRecord(record, reason));
+      return reject(record, reason, null);
+    }
+
+    /** The same with an exception, whose type and stack trace the dead letter gets. */
+    public Builder reject(InputRecord record, String reason, Throwable cause) {
+      rejectedRecords.add(new RejectedRecord(record, reason, cause));
       return this;
     }
 

@@ -19,8 +19,8 @@ public record WorkerProblem(Kind kind, String detail, Instant since) {
      */
     TOO_FEW_IN_SYNC_REPLICAS,
     /**
-     * A record has used up its attempts while no other record succeeded, which looks like an
-     * outage.
+     * A record has used up its attempts in what may be an outage: no other record has succeeded, or
+     * its service is slow or busy. The detail has the remedy.
      */
     NO_RECORD_SUCCEEDS,
     /** The worker has a new version that does not work, so it leaves the records to the old one. */

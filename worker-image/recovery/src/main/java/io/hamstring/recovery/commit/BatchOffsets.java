@@ -20,13 +20,13 @@ record BatchOffsets(AssignedPartitions partitions) {
     if (partition == null) {
       return transaction.add(batch, new CommittedOffset(inFlight.nextPosition(), ""));
     }
-    var offset =
-        new CommittedOffset(
-            inFlight.nextPosition(), metadata(transaction, partition, batch).encoded());
+    boolean isAlone = needsOwnTransaction(batch);
+    if (isAlone && !transaction.offsets().isEmpty()) {
+      transaction.close();
+      return false;
+    }
     var state = batch.result().state();
-    boolean isPoison = batch.hasPoisonRecord() && inFlight.batch().size() == 1;
-    var described =
-        partition.commits.withState(offset, state, isPoison ? inFlight.lastOffset() : -1);
+    var described = offsetAfter(transaction, partition, batch);
     var update = partition.checkpoint.updateTo(state);
     if (!transaction.add(batch, described, update)) {
       return false;
@@ -34,25 +34,55 @@ record BatchOffsets(AssignedPartitions partitions) {
     if (update != null) {
       partition.changelogWriteStarted();
     }
-    if (partition.commits.isRecordByRecord()) {
-      // Its next record is processed after the commit.
+    if (isAlone || partition.commits.isRecordByRecord()) {
       transaction.close();
     }
     return true;
   }
 
-  private OffsetMetadata metadata(
+  /** Whether it has dead letters that were in a transaction which Kafka has refused. */
+  boolean needsOwnTransaction(ProcessedBatch batch) {
+    long offset = batch.inFlight().firstRecord().offset();
+    return batch.hasPoisonRecord()
+        && partitions
+            .find(batch.inFlight())
+            .filter(partition -> partition.failures().separatesDeadLetterAt(offset))
+            .isPresent();
+  }
+
+  /** It replaces the offset of the partition's previous batch, so it must keep what that says. */
+  private CommittedOffset offsetAfter(
       Transaction transaction, PartitionState partition, ProcessedBatch batch) {
     var inFlight = batch.inFlight();
     var metadata = partition.commits.metadataAt(inFlight.nextPosition().offset());
-    if (partitions.settings.storesDeliveries()) {
-      var earlier = transaction.offsets().get(partition.partition);
-      var before = earlier == null ? metadata : OffsetMetadata.parse(earlier.metadata());
-      long offset = inFlight.batch().records().get(0).offset();
-      metadata =
-          metadata.with(before.deliveries().after(offset, batch.result().recordsWithoutOutput()));
+    var earlier = transaction.offsets().get(partition.partition);
+    boolean storesDeliveries = partitions.settings.storesDeliveries();
+    if (earlier != null
+        && (storesDeliveries || transaction.hasPoisonRecordOf(partition.partition))) {
+      metadata = metadata.continuing(OffsetMetadata.parse(earlier.metadata()));
     }
-    return batch.hasPoisonRecord() ? metadata.afterPoison(inFlight.lastOffset()) : metadata;
+    if (storesDeliveries) {
+      metadata =
+          metadata.with(
+              metadata
+                  .deliveries()
+                  .after(inFlight.firstRecord().offset(), batch.result().recordsWithoutOutput()));
+    }
+    if (batch.hasPoisonRecord()) {
+      metadata = metadata.afterPoison(inFlight.lastOffset());
+    }
+    var state = batch.result().state();
+    var stateBefore =
+        transaction.hasBatchOf(partition.partition)
+            ? transaction.stateOf(partition.partition)
+            : partition.checkpoint.committedState();
+    boolean isLeftOut =
+        batch.hasPoisonRecord() && inFlight.batch().size() == 1 && state == stateBefore;
+    return partition.checkpoint.describe(
+        new CommittedOffset(inFlight.nextPosition(), metadata.encoded()),
+        state,
+        earlier,
+        isLeftOut ? inFlight.lastOffset() : -1);
   }
 
   /** Updates the partitions of a transaction that are still assigned. */

@@ -56,7 +56,7 @@ final class CommitSchedule {
 
   /** Whether the batches that wait have to wait for more. */
   boolean delaysBatches(long now) {
-    return nanosUntilStart(now) > 0 && !hasBacklog() && mayWait();
+    return nanosUntilStart(now) > 0 && !hasBacklog() && !isAwaited();
   }
 
   /**
@@ -86,7 +86,7 @@ final class CommitSchedule {
     if (pending.first() == null) {
       return;
     }
-    long wait = mayWait() ? nanosUntilDue(now) : 0;
+    long wait = isAwaited() ? 0 : nanosUntilDue(now);
     if (wait > 0) {
       next.linger.until(now + wait, !hasBacklog());
     }
@@ -125,10 +125,6 @@ final class CommitSchedule {
     long left = Math.min(interval, Math.max(0, dueAt - now));
     long least = hasBacklog() ? interval : interval / 2;
     dueAt = now + (hasCommittedBatches ? Math.max(least, left) : left);
-  }
-
-  private boolean mayWait() {
-    return !isAwaited() && !pending.hasPoisonRecord();
   }
 
   /** Whether more than the latency of some records depends on the next commit. */

@@ -37,7 +37,6 @@ public final class PendingBatches {
   private long records;
   private long outputBytes;
   private long quickBytes;
-  private int poisonBatches;
 
   /**
    * @param seek moves the consumer back to records that an aborted transaction had freed
@@ -50,10 +49,6 @@ public final class PendingBatches {
   /** Whether nothing waits that the next transactions could commit. */
   boolean isEmpty() {
     return waiting.isEmpty() && aborted == null;
-  }
-
-  boolean hasPoisonRecord() {
-    return poisonBatches > 0;
   }
 
   /** The batches for the next transaction, in order. */
@@ -100,7 +95,6 @@ public final class PendingBatches {
     records += sign * batch.inFlight().batch().size();
     outputBytes += sign * batch.outputBytes();
     quickBytes += sign * batch.quickBytes();
-    poisonBatches += batch.hasPoisonRecord() ? sign : 0;
   }
 
   void hold(ProcessedBatch batch) {

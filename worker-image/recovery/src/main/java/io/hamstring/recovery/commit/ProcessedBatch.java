@@ -1,6 +1,7 @@
 package io.hamstring.recovery.commit;
 
 import io.hamstring.recovery.partition.InFlightBatch;
+import io.hamstring.recovery.partition.RecordFailure;
 import io.hamstring.stage.OutputRecord;
 import io.hamstring.stage.Result;
 import io.hamstring.stage.StateSnapshot;
@@ -10,21 +11,24 @@ import java.util.List;
  * A processed batch that waits for its commit.
  *
  * @param additionalRecords dead letters and audit records, which are written with its outputs
- * @param hasPoisonRecord whether it contains a poison record; then its transaction contains no
- *     other partitions
+ * @param failures why its poison records have failed; they are freed with the outputs
  * @param isQuick whether it costs so little to repeat that its transaction need not keep it
  * @param hasOutputs whether its output records are still in memory
- * @param outputBytes size of all output records
+ * @param outputBytes size of all output records and dead letters
  */
 public record ProcessedBatch(
     InFlightBatch inFlight,
     Result<?> result,
     List<OutputRecord> additionalRecords,
+    List<RecordFailure> failures,
     boolean hasPoisonRecord,
     boolean isQuick,
     boolean hasOutputs,
     int outputCount,
     long outputBytes) {
+
+  /** Roughly the memory of an exception, and of the objects of its dead letter. */
+  public static final long FAILURE_BYTES = 2_048;
 
   /** A smaller output counts as this, because its objects need more memory than its content. */
   private static final int MIN_OUTPUT_BYTES = 64;
@@ -33,16 +37,23 @@ public record ProcessedBatch(
       InFlightBatch inFlightBatch,
       Result<?> result,
       List<OutputRecord> additionalRecords,
-      boolean hasPoisonRecord) {
+      List<RecordFailure> failures) {
     this(
         inFlightBatch,
         result,
         additionalRecords,
-        hasPoisonRecord,
+        failures,
+        !failures.isEmpty(),
         false,
         true,
         result.outputs().size(),
-        outputBytesOf(result));
+        outputBytesOf(result) + deadLetterBytes(additionalRecords, failures));
+  }
+
+  private static long deadLetterBytes(List<OutputRecord> records, List<RecordFailure> failures) {
+    return failures.isEmpty()
+        ? 0
+        : failures.size() * FAILURE_BYTES + records.stream().mapToLong(OutputRecord::size).sum();
   }
 
   public ProcessedBatch asQuick() {
@@ -50,6 +61,7 @@ public record ProcessedBatch(
         inFlight,
         result,
         additionalRecords,
+        failures,
         hasPoisonRecord,
         true,
         hasOutputs,
@@ -76,6 +88,7 @@ public record ProcessedBatch(
         isQuick ? inFlight.withoutRecords() : inFlight,
         remaining,
         List.of(),
+        List.of(),
         hasPoisonRecord,
         isQuick,
         false,
@@ -94,6 +107,7 @@ public record ProcessedBatch(
           inFlight,
           result,
           additionalRecords,
+          failures,
           hasPoisonRecord,
           isQuick,
           hasOutputs,

@@ -11,11 +11,13 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -51,6 +53,7 @@ public final class Transaction {
   private final Map<Partition, CommittedOffset> offsets = new TreeMap<>();
   private final Map<Partition, ChangelogUpdate> updates = new TreeMap<>();
   private final Map<Partition, Object> states = new HashMap<>();
+  private final Set<Partition> withPoisonRecords = new HashSet<>();
   private long records;
   private long bytes;
   private boolean full;
@@ -138,13 +141,16 @@ public final class Transaction {
       return false;
     }
     batches.add(
-        (keepsOutputs && !processedBatch.isQuick()) || processedBatch.hasPoisonRecord()
+        (keepsOutputs || processedBatch.hasPoisonRecord()) && !processedBatch.isQuick()
             ? processedBatch
             : processedBatch.withoutOutputs());
     states.put(inFlightBatch.partition(), processedBatch.result().state());
+    if (processedBatch.hasPoisonRecord()) {
+      withPoisonRecords.add(inFlightBatch.partition());
+    }
     records += inFlightBatch.batch().size();
     bytes += processedBatch.outputBytes();
-    full = needsOwnTransaction(processedBatch);
+    full = !groupCommit.enabled();
     unsentBytes.addAndGet(processedBatch.quickBytes());
     linger.batchAdded();
     return true;
@@ -195,15 +201,11 @@ public final class Transaction {
       return true;
     }
     var inFlightBatch = processedBatch.inFlight();
-    return !needsOwnTransaction(processedBatch)
+    return groupCommit.enabled()
         && records + inFlightBatch.batch().size() <= groupCommit.maxRecords()
         && bytes + processedBatch.outputBytes() <= groupCommit.maxBytes()
         && epochs.getOrDefault(inFlightBatch.partition(), inFlightBatch.epoch())
             == inFlightBatch.epoch();
-  }
-
-  private boolean needsOwnTransaction(ProcessedBatch processedBatch) {
-    return processedBatch.hasPoisonRecord() || !groupCommit.enabled();
   }
 
   void updateMembership(GroupMembership renewed) {
@@ -274,8 +276,15 @@ public final class Transaction {
   }
 
   boolean hasBatchOf(Partition partition) {
-    return batches.stream()
-        .anyMatch(processedBatch -> processedBatch.inFlight().partition().equals(partition));
+    return states.containsKey(partition);
+  }
+
+  boolean hasPoisonRecordOf(Partition partition) {
+    return withPoisonRecords.contains(partition);
+  }
+
+  public boolean hasPoisonRecord() {
+    return !withPoisonRecords.isEmpty();
   }
 
   /** All batches in order. */
@@ -283,7 +292,7 @@ public final class Transaction {
     return Collections.unmodifiableList(batches);
   }
 
-  Map<Partition, CommittedOffset> offsets() {
+  public Map<Partition, CommittedOffset> offsets() {
     return Collections.unmodifiableMap(offsets);
   }
 

@@ -185,7 +185,7 @@ public final class TransactionBuilder {
     var first = pending.first();
     schedule.transactionStarts(next, now);
     fill(next);
-    if (first == null || !first.hasPoisonRecord()) {
+    if (first == null || !offsets.needsOwnTransaction(first)) {
       addPositions(next, first != null || schedule.arePositionsDue(now));
     }
     if (next.offsets().isEmpty()) {

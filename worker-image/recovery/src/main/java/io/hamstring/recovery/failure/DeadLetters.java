@@ -31,6 +31,7 @@ final class DeadLetters {
   private final String group;
   private final String topic;
   private final boolean namesOriginal;
+  private final OutputLimit limit;
 
   /** The IDs of records whose next dead letter leaves something out. */
   private final Set<String> withoutStackTrace = new HashSet<>();
@@ -43,6 +44,7 @@ final class DeadLetters {
     this.group = settings.stage().group();
     this.topic = settings.stage().onPoison().deadLetterTopic();
     this.namesOriginal = settings.stage().type() == StageType.SQL;
+    this.limit = OutputLimit.of(settings.kafka());
   }
 
   /** Makes the next dead letter of this record smaller. Returns false if that is impossible. */
@@ -56,9 +58,20 @@ final class DeadLetters {
    * came from and why it failed. If it was too large, it only names its place in the input topic.
    */
   OutputRecord of(RecordFailure failure) {
+    var id = failure.record().id();
+    boolean includeBody = !withoutBody.contains(id);
+    var letter = create(failure, includeBody, !withoutStackTrace.contains(id));
+    if (limit.isExceededBy(letter.size())) {
+      letter = create(failure, includeBody, false);
+    }
+    return limit.isExceededBy(letter.size()) ? create(failure, false, false) : letter;
+  }
+
+  private OutputRecord create(
+      RecordFailure failure, boolean includeBody, boolean includeStackTrace) {
     var record = failure.record();
     var reason = failure.reason();
-    boolean includeBody = !withoutBody.contains(record.id());
+
     var body =
         record instanceof UnreadableRecords
             ? "unreadable"
@@ -83,7 +96,7 @@ final class DeadLetters {
           new OriginalRecord(group, record.topicId(), record.partition().number(), record.offset());
       addHeader(headers, DeadLetterHeaders.ORIGINAL, record.original().orElse(own).encoded());
     }
-    if (!withoutStackTrace.contains(record.id())) {
+    if (includeStackTrace) {
       stackTraceOf(failure)
           .ifPresent(trace -> addHeader(headers, DeadLetterHeaders.STACK_TRACE, trace));
     }

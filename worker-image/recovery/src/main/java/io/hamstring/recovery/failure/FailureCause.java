@@ -29,8 +29,8 @@ public enum FailureCause {
   /** The stage cannot tell whether a record is at fault. */
   UNDECIDED,
   /**
-   * The service or the record may be slow. Other records prove nothing, because they may be
-   * quicker.
+   * The service or the record may be slow, or the service says "try later". Other records prove
+   * nothing, because they may be quicker or not need the service.
    */
   TIMEOUT,
   /** The record can never be processed. */
@@ -67,6 +67,14 @@ public enum FailureCause {
 
   private static final Pattern SQL_TIMEOUTS = Pattern.compile("57014|HYT0.");
 
+  /** With {@code rejectDataErrors}, a data error is the record's unless more is known. */
+  public static FailureCause of(Throwable thrown, boolean rejectDataErrors) {
+    var cause = of(thrown);
+    return cause == UNKNOWN && rejectDataErrors && causes(thrown).anyMatch(DataErrors::isDataError)
+        ? RECORD
+        : cause;
+  }
+
   public static FailureCause of(Throwable thrown) {
     if (outageIn(thrown).isPresent()) {
       return OUTAGE;
@@ -78,7 +86,7 @@ public enum FailureCause {
     if (stated instanceof UndecidedFailureException undecided) {
       return undecided.isCrash() ? CRASH : UNDECIDED;
     }
-    if (causes(thrown).anyMatch(FailureCause::isTimeout)) {
+    if (causes(thrown).anyMatch(FailureCause::isTimeout) || tryLaterIn(thrown).isPresent()) {
       return TIMEOUT;
     }
     if (causes(thrown).anyMatch(FailureCause::isOfRecord)) {
@@ -87,8 +95,13 @@ public enum FailureCause {
     return stated instanceof RecordConflictException ? CONFLICT : UNKNOWN;
   }
 
+  /** The HTTP status with which a service has said "try later". */
+  static Optional<Integer> tryLaterIn(Throwable thrown) {
+    return causes(thrown).flatMap(cause -> HttpStatuses.tryLaterOf(cause).stream()).findFirst();
+  }
+
   /** The reason for a dead letter or a wait. */
-  static String describe(Throwable thrown) {
+  public static String describe(Throwable thrown) {
     return statedIn(thrown).map(Throwable::getMessage).orElseGet(thrown::toString);
   }
 
@@ -129,7 +142,7 @@ public enum FailureCause {
     return text.contains(outage.toString()) ? text : text + ": " + outage;
   }
 
-  private static Stream<Throwable> causes(Throwable thrown) {
+  static Stream<Throwable> causes(Throwable thrown) {
     return Stream.iterate(
             thrown, Objects::nonNull, cause -> isStated(cause) ? null : cause.getCause())
         .limit(MAX_CAUSES);
@@ -185,7 +198,7 @@ public enum FailureCause {
     return classNames(cause).anyMatch("java.sql.SQLException"::equals);
   }
 
-  private static Stream<String> classNames(Throwable cause) {
+  static Stream<String> classNames(Throwable cause) {
     return Stream.<Class<?>>iterate(cause.getClass(), Objects::nonNull, Class::getSuperclass)
         .map(Class::getName);
   }

@@ -4,16 +4,23 @@ import io.hamstring.recovery.context.LoopContext;
 import io.hamstring.recovery.context.WorkerEvent;
 import io.hamstring.recovery.partition.RecordFailure;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.Consumer;
 
-/** Has failures of records logged, but only a few each minute. Used by the loop thread only. */
+/**
+ * Has failures of records logged: a few each minute, and the first of each kind of exception. Used
+ * by the loop thread only.
+ */
 public final class FailureLog {
 
   private static final int MAX_PER_PERIOD = 10;
+  private static final int MAX_KINDS = 100;
   private static final Duration PERIOD = Duration.ofMinutes(1);
 
   private final LoopContext context;
   private final Consumer<WorkerEvent> events;
+  private final Set<String> kinds = new HashSet<>();
   private long periodEndsAt;
   private int logged;
   private long omitted;
@@ -29,7 +36,11 @@ public final class FailureLog {
       periodEndsAt = context.nanos() + PERIOD.toNanos();
       logged = 0;
     }
-    if (logged == MAX_PER_PERIOD) {
+    boolean isNew =
+        failure.thrown() != null
+            && kinds.size() < MAX_KINDS
+            && kinds.add(FailureCause.signature(failure.thrown()));
+    if (logged >= MAX_PER_PERIOD && !isNew) {
       omitted++;
       return;
     }

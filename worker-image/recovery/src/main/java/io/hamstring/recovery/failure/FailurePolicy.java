@@ -1,6 +1,5 @@
 package io.hamstring.recovery.failure;
 
-import io.hamstring.contract.DurationFormat;
 import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
@@ -146,7 +145,7 @@ public final class FailurePolicy {
    * @return whether further attempts cannot change what {@link #decide} will do
    */
   private boolean count(PartitionState partition, Call call, InputRecord record, Throwable thrown) {
-    var cause = FailureCause.of(thrown);
+    var cause = FailureCause.of(thrown, onPoison.rejectDataErrors());
     if (cause == FailureCause.RECORD) {
       return true;
     }
@@ -182,7 +181,7 @@ public final class FailurePolicy {
    * @param nanos how long the call took
    */
   public void decide(PartitionState partition, InFlightBatch batch, Throwable thrown, long nanos) {
-    var cause = FailureCause.of(thrown);
+    var cause = FailureCause.of(thrown, onPoison.rejectDataErrors());
     if (cause == FailureCause.STAGE) {
       stageFailed(partition, batch.firstRecord(), thrown);
     } else if (cause == FailureCause.CONFLICT && conflictHasAttemptsLeft(partition, batch)) {
@@ -233,7 +232,7 @@ public final class FailurePolicy {
     } else if (mustGiveUp(partition, batch, failing, cause)) {
       poisonRecords.giveUp(partition, batch, failure);
     } else if (failing.isBeyondAttempts()) {
-      report(failure, cause);
+      report(failure);
     }
   }
 
@@ -282,19 +281,11 @@ public final class FailurePolicy {
         : new RecordFailure(record, FailureCause.describe(thrown), thrown, attempts);
   }
 
-  private void report(RecordFailure failure, FailureCause cause) {
-    var detail =
-        "the record at offset %d of %s %s, so it is tried for %s: %.300s"
-            .formatted(
-                failure.record().offset(),
-                failure.record().partition(),
-                cause == FailureCause.TIMEOUT ? "times out" : "fails while no other succeeds",
-                DurationFormat.format(tolerance),
-                failure.reason());
+  private void report(RecordFailure failure) {
     problem =
         new WorkerProblem(
             WorkerProblem.Kind.NO_RECORD_SUCCEEDS,
-            detail,
+            FailureReport.of(failure, tolerance, onPoison.rejectDataErrors()),
             problem == null ? context.now() : problem.since());
     reportedAt = context.nanos();
     successAtReport = evidence.latestSuccess();

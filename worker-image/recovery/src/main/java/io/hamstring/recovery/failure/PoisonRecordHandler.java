@@ -28,16 +28,17 @@ import io.hamstring.stage.RejectedRecord;
 import io.hamstring.stage.Result;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Handles records that cannot be processed: writes them to the dead-letter topic, skips them, or
  * blocks their partition. A missing dead-letter topic blocks only partitions with poison records.
  * Used by the loop thread only.
+ *
+ * <p>Dead letters share transactions with other records. If Kafka refuses such a transaction, any
+ * of them may be the cause. It is then repeated with the dead letters apart, and only that can
+ * count against a record.
  */
 public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.PoisonRecords {
 
@@ -53,10 +54,6 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
   private final TransactionBuilder transactions;
   private final AuditTrail auditTrail;
   private final LoopMetrics metrics;
-
-  /** Why the records of uncommitted dead letters failed, in case that Kafka rejects these. */
-  private final Map<InFlightBatch, List<RecordFailure>> uncommittedFailures =
-      new IdentityHashMap<>();
 
   private boolean topicExists;
   private boolean checkingTopic;
@@ -91,14 +88,21 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
         && context.mayGiveUpRecords(partition.partition);
   }
 
+  /** Whether nothing is known that would keep the partition at its next rejected record. */
+  public boolean passesRejections(PartitionState partition) {
+    return canGiveUp(partition)
+        && isTopicAvailable()
+        && !partition.failures().separatesDeadLetterAt(partition.commits.stateOffset());
+  }
+
   @Override
   public void giveUp(PartitionState partitionState, InFlightBatch batch, RecordFailure failure) {
     var nothing = new Result.Builder().build(partitionState.checkpoint.latestState());
     if (batch.isReplay()) {
       log.log(failure, "is left out of the look-back");
-      transactions.add(partitionState, new ProcessedBatch(batch, nothing, List.of(), false));
+      transactions.add(partitionState, new ProcessedBatch(batch, nothing, List.of(), List.of()));
     } else {
-      giveUp(partitionState, batch, nothing, List.of(failure));
+      giveUp(partitionState, batch, nothing, List.of(failure), false);
     }
   }
 
@@ -106,7 +110,8 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
    * Commits the good part of a batch with rejected records. If they have to block the partition,
    * the first one is searched.
    */
-  public void rejected(PartitionState partitionState, InFlightBatch batch, Result<?> result) {
+  public void rejected(
+      PartitionState partitionState, InFlightBatch batch, Result<?> result, boolean isQuick) {
     if (batch.batch().size() > 1 && !canGiveUp(partitionState)) {
       partitionState.passSingly();
       return;
@@ -116,22 +121,26 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
         batch,
         result,
         result.rejectedRecords().stream()
-            .map(rejected -> new RecordFailure(rejected.record(), rejected.reason(), null, 1))
-            .toList());
+            .map(
+                rejected ->
+                    new RecordFailure(rejected.record(), rejected.reason(), rejected.cause(), 1))
+            .toList(),
+        isQuick);
   }
 
   private void giveUp(
       PartitionState partitionState,
       InFlightBatch batch,
       Result<?> result,
-      List<RecordFailure> failures) {
+      List<RecordFailure> failures,
+      boolean isQuick) {
     if (!canGiveUp(partitionState)) {
       block(partitionState, failures.get(0));
       return;
     }
     var processedBatch = withDeadLetters(batch, result, failures);
     if (isTopicAvailable()) {
-      transactions.add(partitionState, processedBatch);
+      transactions.add(partitionState, isQuick ? processedBatch.asQuick() : processedBatch);
     } else {
       partitionState.waitForDeadLetterTopic(batch.firstRecord().offset(), context.now());
       transactions.hold(partitionState, processedBatch);
@@ -163,7 +172,7 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
     boolean hasDeadLetterTopic = onPoison.deadLetterTopic() != null;
     var withoutOutput = new ArrayList<>(result.recordsWithoutOutput());
     var additionalRecords = new ArrayList<OutputRecord>();
-    uncommittedFailures.put(inFlightBatch, failures);
+
     for (var failure : failures) {
       log.log(failure, hasDeadLetterTopic ? "goes to the dead-letter topic" : "is skipped");
       metrics.recordPoisonRecord(new RejectedRecord(failure.record(), failure.reason()));
@@ -181,7 +190,7 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
         inFlightBatch,
         new Result<>(result.outputs(), withoutOutput, List.of(), result.state()),
         additionalRecords,
-        true);
+        failures);
   }
 
   private boolean isTopicAvailable() {
@@ -191,14 +200,7 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
 
   /** Checks whether the dead-letter topic exists, if a batch waits for it. */
   public void checkDeadLetterTopic(long now) {
-    uncommittedFailures
-        .keySet()
-        .removeIf(
-            batch ->
-                partitions
-                    .find(batch)
-                    .filter(state -> state.commits.committed().offset() <= batch.lastOffset())
-                    .isEmpty());
+
     if (transactions.pending.hasHeldBatches() && !checkingTopic && now - nextTopicCheckAt >= 0) {
       checkingTopic = true;
       context.request(
@@ -218,10 +220,10 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
     }
   }
 
-  /** Whether the dead-letter topic cannot be written. This concerns only one partition. */
+  /** Whether the dead-letter topic may be the cause, which would concern only some partitions. */
   @Override
   public boolean isPartitionFailure(Transaction aborted, KafkaCallException failure) {
-    return aborted.batches().stream().anyMatch(ProcessedBatch::hasPoisonRecord)
+    return aborted.hasPoisonRecord()
         && (failure.kind() == FailureKind.TOPIC_MISSING
             || failure.kind() == FailureKind.NOT_AUTHORIZED);
   }
@@ -232,29 +234,48 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
    */
   @Override
   public void transactionAborted(Transaction aborted, KafkaCallException failure) {
-    if (isPartitionFailure(aborted, failure)) {
-      deadLettersRefused(aborted, failure.getMessage());
-    } else if (failure instanceof OutputRecordRejectedException rejected) {
+    if (!isPartitionFailure(aborted, failure)
+        && !(failure instanceof OutputRecordRejectedException)) {
+      return;
+    }
+    if (aborted.hasPoisonRecord()) {
+      separateDeadLetters(aborted);
+      boolean isShared = aborted.batches().size() > 1 || aborted.offsets().size() > 1;
+      if (isShared || !aborted.batches().get(0).hasOutputs()) {
+        return;
+      }
+    }
+    if (failure instanceof OutputRecordRejectedException rejected) {
       outputRefused(aborted, rejected);
+    } else {
+      deadLettersRefused(aborted.batches().get(0));
     }
   }
 
-  private void deadLettersRefused(Transaction aborted, String reason) {
+  private void separateDeadLetters(Transaction aborted) {
+    aborted
+        .offsets()
+        .forEach(
+            (name, end) ->
+                partitions
+                    .find(name, aborted.epochs().get(name))
+                    .map(PartitionState::failures)
+                    .ifPresent(
+                        history -> history.separateDeadLettersBefore(end.position().offset())));
+  }
+
+  private void deadLettersRefused(ProcessedBatch refused) {
     // The topic is checked again before the next record.
     topicExists = false;
     nextTopicCheckAt = context.nanos() + TOPIC_CHECK_INTERVAL.toNanos();
-    for (var processedBatch : aborted.batches()) {
-      var inFlightBatch = processedBatch.inFlight();
-      var assigned = partitions.find(inFlightBatch);
-      assigned.ifPresent(
-          partitionState -> {
-            var failure = firstFailure(aborted, inFlightBatch.firstRecord(), reason);
-            transactions.reprocess(partitionState);
-            partitionState.passSingly();
-            if (inFlightBatch.batch().size() == 1) {
-              partitionState.giveUpWithoutCall(failure);
-            }
-          });
+    var partitionState = partitions.find(refused.inFlight()).orElse(null);
+    if (partitionState == null) {
+      return;
+    }
+    transactions.reprocess(partitionState);
+    partitionState.passSingly();
+    if (refused.inFlight().batch().size() == 1) {
+      partitionState.giveUpWithoutCall(refused.failures().get(0));
     }
   }
 
@@ -285,10 +306,10 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
   }
 
   /** Why a record was given up; if it was not, Kafka's refusal is its first failure. */
-  private RecordFailure firstFailure(Transaction aborted, InputRecord record, String refusal) {
+  private static RecordFailure firstFailure(
+      Transaction aborted, InputRecord record, String refusal) {
     return aborted.batches().stream()
-        .flatMap(batch -> Stream.ofNullable(uncommittedFailures.remove(batch.inFlight())))
-        .flatMap(List::stream)
+        .flatMap(batch -> batch.failures().stream())
         .filter(failure -> failure.record() == record)
         .findFirst()
         .orElseGet(() -> new RecordFailure(record, refusal, null, 1));

@@ -16,6 +16,7 @@ import io.hamstring.stage.Result;
 import io.hamstring.stage.StateLimitException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 
 /**
  * Sends results to the next transaction, and failures to the {@link FailurePolicy}. Used by the
@@ -95,10 +96,10 @@ final class CallResults implements OutcomeHandler {
       PartitionState partition, InFlightBatch batch, Result<?> result, boolean isQuick) {
     if (result.rejectedRecords().isEmpty() || batch.isReplay()) {
       var audit = auditTrail.auditRecords(result.recordsWithoutOutput());
-      var processed = new ProcessedBatch(batch, result, audit, false);
+      var processed = new ProcessedBatch(batch, result, audit, List.of());
       transactions.add(partition, isQuick ? processed.asQuick() : processed);
     } else {
-      poisonRecords.rejected(partition, batch, result);
+      poisonRecords.rejected(partition, batch, result, isQuick);
     }
   }
 

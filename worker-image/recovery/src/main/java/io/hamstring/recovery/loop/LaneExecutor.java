@@ -157,14 +157,15 @@ final class LaneExecutor implements RunningBatches {
     var name = partition.partition;
     var state = stateManager.stateForBatch(partition);
     long maxBytes = memory.maxOutputBytesOfCall(transactions.sizeLimit().groupCommit());
+    boolean passesRejections = poisonRecords.passesRejections(partition);
     policy.callStarted(call);
     if (!settings.isBlocking()) {
-      callEnded(name, call, caller.call(call, batch, state, maxBytes));
+      callEnded(name, call, caller.call(call, batch, state, maxBytes, passesRejections));
       return;
     }
     Runnable task =
         () -> {
-          var outcome = caller.call(call, batch, state, maxBytes);
+          var outcome = caller.call(call, batch, state, maxBytes, passesRejections);
           context.post(() -> callEnded(name, call, running.ended(call, outcome)));
         };
     running.started(call, context.submitBatch(task));

@@ -16,6 +16,7 @@ import io.hamstring.recovery.context.RecoveryTracker;
 import io.hamstring.recovery.context.WorkerEvent;
 import io.hamstring.recovery.failure.FailureLog;
 import io.hamstring.recovery.failure.FailurePolicy;
+import io.hamstring.recovery.failure.OutputLimit;
 import io.hamstring.recovery.failure.PoisonRecordHandler;
 import io.hamstring.recovery.membership.RebalanceHandler;
 import io.hamstring.recovery.membership.RecoveryRunner;
@@ -125,7 +126,13 @@ final class LoopParts {
     executor =
         new LaneExecutor(
             settings,
-            new StageCaller(processor, context, partitionSettings, this::isStopRequested),
+            new StageCaller(
+                processor,
+                context,
+                partitionSettings,
+                onPoison.rejectDataErrors(),
+                OutputLimit.of(settings.kafka()),
+                this::isStopRequested),
             partitions,
             transactions,
             stateManager,

@@ -4,6 +4,7 @@ import io.hamstring.recovery.client.UnreadableRecords;
 import io.hamstring.recovery.commit.ProcessedBatch;
 import io.hamstring.recovery.context.LoopContext;
 import io.hamstring.recovery.failure.FailureCause;
+import io.hamstring.recovery.failure.OutputLimit;
 import io.hamstring.recovery.failure.UnreadableInput;
 import io.hamstring.recovery.partition.Call;
 import io.hamstring.recovery.partition.CallOutcome;
@@ -12,6 +13,7 @@ import io.hamstring.recovery.partition.PartitionSettings;
 import io.hamstring.stage.Batch;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.ProcessorUnavailableException;
+import io.hamstring.stage.RejectedRecord;
 import io.hamstring.stage.Result;
 import io.hamstring.stage.StageProcessor;
 import java.util.ArrayList;
@@ -22,7 +24,7 @@ import java.util.function.BooleanSupplier;
 /**
  * Passes the records of a call to the stage's processor, and catches its failures. A fast stage
  * gets several batches in one call, because handing over each would cost more than processing it.
- * Safe to use from any thread.
+ * For the same reason, a call can go on after a rejected record. Safe to use from any thread.
  *
  * @param isStopping whether the worker was asked to stop
  */
@@ -30,6 +32,8 @@ record StageCaller(
     StageProcessor<Object> processor,
     LoopContext context,
     PartitionSettings settings,
+    boolean rejectDataErrors,
+    OutputLimit outputLimit,
     BooleanSupplier isStopping) {
 
   static final String STATE_IS_REFUSED =
@@ -39,15 +43,26 @@ record StageCaller(
   private static final long TURN_NANOS = 5_000_000;
 
   /** What the stage has made of one batch; {@code result} is null if no record has one. */
-  private record Attempt(int records, Result<?> result, Throwable failure, int failedRecords) {
+  private record Attempt(
+      int records, Result<?> result, Throwable failure, int failedRecords, long outputBytes) {
+
+    static Attempt failed(Throwable failure, int failedRecords) {
+      return new Attempt(0, null, failure, failedRecords, 0);
+    }
 
     boolean isClean() {
       return failure == null && result.rejectedRecords().isEmpty();
     }
   }
 
-  /** Processes at least one record, and more until one fails or a limit is reached. */
-  CallOutcome call(Call call, Batch all, Object stageState, long maxOutputBytes) {
+  /**
+   * Processes at least one record, and more until one fails or a limit is reached.
+   *
+   * @param passesRejections whether rejected records are certain to be given up, so that they need
+   *     not end the call
+   */
+  CallOutcome call(
+      Call call, Batch all, Object stageState, long maxOutputBytes, boolean passesRejections) {
     BooleanSupplier shouldStop = () -> call.shouldStop() || isStopping.getAsBoolean();
     JoinedResult earlier = null;
     var state = stageState;
@@ -58,18 +73,44 @@ record StageCaller(
     while (true) {
       int to = from + batchSize(all.records(), from, maxOutputBytes);
       var last = attempt(part(all, from, to), state, shouldStop);
+      if (passesRejections && all.size() > 1 && isRejection(last)) {
+        last = withRejection(last, all.records().get(from + last.records()), state);
+      }
       long now = context.nanos();
       to = from + last.records();
-      boolean mayContinue = to < all.size() && last.isClean() && now - startedAt < TURN_NANOS;
-      bytes += mayContinue ? ProcessedBatch.outputBytesOf(last.result()) : 0;
+      boolean hasPassed = passesRejections ? last.failure() == null : last.isClean();
+      boolean mayContinue = to < all.size() && hasPassed && now - startedAt < TURN_NANOS;
+      bytes += last.outputBytes();
       if (!mayContinue || bytes >= maxOutputBytes || shouldStop.getAsBoolean()) {
-        return outcome(earlier, from, last, now - batchStartedAt);
+        return outcome(earlier, from, last, hasPassed, now - batchStartedAt);
       }
       earlier = (earlier == null ? new JoinedResult(all.size()) : earlier).add(last.result());
       state = last.result().state();
       batchStartedAt = now;
       from = to;
     }
+  }
+
+  /** A look-back and a stage's own offsets must know each failed record by a batch of its own. */
+  private boolean isRejection(Attempt attempt) {
+    return attempt.failedRecords() == 1
+        && !settings.hasLookBack()
+        && !settings.storesDeliveries()
+        && FailureCause.of(attempt.failure(), rejectDataErrors) == FailureCause.RECORD;
+  }
+
+  private static Attempt withRejection(Attempt attempt, InputRecord record, Object stateBefore) {
+    var done = attempt.records() > 0 ? attempt.result() : new Result.Builder().build(stateBefore);
+    var rejected = new ArrayList<>(done.rejectedRecords());
+    rejected.add(
+        new RejectedRecord(record, FailureCause.describe(attempt.failure()), attempt.failure()));
+    var result = new Result<>(done.outputs(), done.recordsWithoutOutput(), rejected, done.state());
+    return new Attempt(
+        attempt.records() + 1,
+        result,
+        null,
+        0,
+        attempt.outputBytes() + record.size() + ProcessedBatch.FAILURE_BYTES);
   }
 
   /** A grown batch has all remaining records, as far as they stay within {@code maxBytes}. */
@@ -112,14 +153,33 @@ record StageCaller(
       var result =
           Objects.requireNonNull(
               (hasStopped ? partial : partial.checkedFor(batch)).result(), "result");
-      return new Attempt(
-          partial.records(),
-          settings.hasKeyLanes() ? forKeyLanes(result) : result,
-          partial.failure(),
-          partial.failure() == null ? 0 : partial.failedRecords());
+      var attempt =
+          new Attempt(
+              partial.records(),
+              settings.hasKeyLanes() ? forKeyLanes(result) : result,
+              partial.failure(),
+              partial.failure() == null ? 0 : partial.failedRecords(),
+              ProcessedBatch.outputBytesOf(result));
+      return withinOutputLimit(batch, attempt);
     } catch (Exception | LinkageError | StackOverflowError | AssertionError failure) {
-      return new Attempt(0, null, failure, batch.size());
+      return Attempt.failed(failure, batch.size());
     }
+  }
+
+  /**
+   * The whole batch fails, because its state has the changes of all records, and an output for
+   * fewer records may fit. The outputs of a look-back are never sent.
+   */
+  private Attempt withinOutputLimit(Batch batch, Attempt attempt) {
+    if (!outputLimit.isExceededBy(attempt.outputBytes())
+        || attempt.records() == 0
+        || batch.records().get(0).offset() < batch.position().committedOffset()) {
+      return attempt;
+    }
+    return outputLimit
+        .refusalOf(attempt.result().outputs())
+        .map(refusal -> Attempt.failed(refusal, attempt.records()))
+        .orElse(attempt);
   }
 
   /** Refuses state, and frees the spare capacity of the lists, because the result may wait long. */
@@ -135,20 +195,24 @@ record StageCaller(
   }
 
   private CallOutcome outcome(
-      JoinedResult earlier, int earlierRecords, Attempt last, long lastNanos) {
+      JoinedResult earlier, int earlierRecords, Attempt last, boolean hasPassed, long lastNanos) {
     int records = earlierRecords + last.records();
     long quickNanos = TURN_NANOS * Math.max(1, last.records() / settings.batchSize());
-    if (last.isClean() && records / 2 >= settings.batchSize() && lastNanos < quickNanos) {
+    if (hasPassed && records / 2 >= settings.batchSize() && lastNanos < quickNanos) {
       var result = earlier == null ? last.result() : earlier.add(last.result()).build();
       var all = new CallOutcome.Part(records, result);
       return new CallOutcome(List.of(all), null, 0, true, true, lastNanos);
     }
     var parts = new ArrayList<CallOutcome.Part>(2);
-    if (earlier != null) {
-      parts.add(new CallOutcome.Part(earlierRecords, earlier.build()));
-    }
-    if (last.records() > 0) {
-      parts.add(new CallOutcome.Part(last.records(), last.result()));
+    if (earlier != null && earlier.hasRejections() && last.records() > 0) {
+      parts.add(new CallOutcome.Part(records, earlier.add(last.result()).build()));
+    } else {
+      if (earlier != null) {
+        parts.add(new CallOutcome.Part(earlierRecords, earlier.build()));
+      }
+      if (last.records() > 0) {
+        parts.add(new CallOutcome.Part(last.records(), last.result()));
+      }
     }
     boolean isReady =
         last.failure() == null

@@ -58,6 +58,9 @@ public final class FailureHistory {
 
   private boolean awaitsEachCommit;
 
+  /** The end of its records in the latest refused transaction with dead letters. */
+  private long refusedEnd = NONE;
+
   /** While the partition is not assigned: its committed offset, and the wait to report again. */
   private long suspendedAt = NONE;
 
@@ -230,6 +233,15 @@ public final class FailureHistory {
     return awaitsEachCommit;
   }
 
+  /** Gives each batch with dead letters before this offset a transaction of its own. */
+  public void separateDeadLettersBefore(long offset) {
+    refusedEnd = Math.max(refusedEnd, offset);
+  }
+
+  public boolean separatesDeadLetterAt(long offset) {
+    return offset < refusedEnd;
+  }
+
   // Assignments
 
   /**
@@ -245,6 +257,7 @@ public final class FailureHistory {
     isRetrying = false;
     isPaused = false;
     outages = 0;
+    refusedEnd = NONE;
     refused = null;
     awaitsEachCommit = false;
   }

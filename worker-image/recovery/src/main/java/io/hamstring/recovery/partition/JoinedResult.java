@@ -27,6 +27,10 @@ public final class JoinedResult {
     return this;
   }
 
+  public boolean hasRejections() {
+    return !rejected.isEmpty();
+  }
+
   public Result<?> build() {
     return new Result<>(outputs, withoutOutput, rejected, state);
   }

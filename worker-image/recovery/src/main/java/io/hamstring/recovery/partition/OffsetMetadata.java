@@ -160,6 +160,18 @@ public record OffsetMetadata(
         clusterId, topicId, initialPartitionCount, mark, lookBackFrom, requests, deliveries);
   }
 
+  /** With the poison records and the deliveries of an earlier offset that is not committed. */
+  public OffsetMetadata continuing(OffsetMetadata earlier) {
+    return new OffsetMetadata(
+        clusterId,
+        topicId,
+        initialPartitionCount,
+        crashMark,
+        earlier.lookBackFrom,
+        requests,
+        earlier.deliveries);
+  }
+
   /** The record at {@code offset} is a poison record. */
   public OffsetMetadata afterPoison(long offset) {
     return new OffsetMetadata(

@@ -175,13 +175,14 @@ public final class PositionCommits {
   }
 
   /**
-   * Whether its processed batches must be committed at once: it is new, it drains, or it cannot
-   * process more before that.
+   * Whether its processed batches must be committed at once: it is new, it drains, Kafka has
+   * refused them, or it cannot process more before that.
    */
   public boolean awaitsCommitOfBatches() {
     return partition.load().hasUncommittedBatches()
         && (!hasCommittedBatch
             || partition.phase() == PartitionPhase.DRAINING
+            || partition.failures().separatesDeadLetterAt(committed.offset())
             || partition.admission.isAtLimit());
   }
 
@@ -226,19 +227,9 @@ public final class PositionCommits {
   /** Adds the metadata of the committed state to an offset that is committed without a batch. */
   public CommittedOffset withState(CommittedOffset offset) {
     if (!partition.hasState()) {
-      return partition.checkpoint.describe(offset, null, -1);
+      return partition.checkpoint.describe(offset, null, null, -1);
     }
     var state = partition.checkpoint.described(!partition.isStoppedByState());
-    return partition.checkpoint.describe(offset, state, -1);
-  }
-
-  /**
-   * Adds the metadata of the state after a batch.
-   *
-   * @param poisonOffset offset of the batch's only record if that is a poison record, otherwise -1
-   */
-  public CommittedOffset withState(CommittedOffset offset, Object state, long poisonOffset) {
-    return partition.checkpoint.describe(
-        offset, state, state == partition.checkpoint.committedState() ? poisonOffset : -1);
+    return partition.checkpoint.describe(offset, state, null, -1);
   }
 }

@@ -258,9 +258,11 @@ public final class StateCheckpoint {
    * Adds the metadata that belongs to {@code state}.
    *
    * @param state null while it is not restored; what was found then stays
+   * @param earlier the previous offset in the same transaction, or null
    * @param givenUp offset of a record that is passed without changing the state, or -1
    */
-  CommittedOffset describe(CommittedOffset offset, Object state, long givenUp) {
+  public CommittedOffset describe(
+      CommittedOffset offset, Object state, CommittedOffset earlier, long givenUp) {
     long at = offset.position().offset();
     var metadata = offset.metadata();
     var text = "";
@@ -271,7 +273,8 @@ public final class StateCheckpoint {
       text = found.encoded(isInDoubt);
     }
     if (storesReplayLimits) {
-      text += (givenUp < 0 ? replayLimits : replayLimits.skipping(givenUp)).encoded();
+      var limits = earlier == null ? replayLimits : replayLimitsOf(earlier);
+      text += (givenUp < 0 ? limits : limits.skipping(givenUp)).encoded();
     }
     return text.isEmpty()
         ? offset
@@ -291,8 +294,12 @@ public final class StateCheckpoint {
   void offsetCommitted(CommittedOffset offset) {
     unprovenWriter = ReplayMetadata.unprovenWriterIn(offset.metadata());
     if (storesReplayLimits) {
-      var text = offset.metadata();
-      replayLimits = ReplayLimits.parse(text, OffsetMetadata.parse(text).lookBackFrom());
+      replayLimits = replayLimitsOf(offset);
     }
+  }
+
+  private static ReplayLimits replayLimitsOf(CommittedOffset offset) {
+    var text = offset.metadata();
+    return ReplayLimits.parse(text, OffsetMetadata.parse(text).lookBackFrom());
   }
 }

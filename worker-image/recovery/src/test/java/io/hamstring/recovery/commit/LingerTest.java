@@ -83,7 +83,7 @@ class LingerTest {
     var batch = new InFlightBatch(new Batch(IN, List.of(record)), 1, after, false, 0, 0);
     var result = new Result.Builder().output("out", null, null, record).build();
     transaction.add(
-        new ProcessedBatch(batch, result, List.of(), false), new CommittedOffset(after, ""));
+        new ProcessedBatch(batch, result, List.of(), List.of()), new CommittedOffset(after, ""));
   }
 
   private final class WaitingClient implements ClientFactory, ProducerClient {

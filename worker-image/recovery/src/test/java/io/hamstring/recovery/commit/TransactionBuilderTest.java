@@ -7,6 +7,8 @@ import io.hamstring.recovery.client.GroupMembership;
 import io.hamstring.recovery.client.Position;
 import io.hamstring.recovery.partition.AssignedPartitions;
 import io.hamstring.recovery.partition.InFlightBatch;
+import io.hamstring.recovery.partition.OffsetMetadata;
+import io.hamstring.recovery.partition.RecordFailure;
 import io.hamstring.recovery.partition.TestPartitions;
 import io.hamstring.recovery.simulation.SimulatedRecord;
 import io.hamstring.stage.InputRecord;
@@ -150,7 +152,7 @@ class TransactionBuilderTest {
 
     transactionBuilder.add(
         assignedPartitions.find(FIRST).orElseThrow(),
-        new ProcessedBatch(batch, result.build(), List.of(), false));
+        new ProcessedBatch(batch, result.build(), List.of(), List.of()));
 
     assertThat(transactionBuilder.isFull()).isTrue();
   }
@@ -167,13 +169,12 @@ class TransactionBuilderTest {
   }
 
   @Test
-  void aDeadLetterDoesNotWait() {
+  void aRefusedDeadLetterDoesNotWait() {
     assign(FIRST);
     committed(FIRST, 100, 1_000);
 
-    transactionBuilder.add(
-        assignedPartitions.find(FIRST).orElseThrow(),
-        new ProcessedBatch(cut(FIRST, 100), new Result.Builder().build(), List.of(), true));
+    transactionBuilder.add(assignedPartitions.find(FIRST).orElseThrow(), givenUp(cut(FIRST, 100)));
+    assignedPartitions.find(FIRST).orElseThrow().failures().separateDeadLettersBefore(1_000);
 
     assertCommittedAtOnce(1_001);
   }
@@ -334,9 +335,7 @@ class TransactionBuilderTest {
     transactionBuilder = builder(GroupCommit.DEFAULT, false);
     assign(FIRST);
     var poison = cut(FIRST, 1);
-    transactionBuilder.add(
-        assignedPartitions.find(FIRST).orElseThrow(),
-        new ProcessedBatch(poison, new Result.Builder().build(), List.of(), true));
+    transactionBuilder.add(assignedPartitions.find(FIRST).orElseThrow(), givenUp(poison));
     var alone = next(0).orElseThrow();
 
     transactionBuilder.transactionFailed(0);
@@ -411,13 +410,25 @@ class TransactionBuilderTest {
   }
 
   @Test
-  void aPoisonRecordHasItsOwnTransaction() {
+  void aPoisonRecordSharesATransactionWhoseOffsetRemembersIt() {
     var open = openTransaction(FIRST, 10);
     var poison = cut(FIRST, 1);
 
-    transactionBuilder.add(
-        assignedPartitions.find(FIRST).orElseThrow(),
-        new ProcessedBatch(poison, new Result.Builder().build(), List.of(), true));
+    transactionBuilder.add(assignedPartitions.find(FIRST).orElseThrow(), givenUp(poison));
+    addProcessedBatch(FIRST, 1);
+
+    assertThat(open.batches()).hasSize(3);
+    assertThat(OffsetMetadata.parse(open.offsets().get(FIRST).metadata()).lookBackFrom())
+        .isEqualTo(poison.lastOffset() + 1);
+  }
+
+  @Test
+  void aPoisonRecordHasItsOwnTransactionAfterARefusal() {
+    var open = openTransaction(FIRST, 10);
+    assignedPartitions.find(FIRST).orElseThrow().failures().separateDeadLettersBefore(1_000);
+    var poison = cut(FIRST, 1);
+
+    transactionBuilder.add(assignedPartitions.find(FIRST).orElseThrow(), givenUp(poison));
 
     assertThat(open.batches()).hasSize(1);
     transactionBuilder.transactionCommitted(0);
@@ -592,13 +603,13 @@ class TransactionBuilderTest {
   }
 
   private static ProcessedBatch processed(InFlightBatch inFlightBatch) {
-    return new ProcessedBatch(inFlightBatch, new Result.Builder().build(), List.of(), false);
+    return new ProcessedBatch(inFlightBatch, new Result.Builder().build(), List.of(), List.of());
   }
 
   private static ProcessedBatch processed(InFlightBatch inFlightBatch, byte[] output) {
     var result =
         new Result.Builder().output("out", null, output, inFlightBatch.batch().records().get(0));
-    return new ProcessedBatch(inFlightBatch, result.build(), List.of(), false);
+    return new ProcessedBatch(inFlightBatch, result.build(), List.of(), List.of());
   }
 
   private Optional<Transaction> next(long atMillis) {
@@ -607,5 +618,10 @@ class TransactionBuilderTest {
 
   private static long nanos(long millis) {
     return Duration.ofMillis(millis).toNanos();
+  }
+
+  private static ProcessedBatch givenUp(InFlightBatch batch) {
+    var failure = new RecordFailure(batch.firstRecord(), "bad", null, 1);
+    return new ProcessedBatch(batch, new Result.Builder().build(), List.of(), List.of(failure));
   }
 }

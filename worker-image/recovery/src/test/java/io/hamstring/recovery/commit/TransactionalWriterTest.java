@@ -116,7 +116,7 @@ class TransactionalWriterTest {
     var inFlightBatch =
         new InFlightBatch(new Batch(IN, List.of(record), ""), 1, after, false, 0, 0);
     return transaction.add(
-        new ProcessedBatch(inFlightBatch, new Result.Builder().build(), List.of(output), false),
+        new ProcessedBatch(inFlightBatch, new Result.Builder().build(), List.of(output), List.of()),
         new CommittedOffset(after, ""));
   }
 

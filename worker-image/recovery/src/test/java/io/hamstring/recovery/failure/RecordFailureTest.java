@@ -6,8 +6,13 @@ import io.hamstring.contract.RemoteFailure;
 import io.hamstring.recovery.partition.RecordFailure;
 import io.hamstring.stage.RecordConflictException;
 import io.hamstring.stage.RecordRejectedException;
+import java.net.ConnectException;
+import java.nio.channels.UnresolvedAddressException;
 import java.sql.SQLException;
+import java.text.ParseException;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -47,6 +52,62 @@ class RecordFailureTest {
             .toList();
 
     assertThat(signatures.get(0)).isEqualTo(signatures.get(1)).isNotEqualTo(signatures.get(2));
+  }
+
+  @Test
+  void aDataErrorIsARejectionOnlyWithTheSetting() {
+    assertThat(
+            List.of(
+                new NumberFormatException(),
+                new NullPointerException(),
+                new ClassCastException(),
+                new StringIndexOutOfBoundsException(),
+                new ArithmeticException(),
+                new IllegalStateException(new ParseException("", 0)),
+                new PythonException("KeyError")))
+        .allMatch(thrown -> FailureCause.of(thrown, true) == FailureCause.RECORD)
+        .allMatch(thrown -> FailureCause.of(thrown, false) == FailureCause.UNKNOWN);
+    assertThat(FailureCause.of(new IllegalStateException(), true)).isEqualTo(FailureCause.UNKNOWN);
+  }
+
+  @Test
+  void whatElseIsRecognizedWinsOverADataError() {
+    assertThat(
+            List.<Throwable>of(
+                new UnresolvedAddressException(),
+                new IllegalArgumentException(new ConnectException()),
+                new IllegalArgumentException(new TimeoutException()),
+                new ExceptionInInitializerError(new NullPointerException()),
+                new RecordConflictException("", new NullPointerException())))
+        .extracting(thrown -> FailureCause.of(thrown, true))
+        .containsExactly(
+            FailureCause.OUTAGE,
+            FailureCause.OUTAGE,
+            FailureCause.TIMEOUT,
+            FailureCause.STAGE,
+            FailureCause.CONFLICT);
+  }
+
+  @Test
+  void theLocationIsInTheUsersCodeAndNotInALibrary() {
+    var thrown = new NumberFormatException();
+    thrown.setStackTrace(
+        Stream.of(
+                "java.lang.Long",
+                "com.google.gson.Gson",
+                "com.shop.model.Order",
+                "com.shop.Totals",
+                "io.hamstring.stage.RecordOutput")
+            .map(
+                type ->
+                    new StackTraceElement(
+                        type, "run", type.substring(type.lastIndexOf('.') + 1) + ".java", 7))
+            .toArray(StackTraceElement[]::new));
+
+    assertThat(FailureReport.locationOf(new IllegalStateException(thrown)))
+        .contains("Order.java:7");
+    thrown.setStackTrace(new StackTraceElement[0]);
+    assertThat(FailureReport.locationOf(thrown)).isEmpty();
   }
 
   private static String typeOf(Exception thrown) {

@@ -118,7 +118,7 @@ class BatchGrowthTest {
             false,
             false,
             1);
-    var caller = new StageCaller(null, null, settings, () -> false);
+    var caller = new StageCaller(null, null, settings, false, null, () -> false);
 
     assertThat(caller.batchSize(records, 0, Long.MAX_VALUE)).isEqualTo(100);
     assertThat(caller.batchSize(records, 0, 70L * record.size())).isEqualTo(70);

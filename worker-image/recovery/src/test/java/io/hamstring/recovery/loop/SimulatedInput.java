@@ -26,6 +26,7 @@ final class SimulatedInput {
     CRASHES,
     CORRUPT,
     OUTPUT_TOO_LARGE,
+    OUTPUT_ABOVE_REQUEST_SIZE,
     OUTPUT_AND_DEAD_LETTER_TOO_LARGE,
     REFUSED_BY_THE_STAGE
   }
@@ -106,7 +107,11 @@ final class SimulatedInput {
       return Plant.CRASHES;
     }
     if (offset % 41 == 7) {
-      return partition == 1 ? Plant.OUTPUT_AND_DEAD_LETTER_TOO_LARGE : Plant.OUTPUT_TOO_LARGE;
+      return switch (partition) {
+        case 1 -> Plant.OUTPUT_AND_DEAD_LETTER_TOO_LARGE;
+        case 2 -> Plant.OUTPUT_ABOVE_REQUEST_SIZE;
+        default -> Plant.OUTPUT_TOO_LARGE;
+      };
     }
     return offset % 37 == 5 ? Plant.THROWS : offset % 67 == 29 ? Plant.CORRUPT : null;
   }

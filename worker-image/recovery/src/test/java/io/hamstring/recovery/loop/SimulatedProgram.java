@@ -4,6 +4,7 @@ import io.hamstring.recovery.partition.Intake;
 import io.hamstring.recovery.partition.TestPartitions;
 import io.hamstring.stage.Batch;
 import io.hamstring.stage.InputRecord;
+import io.hamstring.stage.OutputRecord;
 import io.hamstring.stage.PartialResult;
 import io.hamstring.stage.Partition;
 import io.hamstring.stage.Result;
@@ -24,6 +25,8 @@ final class SimulatedProgram<S> implements StageProcessor<S> {
 
   private static final Duration REVOCATION_LIMIT = Duration.ofSeconds(10);
   private static final Duration SLOW_RECORD = Duration.ofMillis(150);
+
+  private static final byte[] OVERSIZED = new byte[1 << 20];
 
   private final StageSimulation simulation;
   private final StageProcessor<S> stage;
@@ -146,12 +149,21 @@ final class SimulatedProgram<S> implements StageProcessor<S> {
         simulation.traits.processesSingleRecords()
             ? stage.processUntilFailure(part, state)
             : new PartialResult<>(stage.process(part, state), passed, null);
-    if (!partial.result().outputs().isEmpty()) {
+    var done = partial.result();
+    var outputs = done.outputs().stream().map(this::withPlantedSize).toList();
+    if (!outputs.isEmpty() && outputs.stream().noneMatch(output -> output.value() == OVERSIZED)) {
       successes++;
     }
-    return partial.failure() == null
-        ? new PartialResult<>(partial.result(), passed, failure)
-        : partial;
+    var result =
+        new Result<>(outputs, done.recordsWithoutOutput(), done.rejectedRecords(), done.state());
+    return new PartialResult<>(
+        result, partial.records(), partial.failure() == null ? failure : partial.failure());
+  }
+
+  private OutputRecord withPlantedSize(OutputRecord output) {
+    return simulation.input.plant(output.source()) == SimulatedInput.Plant.OUTPUT_ABOVE_REQUEST_SIZE
+        ? new OutputRecord(output.topic(), null, OVERSIZED, output.headers(), output.source(), 0)
+        : output;
   }
 
   /** Lets the loop run while the first record takes long. The call must then be asked to stop. */

@@ -4,6 +4,7 @@ import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.ProcessorUnavailableException;
 import io.hamstring.stage.RecordConflictException;
 import io.hamstring.stage.UndecidedFailureException;
+import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.util.HashMap;
@@ -80,7 +81,14 @@ final class SimulatedService {
 
   /** What a call throws that is not refused, or null. */
   Exception failure(InputRecord record) {
-    if (isInPlainOutage()) {
+    // In each second outage, the service answers with a status, and most records do not need it.
+    boolean isBusy = plainOutages % 2 == 0;
+    if (isInPlainOutage() && isBusy && record.offset() % 3 == 0) {
+      failedIn.put(record.id(), plainOutages);
+      simulation.paths.count(PathCounts.CorePath.SERVICE_SAYS_TRY_LATER);
+      return status(503);
+    }
+    if (isInPlainOutage() && !isBusy) {
       failedIn.put(record.id(), plainOutages);
       simulation.paths.count(PathCounts.CorePath.PLAIN_OUTAGE);
       return new IllegalStateException("the service is broken");
@@ -97,5 +105,10 @@ final class SimulatedService {
       case 3 -> UndecidedFailureException.ofCrash("the sidecar ended", null);
       default -> new IllegalStateException("random failure");
     };
+  }
+
+  /** What {@code HttpURLConnection} throws. */
+  static IOException status(int code) {
+    return new IOException("Server returned HTTP response code: " + code + " for URL: /price");
   }
 }

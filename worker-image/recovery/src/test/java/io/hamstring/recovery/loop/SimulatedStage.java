@@ -84,6 +84,11 @@ final class SimulatedStage {
       return null;
     }
 
+    /** Such workers also have the default tolerance, for which few records then wait. */
+    default boolean rejectsDataErrors() {
+      return false;
+    }
+
     /** That worker has started. */
     default void started(SimulatedWorker worker) {}
   }
@@ -147,7 +152,13 @@ final class SimulatedStage {
                 MAX_ATTEMPTS,
                 SimulatedKafka.DEAD_LETTERS,
                 OnPoison.Then.STOP,
-                new OnPoison.Retry(Duration.ofMillis(10), Duration.ofMillis(200), TOLERANCE)),
+                new OnPoison.Retry(
+                    Duration.ofMillis(10),
+                    Duration.ofMillis(200),
+                    programs.rejectsDataErrors()
+                        ? OnPoison.Retry.DEFAULT.outageTolerance()
+                        : TOLERANCE),
+                programs.rejectsDataErrors()),
             Map.of(),
             setup.startsAsStandby(),
             setup.recordLimits(),

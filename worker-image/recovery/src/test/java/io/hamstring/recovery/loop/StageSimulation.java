@@ -60,6 +60,7 @@ public final class StageSimulation implements SimulatedStage.Programs {
   final PathCounts paths = new PathCounts();
 
   private final Workload workload;
+  private final boolean rejectsDataErrors;
   private final SimulationRules rules;
   private final Map<SimulatedWorker, SimulatedProgram<?>> programs = new IdentityHashMap<>();
   private SimulatedProgram<?> nextProgram;
@@ -124,6 +125,7 @@ public final class StageSimulation implements SimulatedStage.Programs {
   private StageSimulation(RebalanceProtocol protocol, long seed) {
     var random = new Random(new SplittableRandom(seed).nextLong() + protocol.ordinal());
     workload = WORKLOADS.get((int) (seed % WORKLOADS.size())).apply(random);
+    rejectsDataErrors = seed % 3 == 1;
     traits = Traits.of(random, workload.isStateless() && seed % WORKLOADS.size() > 0);
     kafka =
         SimulatedKafka.checked(
@@ -167,6 +169,7 @@ public final class StageSimulation implements SimulatedStage.Programs {
         List.of(
             FailureKind.COMMIT_REFUSED,
             FailureKind.RECORD_REJECTED,
+            FailureKind.NOT_AUTHORIZED,
             FailureKind.MEMBERSHIP_LOST,
             FailureKind.TRANSPORT_LOST,
             FailureKind.COMMIT_IN_DOUBT,
@@ -188,6 +191,7 @@ public final class StageSimulation implements SimulatedStage.Programs {
   private void runUntilRest() {
     hasFaults = false;
     service.mend();
+    kafka.deniedTopics.clear();
     stage.stopFaults();
     stage.workers().forEach(worker -> worker.isOnTrial = false);
     workload.mend(this);
@@ -227,6 +231,7 @@ public final class StageSimulation implements SimulatedStage.Programs {
   private void disturb() {
     var random = kafka.random();
     service.disturb();
+    denyWrites(random);
     spareGoodRecords();
     if (random.nextInt(200) == 0) {
       var worker = stage.workers().get(random.nextInt(stage.workers().size()));
@@ -253,6 +258,15 @@ public final class StageSimulation implements SimulatedStage.Programs {
           stage.deployNewVersion();
         }
       }
+    }
+  }
+
+  private void denyWrites(Random random) {
+    if (kafka.deniedTopics.isEmpty() && random.nextInt(1_500) == 0) {
+      kafka.deniedTopics.add(
+          random.nextInt(3) == 0 ? SimulatedKafka.OUT : SimulatedKafka.DEAD_LETTERS);
+    } else if (random.nextInt(200) == 0) {
+      kafka.deniedTopics.clear();
     }
   }
 
@@ -300,6 +314,8 @@ public final class StageSimulation implements SimulatedStage.Programs {
           CorePath.CALL_OUTLIVES_ITS_RECORDS);
       paths.countIf(partition.load().runningCalls() > 1, CorePath.CALLS_OF_A_PARTITION_OVERLAP);
       paths.countIf(TestPartitions.waitsForService(partition), CorePath.SERVICE_IS_AWAITED);
+      paths.countIf(
+          partition.failures().separatesDeadLetterAt(0), CorePath.DEAD_LETTERS_ARE_REFUSED);
       var wait = partition.report().waiting();
       paths.countIf(
           wait != null && wait.cause() == null && wait.reason() == WaitReason.POISON_RECORD,
@@ -315,6 +331,11 @@ public final class StageSimulation implements SimulatedStage.Programs {
   public StageProcessor<?> next() {
     nextProgram = new SimulatedProgram<>(this, workload.processor());
     return nextProgram;
+  }
+
+  @Override
+  public boolean rejectsDataErrors() {
+    return rejectsDataErrors;
   }
 
   @Override

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +39,9 @@ public final class SimulatedKafka {
 
   /** The dead-letter topic of {@link #checked}. */
   public static final String DEAD_LETTERS = "dead";
+
+  /** The topics that no producer may write. */
+  public final Set<String> deniedTopics = new HashSet<>();
 
   /** The group's session timeout under both protocols. */
   static final Duration SESSION = Duration.ofSeconds(45);

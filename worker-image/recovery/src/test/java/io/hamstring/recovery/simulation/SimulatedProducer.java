@@ -56,6 +56,13 @@ final class SimulatedProducer implements ProducerClient {
                   FailureKind.TOPIC_MISSING, "no topic " + record.topic(), null));
       return;
     }
+    if (kafka.deniedTopics.contains(record.topic())) {
+      undelivered =
+          first(
+              new KafkaCallException(
+                  FailureKind.NOT_AUTHORIZED, "denied: " + record.topic(), null));
+      return;
+    }
     if (kafka.rejects(record)) {
       undelivered =
           first(

@@ -1,0 +1,60 @@
+package io.hamstring.recovery.failure;
+
+import io.hamstring.contract.RemoteFailure;
+import java.util.Set;
+
+/** Recognizes the exceptions that malformed data causes, without depending on any parser. */
+final class DataErrors {
+
+  private static final Set<String> OF_JAVA =
+      Set.of(
+          "com.fasterxml.jackson.core.JsonProcessingException",
+          "com.google.gson.stream.MalformedJsonException",
+          "com.google.protobuf.InvalidProtocolBufferException",
+          "jakarta.json.bind.JsonbException",
+          "java.lang.ArithmeticException",
+          "java.lang.ClassCastException",
+          "java.lang.IllegalArgumentException",
+          "java.lang.IndexOutOfBoundsException",
+          "java.lang.NegativeArraySizeException",
+          "java.lang.NullPointerException",
+          "java.net.MalformedURLException",
+          "java.net.URISyntaxException",
+          "java.nio.BufferUnderflowException",
+          "java.nio.charset.CharacterCodingException",
+          "java.time.DateTimeException",
+          "java.util.InputMismatchException",
+          "javax.xml.stream.XMLStreamException",
+          "org.json.JSONException",
+          "tools.jackson.core.exc.StreamReadException",
+          "tools.jackson.databind.DatabindException");
+
+  /** For an older {@code sidecar.py}, which only names the exception and does not reject. */
+  private static final Set<String> OF_PYTHON =
+      Set.of(
+          "AttributeError",
+          "IndexError",
+          "KeyError",
+          "OverflowError",
+          "TypeError",
+          "UnicodeDecodeError",
+          "ValueError",
+          "ZeroDivisionError",
+          "decimal.InvalidOperation",
+          "json.decoder.JSONDecodeError");
+
+  private DataErrors() {}
+
+  /** Does not look at its causes. */
+  static boolean isDataError(Throwable thrown) {
+    if (thrown instanceof RemoteFailure remote) {
+      return OF_PYTHON.contains(remote.remoteType());
+    }
+    return FailureCause.classNames(thrown)
+        .anyMatch(
+            name ->
+                OF_JAVA.contains(name)
+                    || name.endsWith("ParseException")
+                    || name.endsWith("ParsingException"));
+  }
+}

@@ -1,0 +1,71 @@
+package io.hamstring.recovery.failure;
+
+import io.hamstring.contract.RemoteFailure;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Reads a service's status from the exception of an HTTP client, without depending on any. */
+final class HttpStatuses {
+
+  private static final Set<Integer> TRY_LATER = Set.of(429, 502, 503, 504);
+
+  /** By the class of an exception: the chain of methods that returns the status. */
+  private static final Map<String, List<String>> GETTERS =
+      Map.of(
+          "feign.FeignException", List.of("status"),
+          "jakarta.ws.rs.WebApplicationException", List.of("getResponse", "getStatus"),
+          "javax.ws.rs.WebApplicationException", List.of("getResponse", "getStatus"),
+          "org.springframework.web.client.RestClientResponseException",
+              List.of("getStatusCode", "value"),
+          "org.springframework.web.reactive.function.client.WebClientResponseException",
+              List.of("getStatusCode", "value"));
+
+  /** {@code HttpURLConnection} has the status only in its message. */
+  private static final Pattern JDK_MESSAGE =
+      Pattern.compile("Server returned HTTP response code: (\\d{3})");
+
+  private HttpStatuses() {}
+
+  /** The status if it means "try later". Does not look at the exception's causes. */
+  static Optional<Integer> tryLaterOf(Throwable thrown) {
+    return statusOf(thrown).filter(TRY_LATER::contains);
+  }
+
+  private static Optional<Integer> statusOf(Throwable thrown) {
+    if (thrown instanceof RemoteFailure remote) {
+      return remote.serviceStatus();
+    }
+    if (thrown instanceof IOException) {
+      var message = JDK_MESSAGE.matcher(String.valueOf(thrown.getMessage()));
+      return message.lookingAt()
+          ? Optional.of(Integer.valueOf(message.group(1)))
+          : Optional.empty();
+    }
+    for (Class<?> type = thrown.getClass(); type != null; type = type.getSuperclass()) {
+      if (GETTERS.containsKey(type.getName())) {
+        return read(thrown, type);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Calls the methods of the declared types, because an implementation need not be public. */
+  private static Optional<Integer> read(Throwable thrown, Class<?> known) {
+    Object value = thrown;
+    Class<?> type = known;
+    try {
+      for (var name : GETTERS.get(known.getName())) {
+        var getter = type.getMethod(name);
+        value = value == null ? null : getter.invoke(value);
+        type = getter.getReturnType();
+      }
+    } catch (ReflectiveOperationException | LinkageError otherVersion) {
+      return Optional.empty();
+    }
+    return value instanceof Integer status ? Optional.of(status) : Optional.empty();
+  }
+}
