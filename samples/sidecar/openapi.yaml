@@ -81,6 +81,11 @@ components:
         topic: {type: string, description: The topic of the records.}
         partition: {type: integer}
         outputTopics: {type: array, items: {type: string}, description: The topics to which the stage can write.}
+        rejectDataErrors:
+          type: boolean
+          description: >-
+            Only with the setting onPoison.rejectDataErrors. If the code throws a parse error, a null pointer or the like
+            for a record, the sidecar should list it under rejections and continue.
         stopAfter:
           type: object
           description: Only with the feature stop. The sidecar should begin no further record when it has reached one of these limits.
@@ -147,6 +152,12 @@ components:
         reason: {type: string, description: 'The reason, for people. At most 1,000 characters.'}
         exception: {type: string, description: 'With the cause failed: the type of the exception, for the dead letter. The worker keeps the first 200 characters.'}
         stackTrace: {type: string, description: 'With the cause failed: the stack trace, for the dead letter. The worker keeps the first 8,000 characters.'}
+        location: {type: string, description: 'With the cause failed: the file and line of the stage that have failed, for the status.'}
+        serviceStatus:
+          type: integer
+          description: >-
+            With the cause failed: the HTTP status with which a service has answered the sidecar. With 429, 502, 503 or 504,
+            the worker tries the record for onPoison.outageTolerance, even if other records succeed.
     Output:
       type: object
       required: [sources]
@@ -173,6 +184,8 @@ components:
       properties:
         id: {type: string}
         reason: {type: string, description: 'The reason, for people. At most 1,000 characters.'}
+        exception: {type: string, description: 'The type of the exception that has caused it, for the dead letter.'}
+        stackTrace: {type: string, description: 'With exception: its stack trace, for the dead letter.'}
     State:
       type: object
       required: [id]

@@ -21,9 +21,9 @@ spec:
         className: org.example.OrderTotals
       onPoison:
         deadLetterTopic: invalid-orders
-        # While no other record succeeds, an exception looks like an outage, and its record is tried
-        # for two minutes. If your stage calls no service, give such a record up sooner:
-        # outageTolerance: 0s
+        # A parse error, a null pointer or the like makes its record a dead letter at once.
+        # So if your stage calls a service, check its status before you parse its answer.
+        rejectDataErrors: true
       # Only a cluster needs the image; see Dockerfile.
       template:
         image: registry.example/team/@name@:1

@@ -33,6 +33,6 @@ spec:
           state: true
       onPoison:
         deadLetterTopic: invalid-orders
-        # While no other record succeeds, an exception looks like an outage, and its record is tried
-        # for two minutes. If your stage calls no service, give such a record up sooner:
-        # outageTolerance: 0s
+        # A parse error, a KeyError or the like makes its record a dead letter at once.
+        # So if your stage calls a service, check its status before you parse its answer.
+        rejectDataErrors: true

@@ -5,6 +5,7 @@ To renew this file, copy it from a project that "hamstring new DIR --language py
 
 from __future__ import annotations
 
+import csv
 import errno
 import json
 import marshal
@@ -13,13 +14,14 @@ import os
 import re
 import signal
 import socket
+import struct
 import sys
 import time
 import traceback
 from binascii import a2b_base64, b2a_base64
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
-from datetime import timedelta
+from datetime import datetime, timedelta
 from decimal import Decimal
 from functools import lru_cache
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
@@ -28,6 +30,7 @@ from typing import Any, NoReturn, Optional, Union
 TextOrBytes = Union[str, bytes, None]
 Headers = Union[Mapping[str, TextOrBytes], Iterable[tuple[str, TextOrBytes]]]
 Header = tuple[str, Optional[bytes]]
+Time = Union[int, datetime, None]
 
 
 class Rejected(Exception):
@@ -93,18 +96,24 @@ class Record:
 class Output:
     """What a stage makes of one record. A record for which it sends nothing is dropped."""
 
-    def __init__(self, source: Record | None = None) -> None:
+    def __init__(self, source: Record | None = None, has_topics: bool = True) -> None:
         self.rejection: str | None = None
         self._source = source
-        self._sent: list[tuple[str | None, TextOrBytes, bytes | None, Sequence[Header]]] = []
+        self._has_topics = has_topics
+        self._sent: list[tuple[str | None, TextOrBytes, bytes | None, int | None, Sequence[Header]]] = []
         self._state: tuple[bytes | None, str | None, float] | None = None  # also the time to live in ms
 
-    def send(self, key: TextOrBytes, value: Any, to: str | None = None, headers: Headers = ()) -> None:
+    def send(
+        self, key: TextOrBytes, value: Any, to: str | None = None, headers: Headers = (), timestamp: Time = None
+    ) -> None:
         """Writes a record to an output topic or a following stage; by default to all of them.
 
         Bytes are written as they are, None as a tombstone, and any other value as JSON, so a str gets quotes.
         A Decimal keeps its digits. The record's own value keeps its exact bytes unless you have changed it.
+        The timestamp is milliseconds since 1970, or a datetime with a time zone; by default that of the input record.
         """
+        if to is None and not self._has_topics:
+            raise RuntimeError("the stage has no output topic; set outputs.topics in the pipeline")
         if to is not None and not isinstance(to, str):
             raise TypeError(f"to must be one name, but is {to!r}; call send for each destination")
         source = self._source
@@ -112,11 +121,14 @@ class Output:
             value = source._value_bytes
         if key is not None and not (isinstance(key, str) and key.isascii()):
             key = _bytes_of(key, "a key") if not isinstance(key, str) else key.encode().decode()  # refuses surrogates
-        self._sent.append((to, key, _encode(value), _header_list(headers) if headers else ()))
+        millis = None if timestamp is None else _millis(timestamp)
+        self._sent.append((to, key, _encode(value), millis, _header_list(headers) if headers else ()))
 
-    def send_text(self, key: TextOrBytes, text: str | None, to: str | None = None, headers: Headers = ()) -> None:
+    def send_text(
+        self, key: TextOrBytes, text: str | None, to: str | None = None, headers: Headers = (), timestamp: Time = None
+    ) -> None:
         """Writes a text as it is, without quotes."""
-        self.send(key, _bytes_of(text, "a text"), to, headers)
+        self.send(key, _bytes_of(text, "a text"), to, headers, timestamp)
 
     def set_state(self, value: Any, time_to_live: str | timedelta | None = None) -> None:
         """Stores JSON or bytes for the record's key. None deletes the state.
@@ -133,12 +145,12 @@ class Output:
     @property
     def sent(self) -> list[tuple[str | None, TextOrBytes, Any]]:
         """For tests: the destination, key and value of each output. A value has the same form as Record.value."""
-        return [(to, key, _decode(value)) for to, key, value, _ in self._sent]
+        return [(to, key, _decode(value)) for to, key, value, *_ in self._sent]
 
     @property
     def sent_bytes(self) -> list[tuple[str | None, bytes | None, bytes | None]]:
         """For tests: the same, exactly as it is written. Use it for text, bytes and decimals."""
-        return [(to, _bytes_of(key, "a key"), value) for to, key, value, _ in self._sent]
+        return [(to, _bytes_of(key, "a key"), value) for to, key, value, *_ in self._sent]
 
     @property
     def stored_bytes(self) -> bytes | None:
@@ -149,6 +161,11 @@ class Output:
     def sent_headers(self) -> list[list[Header]]:
         """For tests: the headers of each output."""
         return [list(headers) for *_, headers in self._sent]
+
+    @property
+    def sent_timestamps(self) -> list[int | None]:
+        """For tests: the timestamp of each output in milliseconds; None if it has that of the input record."""
+        return [millis for *_, millis, _ in self._sent]
 
     @property
     def state_change(self) -> dict[str, Any] | None:
@@ -214,20 +231,26 @@ def answer(request: dict[str, Any], stage: Stage) -> dict[str, Any]:
     limits = request.get("stopAfter", {"millis": math.inf, "bytes": math.inf})
     deadline = time.monotonic() + limits["millis"] / 1000
     result = _Answer(request)
+    has_topics = bool(request["outputTopics"])
     for number, item in enumerate(request["records"]):
         record = result.record_of(item)
         if record is None or (number > 0 and (time.monotonic() > deadline or result.size > limits["bytes"])):
             return {**result.fields, "stop": {"id": item["id"]}}
         key = record.key
-        output = Output(record)
+        output = Output(record, has_topics)
         try:
             stage(record, output)
         except Rejected as rejection:
             output.reject(str(rejection))
         except Exception as failure:
+            fields = {"id": item["id"], **_failure_fields(failure)}
+            if request.get("rejectDataErrors") and fields["cause"] == "failed" and _is_data_error(failure):
+                _print_once(fields["exception"], fields["location"])
+                result.reject(fields)
+                continue
             if not isinstance(failure, Unavailable):
                 traceback.print_exc()
-            return {**result.fields, "stop": {"id": item["id"], **_failure_fields(failure)}}
+            return {**result.fields, "stop": fields}
         result.add(item, key, output)
     return result.fields
 
@@ -261,6 +284,10 @@ class _Answer:
         record._state_bytes = state
         return record
 
+    def reject(self, failure: dict[str, Any]) -> None:
+        self.fields["rejections"].append({name: failure[name] for name in ("id", "reason", "exception", "stackTrace")})
+        self.size += len(failure["reason"]) + len(failure["stackTrace"])
+
     def add(self, item: dict[str, Any], key: TextOrBytes, output: Output) -> None:
         record_id = item["id"]
         if output.rejection is not None:
@@ -268,12 +295,14 @@ class _Answer:
             return
         outputs = self.fields["outputs"]
         count = len(outputs)
-        for to, sent_key, value, headers in output._sent:
+        for to, sent_key, value, millis, headers in output._sent:
             entry: dict[str, Any] = {"valueBase64": self._base64(value), "sources": [record_id]}
             if isinstance(sent_key, bytes):
                 entry["keyBase64"] = self._base64(sent_key)
             elif sent_key is not None:
                 entry["key"] = sent_key
+            if millis is not None:
+                entry["timestamp"] = millis
             if headers:
                 entry["headers"] = [{"name": name, "valueBase64": self._base64(data)} for name, data in headers]
             if to is None and len(self._output_topics) == 1:
@@ -298,17 +327,63 @@ class _Answer:
         return b2a_base64(data, newline=False).decode()
 
 
-def _failure_fields(failure: Exception) -> dict[str, str]:
+def _failure_fields(failure: Exception) -> dict[str, Any]:
     """Describes a failure for the worker and the dead letter. A long traceback keeps its end, where it has failed."""
     cause, reason = _describe(failure)
-    fields = {"cause": cause, "reason": reason[:_MAX_MESSAGE]}
+    fields: dict[str, Any] = {"cause": cause, "reason": reason[:_MAX_MESSAGE]}
     if cause == "failed":
         kind = type(failure)
         module = "" if kind.__module__ in ("builtins", "__main__") else f"{kind.__module__}."
         parts = traceback.format_exception(kind, failure, failure.__traceback__)
         fields["exception"] = module + kind.__qualname__
         fields["stackTrace"] = "\n".join(part[:_MAX_MESSAGE].rstrip() for part in parts)[-_MAX_TRACEBACK:]
+        fields["location"] = _location(failure)
+        status = _try_later(failure)
+        if status is not None:
+            fields["serviceStatus"] = status
     return fields
+
+
+@lru_cache(maxsize=1_000)
+def _print_once(_exception: str, _location: str) -> None:
+    """Prints the current exception unless it is known, because malformed records can be frequent."""
+    traceback.print_exc()
+
+
+def _location(failure: Exception) -> str:
+    """The last line of the stage's own code, which is in the folder of its function or of this file."""
+    lines = [(frame.f_code.co_filename, number) for frame, number in traceback.walk_tb(failure.__traceback__)]
+    folders = tuple(os.path.dirname(file) + os.sep for file, _ in lines[:2])
+    for file, number in reversed(lines):
+        if file.startswith(folders) and file != lines[0][0] and "-packages" + os.sep not in file:
+            return f"{os.path.basename(file)}:{number}"
+    return ""
+
+
+def _try_later(failure: Exception) -> int | None:
+    """The status with which a service has said "try later" to urllib, requests or httpx."""
+    for cause in _causes(failure):
+        name = type(cause).__name__
+        status = getattr(getattr(cause, "response", None), "status_code", None)
+        if status is None and name == "HTTPError":
+            status = getattr(cause, "code", None)
+        elif name == "MaxRetryError" and (retried := re.search(r"too many (\d+) error responses", str(cause))):
+            status = int(retried[1])
+        if status in (429, 502, 503, 504):
+            return int(status)
+    return None
+
+
+def _is_data_error(failure: Exception) -> bool:
+    """Only "raise from" passes one on: a handled KeyError may be a miss in a cache, before a service has failed."""
+    for cause in _causes(failure):
+        if isinstance(cause, OSError):  # an invalid certificate is also a ValueError
+            break
+        if isinstance(cause, _DATA_ERRORS) or type(cause).__name__.endswith(("ParseError", "DecodeError")):
+            return _try_later(failure) is None
+        if cause.__cause__ is None:
+            break
+    return False
 
 
 def _describe(failure: Exception) -> tuple[str, str]:
@@ -358,6 +433,7 @@ _MAX_TRACEBACK = 8_000
 _HOUR = 3_600_000
 _UNITS = (24 * _HOUR, _HOUR, 60_000, 1_000, 1)
 _BYTES = (bytes, bytearray, memoryview)
+_DATA_ERRORS = (ValueError, TypeError, LookupError, AttributeError, ArithmeticError, csv.Error, struct.error)
 
 
 def _encode(value: Any) -> bytes | None:
@@ -428,6 +504,14 @@ def _header_list(headers: Headers) -> list[Header]:
         if not isinstance(name, str):
             raise TypeError(f"the name of a header must be str, but is {name!r}")
     return [(name, _bytes_of(value, f"the header {name}")) for name, value in pairs]
+
+
+def _millis(given: int | datetime) -> int:
+    is_aware = isinstance(given, datetime) and given.utcoffset() is not None
+    millis = round(given.timestamp() * 1_000_000) // 1_000 if is_aware else given
+    if type(millis) is not int or not 0 <= millis < 2**63:
+        raise ValueError(f"timestamp is {given!r}; use whole milliseconds since 1970, or a datetime with a time zone")
+    return millis
 
 
 @lru_cache(maxsize=64)

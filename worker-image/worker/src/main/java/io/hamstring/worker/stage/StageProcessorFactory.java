@@ -153,7 +153,12 @@ public record StageProcessorFactory(ClassLoader classLoader, Clock clock, Path s
 
   private static StageProcessor<?> sidecar(Stage stage) {
     var settings = SidecarSettings.of(stage.config());
-    var sidecar = new SidecarProcessor(settings, stage.name(), stage.outputTopics(reader -> true));
+    var sidecar =
+        new SidecarProcessor(
+            settings,
+            stage.name(),
+            stage.outputTopics(reader -> true),
+            stage.onPoison().rejectDataErrors());
     return settings.state() ? initialized(new StatefulSidecarProcessor(sidecar), stage) : sidecar;
   }
 }

@@ -43,8 +43,10 @@ record Answer(
    */
   record Stop(String id, Exception failure) {}
 
-  /** A dropped record with its rule, or a rejected one with its reason. */
-  record NoOutput(String id, String why) {}
+  /**
+   * A dropped record with its rule, or a rejected one with its reason and perhaps its exception.
+   */
+  record NoOutput(String id, String why, Exception cause) {}
 
   /**
    * The next state of a record's key.

@@ -109,6 +109,8 @@ final class AnswerParser {
     String reason = "";
     String exception = null;
     String stackTrace = null;
+    String location = null;
+    Integer status = null;
     for (var field = nextField(); field != null; field = nextField()) {
       switch (field) {
         case "id" -> id = textOrNull();
@@ -116,19 +118,22 @@ final class AnswerParser {
         case "reason" -> reason = ": " + SidecarRequest.shortReason(text(field));
         case "exception" -> exception = textOrNull();
         case "stackTrace" -> stackTrace = textOrNull();
+        case "location" -> location = textOrNull();
+        case "serviceStatus" -> status = (int) number(field);
         default -> json.skipChildren();
       }
     }
+    var failed =
+        new SidecarFailedException(
+            "the sidecar failed" + reason, exception, stackTrace, location, status);
     return new Answer.Stop(
-        required(id, "stop", "id"),
-        cause == null ? null : failure(cause, reason, exception, stackTrace));
+        required(id, "stop", "id"), cause == null ? null : failure(cause, reason, failed));
   }
 
-  private static Exception failure(String cause, String reason, String exception, String stackTrace)
+  private static Exception failure(String cause, String reason, Exception failed)
       throws InvalidResponseException {
     return switch (cause) {
-      case "failed" ->
-          new SidecarFailedException("the sidecar failed" + reason, exception, stackTrace);
+      case "failed" -> failed;
       case "undecided" ->
           new UndecidedFailureException("a call of the sidecar has no clear result" + reason, null);
       case "unavailable" ->
@@ -201,16 +206,28 @@ final class AnswerParser {
     requireObject("a drop or a rejection is not an object");
     String id = null;
     String why = null;
+    String exception = null;
+    String stackTrace = null;
     for (var field = nextField(); field != null; field = nextField()) {
       if (field.equals("id")) {
         id = textOrNull();
       } else if (field.equals(whyField)) {
         why = textOrNull();
+      } else if (field.equals("exception")) {
+        exception = textOrNull();
+      } else if (field.equals("stackTrace")) {
+        stackTrace = textOrNull();
       } else {
         skip(field);
       }
     }
-    return new Answer.NoOutput(required(id, what, "id"), required(why, what, whyField));
+    return new Answer.NoOutput(
+        required(id, what, "id"),
+        required(why, what, whyField),
+        exception == null
+            ? null
+            : new SidecarFailedException(
+                SidecarRequest.shortReason(why), exception, stackTrace, null, null));
   }
 
   /** A mistake here would delete a state or keep it for ever, so nothing is ignored. */

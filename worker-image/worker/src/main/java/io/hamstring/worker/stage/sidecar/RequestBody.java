@@ -66,7 +66,8 @@ final class RequestBody {
       Partition partition,
       List<String> outputTopics,
       SidecarSettings settings,
-      Set<Feature> features) {
+      Set<Feature> features,
+      boolean rejectDataErrors) {
     this.settings = settings;
     valuesAsBytes =
         settings.values() == SidecarSettings.Values.BASE64 || features.contains(Feature.BASE64);
@@ -82,6 +83,9 @@ final class RequestBody {
         json.writeString(topic);
       }
       json.writeEndArray();
+      if (rejectDataErrors) {
+        json.writeBooleanField("rejectDataErrors", true);
+      }
       if (features.contains(Feature.STOP)) {
         json.writeObjectFieldStart("stopAfter");
         json.writeNumberField(

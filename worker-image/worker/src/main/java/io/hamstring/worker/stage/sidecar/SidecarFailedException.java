@@ -13,16 +13,21 @@ class SidecarFailedException extends Exception implements RemoteFailure {
 
   private final String remoteType;
   private final String remoteStackTrace;
+  private final String location;
+  private final Integer serviceStatus;
 
   SidecarFailedException(String message) {
-    this(message, null, null);
+    this(message, null, null, null, null);
   }
 
-  /** The type and the stack trace are null if the sidecar has not reported them. */
-  SidecarFailedException(String message, String type, String stackTrace) {
+  /** The details are null if the sidecar has not reported them. */
+  SidecarFailedException(
+      String message, String type, String stackTrace, String location, Integer serviceStatus) {
     super(message);
     this.remoteType = shortened(type, MAX_TYPE_LENGTH);
     this.remoteStackTrace = shortened(stackTrace, MAX_STACK_TRACE_LENGTH);
+    this.location = shortened(location, MAX_TYPE_LENGTH);
+    this.serviceStatus = serviceStatus;
   }
 
   private static String shortened(String text, int length) {
@@ -39,6 +44,16 @@ class SidecarFailedException extends Exception implements RemoteFailure {
   @Override
   public Optional<String> remoteStackTrace() {
     return Optional.ofNullable(remoteStackTrace);
+  }
+
+  @Override
+  public Optional<String> remoteLocation() {
+    return Optional.ofNullable(location);
+  }
+
+  @Override
+  public Optional<Integer> serviceStatus() {
+    return Optional.ofNullable(serviceStatus);
   }
 
   /** This becomes the reason of a dead letter, where the name of a Java class would not help. */

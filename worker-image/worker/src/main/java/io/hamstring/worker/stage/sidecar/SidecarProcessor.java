@@ -33,6 +33,7 @@ public final class SidecarProcessor implements StageProcessor<Void> {
   private final SidecarSettings settings;
   private final String stage;
   private final List<String> topics;
+  private final boolean rejectDataErrors;
   private final Destinations destinations;
   private final SidecarClient client;
   private final AtomicLong requests = new AtomicLong();
@@ -41,6 +42,13 @@ public final class SidecarProcessor implements StageProcessor<Void> {
    * @param stage the stage's name, which is part of each request
    */
   public SidecarProcessor(SidecarSettings settings, String stage, List<String> topics) {
+    this(settings, stage, topics, false);
+  }
+
+  /** With {@code rejectDataErrors}, the sidecar is asked to reject a record that causes one. */
+  public SidecarProcessor(
+      SidecarSettings settings, String stage, List<String> topics, boolean rejectDataErrors) {
+    this.rejectDataErrors = rejectDataErrors;
     this.settings = settings;
     this.stage = stage;
     this.topics = topics;
@@ -88,7 +96,8 @@ public final class SidecarProcessor implements StageProcessor<Void> {
     var first = batch.records().get(0);
     var id = first.id() + "/" + requests.incrementAndGet();
     var features = client.features();
-    var body = new RequestBody(id, stage, batch.partition(), topics, settings, features);
+    var body =
+        new RequestBody(id, stage, batch.partition(), topics, settings, features, rejectDataErrors);
     var request = new SidecarRequest(id, body, topics, destinations, store);
     var result = new Result.Builder();
     int taken = request.fill(batch.records(), features.contains(Feature.REPEATED_KEYS));

@@ -117,7 +117,7 @@ final class SidecarRequest {
     for (var rejection : answer.rejections()) {
       var entry = withoutOutput(rejection.id());
       entry.isRejected = true;
-      result.reject(entry.record, shortReason(rejection.why()));
+      result.reject(entry.record, shortReason(rejection.why()), rejection.cause());
     }
     for (var entry : entries.values()) {
       if (!entry.hasResult) {

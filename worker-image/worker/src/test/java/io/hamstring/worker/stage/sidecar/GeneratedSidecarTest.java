@@ -111,6 +111,38 @@ class GeneratedSidecarTest {
   }
 
   @Test
+  void aStageWithoutOutputsCannotSend() throws Exception {
+    try (var python = PythonStage.of(folder, "output.send(None, 1)")) {
+      var call = python.processor(Map.of()).processUntilStopped(batchAt(0, "1"), null, () -> false);
+
+      assertThat(call.records()).isZero();
+      assertThat(call.failure())
+          .isExactlyInstanceOf(SidecarFailedException.class)
+          .hasMessageContaining(
+              "the stage has no output topic; set outputs.topics in the pipeline");
+    }
+  }
+
+  @Test
+  void anOutputCanHaveItsOwnTimestamp() throws Exception {
+    var body =
+        "from datetime import datetime\noutput.send_text(None, '', timestamp=eval(record.text))";
+    var times = batchAt(0, "None", "0", "datetime.fromisoformat('1970-01-01T01:00:01.001+01:00')");
+
+    try (var python = PythonStage.of(folder, body)) {
+      var stage = python.processor(Map.of(), "out");
+
+      assertThat(stage.process(times, null).outputs())
+          .extracting(OutputRecord::timestamp)
+          .containsExactly(times.records().get(0).timestamp(), 0L, 1_001L);
+      for (var wrong : List.of("time.time()", "-1", "True", "datetime(2020, 1, 1)")) {
+        assertThat(stage.processUntilStopped(batchAt(0, wrong), null, () -> false).failure())
+            .hasMessageContaining("use whole milliseconds");
+      }
+    }
+  }
+
+  @Test
   void decimalsKeepTheirDigits() throws Exception {
     var body =
         """

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.hamstring.broker.ChildProcess;
 import io.hamstring.contract.names.WorkerPodConstants;
 import io.hamstring.contract.settings.SidecarSettings;
+import io.hamstring.stage.ProcessorUnavailableException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -100,6 +101,15 @@ public final class PythonStage implements AutoCloseable {
         .atMost(Duration.ofSeconds(60))
         .failFast(() -> assertThat(isAlive()).as(Files.readString(folder.resolve("log"))).isTrue())
         .until(() -> processor.unreadyReason().isEmpty());
+    return processor;
+  }
+
+  /** The same for a stage with {@code rejectDataErrors}. */
+  SidecarProcessor rejectingDataErrors() throws ProcessorUnavailableException {
+    processor(Map.of()).close();
+    var settings = SidecarSettings.of(Map.of(SidecarSettings.KEY, Map.of("port", port)));
+    var processor = new SidecarProcessor(settings, "x", List.of("out"), true);
+    processor.prepare();
     return processor;
   }
 
