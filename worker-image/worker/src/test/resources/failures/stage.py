@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import base64
 import json
 import os
 import socket
+import urllib.request
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any
 
@@ -12,6 +14,7 @@ import sidecar
 
 REASON = "the service says no"
 SERVICE = "../service"
+OVERSIZED = bytes(1 << 20)
 
 
 def call(record: int) -> str:
@@ -29,6 +32,12 @@ def copy(record: sidecar.Record, output: sidecar.Output, count: int = 0) -> None
     ending = call(record.value)
     if ending == "REJECTED":
         output.reject(REASON)
+    elif ending == "MALFORMED":
+        json.loads("-")
+    elif ending == "TRY_LATER":
+        urllib.request.build_opener(urllib.request.ProxyHandler({})).open(dict(record.headers)["busy"].decode())
+    elif ending == "OVERSIZED":
+        output.send(record.key, OVERSIZED)
     elif ending != "OK":
         failures = {"TIMED_OUT": socket.timeout, "UNDECIDED": socket.timeout, "REFUSED": ConnectionRefusedError}
         raise failures.get(ending, ValueError)(REASON)
@@ -56,7 +65,9 @@ class Plain(BaseHTTPRequestHandler):
             if ending in ("TIMED_OUT", "UNDECIDED"):
                 self.close_connection = True
                 return
-            if ending != "OK":
+            if ending == "OVERSIZED":
+                outputs.append({"valueBase64": base64.b64encode(OVERSIZED).decode(), "sources": [record["id"]]})
+            elif ending != "OK":
                 self.reply({"REJECTED": 422, "REFUSED": 503}.get(ending, 500), REASON)
                 return
             number = 0

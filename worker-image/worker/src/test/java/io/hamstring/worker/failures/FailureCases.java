@@ -55,7 +55,9 @@ final class FailureCases {
               SHORT_TOLERANCE.parallel(),
               FailureCases::anOutageResetsTheAttempts),
           new Case("parallel failures", DEFAULT.parallel(), FailureCases::rareFailuresDoNotWait),
-          new Case("conflict", SHORT_TOLERANCE, FailureCases::aConflictGetsItsAttempts));
+          new Case("conflict", SHORT_TOLERANCE, FailureCases::aConflictGetsItsAttempts),
+          EverydayFailures.tryLater(12),
+          EverydayFailures.malformed(1));
 
   private FailureCases() {}
 

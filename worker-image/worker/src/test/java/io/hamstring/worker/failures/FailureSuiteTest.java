@@ -16,6 +16,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -33,7 +34,6 @@ import org.opentest4j.TestAbortedException;
  * -Dhamstring.failures='outage: SQL'} selects some by a regular expression.
  */
 @ExtendWith(SharedKafkaExtension.class)
-@Tag("slow")
 class FailureSuiteTest {
 
   private static final Pattern SELECTED =
@@ -42,9 +42,31 @@ class FailureSuiteTest {
 
   @TempDir private Path folder;
   private final ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);
-  private final StageRun.Servers servers;
+  private StageRun.Servers servers;
+  private TestKafka ownKafka;
 
-  FailureSuiteTest(TestKafka kafka) throws IOException {
+  @Tag("slow")
+  @TestFactory
+  List<DynamicTest> eachKindOfStageFollowsTheRuleForFailures(TestKafka kafka) throws IOException {
+    connect(kafka);
+    return start(FailureCases.ALL);
+  }
+
+  @Tag("nightly")
+  @TestFactory
+  List<DynamicTest> everydayFailuresCostNoGoodRecordWithFewOrManyPartitions() throws IOException {
+    ownKafka =
+        TestKafka.start(
+            TestKafka.brokerOptions(folder.resolve("broker"))
+                .with(
+                    "authorizer.class.name",
+                    "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
+                .with("allow.everyone.if.no.acl.found", "true"));
+    connect(ownKafka);
+    return start(Stream.of(12, 1).map(EverydayFailures::all).flatMap(List::stream).toList());
+  }
+
+  private void connect(TestKafka kafka) throws IOException {
     Map<String, Object> client = Map.of("bootstrap.servers", kafka.broker().bootstrapServers());
     servers =
         new StageRun.Servers(
@@ -54,10 +76,9 @@ class FailureSuiteTest {
             PostgresServer.programs().isPresent() ? new Database() : null);
   }
 
-  @TestFactory
-  List<DynamicTest> eachKindOfStageFollowsTheRuleForFailures() {
+  private List<DynamicTest> start(List<FailureCases.Case> cases) {
     var tests = new ArrayList<DynamicTest>();
-    for (var failure : FailureCases.ALL) {
+    for (var failure : cases) {
       for (var kind : StageKind.values()) {
         var name = failure.name() + ": " + kind;
         if (failure.kinds().test(kind) && SELECTED.matcher(name).find()) {
@@ -101,6 +122,9 @@ class FailureSuiteTest {
     servers.admin().close();
     if (servers.database() != null) {
       servers.database().close();
+    }
+    if (ownKafka != null) {
+      ownKafka.close();
     }
   }
 }

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
+import java.net.URI;
 import java.sql.Connection;
 import java.sql.SQLException;
 
@@ -33,7 +34,7 @@ public final class JavaStages {
     @Override
     public void process(InputRecord record, RecordOutput output) throws IOException {
       output.send(record.key(), "[" + record.text() + ",0]");
-      end(call(record));
+      callAndEnd(record, output);
     }
   }
 
@@ -47,7 +48,7 @@ public final class JavaStages {
       int count = stored == null ? 1 : Integer.parseInt(stored) + 1;
       store.putText(record.keyText(), String.valueOf(count));
       output.send(record.key(), "[" + record.text() + "," + count + "]");
-      end(call(record));
+      callAndEnd(record, output);
     }
   }
 
@@ -76,7 +77,7 @@ public final class JavaStages {
           case CONFLICT -> raise.execute(raising("23503"));
           case TIMED_OUT -> raise.execute(raising("57014"));
           case UNDECIDED -> raise.execute(raising("U0001"));
-          default -> end(ending);
+          default -> end(ending, record);
         }
       } catch (IOException failure) {
         throw new UncheckedIOException(failure);
@@ -93,10 +94,25 @@ public final class JavaStages {
     return Service.call(new String(record.headers().get(0).value(), UTF_8), record.text());
   }
 
-  private static void end(Ending ending) throws IOException {
+  private static void callAndEnd(InputRecord record, RecordOutput output) throws IOException {
+    var ending = call(record);
+    if (ending == Ending.OVERSIZED) {
+      output.send(record.key(), new byte[1 << 20]);
+    } else {
+      end(ending, record);
+    }
+  }
+
+  private static void end(Ending ending, InputRecord record) throws IOException {
     var reason = "the service says no";
     switch (ending) {
       case OK -> {}
+      case MALFORMED -> throw new AssertionError(Long.parseLong("-"));
+      case TRY_LATER ->
+          URI.create(new String(record.headers().get(1).value(), UTF_8))
+              .toURL()
+              .openStream()
+              .close();
       case REJECTED -> throw new RecordRejectedException(reason);
       case CONFLICT -> throw new RecordConflictException(reason, null);
       case TIMED_OUT -> throw new SocketTimeoutException(reason);

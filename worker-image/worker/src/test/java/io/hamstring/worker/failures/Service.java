@@ -2,8 +2,10 @@ package io.hamstring.worker.failures;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.sun.net.httpserver.HttpServer;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
@@ -36,7 +38,13 @@ final class Service implements AutoCloseable {
     TIMED_OUT,
     UNDECIDED,
     REFUSED,
-    CRASH
+    CRASH,
+    /** The code cannot parse the record. */
+    MALFORMED,
+    /** The code calls {@link #busyUrl} with the HTTP client of its language. */
+    TRY_LATER,
+    /** The code writes an output above the producer's limit. */
+    OVERSIZED
   }
 
   /**
@@ -47,7 +55,10 @@ final class Service implements AutoCloseable {
    */
   record Call(int record, int attempt) {}
 
+  private static final int[] BUSY_STATUSES = {429, 502, 503, 504};
+
   private final Path socket;
+  private final HttpServer busy;
   private final ServerSocketChannel server;
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final Queue<Integer> calls = new ConcurrentLinkedQueue<>();
@@ -63,6 +74,17 @@ final class Service implements AutoCloseable {
         ServerSocketChannel.open(StandardProtocolFamily.UNIX)
             .bind(UnixDomainSocketAddress.of(socket));
     threads.execute(this::accept);
+    busy = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    var requests = new AtomicInteger();
+    busy.createContext(
+        "/",
+        exchange -> {
+          try (exchange) {
+            exchange.sendResponseHeaders(
+                BUSY_STATUSES[requests.getAndIncrement() % BUSY_STATUSES.length], -1);
+          }
+        });
+    busy.start();
   }
 
   /** Makes a call, as a stage in Java. */
@@ -71,6 +93,11 @@ final class Service implements AutoCloseable {
       writeLine(channel, record);
       return Ending.valueOf(readLine(channel));
     }
+  }
+
+  /** It answers with each status that means "try later" in turn. */
+  String busyUrl() {
+    return "http://127.0.0.1:" + busy.getAddress().getPort() + "/";
   }
 
   String socket() {
@@ -140,6 +167,7 @@ final class Service implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
+    busy.stop(0);
     server.close();
   }
 }

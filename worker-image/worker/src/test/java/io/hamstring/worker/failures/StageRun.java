@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -34,8 +35,6 @@ import org.awaitility.core.ConditionTimeoutException;
  * and that number is their value.
  */
 final class StageRun {
-
-  static final int PARTITIONS = 2;
 
   private static final Duration PATIENCE =
       Duration.ofSeconds(Long.getLong("hamstring.failures.patience", 90));
@@ -57,7 +56,7 @@ final class StageRun {
     var kafka = servers.kafka();
     var topics =
         new Workers.Topics(
-            kafka.createTopic(PARTITIONS), kafka.createTopic(1), kafka.createTopic(1));
+            kafka.createTopic(settings.partitions()), kafka.createTopic(1), kafka.createTopic(1));
     workers =
         new Workers(
             kind, settings, kafka.broker().bootstrapServers(), topics, servers.database(), folder);
@@ -65,7 +64,8 @@ final class StageRun {
       // In a pipeline, the operator does this.
       var name = ChangelogTopics.name(topics.input(), topics.input());
       var changelog =
-          new NewTopic(name, PARTITIONS, (short) 1).configs(ChangelogSettings.PREFERRED.values());
+          new NewTopic(name, settings.partitions(), (short) 1)
+              .configs(ChangelogSettings.PREFERRED.values());
       servers.admin().createTopics(List.of(changelog)).all().get();
     }
     service = new Service(folder.resolve("service"));
@@ -73,6 +73,18 @@ final class StageRun {
 
   StageKind kind() {
     return workers.kind();
+  }
+
+  int partitions() {
+    return workers.settings().partitions();
+  }
+
+  Workers.Topics topics() {
+    return workers.topics();
+  }
+
+  TestKafka kafka() {
+    return servers.kafka();
   }
 
   Duration tolerance() {
@@ -85,11 +97,22 @@ final class StageRun {
 
   /** Writes records whose keys follow from their numbers. */
   void write(int partition, int count, IntFunction<String> keys) {
+    write(record -> partition, count, keys);
+  }
+
+  /** Writes records with a few keys to all partitions in turn. */
+  void spread(int count) {
+    write(record -> record % partitions(), count, record -> "key" + record % 7);
+  }
+
+  private void write(IntUnaryOperator partitions, int count, IntFunction<String> keys) {
     for (int i = 0; i < count; i++) {
+      int partition = partitions.applyAsInt(written.size());
       var key = partition + "-" + keys.apply(written.size());
       var record =
           new ProducerRecord<>(workers.topics().input(), partition, key, "" + written.size());
       record.headers().add("service", service.socket().getBytes(UTF_8));
+      record.headers().add("busy", service.busyUrl().getBytes(UTF_8));
       servers.producer().send(record);
       written.add(new Written(partition, key));
     }
@@ -133,7 +156,7 @@ final class StageRun {
 
   /** Waits for all records. These must be dead letters, and each other one must have its result. */
   void assertEndsWith(IntPredicate isDeadLetter) {
-    for (int partition = 0; partition < PARTITIONS; partition++) {
+    for (int partition = 0; partition < partitions(); partition++) {
       int number = partition;
       long end = written.stream().filter(record -> record.partition() == number).count();
       if (end > 0) {

@@ -81,7 +81,11 @@ record Workers(
             .outageTolerance(settings.tolerance())
             .clientProperties(
                 Map.of("max.poll.interval.ms", "" + settings.maxPollInterval().toMillis()))
+            .commitInterval(settings.groupCommit().interval())
             .stateFolder(folder.resolve(pod));
+    if (settings.rejectsDataErrors()) {
+      builder.rejectDataErrors();
+    }
     var processor =
         count()
             ? builder.startWithState(new JavaStages.Count())
@@ -140,7 +144,8 @@ record Workers(
             OnPoison.DEFAULT.maxAttempts(),
             topics.deadLetters(),
             OnPoison.DEFAULT.then(),
-            new OnPoison.Retry(retry.delay(), retry.maxDelay(), settings.tolerance()));
+            new OnPoison.Retry(retry.delay(), retry.maxDelay(), settings.tolerance()),
+            settings.rejectsDataErrors());
     var outputs = List.of(new Output(topics.output(), StageType.CUSTOM));
     var times = Timeouts.DEFAULT;
     return new WorkerSettings(
@@ -174,7 +179,7 @@ record Workers(
             times.message(),
             times.commitRetry(),
             times.shutdown()),
-        BatchSettings.defaults(),
+        new BatchSettings(BatchSettings.DEFAULT_LIMITS, Map.of(), Map.of(), settings.groupCommit()),
         BatchLimits.NONE,
         Audit.OFF,
         null);
