@@ -5,6 +5,6 @@ set -eu
 
 run=$(dirname -- "$0")/run.sh
 
-"$run" --workloads transform,stateful,latency,sidecar,keys "$@"
+"$run" --workloads transform,malformed,stateful,latency,sidecar,keys "$@"
 "$run" sql --rounds 5
 "$run" avro --records 300000

@@ -1,6 +1,7 @@
 package io.hamstring.bench;
 
 import io.hamstring.bench.candidate.Candidate;
+import io.hamstring.bench.candidate.LibraryCandidate;
 import io.hamstring.bench.candidate.PythonSidecar;
 import io.hamstring.bench.measure.Latency;
 import io.hamstring.bench.measure.LatencyMeasurement;
@@ -9,6 +10,7 @@ import io.hamstring.bench.measure.ThroughputMeasurement;
 import io.hamstring.bench.support.BenchBroker;
 import io.hamstring.bench.workload.CountCheck;
 import io.hamstring.bench.workload.Input;
+import io.hamstring.bench.workload.MalformedCheck;
 import io.hamstring.bench.workload.OutputCheck;
 import io.hamstring.bench.workload.SlowService;
 import io.hamstring.bench.workload.TransformCheck;
@@ -62,8 +64,8 @@ record Benchmark(BenchBroker broker, Path folder, int size, PrintStream out) {
                   candidates,
                   one ->
                       one.name().equals(PythonSidecar.FEW_KEYS)
-                          ? ofFewKeys.measure(one, newCheck(workload, fewKeys))
-                          : measurement.measure(one, newCheck(workload, input))));
+                          ? ofFewKeys.measure(one, newCheck(workload, one, fewKeys))
+                          : measurement.measure(one, newCheck(workload, one, input))));
       if (workload == Workload.SIDECAR) {
         entries.add(new RoundRunner.Entry<>(SIDECAR_LIMIT, () -> sidecarLimit(input, schedule)));
       }
@@ -87,7 +89,8 @@ record Benchmark(BenchBroker broker, Path folder, int size, PrintStream out) {
   private Throughput sidecarLimit(Input input, Schedule schedule) throws IOException {
     var own = Files.createTempDirectory(folder, SIDECAR_LIMIT);
     double rate = PythonSidecar.recordsPerSecondFromMemory(input, own, schedule.window());
-    return new Throughput(SIDECAR_LIMIT, rate, Double.NaN, Double.NaN, Double.NaN, Double.NaN);
+    return new Throughput(
+        SIDECAR_LIMIT, rate, Double.NaN, Double.NaN, Double.NaN, Double.NaN, Double.NaN);
   }
 
   List<List<Latency>> latency(List<Candidate> candidates, Schedule schedule) throws IOException {
@@ -104,7 +107,7 @@ record Benchmark(BenchBroker broker, Path folder, int size, PrintStream out) {
 
   private Input input(Workload workload) {
     return switch (workload) {
-      case TRANSFORM, LATENCY, SIDECAR -> new Input(size, 0);
+      case TRANSFORM, MALFORMED, LATENCY, SIDECAR -> new Input(size, 0);
       case LARGE -> new Input(LARGE_SIZE, 0);
       case STATEFUL, KEYS -> new Input(size, COUNTED_KEYS);
       case SLOW, SKEWED -> new Input(size, KEYS_OF_CALLS);
@@ -121,7 +124,10 @@ record Benchmark(BenchBroker broker, Path folder, int size, PrintStream out) {
     };
   }
 
-  private static OutputCheck newCheck(Workload workload, Input input) {
+  private static OutputCheck newCheck(Workload workload, Candidate candidate, Input input) {
+    if (candidate.name().equals(LibraryCandidate.MALFORMED)) {
+      return new MalformedCheck(new TransformCheck(input));
+    }
     return workload == Workload.STATEFUL || workload == Workload.KEYS
         ? new CountCheck(input)
         : new TransformCheck(input);

@@ -205,7 +205,8 @@ public final class BenchmarkMain implements Callable<Integer> {
       return EnumSet.of(Workload.TRANSFORM, Workload.LATENCY);
     }
     return smoke
-        ? EnumSet.complementOf(EnumSet.of(Workload.LARGE, Workload.SIDECAR, Workload.KEYS))
+        ? EnumSet.complementOf(
+            EnumSet.of(Workload.LARGE, Workload.MALFORMED, Workload.SIDECAR, Workload.KEYS))
         : EnumSet.allOf(Workload.class);
   }
 
@@ -256,7 +257,7 @@ public final class BenchmarkMain implements Callable<Integer> {
       case TRANSFORM -> List.of("default", "streams1", PlainLoop.SERIAL_100);
       case LARGE, STATEFUL, LATENCY -> List.of("default", "streams1");
       case SKEWED -> List.of("parallel");
-      case SLOW, SIDECAR, KEYS -> List.of();
+      case MALFORMED, SLOW, SIDECAR, KEYS -> List.of();
     };
   }
 

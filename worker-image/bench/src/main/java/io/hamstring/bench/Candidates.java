@@ -40,6 +40,14 @@ record Candidates(List<Candidate> standard, List<Candidate> optional) {
     return switch (workload) {
       case TRANSFORM -> transforming(clients).withBareLoops();
       case LARGE -> transforming(clients);
+      case MALFORMED ->
+          new Candidates(
+              List.of(
+                  LibraryCandidate.rejecting(
+                      LibraryCandidate.MALFORMED, value -> Work.parseAndTransform(value, true)),
+                  LibraryCandidate.rejecting(
+                      LibraryCandidate.CLEAN, value -> Work.parseAndTransform(value, false))),
+              List.of());
       case LATENCY -> withBothIntervals(clients);
       case STATEFUL -> counting(clients);
       case SLOW -> calling(SlowService.even(), clients);

@@ -88,6 +88,7 @@ record Ratio(String name, Estimate estimate, String reference, Goal goal) {
   private static Stream<Ratio> ofThroughput(WorkloadResult result) {
     return switch (result.workload()) {
       case TRANSFORM, LARGE -> ofTransform(result);
+      case MALFORMED -> ofMalformed(result);
       case STATEFUL -> toStreams("stateful/streams", result, 1.2);
       case SLOW -> toLimit("slow/limit", result, SlowService.even(), 0.85);
       case SKEWED -> toLimit("skewed/limit", result, SlowService.skewed(), 0.7);
@@ -97,6 +98,17 @@ record Ratio(String name, Estimate estimate, String reference, Goal goal) {
           toBest("sidecar/keys", result, PythonSidecar.FEW_KEYS, PythonSidecar.MANY_KEYS, 0.7);
       case LATENCY -> Stream.empty();
     };
+  }
+
+  private static Stream<Ratio> ofMalformed(WorkloadResult result) {
+    var clean = LibraryCandidate.CLEAN;
+    var transactions =
+        result
+            .statistics()
+            .ratio(LibraryCandidate.MALFORMED, clean, Throughput::transactionsPerSecond);
+    return Stream.concat(
+        toBest("malformed/clean", result, LibraryCandidate.MALFORMED, clean, 0.5),
+        Stream.of(new Ratio("malformed-transactions/clean", transactions, clean, Goal.atMost(2))));
   }
 
   private static Stream<Ratio> ofTransform(WorkloadResult result) {

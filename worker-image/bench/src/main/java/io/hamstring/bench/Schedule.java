@@ -30,7 +30,7 @@ record Schedule(WarmUp.Length warmUpRounds, int rounds, Duration warmUp, Duratio
     var steady = isFirst ? OF_FIRST_WORKLOAD : UNTIL_STEADY;
     int fewer = (rounds + 1) / 2;
     return switch (workload) {
-      case TRANSFORM, LARGE -> new Schedule(steady, rounds, FIRST_COMMITS, window);
+      case TRANSFORM, MALFORMED, LARGE -> new Schedule(steady, rounds, FIRST_COMMITS, window);
       case STATEFUL, LATENCY -> new Schedule(steady, rounds, STEADY_STATE, window);
       case SLOW, SKEWED -> new Schedule(steady, fewer, STEADY_STATE, window.multipliedBy(2));
       case KEYS ->

@@ -6,6 +6,7 @@ import java.util.Locale;
 enum Workload {
   TRANSFORM("transform"),
   LARGE("transform"),
+  MALFORMED("transform, 1 % malformed"),
   STATEFUL("count per key"),
   LATENCY("end to end"),
   SLOW("calls of 20 ms"),

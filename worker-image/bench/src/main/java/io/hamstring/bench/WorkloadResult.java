@@ -24,6 +24,7 @@ record WorkloadResult(Workload workload, int size, List<List<Throughput>> rounds
             LibraryCandidate.PARALLEL,
             LibraryCandidate.DEFAULT,
             LibraryCandidate.CORE,
+            LibraryCandidate.MALFORMED,
             PythonSidecar.NAME,
             PythonSidecar.FEW_KEYS)
         .filter(statistics().candidates()::contains)

@@ -48,7 +48,7 @@ class BenchmarkReportTest {
                   new Latency("10ms-streams1", 2_000, 4, 9, 100))));
 
   private static Throughput run(String candidate, double rate) {
-    return new Throughput(candidate, rate, 0.5, 320, 2, 1);
+    return new Throughput(candidate, rate, 0.5, 320, 2, 1, 10);
   }
 
   private static WorkloadResult oneRound(Workload workload, Throughput... runs) {

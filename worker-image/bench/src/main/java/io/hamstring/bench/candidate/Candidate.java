@@ -15,6 +15,11 @@ public interface Candidate {
     return false;
   }
 
+  /** Whether it needs the dead-letter topic of its task. */
+  default boolean writesDeadLetters() {
+    return false;
+  }
+
   /** Whether it runs in the JVM of the benchmark, which can then count its allocations. */
   default boolean runsInThisJvm() {
     return true;
@@ -28,7 +33,12 @@ public interface Candidate {
    * @param folder an empty folder for the candidate
    */
   record CopyTask(
-      String bootstrapServers, String inputTopic, String outputTopic, String group, Path folder) {}
+      String bootstrapServers, String inputTopic, String outputTopic, String group, Path folder) {
+
+    public String deadLetterTopic() {
+      return group + "-dead-letters";
+    }
+  }
 
   /** A task that runs until it is closed. */
   interface RunningTask extends AutoCloseable {

@@ -18,6 +18,8 @@ public record LibraryCandidate(String name, Starter starter) implements Candidat
   public static final String DEFAULT = "default";
   public static final String PARALLEL = "parallel";
   public static final String CORE = "core";
+  public static final String MALFORMED = "malformed";
+  public static final String CLEAN = "clean";
 
   /** The names of candidates that commit every 10 ms begin with it. */
   public static final String FAST = "10ms-";
@@ -44,6 +46,17 @@ public record LibraryCandidate(String name, Starter starter) implements Candidat
         PARALLEL, (builder, task) -> builder.parallelRecords(records).start(processor(function)));
   }
 
+  /** A {@link RecordProcessor} with the settings of a new project for malformed records. */
+  public static Candidate rejecting(String name, UnaryOperator<byte[]> function) {
+    return new LibraryCandidate(
+        name,
+        (builder, task) ->
+            builder
+                .deadLetterTopic(task.deadLetterTopic())
+                .rejectDataErrors()
+                .start(processor(function)));
+  }
+
   /** Counts the records of each key in the state store, with default settings. */
   public static Candidate counting() {
     return new LibraryCandidate(
@@ -66,6 +79,11 @@ public record LibraryCandidate(String name, Starter starter) implements Candidat
 
   private static RecordProcessor processor(UnaryOperator<byte[]> function) {
     return (record, output) -> output.send(record.key(), function.apply(record.value()));
+  }
+
+  @Override
+  public boolean writesDeadLetters() {
+    return name.equals(MALFORMED) || name.equals(CLEAN);
   }
 
   @Override

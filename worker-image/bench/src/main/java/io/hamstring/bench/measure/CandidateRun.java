@@ -30,6 +30,9 @@ record CandidateRun(BenchBroker broker, Candidate candidate, CopyTask task) {
     var output = broker.newTopic(candidate.name(), Input.PARTITIONS);
     var own = Files.createDirectories(folder.resolve(output));
     var task = new CopyTask(broker.servers(), input, output, "group-" + output, own);
+    if (candidate.writesDeadLetters()) {
+      broker.createTopic(task.deadLetterTopic(), 1);
+    }
     // No run pays for the garbage of the previous one.
     System.gc();
     return new CandidateRun(broker, candidate, task);
@@ -54,6 +57,10 @@ record CandidateRun(BenchBroker broker, Candidate candidate, CopyTask task) {
   /** Checks the whole output after the candidate has stopped, and deletes its topics. */
   void finish(OutputCheck check) {
     broker.read(task.outputTopic(), record -> check.accept(record.key(), record.value()));
+    if (candidate.writesDeadLetters()) {
+      broker.read(
+          task.deadLetterTopic(), record -> check.acceptDeadLetter(record.key(), record.value()));
+    }
     check.requireComplete(committedOffsets(), candidate.commitsLaterOutputs());
     var topics = new ArrayList<>(broker.topics(task.group() + "-"));
     topics.add(task.outputTopic());

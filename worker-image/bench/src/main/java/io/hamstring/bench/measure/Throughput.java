@@ -15,4 +15,5 @@ public record Throughput(
     double startSeconds,
     double bytesPerRecord,
     double cpuMicros,
-    double brokerCpuMicros) {}
+    double brokerCpuMicros,
+    double transactionsPerSecond) {}

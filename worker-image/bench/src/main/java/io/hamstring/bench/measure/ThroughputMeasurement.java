@@ -72,7 +72,7 @@ public final class ThroughputMeasurement implements AutoCloseable {
       result =
           countsOutputs
               ? measureOutputs(run, startSeconds)
-              : measureProgress(candidate, startSeconds, run::committedRecords);
+              : measureProgress(run, startSeconds, run::committedRecords);
     }
     run.finish(check);
     return result;
@@ -83,19 +83,21 @@ public final class ThroughputMeasurement implements AutoCloseable {
     var outputs = new AtomicLong();
     try (var reader = broker.reader(run.task().outputTopic(), Duration.ofMillis(100))) {
       return measureProgress(
-          run.candidate(),
+          run,
           startSeconds,
           () -> outputs.addAndGet(reader.poll(CandidateRun.POLL_INTERVAL).count()));
     }
   }
 
-  private Throughput measureProgress(
-      Candidate candidate, double startSeconds, LongSupplier progress) {
+  private Throughput measureProgress(CandidateRun run, double startSeconds, LongSupplier progress) {
+    var candidate = run.candidate();
     watch(progress, warmUp, 0);
+    long transactionsBefore = broker.transactions(run.task().outputTopic());
     var before = ResourceUsage.now(broker.pid());
     long began = System.nanoTime();
     double rate = rate(watch(progress, window, MIN_SAMPLES));
-    double processed = rate * (System.nanoTime() - began) / 1e9;
+    double seconds = (System.nanoTime() - began) / 1e9;
+    double processed = rate * seconds;
     var used = ResourceUsage.now(broker.pid()).since(before);
     return new Throughput(
         candidate.name(),
@@ -103,7 +105,8 @@ public final class ThroughputMeasurement implements AutoCloseable {
         startSeconds,
         candidate.runsInThisJvm() ? used.allocatedBytes() / processed : Double.NaN,
         used.cpuNanos() / 1e3 / processed,
-        used.brokerCpuNanos() / 1e3 / processed);
+        used.brokerCpuNanos() / 1e3 / processed,
+        (broker.transactions(run.task().outputTopic()) - transactionsBefore) / seconds);
   }
 
   /** A number of committed records that was seen at a monotonic time. */

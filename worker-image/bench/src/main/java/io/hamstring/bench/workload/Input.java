@@ -38,6 +38,11 @@ public record Input(int valueSize, int keys) {
       return new Position(content.getInt(), content.getInt());
     }
 
+    /** Whether the workload with malformed records cannot parse it. */
+    boolean isMalformed() {
+      return offset % 100 == 99;
+    }
+
     public int number() {
       return offset * PARTITIONS + partition;
     }

@@ -6,6 +6,11 @@ public interface OutputCheck {
   /** Takes the next output record. */
   void accept(byte[] key, byte[] value);
 
+  /** Takes the next dead letter. */
+  default void acceptDeadLetter(byte[] key, byte[] value) {
+    throw new IllegalStateException("a good record is a dead letter");
+  }
+
   /**
    * Checks that the outputs were those of the committed input records.
    *

@@ -18,6 +18,12 @@ public final class Work {
     return result;
   }
 
+  /** Parses a number first. If some records are malformed, that throws for one in a hundred. */
+  public static byte[] parseAndTransform(byte[] value, boolean areSomeMalformed) {
+    var field = Input.Position.in(value).isMalformed() && areSomeMalformed ? "-" : "1";
+    return Long.parseLong(field) > 0 ? transform(value) : value;
+  }
+
   /** Adds one to a count of eight bytes; null means zero. */
   public static byte[] increment(byte[] count) {
     long before = count == null ? 0 : ByteBuffer.wrap(count).getLong();
