@@ -73,9 +73,25 @@ public final class CallAdmission {
         || mustRunAlone()) {
       return 1;
     }
-    return partition.failures().awaitsEachCommit()
-        ? batchLimit(Integer.MAX_VALUE)
-        : uncommittedLimit();
+    int limit =
+        partition.failures().awaitsEachCommit()
+            ? batchLimit(Integer.MAX_VALUE)
+            : uncommittedLimit();
+    return Math.min(limit, reachBeforeCrash());
+  }
+
+  /** A record that was in a crash waits until it is the first, because only then it runs alone. */
+  private int reachBeforeCrash() {
+    var crashed = partition.failures().firstCrashed();
+    if (crashed.isEmpty()) {
+      return Integer.MAX_VALUE;
+    }
+    var queue = partition.queue();
+    int reach = 1;
+    while (reach < queue.size() && queue.get(reach).offset() < crashed.getAsLong()) {
+      reach++;
+    }
+    return reach;
   }
 
   /**

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
@@ -120,6 +121,16 @@ public final class FailureHistory {
   long nextFailingAfter(InputRecord record) {
     var next = records.isEmpty() ? null : records.higherKey(record.offset());
     return next == null ? Long.MAX_VALUE : next;
+  }
+
+  /** The offset of the first record that was in a crash of the stage's process. */
+  OptionalLong firstCrashed() {
+    return records.isEmpty()
+        ? OptionalLong.empty()
+        : records.entrySet().stream()
+            .filter(entry -> entry.getValue().crashes() > 0)
+            .mapToLong(Map.Entry::getKey)
+            .findFirst();
   }
 
   /** Forgets records that have a result. Returns whether one of them was beyond its attempts. */

@@ -28,6 +28,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests each way in which a call can end, with default settings and a stage of whole requests. */
@@ -143,8 +144,11 @@ class FailureRuleTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {0, 8})
-  void aRecordThatEndsTheSidecarIsNamedAfterThreeCrashes(int parallelRecords) {
+  @CsvSource({
+    "0, 0", "8, 0", "8, 1", "8, 2", "8, 3", "8, 4", "8, 5", "8, 6", "8, 7", "8, 8", "8, 9"
+  })
+  void aRecordThatEndsTheSidecarIsNamedAfterThreeCrashes(int parallelRecords, long seed) {
+    scenario.kafka.random().setSeed(seed);
     service =
         batch -> {
           requireUp();
