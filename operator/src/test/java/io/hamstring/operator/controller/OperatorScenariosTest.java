@@ -233,7 +233,7 @@ class OperatorScenariosTest {
   void activeSymptomSurvivesARestartOfTheOperator() {
     runPipeline("{membershipLoss: {count: 2, window: 10m}}");
     worker.setReport(
-        healthy()
+        Report.of(name + "-0", 1)
             .recovered(FailureKind.MEMBERSHIP_LOST, secondsBeforeNow(40))
             .recovered(FailureKind.MEMBERSHIP_LOST, secondsBeforeNow(20))
             .report());
@@ -242,12 +242,12 @@ class OperatorScenariosTest {
             assertThat(api.condition(name, "RepeatedMembershipLoss"))
                 .isEqualTo("True MembershipsLost"));
     var raised = api.full(name, "RepeatedMembershipLoss");
-    assertThat(raised.message).contains("2 times within 10m", "w-0: 2");
+    assertThat(raised.message).contains("2 times within 10m", name + "-0: 2");
     assertThat(api.pipeline(name).getStatus().stages.get(0).lastRecovery.cause)
         .isEqualTo("MEMBERSHIP_LOST");
 
     operator.close();
-    worker.setReport(Report.of("w-0", 2).startedAt(secondsBeforeNow(5)).report());
+    worker.setReport(Report.of(name + "-0", 2).startedAt(secondsBeforeNow(5)).report());
     operator = HamstringOperator.start(api.client, MockApiServer.settings());
     awaitPolls(12);
 
