@@ -1,9 +1,10 @@
 CREATE TYPE mood AS ENUM ('calm', 'in a hurry');
 CREATE TABLE customers (
-  id integer PRIMARY KEY, small smallint, big bigint DEFAULT 7, price numeric(12, 2), exact numeric,
-  ratio real, weight double precision, active boolean DEFAULT true, story text, name varchar(40) DEFAULT 'nobody',
+  id integer PRIMARY KEY, small smallint, big bigint, price numeric(12, 2), exact numeric,
+  ratio real, weight double precision, active boolean, story text, name varchar(40),
   code char(4), token uuid, born date, wakes time, seen timestamp, seen_millis timestamp(3), paid timestamptz,
-  pause interval, photo bytea, raw json, settings jsonb, address inet, mood mood, tags text[], "order" integer[]);
+  pause interval, photo bytea, raw json, settings jsonb, address inet, mood mood, tags text[], "order" integer[],
+  level integer DEFAULT 7);
 
 -- Text that is too long and too irregular to stay within its row.
 CREATE FUNCTION long_text(n integer) RETURNS text LANGUAGE sql
@@ -19,7 +20,7 @@ CREATE PROCEDURE add_customers(behind integer) LANGUAGE sql AS $$
     jsonb_build_object('text', long_text(n), 'none', NULL), '192.0.2.1/24', 'in a hurry',
     ARRAY['a,b', NULL, 'NULL', '"{}"', long_text(n)], ARRAY[n, NULL, -1]
   FROM generate_series(behind + 1, behind + 32) AS n;
-  INSERT INTO customers (id, big, active, name) VALUES (behind + 33, NULL, NULL, NULL);
+  INSERT INTO customers (id, level) VALUES (behind + 33, NULL);
   INSERT INTO customers (id, story, photo, raw, settings, tags, "order", pause, wakes, exact)
   VALUES (behind + 34, '', '', '"123"', 'null', '{}', '{}', '0', '00:00', 0.000000000000000000010);
   INSERT INTO customers (id, big, exact, ratio, weight, born, seen, seen_millis, paid, pause, photo) VALUES

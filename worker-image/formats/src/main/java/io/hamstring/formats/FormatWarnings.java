@@ -60,8 +60,7 @@ final class FormatWarnings {
   private void checkMapping(String topic, WireFormat part, Parsed schema) {
     if (schema.mapping() == Mapping.V1) {
       boolean isKey = part == WireFormat.KEY;
-      schema
-          .codec()
+      part.codecOf(schema)
           .faultOfFirstMapping(isKey)
           .ifPresent(
               fault ->

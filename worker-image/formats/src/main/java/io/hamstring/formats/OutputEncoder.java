@@ -110,7 +110,7 @@ final class OutputEncoder {
           source = output.source();
           original =
               source instanceof DecodedRecord decoded
-                  ? WireFormat.original(decoded.encoded().value(), decoded.valueSchema())
+                  ? WireFormat.VALUE.original(decoded.encoded().value(), decoded.valueSchema())
                   : Original.NONE;
         }
         outputs.add(encode(output, original));
@@ -185,7 +185,7 @@ final class OutputEncoder {
     }
     if (source != null) {
       return WireFormat.KEY.encode(
-          source.decodedKey(), schema, WireFormat.original(source.key(), source.keySchema()));
+          source.decodedKey(), schema, WireFormat.KEY.original(source.key(), source.keySchema()));
     }
     if (WireFormat.hasHeader(key)) {
       throw new MismatchException(

@@ -8,6 +8,7 @@ import io.hamstring.contract.settings.FormatSettings.Mapping;
 import io.hamstring.formats.registry.RegistryException;
 import io.hamstring.formats.runtime.SchemaCache;
 import io.hamstring.formats.runtime.SchemaCache.Parsed;
+import io.hamstring.formats.schema.Codec;
 import io.hamstring.formats.schema.Decoded;
 import io.hamstring.formats.schema.MismatchException;
 import io.hamstring.formats.schema.Original;
@@ -62,7 +63,7 @@ public enum WireFormat {
 
   Decoded decode(byte[] bytes, Parsed schema) throws MismatchException {
     try {
-      var json = schema.codec().toJson(bytes, HEADER_BYTES);
+      var json = codecOf(schema).toJson(bytes, HEADER_BYTES);
       return this == KEY ? new Decoded(key(json.content(), schema), json.typeName()) : json;
     } catch (MismatchException mismatch) {
       throw mismatch(schema, mismatch.getMessage());
@@ -82,8 +83,8 @@ public enum WireFormat {
   }
 
   /** The types in decoded bytes. The schema is null if they were not decoded. */
-  static Original original(byte[] bytes, Parsed schema) {
-    return schema == null ? Original.NONE : schema.codec().original(bytes, HEADER_BYTES);
+  Original original(byte[] bytes, Parsed schema) {
+    return schema == null ? Original.NONE : codecOf(schema).original(bytes, HEADER_BYTES);
   }
 
   /** Writes JSON with a schema. */
@@ -98,7 +99,7 @@ public enum WireFormat {
     }
     try {
       var document = json != null && isText(schema) ? quoted(json) : json;
-      var content = schema.codec().fromJson(document == null ? NULL : document, original);
+      var content = codecOf(schema).fromJson(document == null ? NULL : document, original);
       return ByteBuffer.allocate(HEADER_BYTES + content.length)
           .put(MAGIC)
           .putInt(schema.id())
@@ -115,8 +116,12 @@ public enum WireFormat {
         .formatted(schema.encryption().orElseThrow());
   }
 
+  Codec codecOf(Parsed schema) {
+    return this == KEY ? schema.codec().forKeys() : schema.codec();
+  }
+
   private boolean isText(Parsed schema) {
-    return this == KEY && schema.codec().hasTextKeys();
+    return this == KEY && codecOf(schema).hasTextKeys();
   }
 
   private static byte[] quoted(byte[] text) throws MismatchException {

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The keys and values that the second mapping corrects. */
+/** The keys and values of both mappings. */
 class MappingTest {
 
   private static final String NOTES =
@@ -56,7 +56,7 @@ class MappingTest {
 
     assertThat(stage.read(V2, new Input(framed(id, hex), null)).keyText()).isEqualTo(json(text));
     assertThat(stage.writeKey(V2, id, text)).isEqualTo(framed(id, hex));
-    assertThat(warningsOfFirstMapping(id, 0))
+    assertThat(warningsOfFirstMapping(id))
         .singleElement()
         .asString()
         .contains("keys of out", "mapping: v2");
@@ -75,8 +75,8 @@ class MappingTest {
     assertThat(stage.warnings()).hasSize(1);
   }
 
-  private List<String> warningsOfFirstMapping(int keyId, int valueId) throws Exception {
-    stage.start(V1, keyId, valueId, (record, output) -> output.send(null, record.value()));
+  private List<String> warningsOfFirstMapping(int keyId) throws Exception {
+    stage.start(V1, keyId, 0, (record, output) -> output.send(null, record.value()));
     stage.process(new Input(null, null));
     return stage.warnings();
   }
@@ -110,9 +110,11 @@ class MappingTest {
     int id = stage.add("AVRO", "['null',{" + type + "}]");
     var bytes = framed(id, "02" + hex);
 
-    assertThat(Json.line(stage.read(V2, bytes).text())).isEqualTo(Json.line(json(value)));
-    assertThat(stage.write(V2, id, value)).isEqualTo(bytes);
-    assertThat(warningsOfFirstMapping(0, id)).singleElement().asString().contains("mapping: v2");
+    for (var mapping : Mapping.values()) {
+      assertThat(Json.line(stage.read(mapping, bytes).text())).isEqualTo(Json.line(json(value)));
+      assertThat(stage.write(mapping, id, value)).isEqualTo(bytes);
+      assertThat(stage.warnings()).isEmpty();
+    }
   }
 
   @Test

@@ -12,12 +12,21 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each line has what a stage sent, and what the release wrote for it and read from that. */
 class ReleasedRecordsTest {
+
+  /** The release left Connect's decimal in Base64. */
+  private static final Map<String, String> CORRECTED_JSON =
+      Map.of("{\"f\":\"AgE=\"}", "{\"f\":0." + "0".repeat(124) + "513}");
+
+  /** The release wrote infinity in milliseconds with Debezium's number for microseconds. */
+  private static final Map<String, String> CORRECTED_BYTES =
+      Map.of("80d6e5e3ffffffffff01", "e08197def4a6e220");
 
   @AutoClose private final RegistryStage stage = new RegistryStage();
 
@@ -27,16 +36,22 @@ class ReleasedRecordsTest {
 
   @ParameterizedTest
   @MethodSource("records")
-  void nothingChangesWithoutTheSettingAndWhatItWouldChangeHasAWarning(String line)
+  void onlyWrongValuesChangeWithoutTheSettingAndWhatItWouldChangeHasAWarning(String line)
       throws Exception {
     var released = Json.line(line).orElseThrow();
     int id = stage.add(released.get("type").asText(), released.get("schema").toString());
-    var bytes = framed(id, released.get("written").asText());
+    var hex = released.get("written").asText();
+    var bytes = framed(id, hex);
     var sent = released.get("sent").asText();
     var read = released.get("read").asText();
     boolean isKey = released.get("part").asText().equals("KEY");
+    if (!isKey) {
+      read = CORRECTED_JSON.getOrDefault(read, read);
+      hex = CORRECTED_BYTES.getOrDefault(hex, hex);
+    }
 
-    assertThat(isKey ? stage.writeKey(V1, id, sent) : stage.write(V1, id, sent)).isEqualTo(bytes);
+    assertThat(isKey ? stage.writeKey(V1, id, sent) : stage.write(V1, id, sent))
+        .isEqualTo(framed(id, hex));
     assertThat(read(V1, isKey, bytes)).isEqualTo(read);
     if (stage.warnings().isEmpty()) {
       assertThat(read(V2, isKey, bytes)).isEqualTo(read);

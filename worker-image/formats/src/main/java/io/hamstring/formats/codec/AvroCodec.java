@@ -24,33 +24,47 @@ final class AvroCodec implements Codec {
 
   private final Schema schema;
   private final AvroReader reader;
-  private final Mapping mapping;
+  private final AvroRules rules;
+  private final AvroCodec forKeys;
   private final boolean isBareBytes;
   private final boolean hasTextKeys;
-  private final String valueFault;
+  private final String fault;
   private final String keyFault;
 
   AvroCodec(SchemaSource source, Mapping mapping) {
-    this.mapping = mapping;
+    this(parse(source), mapping == Mapping.V1 ? AvroRules.FIRST_VALUES : AvroRules.SECOND);
+  }
+
+  private AvroCodec(Schema schema, AvroRules rules) {
+    this.schema = schema;
+    this.rules = rules;
+    reader = new AvroReader(schema, rules);
+    isBareBytes = isBareBytes(rules);
+    hasTextKeys = hasTextKeys(rules);
+    fault =
+        isBareBytes == isBareBytes(AvroRules.SECOND)
+            ? faultIn(schema, new HashSet<>())
+            : "is a decimal that is read and written with a length, unlike in Confluent's serializers";
+    keyFault =
+        fault == null && (schema.isNullable() || hasTextKeys != hasTextKeys(AvroRules.SECOND))
+            ? QUOTED_KEYS
+            : fault;
+    forKeys = rules == AvroRules.FIRST_VALUES ? new AvroCodec(schema, AvroRules.FIRST_KEYS) : this;
+  }
+
+  private static Schema parse(SchemaSource source) {
     // Registries contain schemas from releases of Avro that checked neither names nor defaults.
     var parser = new Schema.Parser(NameValidator.NO_VALIDATION).setValidateDefaults(false);
     source.references().stream()
         .map(SchemaSource.Reference::text)
         .distinct()
         .forEach(parser::parse);
-    schema = parser.parse(source.text());
-    reader = new AvroReader(schema, mapping);
-    isBareBytes = isBareBytes(mapping);
-    hasTextKeys = hasTextKeys(mapping);
-    valueFault =
-        isBareBytes(Mapping.V1) == isBareBytes(Mapping.V2)
-            ? faultIn(schema, new HashSet<>())
-            : "is a decimal that is read and written with a length, unlike in Confluent's serializers";
-    keyFault =
-        valueFault == null
-                && (schema.isNullable() || hasTextKeys(Mapping.V1) != hasTextKeys(Mapping.V2))
-            ? QUOTED_KEYS
-            : valueFault;
+    return parser.parse(source.text());
+  }
+
+  @Override
+  public Codec forKeys() {
+    return forKeys;
   }
 
   Schema schema() {
@@ -91,14 +105,15 @@ final class AvroCodec implements Codec {
 
   @Override
   public byte[] fromJson(byte[] json, Original original) throws MismatchException {
-    var bytes = AvroWriter.write(schema, mapping, BoundedJson.read(json, 0), original);
+    var bytes = AvroWriter.write(schema, rules, BoundedJson.read(json, 0), original);
     return isBareBytes ? withoutLength(bytes) : bytes;
   }
 
   /** Confluent's serializers write these without their length. */
-  private boolean isBareBytes(Mapping rules) {
+  private boolean isBareBytes(AvroRules chosen) {
     return schema.getType() == Schema.Type.BYTES
-        && (rules != Mapping.V1 || AvroMeaning.of(schema, rules) == AvroMeaning.PLAIN);
+        && (chosen == AvroRules.SECOND
+            || AvroMeaning.of(schema, AvroRules.FIRST_KEYS) == AvroMeaning.PLAIN);
   }
 
   private static byte[] withoutLength(byte[] bytes) {
@@ -115,28 +130,28 @@ final class AvroCodec implements Codec {
   }
 
   /** Beside a number, a text needs its quotes, or "1" and 1 would be the same key. */
-  private boolean hasTextKeys(Mapping rules) {
-    if (rules == Mapping.V1) {
+  private boolean hasTextKeys(AvroRules chosen) {
+    if (chosen != AvroRules.SECOND) {
       return schema.getType() == Schema.Type.STRING;
     }
     var types = schema.isUnion() ? schema.getTypes() : List.of(schema);
     return types.stream()
         .filter(type -> !type.isNullable())
-        .allMatch(new AvroUnions(rules)::isText);
+        .allMatch(new AvroUnions(chosen)::isText);
   }
 
   @Override
   public Optional<String> faultOfFirstMapping(boolean isKey) {
-    return Optional.ofNullable(isKey ? keyFault : valueFault);
+    return Optional.ofNullable(isKey ? keyFault : fault);
   }
 
   /** Null if both mappings give the same JSON. */
-  private static String faultIn(Schema type, Set<String> seen) {
+  private String faultIn(Schema type, Set<String> seen) {
     if (AvroUnions.hasSeveralRecords(type)) {
       return "has a union of several records, and a new or changed one is written as the first that fits";
     }
-    var meaning = AvroMeaning.of(type, Mapping.V2);
-    if (meaning != AvroMeaning.of(type, Mapping.V1)) {
+    var meaning = AvroMeaning.of(type, AvroRules.SECOND);
+    if (meaning != AvroMeaning.of(type, rules)) {
       return meaning.isTime()
           ? "has a time in which Debezium's infinity becomes a distant year"
           : "has a decimal of Kafka Connect that stays Base64";
@@ -153,9 +168,9 @@ final class AvroCodec implements Codec {
           default -> List.of();
         };
     for (var part : parts) {
-      var fault = faultIn(part, seen);
-      if (fault != null) {
-        return fault;
+      var found = faultIn(part, seen);
+      if (found != null) {
+        return found;
       }
     }
     return null;

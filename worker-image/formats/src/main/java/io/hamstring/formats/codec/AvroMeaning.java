@@ -1,6 +1,5 @@
 package io.hamstring.formats.codec;
 
-import io.hamstring.contract.settings.FormatSettings.Mapping;
 import java.util.Map;
 import org.apache.avro.LogicalTypes;
 import org.apache.avro.Schema;
@@ -29,9 +28,9 @@ enum AvroMeaning {
   /** What Connect's converters write if a decimal has none. */
   private static final Integer CONNECT_PRECISION = 64;
 
-  static AvroMeaning of(Schema schema, Mapping mapping) {
-    var meaning = inFirstMapping(schema);
-    if (mapping == Mapping.V1) {
+  static AvroMeaning of(Schema schema, AvroRules rules) {
+    var meaning = inAllRules(schema);
+    if (rules == AvroRules.FIRST_KEYS) {
       return meaning;
     }
     if (meaning == TIME && DebeziumInfinity.of(schema) != null) {
@@ -68,7 +67,7 @@ enum AvroMeaning {
     return scale.matches("-?\\d{1,4}") ? Integer.valueOf(scale) : null;
   }
 
-  private static AvroMeaning inFirstMapping(Schema schema) {
+  private static AvroMeaning inAllRules(Schema schema) {
     var name = schema.getProp("logicalType");
     return switch (schema.getType()) {
       case INT, LONG -> timeType(schema) == null ? PLAIN : TIME;

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.io.SerializedString;
-import io.hamstring.contract.settings.FormatSettings.Mapping;
 import io.hamstring.formats.schema.Codec;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -26,7 +25,7 @@ import org.apache.avro.io.DecoderFactory;
 final class AvroReader {
 
   private final Map<Schema, Step> records = new IdentityHashMap<>();
-  private final Mapping mapping;
+  private final AvroRules rules;
   private final Step root;
 
   /** Copies one value. */
@@ -35,8 +34,8 @@ final class AvroReader {
     void copy(BinaryDecoder avro, JsonGenerator json) throws IOException;
   }
 
-  AvroReader(Schema schema, Mapping mapping) {
-    this.mapping = mapping;
+  AvroReader(Schema schema, AvroRules rules) {
+    this.rules = rules;
     root = step(schema);
   }
 
@@ -53,7 +52,7 @@ final class AvroReader {
   }
 
   private Step step(Schema schema) {
-    return switch (AvroMeaning.of(schema, mapping)) {
+    return switch (AvroMeaning.of(schema, rules)) {
       case PLAIN -> plain(schema);
       case TIME -> {
         var type = AvroMeaning.timeType(schema);
@@ -109,7 +108,7 @@ final class AvroReader {
             json.writeString(symbols.get(index(avro.readEnum(), symbols.size(), "enum")));
       }
       case UNION -> {
-        boolean hasNames = mapping != Mapping.V1 && AvroUnions.hasSeveralRecords(schema);
+        boolean hasNames = rules == AvroRules.SECOND && AvroUnions.hasSeveralRecords(schema);
         var branches =
             schema.getTypes().stream()
                 .map(

@@ -1,7 +1,6 @@
 package io.hamstring.formats.codec;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hamstring.contract.settings.FormatSettings.Mapping;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -10,7 +9,7 @@ import org.apache.avro.Schema;
 import org.apache.avro.Schema.Type;
 
 /** Says which branches of a union can hold a JSON value. */
-record AvroUnions(Mapping mapping) {
+record AvroUnions(AvroRules rules) {
 
   /** The member with the name of a record. Avro allows no field with this name. */
   static final String TYPE = "@type";
@@ -32,6 +31,14 @@ record AvroUnions(Mapping mapping) {
         || schema.getType() == Type.RECORD && schema.getAliases().contains(name);
   }
 
+  /** With the first mapping, stages may still send Connect's decimal in Base64. */
+  AvroMeaning meaningFor(Schema schema, JsonNode json) {
+    var meaning = AvroMeaning.of(schema, rules);
+    return meaning == AvroMeaning.CONNECT_DECIMAL && rules != AvroRules.SECOND && json.isTextual()
+        ? AvroMeaning.PLAIN
+        : meaning;
+  }
+
   /** The branches for this kind of JSON. Those that keep the value best are first. */
   List<Schema> candidates(Schema union, JsonNode json) {
     return union.getTypes().stream()
@@ -41,7 +48,7 @@ record AvroUnions(Mapping mapping) {
   }
 
   boolean hasKindOf(Schema schema, JsonNode json) {
-    if (AvroMeaning.of(schema, mapping) != AvroMeaning.PLAIN) {
+    if (AvroMeaning.of(schema, rules) != AvroMeaning.PLAIN) {
       return json.isTextual() || json.isNumber();
     }
     return switch (schema.getType()) {
@@ -57,8 +64,8 @@ record AvroUnions(Mapping mapping) {
   }
 
   private int rank(Schema branch, JsonNode json) {
-    if (AvroMeaning.of(branch, mapping) != AvroMeaning.PLAIN) {
-      return AvroMeaning.of(branch, mapping).isTime() && json.isTextual() ? 0 : 1;
+    if (meaningFor(branch, json) != AvroMeaning.PLAIN) {
+      return AvroMeaning.of(branch, rules).isTime() && json.isTextual() ? 0 : 1;
     }
     return switch (branch.getType()) {
       case LONG -> json.isNumber() ? 0 : 2;
@@ -85,7 +92,7 @@ record AvroUnions(Mapping mapping) {
 
   /** Whether all values of a type are strings in JSON. */
   boolean isText(Schema schema) {
-    return switch (AvroMeaning.of(schema, mapping)) {
+    return switch (AvroMeaning.of(schema, rules)) {
       case TIME, DEBEZIUM_TIME, UUID -> true;
       case PLAIN -> TEXTS.contains(schema.getType());
       default -> false;
@@ -95,7 +102,7 @@ record AvroUnions(Mapping mapping) {
   /** The types, for messages. */
   String describe(List<Schema> types) {
     return types.stream()
-        .map(type -> AvroScalars.describe(type, AvroMeaning.of(type, mapping)))
+        .map(type -> AvroScalars.describe(type, AvroMeaning.of(type, rules)))
         .collect(Collectors.joining(" or "));
   }
 }

@@ -2,7 +2,6 @@ package io.hamstring.formats.codec;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
-import io.hamstring.contract.settings.FormatSettings.Mapping;
 import io.hamstring.formats.schema.MismatchException;
 import io.hamstring.formats.schema.Original;
 import java.io.ByteArrayOutputStream;
@@ -27,7 +26,7 @@ final class AvroWriter {
   /** Unions within unions can need a number of attempts that doubles with each level. */
   private static final int MAX_FAILED_BRANCHES = 100_000;
 
-  private final Mapping mapping;
+  private final AvroRules rules;
   private final AvroUnions unions;
   private final OutputPath path;
   private int failedBranches;
@@ -35,18 +34,18 @@ final class AvroWriter {
   /** While a branch is tried, each unknown field counts against it, even if it is null. */
   private int openAttempts;
 
-  private AvroWriter(Mapping mapping, OutputPath path) {
-    this.mapping = mapping;
+  private AvroWriter(AvroRules rules, OutputPath path) {
+    this.rules = rules;
     this.path = path;
-    unions = new AvroUnions(mapping);
+    unions = new AvroUnions(rules);
   }
 
-  static byte[] write(Schema schema, Mapping mapping, JsonNode json, Original original)
+  static byte[] write(Schema schema, AvroRules rules, JsonNode json, Original original)
       throws MismatchException {
     var path = new OutputPath(json, original);
     var output = new ByteArrayOutputStream();
     try {
-      new AvroWriter(mapping, path).write(schema, json, encoder(output));
+      new AvroWriter(rules, path).write(schema, json, encoder(output));
     } catch (IOException | AvroRuntimeException invalid) {
       throw BoundedJson.mismatch(path.pointer(), invalid.getMessage());
     }
@@ -69,7 +68,7 @@ final class AvroWriter {
     } else if (json.isObject()) {
       record(schema, json, avro);
     } else {
-      AvroScalars.write(schema, AvroMeaning.of(schema, mapping), json, avro);
+      AvroScalars.write(schema, unions.meaningFor(schema, json), json, avro);
     }
   }
 
@@ -94,7 +93,9 @@ final class AvroWriter {
     var known = candidates.size() == 1 ? candidates.get(0) : knownObject(candidates, json);
     if (known != null) {
       branch(union, known, json, avro);
-    } else if (mapping != Mapping.V1 && json.isObject() && AvroUnions.hasSeveralRecords(union)) {
+    } else if (rules == AvroRules.SECOND
+        && json.isObject()
+        && AvroUnions.hasSeveralRecords(union)) {
       avro.writeFixed(onlyFit(union, candidates, json));
     } else {
       avro.writeFixed(firstFit(union, candidates, json));
@@ -113,7 +114,7 @@ final class AvroWriter {
       return null;
     }
     // In a map, the member is an ordinary entry.
-    if (mapping != Mapping.V1
+    if (rules == AvroRules.SECOND
         && json.has(AvroUnions.TYPE)
         && (candidates.stream().allMatch(AvroUnions::canBeNamed)
             || path.origin().map(origin -> AvroUnions.canBeNamed(origin.type())).orElse(true))) {
@@ -173,12 +174,11 @@ final class AvroWriter {
                 named(candidates, origin.type().getFullName())
                     .filter(
                         branch ->
-                            AvroMeaning.of(branch, mapping)
-                                == AvroMeaning.of(origin.type(), mapping))
+                            AvroMeaning.of(branch, rules) == AvroMeaning.of(origin.type(), rules))
                     .filter(
                         branch ->
                             origin.isUnchanged()
-                                || mapping != Mapping.V1 && unions.keeps(branch, json)))
+                                || rules == AvroRules.SECOND && unions.keeps(branch, json)))
         .ifPresent(branch -> ordered.sort(Comparator.comparing(other -> other != branch)));
     for (var branch : ordered.subList(0, ordered.size() - 1)) {
       var bytes = attempt(union, branch, json);
@@ -258,7 +258,7 @@ final class AvroWriter {
   }
 
   private void skipUnknown(Schema record, String name, JsonNode value) throws IOException {
-    if (mapping != Mapping.V1 && AvroUnions.TYPE.equals(name)) {
+    if (rules == AvroRules.SECOND && AvroUnions.TYPE.equals(name)) {
       if (!AvroUnions.hasName(record, value.asText())) {
         throw otherType(List.of(record));
       }

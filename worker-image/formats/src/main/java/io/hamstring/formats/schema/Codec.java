@@ -29,6 +29,11 @@ public interface Codec {
   /** Returns the bytes that follow the schema's ID. Unchanged values keep their original types. */
   byte[] fromJson(byte[] json, Original original) throws MismatchException;
 
+  /** The codec for keys with this schema. */
+  default Codec forKeys() {
+    return this;
+  }
+
   /** Whether a key is its bare text, without the quotes of JSON. */
   boolean hasTextKeys();
 

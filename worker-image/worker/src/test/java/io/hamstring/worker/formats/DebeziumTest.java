@@ -50,7 +50,7 @@ class DebeziumTest {
   private static final String VALUES =
       """
     SELECT id, key, left(value::text, 40), md5(value::text), settings IS NULL
-    FROM customers, json_each(to_json(customers)) ORDER BY 1, 2""";
+      FROM customers, json_each(to_json(customers)) WHERE key <> 'level'""";
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path folder;
@@ -89,6 +89,12 @@ class DebeziumTest {
                       new FormatSettings(access, true, true, List.of()))
                   .start()) {
         awaitEqual("the snapshot", 36);
+        // The manual names this fault of Apicurio's converter.
+        assertThat(
+                COPIES.stream()
+                    .map(copy -> database.query(copy, "SELECT level FROM customers WHERE id = 33")))
+            .as("a NULL in a column with a default")
+            .containsExactly("", "7");
         changeRows();
         killWhileRowsChange(List.of(json, avro));
         checkInfinity(kafka, access);
