@@ -1,7 +1,5 @@
 package io.hamstring.formats.runtime;
 
-import static org.awaitility.Awaitility.await;
-
 import io.hamstring.contract.settings.FormatSettings.Mapping;
 import io.hamstring.formats.registry.RegistryClient;
 import io.hamstring.formats.registry.RegistryException;
