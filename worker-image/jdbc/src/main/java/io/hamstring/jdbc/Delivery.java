@@ -14,10 +14,8 @@ import java.util.Set;
  */
 record Delivery(List<Rejection> rejections, Set<Long> leftOut) {
 
-  Result<Void> resultOf(List<? extends InputRecord> records) {
-    var result = new Result.Builder();
+  void addTo(Result.Builder result, List<? extends InputRecord> records) {
     records.forEach(record -> add(record, result));
-    return result.build();
   }
 
   private void add(InputRecord record, Result.Builder result) {

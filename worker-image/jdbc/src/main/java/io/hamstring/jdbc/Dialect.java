@@ -62,11 +62,16 @@ enum Dialect {
       }
     }
 
-    /** Both statements share one round trip. */
+    /** All three statements share one round trip. */
     private int lock(Connection connection, long key, BoundStatement first) throws SQLException {
       try (var statement =
           connection.prepareStatement(
-              "SELECT " + LIMIT_LOCK_WAITS + ", pg_advisory_xact_lock(?); " + first.sql())) {
+              "SELECT "
+                  + LIMIT_LOCK_WAITS
+                  + ", pg_advisory_xact_lock(?); "
+                  + first.sql()
+                  + "; "
+                  + SAVEPOINT)) {
         statement.setString(1, LOCK_TIMEOUT.toMillis() + "ms");
         statement.setLong(2, key);
         first.bind(statement, 3);
@@ -89,16 +94,9 @@ enum Dialect {
       }
     }
 
-    /**
-     * If the writer has swallowed an error, a commit alone would roll back and report success. A
-     * query fails then, and it costs no round trip of its own.
-     */
     @Override
-    void commit(Connection connection) throws SQLException {
-      try (var statement = connection.prepareStatement("SELECT 1; COMMIT")) {
-        statement.execute();
-      }
-      connection.commit();
+    boolean failsAfterError() {
+      return true;
     }
 
     @Override
@@ -117,6 +115,9 @@ enum Dialect {
   /** How long a statement waits for a lock. */
   static final Duration LOCK_TIMEOUT = Duration.ofSeconds(3);
 
+  /** It shows whether a transaction is still the one that has claimed the partition. */
+  static final String SAVEPOINT = "SAVEPOINT hamstring_writer";
+
   private static final Logger LOG = LoggerFactory.getLogger(Dialect.class);
 
   static Dialect of(Connection connection) throws SQLException {
@@ -129,19 +130,30 @@ enum Dialect {
   void limitLockWaits(Connection connection) throws SQLException {}
 
   /**
-   * Begins a transaction of a partition, and limits its waits for locks. It removes an earlier
-   * owner that is still in its transaction after {@link #LOCK_TIMEOUT}.
+   * Begins a transaction of a partition, limits its waits for locks, and sets the {@link
+   * #SAVEPOINT}. It removes an earlier owner that is still in its transaction after {@link
+   * #LOCK_TIMEOUT}.
    *
    * @param partition names the group and the partition
    * @return the number of rows that the transaction's first statement has changed
    */
   int claim(Connection connection, String partition, BoundStatement first) throws SQLException {
-    return first.run(connection);
+    int changed = first.run(connection);
+    try (var statement = connection.createStatement()) {
+      statement.execute(SAVEPOINT);
+    } catch (SQLException refused) {
+      // The database lacks this command, or the next statement fails for the same cause.
+      LOG.debug("cannot set a savepoint", refused);
+    }
+    return changed;
   }
 
-  /** Commits the transaction, or throws. */
-  void commit(Connection connection) throws SQLException {
-    connection.commit();
+  /**
+   * Whether an error fails all later statements of its transaction. If the writer has swallowed
+   * one, a commit would then roll back and report success.
+   */
+  boolean failsAfterError() {
+    return false;
   }
 
   /** The server's own refusal would name only the number of a parameter. */

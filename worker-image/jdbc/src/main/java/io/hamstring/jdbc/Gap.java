@@ -36,6 +36,11 @@ record Gap(Partition partition, OptionalLong from, long to) {
         .filter(gap -> row.get().after(position.rewind()).nextOffset() < delivered);
   }
 
+  /** Compares a row with what Kafka has committed. */
+  static Optional<Gap> toKafka(Optional<StoredOffset> row, InputPosition position) {
+    return between(row, position, Math.min(position.deliveredOffset(), position.committedOffset()));
+  }
+
   /** A rewind names the start only until the stage has delivered a record after it. */
   static OptionalLong startWithoutRow(InputPosition position, long delivered) {
     if (position.rewind().number() > 0 && delivered <= position.rewind().offset()) {

@@ -5,8 +5,8 @@ import java.sql.Connection;
 import java.util.List;
 
 /**
- * Writes one record at a time to a SQL database. The records of a batch share a transaction, and
- * the rules of {@link JdbcBatchWriter} apply.
+ * Writes one record at a time to a SQL database. The records of a batch share a transaction, except
+ * with {@link JdbcSink#withTransactionPerRecord}. The rules of {@link JdbcBatchWriter} apply.
  */
 @FunctionalInterface
 public interface JdbcRecordWriter extends JdbcBatchWriter {

@@ -1,5 +1,7 @@
 package io.hamstring.jdbc;
 
+import io.hamstring.jdbc.PartitionWriter.Grouping;
+import io.hamstring.jdbc.TransactionProvider.Options;
 import io.hamstring.stage.Batch;
 import io.hamstring.stage.DeliveryGap;
 import io.hamstring.stage.InputPosition;
@@ -8,24 +10,28 @@ import io.hamstring.stage.OffsetStoringProcessor;
 import io.hamstring.stage.PartialResult;
 import io.hamstring.stage.ProcessorUnavailableException;
 import io.hamstring.stage.RecordConflictException;
+import io.hamstring.stage.RecordOutcome;
 import io.hamstring.stage.RecordRejectedException;
 import io.hamstring.stage.Result;
 import io.hamstring.stage.StageContext;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies each record exactly once to a SQL database. It commits one transaction per batch, which
- * also stores the partition's next offset, and leaves out the records before that offset.
+ * Applies each record exactly once to a SQL database. Each transaction has the records of about a
+ * second, or a single record. It also stores the partition's next offset, and leaves out the
+ * records before that offset.
  *
  * <pre>{@code
  * ExactlyOnceProcessor.builder("localhost:9092", "balances")
@@ -50,6 +56,8 @@ public final class JdbcSink implements OffsetStoringProcessor {
   private final SinkTables tables;
   private final int batchSize;
   private final Duration timeout;
+  private final Options options;
+  private final TransactionProvider.Source transactions;
   private final Map<PartitionKey, PartitionWriter> partitions = new ConcurrentHashMap<>();
 
   private JdbcSink(
@@ -57,12 +65,15 @@ public final class JdbcSink implements OffsetStoringProcessor {
       JdbcBatchWriter writer,
       SinkTables tables,
       int batchSize,
-      Duration timeout) {
+      Duration timeout,
+      Options options) {
     this.dataSource = dataSource;
     this.writer = writer;
     this.tables = tables;
     this.batchSize = batchSize;
     this.timeout = timeout;
+    this.options = options;
+    this.transactions = TransactionProviders.INSTALLED.sourceFor(dataSource, options);
   }
 
   /**
@@ -85,7 +96,8 @@ public final class JdbcSink implements OffsetStoringProcessor {
         writer,
         SinkTables.named(DEFAULT_TABLE_PREFIX),
         DEFAULT_BATCH_SIZE,
-        DEFAULT_TIMEOUT);
+        DEFAULT_TIMEOUT,
+        Options.DEFAULT);
   }
 
   /** A sink with at most this many records per transaction; 2,000 by default. */
@@ -93,7 +105,37 @@ public final class JdbcSink implements OffsetStoringProcessor {
     if (records < 1) {
       throw new IllegalArgumentException("withBatchSize(...) needs 1 or more, was " + records);
     }
-    return new JdbcSink(dataSource, writer, tables, records, timeout);
+    return new JdbcSink(dataSource, writer, tables, records, timeout, options);
+  }
+
+  /**
+   * A sink that commits each record in a transaction of its own, as code that was written for a
+   * message listener expects. A bad record then rolls no other record back.
+   */
+  public JdbcSink withTransactionPerRecord() {
+    return with(new Options(true, options.isolation()));
+  }
+
+  /**
+   * A sink whose transactions have this isolation, instead of that of the data source.
+   *
+   * @param level such as {@link Connection#TRANSACTION_REPEATABLE_READ}
+   */
+  public JdbcSink withIsolation(int level) {
+    return switch (level) {
+      case Connection.TRANSACTION_READ_COMMITTED,
+          Connection.TRANSACTION_REPEATABLE_READ,
+          Connection.TRANSACTION_SERIALIZABLE ->
+          with(new Options(options.isPerRecord(), OptionalInt.of(level)));
+      default ->
+          throw new IllegalArgumentException(
+              "withIsolation(...) needs TRANSACTION_READ_COMMITTED, TRANSACTION_REPEATABLE_READ or TRANSACTION_SERIALIZABLE of java.sql.Connection, was "
+                  + level);
+    };
+  }
+
+  private JdbcSink with(Options changed) {
+    return new JdbcSink(dataSource, writer, tables, batchSize, timeout, changed);
   }
 
   /** A sink that waits this long for each answer of the database; 30 s by default. */
@@ -101,7 +143,7 @@ public final class JdbcSink implements OffsetStoringProcessor {
     if (time.compareTo(CHECK_TIMEOUT) < 0 || time.compareTo(Duration.ofHours(1)) > 0) {
       throw new IllegalArgumentException("withTimeout(...) needs 5 s to 1 h, was " + time);
     }
-    return new JdbcSink(dataSource, writer, tables, batchSize, time);
+    return new JdbcSink(dataSource, writer, tables, batchSize, time, options);
   }
 
   /**
@@ -111,7 +153,8 @@ public final class JdbcSink implements OffsetStoringProcessor {
    */
   public JdbcSink withTablePrefix(String prefix) {
     try {
-      return new JdbcSink(dataSource, writer, SinkTables.named(prefix), batchSize, timeout);
+      return new JdbcSink(
+          dataSource, writer, SinkTables.named(prefix), batchSize, timeout, options);
     } catch (IllegalArgumentException invalid) {
       throw new IllegalArgumentException("the prefix " + invalid.getMessage(), invalid);
     }
@@ -138,7 +181,7 @@ public final class JdbcSink implements OffsetStoringProcessor {
 
   /**
    * Writes a batch without a worker, as in a test. It finds the records that a worker would reject,
-   * and applies the others. A worker calls {@link #processUntilFailure}, and decides itself.
+   * and applies the others. A worker calls {@link #processUntilStopped}, and decides itself.
    */
   @Override
   public Result<Void> process(Batch batch, Void state) throws Exception {
@@ -149,23 +192,34 @@ public final class JdbcSink implements OffsetStoringProcessor {
 
   private void writeInHalves(
       Batch batch, List<? extends InputRecord> records, Result.Builder result) throws Exception {
-    var part =
-        new Batch(batch.partition(), records, batch.topicId(), batch.position(), batch.mayReject());
-    var partial = processUntilFailure(part, null);
-    var failure = partial.failure();
-    boolean isRejection =
-        failure instanceof RecordRejectedException || failure instanceof RecordConflictException;
-    if (failure == null) {
+    var rest = records;
+    while (!rest.isEmpty()) {
+      var part =
+          new Batch(batch.partition(), rest, batch.topicId(), batch.position(), batch.mayReject());
+      var partial = processUntilFailure(part, null);
       var written = partial.result();
       written
           .recordsWithoutOutput()
           .forEach(one -> result.withoutOutput(one.record(), one.outcome(), one.rule()));
       written.rejectedRecords().forEach(one -> result.reject(one.record(), one.reason()));
-    } else if (records.size() > 1 && !(failure instanceof ProcessorUnavailableException)) {
-      writeInHalves(batch, records.subList(0, records.size() / 2), result);
-      writeInHalves(batch, records.subList(records.size() / 2, records.size()), result);
+      int end = partial.records() + partial.failedRecords();
+      if (partial.failure() != null) {
+        findRejected(batch, rest.subList(partial.records(), end), partial.failure(), result);
+      }
+      rest = rest.subList(end, rest.size());
+    }
+  }
+
+  private void findRejected(
+      Batch batch, List<? extends InputRecord> failed, Exception failure, Result.Builder result)
+      throws Exception {
+    boolean isRejection =
+        failure instanceof RecordRejectedException || failure instanceof RecordConflictException;
+    if (failed.size() > 1 && !(failure instanceof ProcessorUnavailableException)) {
+      writeInHalves(batch, failed.subList(0, failed.size() / 2), result);
+      writeInHalves(batch, failed.subList(failed.size() / 2, failed.size()), result);
     } else if (isRejection && batch.mayReject()) {
-      result.reject(records.get(0), String.valueOf(failure.getMessage()));
+      result.reject(failed.get(0), String.valueOf(failure.getMessage()));
     } else {
       throw failure;
     }
@@ -174,36 +228,52 @@ public final class JdbcSink implements OffsetStoringProcessor {
   @Override
   public PartialResult<Void> processUntilFailure(Batch batch, Void state)
       throws ProcessorUnavailableException, InterruptedException {
+    return write(batch, Grouping.WHOLE_BATCH, () -> false);
+  }
+
+  /** It begins no further transaction after a second, so that Kafka's offsets keep up. */
+  @Override
+  public PartialResult<Void> processUntilStopped(
+      Batch batch, Void state, BooleanSupplier shouldStop) throws Exception {
+    long end = System.nanoTime() + TransactionSize.TARGET_NANOS;
+    return write(
+        batch,
+        Grouping.ABOUT_A_SECOND,
+        () -> shouldStop.getAsBoolean() || System.nanoTime() - end >= 0);
+  }
+
+  private PartialResult<Void> write(Batch batch, Grouping ofBatches, BooleanSupplier shouldStop)
+      throws ProcessorUnavailableException, InterruptedException {
     if (batch.position().topicId().isEmpty()) {
       throw new ProcessorUnavailableException(
           "the ID of the topic %s is not known, so its records cannot be told from those of an older topic"
               .formatted(batch.partition().topic()),
           null);
     }
-    try {
-      var delivery = writerOf(batch.position()).write(batch.position(), batch.records(), writer);
-      warnOfLeftOut(batch, delivery);
-      return new PartialResult<>(delivery.resultOf(batch.records()), batch.size(), null);
-    } catch (InterruptedException cancelled) {
-      throw cancelled;
-    } catch (Exception failure) {
-      return new PartialResult<>(new Result.Builder().build(), 0, failure, batch.size());
-    }
+    var grouping = options.isPerRecord() ? Grouping.SINGLE_RECORDS : ofBatches;
+    var partial = writerOf(batch.position()).write(batch, grouping, shouldStop);
+    warnOfLeftOut(batch, partial.result());
+    return partial;
   }
 
-  private static void warnOfLeftOut(Batch batch, Delivery delivery) {
-    if (!delivery.leftOut().isEmpty()) {
+  private static void warnOfLeftOut(Batch batch, Result<Void> result) {
+    var leftOut =
+        result.recordsWithoutOutput().stream()
+            .filter(one -> one.outcome() == RecordOutcome.FILTERED)
+            .toList();
+    if (!leftOut.isEmpty()) {
       LOG.warn(
           "left out {} records of {} from offset {} on, because the database has passed them",
-          delivery.leftOut().size(),
+          leftOut.size(),
           batch.partition(),
-          Collections.min(delivery.leftOut()));
+          leftOut.get(0).record().offset());
     }
   }
 
   private PartitionWriter writerOf(InputPosition position) {
     return partitions.computeIfAbsent(
-        PartitionKey.of(position), key -> new PartitionWriter(dataSource, tables, timeout, key));
+        PartitionKey.of(position),
+        key -> new PartitionWriter(transactions, writer, tables, timeout, key));
   }
 
   /** It also lets the rows pass records that were given up after the last batch. */
@@ -234,7 +304,8 @@ public final class JdbcSink implements OffsetStoringProcessor {
             tables.offsets().requireWritable(connection);
             var gaps = new ArrayList<Gap>();
             for (var position : positions) {
-              writerOf(position).findGap(connection, position).ifPresent(gaps::add);
+              var row = tables.offsets().read(connection, PartitionKey.of(position));
+              Gap.toKafka(row, position).ifPresent(gaps::add);
               if (passesGivenUp) {
                 writerOf(position).passGivenUp(connection, position);
               }
@@ -242,6 +313,12 @@ public final class JdbcSink implements OffsetStoringProcessor {
             return gaps;
           });
     } catch (SQLException failure) {
+      if (!passesGivenUp && SqlFailures.provesMissingTable(failure)) {
+        // The backup is older than the tables, so it has no row.
+        return positions.stream()
+            .flatMap(position -> Gap.toKafka(Optional.empty(), position).stream())
+            .toList();
+      }
       throw SqlFailures.unavailable(failure);
     }
   }

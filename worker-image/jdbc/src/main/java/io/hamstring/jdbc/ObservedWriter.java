@@ -16,6 +16,17 @@ final class ObservedWriter implements JdbcRecordWriter {
     this.writer = writer;
   }
 
+  /** Whether a writer only loops over its records, so that a batch can end after any of them. */
+  static boolean takesSingleRecords(JdbcBatchWriter writer) {
+    var own = writer instanceof ObservedWriter observed ? observed.writer : writer;
+    try {
+      var method = own.getClass().getMethod("writeBatch", List.class, Connection.class);
+      return method.getDeclaringClass() == JdbcRecordWriter.class;
+    } catch (NoSuchMethodException withoutReflection) {
+      return false;
+    }
+  }
+
   @Override
   public void init(StageContext context) {
     observer = context.observer();

@@ -1,6 +1,7 @@
 package io.hamstring.jdbc;
 
 import io.hamstring.jdbc.SinkTables.Definition;
+import io.hamstring.stage.InputRecord;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
@@ -66,6 +67,13 @@ record OffsetTable(String name) {
             row.leaderEpoch(),
             row.rewindNumber(),
             row.lastRejection())
+        .run(connection);
+  }
+
+  /** Moves a row that this transaction has advanced back, so that it passes no later record. */
+  void endAfter(Connection connection, PartitionKey key, InputRecord last) throws SQLException {
+    var sql = "UPDATE %s SET next_offset = ?, leader_epoch = ? WHERE %s";
+    key.in(sql.formatted(name, PartitionKey.MATCHES), last.offset() + 1, last.leaderEpoch())
         .run(connection);
   }
 

@@ -1,24 +1,26 @@
 package io.hamstring.jdbc;
 
+import io.hamstring.stage.Batch;
 import io.hamstring.stage.InputPosition;
 import io.hamstring.stage.InputRecord;
+import io.hamstring.stage.PartialResult;
 import io.hamstring.stage.ProcessorUnavailableException;
+import io.hamstring.stage.Result;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
-import javax.sql.DataSource;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the records of one partition, each batch in one transaction with the partition's row. That
- * row decides under its lock which records are new, so it does not matter how many owners try.
+ * Writes the records of one partition, in transactions that include the partition's row. That row
+ * decides under its lock which records are new, so it does not matter how many owners try.
  *
  * <p>Each transaction begins with an update that succeeds only if the row stands at the batch,
  * because each further round trip costs about a tenth of the speed. Offsets between the row and the
@@ -29,7 +31,9 @@ final class PartitionWriter {
 
   private static final Logger LOG = LoggerFactory.getLogger(PartitionWriter.class);
 
-  private final DataSource dataSource;
+  private final TransactionProvider.Source transactions;
+  private final JdbcBatchWriter writer;
+  private final boolean takesSingleRecords;
   private final SinkTables tables;
   private final Duration timeout;
   private final PartitionKey key;
@@ -41,50 +45,77 @@ final class PartitionWriter {
   /** The lowest offset that this process has passed to the writer. */
   private final AtomicLong firstApplied = new AtomicLong(Long.MAX_VALUE);
 
+  private volatile TransactionSize size = TransactionSize.FIRST;
+
   private record Written(long rewindNumber, long nextOffset) {}
 
-  PartitionWriter(DataSource dataSource, SinkTables tables, Duration timeout, PartitionKey key) {
-    this.dataSource = dataSource;
+  /** Which records share a transaction. */
+  enum Grouping {
+    WHOLE_BATCH,
+    ABOUT_A_SECOND,
+    SINGLE_RECORDS
+  }
+
+  PartitionWriter(
+      TransactionProvider.Source transactions,
+      JdbcBatchWriter writer,
+      SinkTables tables,
+      Duration timeout,
+      PartitionKey key) {
+    this.transactions = transactions;
+    this.writer = writer;
+    this.takesSingleRecords = ObservedWriter.takesSingleRecords(writer);
     this.tables = tables;
     this.timeout = timeout;
     this.key = key;
     this.unapplied = new UnappliedOffsets(tables, key);
   }
 
-  /**
-   * Applies those of the records that are new, in one transaction.
-   *
-   * @throws Exception how the call has ended, in the terms of the stage API
-   */
-  Delivery write(
-      InputPosition position, List<? extends InputRecord> records, JdbcBatchWriter writer)
-      throws Exception {
-    var attempt = new Attempt(position, records, writer);
-    try {
-      var delivery = Transaction.run(dataSource, timeout, attempt::run);
-      written = new Written(position.rewind().number(), last(records).offset() + 1);
-      unapplied.passed(written.nextOffset());
-      return delivery;
-    } catch (EndedTransactionException ended) {
-      throw stop(position, attempt.fresh);
-    } catch (InterruptedException cancelled) {
-      throw cancelled;
-    } catch (Exception failure) {
-      if (!attempt.hasCalledWriter) {
-        throw SqlFailures.unavailable(failure);
+  /** Applies those of the records that are new, until a transaction fails or it should stop. */
+  PartialResult<Void> write(Batch batch, Grouping grouping, BooleanSupplier shouldStop)
+      throws InterruptedException {
+    var records = batch.records();
+    var result = new Result.Builder();
+    int done = 0;
+    do {
+      // Within a batch, only markers lie between two records.
+      long first = done == 0 ? records.get(0).offset() : records.get(done - 1).offset() + 1;
+      var attempt =
+          new Attempt(batch.position(), first, records.subList(done, records.size()), grouping);
+      try {
+        commit(attempt).addTo(result, attempt.taken());
+      } catch (InterruptedException cancelled) {
+        throw cancelled;
+      } catch (Exception failure) {
+        return new PartialResult<>(result.build(), done, outcomeOf(attempt, failure), attempt.end);
       }
-      var outcome = SqlFailures.outcomeOf(failure);
-      if (records.size() == 1) {
-        unapplied.failed(records.get(0).offset(), SqlFailures.reasonOf(outcome));
-      }
-      throw outcome;
-    }
+      done += attempt.end;
+    } while (done < records.size() && !shouldStop.getAsBoolean());
+    return new PartialResult<>(result.build(), done, null);
   }
 
-  /** Compares the row with what Kafka has committed. */
-  Optional<Gap> findGap(Connection connection, InputPosition position) throws SQLException {
-    long delivered = Math.min(position.deliveredOffset(), position.committedOffset());
-    return Gap.between(tables.offsets().read(connection, key), position, delivered);
+  private Delivery commit(Attempt attempt) throws Exception {
+    long startedAt = System.nanoTime();
+    var delivery = Transaction.run(transactions, timeout, attempt::run);
+    size = size.after(attempt.applied, System.nanoTime() - startedAt);
+    written = new Written(attempt.position.rewind().number(), last(attempt.taken()).offset() + 1);
+    unapplied.passed(written.nextOffset());
+    return delivery;
+  }
+
+  /** How an attempt has ended, in the terms of the stage API. */
+  private Exception outcomeOf(Attempt attempt, Exception failure) {
+    if (failure instanceof EndedTransactionException) {
+      return stop(attempt.position, attempt.fresh());
+    }
+    if (!attempt.hasCalledWriter) {
+      return SqlFailures.unavailable(failure);
+    }
+    var outcome = SqlFailures.outcomeOf(failure);
+    if (attempt.end == 1) {
+      unapplied.failed(attempt.records.get(0).offset(), SqlFailures.reasonOf(outcome));
+    }
+    return outcome;
   }
 
   /**
@@ -117,7 +148,7 @@ final class PartitionWriter {
     var stop = new Rejection(first, last(records).offset(), EndedTransactionException.REASON);
     try {
       Transaction.run(
-          dataSource,
+          transactions,
           timeout,
           transaction -> {
             var connection = transaction.connection();
@@ -161,31 +192,56 @@ final class PartitionWriter {
     return records.get(records.size() - 1);
   }
 
-  /** One transaction for a batch. */
+  /** One transaction for the first of some records. */
   private final class Attempt {
 
     private final InputPosition position;
     private final List<? extends InputRecord> records;
-    private final JdbcBatchWriter writer;
+    private final Grouping grouping;
     private final Set<Long> leftOut = new HashSet<>();
 
-    /** The records that the row has not passed. */
-    private List<? extends InputRecord> fresh;
+    /** Where the row should stand. */
+    private final long first;
+
+    /** How many of the records the row has passed before. */
+    private int passed;
+
+    /** How many of the records the row passes with this transaction, including those. */
+    private int end;
+
+    private int applied;
 
     /** Whether a record can be at fault for a failure. */
     private boolean hasCalledWriter;
 
-    Attempt(InputPosition position, List<? extends InputRecord> records, JdbcBatchWriter writer) {
+    Attempt(
+        InputPosition position,
+        long first,
+        List<? extends InputRecord> records,
+        Grouping grouping) {
       this.position = position;
+      this.first = first;
       this.records = records;
-      this.writer = writer;
-      this.fresh = records;
+      this.grouping = grouping;
+      this.end =
+          switch (grouping) {
+            case WHOLE_BATCH -> records.size();
+            case ABOUT_A_SECOND -> Math.min(records.size(), size.records());
+            case SINGLE_RECORDS -> 1;
+          };
+    }
+
+    List<? extends InputRecord> taken() {
+      return records.subList(0, end);
+    }
+
+    List<? extends InputRecord> fresh() {
+      return records.subList(passed, end);
     }
 
     Delivery run(Transaction transaction) throws Exception {
-      long first = records.get(0).offset();
       var next =
-          new StoredOffset(first, -1, position.rewind().number(), -1).passing(last(records), -1);
+          new StoredOffset(first, -1, position.rewind().number(), -1).passing(last(taken()), -1);
       // Usually the row stands at the batch, and one statement checks, locks and advances it.
       var advance = tables.offsets().advance(key, first, next);
       var connection = transaction.connection();
@@ -200,9 +256,8 @@ final class PartitionWriter {
     /** Returns the rejections among the records that the row has passed. */
     private List<Rejection> advanceStepByStep(Connection connection)
         throws SQLException, ProcessorUnavailableException {
-      long first = records.get(0).offset();
       var row = lockRow(connection, position, first);
-      int passed = (int) records.stream().takeWhile(row::hasPassed).count();
+      passed = (int) records.stream().takeWhile(row::hasPassed).count();
       var rejections = List.<Rejection>of();
       if (passed > 0 && row.lastRejection() >= first) {
         rejections = unapplied.uncommitted(connection, first, records.get(passed - 1).offset());
@@ -210,12 +265,14 @@ final class PartitionWriter {
             rejections, position.partition().toString(), tables);
       }
       leaveOut(records.subList(0, passed));
-      fresh = records.subList(passed, records.size());
-      if (!fresh.isEmpty()) {
-        // Within a batch, only markers lie between two records.
-        long offset = Math.min(fresh.get(0).offset(), passed == 0 ? first : row.nextOffset());
+      end = Math.max(end, passed);
+      if (passed < end) {
+        long offset =
+            Math.min(
+                records.get(passed).offset(),
+                passed == 0 ? Math.max(first, row.nextOffset()) : row.nextOffset());
         long lastRejection = unapplied.passOver(connection, position, row, offset);
-        tables.offsets().update(connection, key, row.passing(last(fresh), lastRejection));
+        tables.offsets().update(connection, key, row.passing(last(taken()), lastRejection));
       }
       return rejections;
     }
@@ -224,9 +281,9 @@ final class PartitionWriter {
      * After a crash, passed records count as delivered, because Kafka has not counted them. An
      * offset that says nothing of deliveries was set by a tool, perhaps before the stage's start.
      */
-    private void leaveOut(List<? extends InputRecord> passed) {
+    private void leaveOut(List<? extends InputRecord> earlier) {
       if (position.deliveredOffset() == 0 && position.rewind().number() == 0) {
-        passed.stream()
+        earlier.stream()
             .map(InputRecord::offset)
             .filter(offset -> offset < firstApplied.get())
             .forEach(leftOut::add);
@@ -234,19 +291,40 @@ final class PartitionWriter {
     }
 
     private void apply(Transaction transaction) throws Exception {
-      var due = new ArrayList<InputRecord>(fresh.size());
-      for (var record : fresh) {
+      var due = new ArrayList<InputRecord>(end - passed);
+      for (var record : fresh()) {
         if (unapplied.claim(transaction.connection(), record)) {
           due.add(record);
         } else {
           leftOut.add(record.offset());
         }
       }
-      if (!due.isEmpty()) {
-        firstApplied.accumulateAndGet(due.get(0).offset(), Math::min);
-        hasCalledWriter = true;
-        transaction.callWriter(writer, due);
+      if (due.isEmpty()) {
+        return;
       }
+      firstApplied.accumulateAndGet(due.get(0).offset(), Math::min);
+      hasCalledWriter = true;
+      applied = transaction.callWriter(guarded -> write(due, guarded));
+      if (applied < due.size()) {
+        end = passed + applied;
+        tables.offsets().endAfter(transaction.connection(), key, last(taken()));
+      }
+    }
+
+    /** Ends early if the records have become slow. Dead letters cannot, because all are claimed. */
+    private int write(List<InputRecord> due, Connection guarded) throws Exception {
+      if (grouping != Grouping.ABOUT_A_SECOND
+          || !takesSingleRecords
+          || fresh().stream().anyMatch(record -> record.original().isPresent())) {
+        writer.writeBatch(due, guarded);
+        return due.size();
+      }
+      long startedAt = System.nanoTime();
+      int count = 0;
+      do {
+        writer.writeBatch(List.of(due.get(count++)), guarded);
+      } while (count < due.size() && System.nanoTime() - startedAt < TransactionSize.TARGET_NANOS);
+      return count;
     }
   }
 }

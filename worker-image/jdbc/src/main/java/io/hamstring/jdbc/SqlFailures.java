@@ -75,6 +75,22 @@ final class SqlFailures {
     return find(SQLException.class, thrown).map(SqlFailures::classified).orElse(thrown);
   }
 
+  /**
+   * The outcome of a writer that has returned although its transaction must roll back. The record
+   * is not blamed if the database shows that the swallowed error had another cause.
+   */
+  static Exception swallowedRollback(Optional<SQLException> error) {
+    var outcome = error.map(SqlFailures::outcomeOf).orElse(null);
+    if (outcome instanceof ProcessorUnavailableException
+        || outcome instanceof UndecidedFailureException) {
+      return outcome;
+    }
+    return new RecordConflictException(
+        "a transactional method has failed or asked for a rollback, but the writer went on; let its exception pass, avoid it with ON CONFLICT, or use the propagation NESTED"
+            + error.map(cause -> ": " + describe(cause)).orElse(""),
+        error.orElse(null));
+  }
+
   private static boolean isOutcome(Throwable thrown) {
     return thrown instanceof ProcessorUnavailableException
         || thrown instanceof RecordRejectedException
@@ -150,6 +166,11 @@ final class SqlFailures {
     return stateOf(failure).startsWith("42")
         && !stateOf(failure).matches(PREPARED_STATEMENTS)
         && kindOf(failure) == DatabaseFailure.MISCONFIGURED;
+  }
+
+  /** Unlike {@link #isMissingTable}, it is true only for states that mean nothing else. */
+  static boolean provesMissingTable(SQLException failure) {
+    return stateOf(failure).matches("42P01|42S0[24]");
   }
 
   /** The exception that lets a partition wait, and names the cause. */

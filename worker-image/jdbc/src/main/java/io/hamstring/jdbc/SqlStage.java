@@ -12,6 +12,7 @@ import io.hamstring.stage.StageContext;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** The stage of type {@code sql}: a {@link JdbcSink} with a pool of its own. */
 final class SqlStage implements OffsetStoringProcessor {
@@ -57,6 +58,12 @@ final class SqlStage implements OffsetStoringProcessor {
   public PartialResult<Void> processUntilFailure(Batch batch, Void state)
       throws ProcessorUnavailableException, InterruptedException {
     return sink.processUntilFailure(batch, state);
+  }
+
+  @Override
+  public PartialResult<Void> processUntilStopped(
+      Batch batch, Void state, BooleanSupplier shouldStop) throws Exception {
+    return sink.processUntilStopped(batch, state, shouldStop);
   }
 
   @Override

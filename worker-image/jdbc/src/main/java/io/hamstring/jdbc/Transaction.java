@@ -1,7 +1,6 @@
 package io.hamstring.jdbc;
 
 import io.hamstring.contract.report.DatabaseFailure;
-import io.hamstring.stage.InputRecord;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -9,7 +8,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.time.Duration;
-import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,20 +26,30 @@ final class Transaction {
 
   private static final String INVALID_TRANSACTION_TERMINATION = "2D000";
 
-  private final DataSource dataSource;
+  private final OpenTransaction open;
   private final Connection connection;
   private final Dialect dialect;
-  private TransactionBinder.Binding binding = TransactionBinder.Binding.NONE;
 
   /** What runs in a transaction. */
   interface Work<T, E extends Exception> {
     T run(Transaction transaction) throws SQLException, E;
   }
 
-  private Transaction(DataSource dataSource, Connection connection, Dialect dialect) {
-    this.dataSource = dataSource;
-    this.connection = connection;
-    this.dialect = dialect;
+  /** Calls the user's code, and returns the number of records that it has written. */
+  interface WriterCall {
+    int write(Connection guarded) throws Exception;
+  }
+
+  private Transaction(OpenTransaction open) throws SQLException {
+    this.open = open;
+    this.connection = open.connection();
+    this.dialect = Dialect.of(connection);
+  }
+
+  /** Runs statements of our own, which need no framework. */
+  static <T, E extends Exception> T run(DataSource dataSource, Duration timeout, Work<T, E> work)
+      throws SQLException, E {
+    return run(() -> JdbcTransaction.begin(dataSource, OptionalInt.empty()), timeout, work);
   }
 
   /**
@@ -47,44 +57,45 @@ final class Transaction {
    *
    * @param timeout how long to wait for each answer of the database
    */
-  static <T, E extends Exception> T run(DataSource dataSource, Duration timeout, Work<T, E> work)
-      throws SQLException, E {
-    Transaction transaction = null;
-    boolean isCommitted = false;
-    try (var connection = dataSource.getConnection()) {
-      var settings = ConnectionSettings.of(connection);
-      try {
-        new ConnectionSettings(false, (int) timeout.toMillis()).applyTo(connection);
-        var dialect = Dialect.of(connection);
-        transaction = new Transaction(dataSource, connection, dialect);
-        var result = work.run(transaction);
-        transaction.binding.beforeCommit();
-        dialect.commit(connection);
-        isCommitted = true;
-        return result;
-      } catch (SQLException failure) {
-        if (SqlFailures.kindOf(failure) == DatabaseFailure.READ_ONLY) {
-          // After a failover, only a new connection reaches the new primary server.
-          connection.abort(Runnable::run);
-        }
-        throw failure;
-      } finally {
-        release(connection, settings);
-      }
-    } finally {
-      if (transaction != null) {
-        transaction.binding.unbind(isCommitted);
-      }
+  static <T, E extends Exception> T run(
+      TransactionProvider.Source source, Duration timeout, Work<T, E> work) throws SQLException, E {
+    try (var open = source.begin()) {
+      var transaction = new Transaction(open);
+      transaction.limitWaits(timeout);
+      var result = transaction.run(work);
+      open.commit();
+      return result;
     }
   }
 
-  /** Switching auto-commit on would commit, so the rollback must succeed first. */
-  private static void release(Connection connection, ConnectionSettings settings) {
+  private <T, E extends Exception> T run(Work<T, E> work) throws SQLException, E {
     try {
-      connection.rollback();
-      settings.applyTo(connection);
+      return work.run(this);
+    } catch (SQLException failure) {
+      if (SqlFailures.kindOf(failure) == DatabaseFailure.READ_ONLY) {
+        // After a failover, only a new connection reaches the new primary server.
+        connection.abort(Runnable::run);
+      }
+      throw failure;
+    }
+  }
+
+  /** The pool may belong to a program that uses its connections with another timeout. */
+  private void limitWaits(Duration timeout) throws SQLException {
+    try {
+      int former = connection.getNetworkTimeout();
+      connection.setNetworkTimeout(Runnable::run, (int) timeout.toMillis());
+      open.beforeRelease(() -> restoreTimeout(former));
+    } catch (SQLFeatureNotSupportedException ignored) {
+      // An embedded database has no network.
+    }
+  }
+
+  private void restoreTimeout(int millis) {
+    try {
+      connection.setNetworkTimeout(Runnable::run, millis);
     } catch (SQLException broken) {
-      LOG.debug("the connection has ended, and its transaction with it", broken);
+      LOG.debug("the connection has ended", broken);
     }
   }
 
@@ -97,45 +108,57 @@ final class Transaction {
   }
 
   /**
-   * Lets the writer work in this transaction. A savepoint shows whether it is still the same one
-   * afterwards. Call it at most once.
+   * Lets the writer work, and checks that the transaction can still commit. Call it at most once,
+   * after {@link Dialect#claim} has set the savepoint.
+   *
+   * @return the number of records that are written
    */
-  void callWriter(JdbcBatchWriter writer, List<? extends InputRecord> records) throws Exception {
-    useSavepoint("SAVEPOINT", null);
+  int callWriter(WriterCall writer) throws Exception {
+    var guarded = guardedConnection();
+    int written;
     try {
-      writer.writeBatch(records, guardedConnection());
+      written = open.call(guarded, () -> writer.write(guarded));
     } catch (Exception failure) {
       if (!SqlFailures.mayEndTransaction(failure)) {
-        useSavepoint("ROLLBACK TO SAVEPOINT", failure);
+        useSavepoint("ROLLBACK TO ", failure);
       }
       throw failure;
     }
-    useSavepoint("RELEASE SAVEPOINT", null);
+    var swallowed = useSavepoint("RELEASE ", null).filter(refused -> dialect.failsAfterError());
+    if (open.isRollbackOnly()) {
+      throw SqlFailures.swallowedRollback(swallowed);
+    }
+    if (swallowed.isPresent()) {
+      throw swallowed.get();
+    }
+    return written;
   }
 
-  /** It is plain SQL, because some drivers send nothing if they see no open transaction. */
-  private void useSavepoint(String command, Exception failure) throws EndedTransactionException {
+  /**
+   * It is plain SQL, because some drivers send nothing if they see no open transaction.
+   *
+   * @return the refusal, if the transaction has failed or the database lacks the command
+   */
+  private Optional<SQLException> useSavepoint(String command, Exception failure)
+      throws EndedTransactionException {
     try (var statement = connection.createStatement()) {
-      statement.execute(command + " hamstring_writer");
+      statement.execute(command + Dialect.SAVEPOINT);
+      return Optional.empty();
     } catch (SQLException refused) {
       if (SqlFailures.isMissingSavepoint(refused)) {
         throw new EndedTransactionException(failure);
       }
-      // The database lacks this command, or the commit fails for the same cause.
-      LOG.debug("{} has failed", command, refused);
+      return Optional.of(refused);
     }
   }
 
   /** The connection for the user's code, whose methods cannot end the transaction. */
   private Connection guardedConnection() {
-    var guarded =
-        (Connection)
-            Proxy.newProxyInstance(
-                Transaction.class.getClassLoader(),
-                new Class<?>[] {Connection.class},
-                (proxy, method, arguments) -> callGuarded(method, arguments));
-    binding = TransactionBinders.INSTALLED.bind(dataSource, guarded);
-    return guarded;
+    return (Connection)
+        Proxy.newProxyInstance(
+            Transaction.class.getClassLoader(),
+            new Class<?>[] {Connection.class},
+            (proxy, method, arguments) -> callGuarded(method, arguments));
   }
 
   private Object callGuarded(Method method, Object[] arguments) throws Throwable {
@@ -155,27 +178,6 @@ final class Transaction {
       return method.getName().equals("close") ? null : method.invoke(connection, arguments);
     } catch (InvocationTargetException thrown) {
       throw thrown.getCause();
-    }
-  }
-
-  /** The pool may belong to a program that uses its connections with other settings. */
-  private record ConnectionSettings(boolean autoCommit, int timeoutMillis) {
-
-    static ConnectionSettings of(Connection connection) throws SQLException {
-      try {
-        return new ConnectionSettings(connection.getAutoCommit(), connection.getNetworkTimeout());
-      } catch (SQLFeatureNotSupportedException withoutTimeouts) {
-        return new ConnectionSettings(connection.getAutoCommit(), 0);
-      }
-    }
-
-    void applyTo(Connection connection) throws SQLException {
-      connection.setAutoCommit(autoCommit);
-      try {
-        connection.setNetworkTimeout(Runnable::run, timeoutMillis);
-      } catch (SQLFeatureNotSupportedException ignored) {
-        // An embedded database has no network.
-      }
     }
   }
 }

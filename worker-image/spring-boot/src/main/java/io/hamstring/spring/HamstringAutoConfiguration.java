@@ -23,7 +23,7 @@ import org.springframework.boot.kafka.autoconfigure.KafkaProperties;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.orm.jpa.JpaTransactionManager;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Provides {@link ProcessorBuilders}, and connects its processors to the application. */
 @AutoConfiguration(after = KafkaAutoConfiguration.class)
@@ -110,12 +110,12 @@ public final class HamstringAutoConfiguration {
   }
 
   @Configuration(proxyBeanMethods = false)
-  @ConditionalOnClass(JpaTransactionManager.class)
-  static class JpaConfiguration {
+  @ConditionalOnClass(JdbcTemplate.class)
+  static class JdbcConfiguration {
 
     @Bean
-    static JpaRefusal hamstringJpaRefusal() {
-      return new JpaRefusal();
+    ApplicationDatabases hamstringApplicationDatabases(ApplicationContext context) {
+      return new ApplicationDatabases(context);
     }
   }
 }

@@ -1,104 +1,131 @@
 package io.hamstring.spring;
 
-import io.hamstring.jdbc.TransactionBinder;
+import io.hamstring.jdbc.OpenTransaction;
 import io.hamstring.stage.ProcessorUnavailableException;
 import java.sql.Connection;
+import java.util.concurrent.Callable;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.datasource.ConnectionHolder;
-import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.transaction.IllegalTransactionStateException;
-import org.springframework.transaction.UnexpectedRollbackException;
-import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.NestedTransactionNotSupportedException;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionSynchronizationUtils;
 
-/**
- * A sink's transaction as Spring sees it: one that is running on this thread already. Templates get
- * its connection, transactional methods take part in it, and its listeners follow the real commit.
- */
-final class SinkTransaction extends ConnectionHolder implements TransactionBinder.Binding {
+/** A sink's transaction that one of Spring's transaction managers has begun, and will end. */
+final class SinkTransaction implements OpenTransaction {
 
   private static final Logger LOG = LoggerFactory.getLogger(SinkTransaction.class);
 
   private static final String JPA_HOLDER = "org.springframework.orm.jpa.EntityManagerHolder";
 
+  private final PlatformTransactionManager manager;
+  private final TransactionStatus status;
   private final DataSource dataSource;
-  private boolean isCommitting;
+  private final Connection connection;
+  private final TransactionListeners listeners;
+  private ConnectionHolder guardedHolder;
 
-  private SinkTransaction(DataSource dataSource, Connection connection) {
-    super(connection, true);
+  SinkTransaction(
+      PlatformTransactionManager manager,
+      TransactionStatus status,
+      DataSource dataSource,
+      Connection connection,
+      TransactionListeners listeners) {
+    this.manager = manager;
+    this.status = status;
     this.dataSource = dataSource;
-    setSynchronizedWithTransaction(true);
-  }
-
-  static TransactionBinder.Binding bind(DataSource dataSource, Connection connection) {
-    // Transaction managers, too, use the target of this proxy.
-    var target =
-        dataSource instanceof TransactionAwareDataSourceProxy proxy
-            ? proxy.getTargetDataSource()
-            : dataSource;
-    var transaction = new SinkTransaction(target, connection);
-    TransactionSynchronizationManager.bindResource(target, transaction);
-    TransactionSynchronizationManager.initSynchronization();
-    TransactionSynchronizationManager.setActualTransactionActive(true);
-    return transaction;
-  }
-
-  /** Whether this thread is in a sink's transaction on the data source. */
-  static boolean isRunningOn(DataSource dataSource) {
-    return TransactionSynchronizationManager.getResource(dataSource) instanceof SinkTransaction;
-  }
-
-  /** The code is at fault, so its cause lets the partition wait instead of blaming the record. */
-  static RuntimeException refusalOfJpa() {
-    var reason =
-        "JPA cannot join the transaction of a JdbcSink; in the sink, use JdbcTemplate or JdbcClient, and call no @Transactional method that JPA's transaction manager runs";
-    return new IllegalTransactionStateException(
-        reason, new ProcessorUnavailableException(reason, null));
+    this.connection = connection;
+    this.listeners = listeners;
   }
 
   @Override
-  public void beforeCommit() {
-    if (isRollbackOnly()) {
-      throw new UnexpectedRollbackException(
-          "a transactional method has failed or asked for a rollback, but the writer went on; let its exception pass, or use the propagation NESTED");
-    }
-    TransactionSynchronizationUtils.triggerBeforeCommit(false);
-    // An entity manager accepts changes in any of Spring's transactions, but would not write them.
-    if (TransactionSynchronizationManager.getResourceMap().values().stream()
-        .anyMatch(resource -> resource.getClass().getName().equals(JPA_HOLDER))) {
-      throw refusalOfJpa();
-    }
-    TransactionSynchronizationUtils.triggerBeforeCompletion();
-    isCommitting = true;
+  public Connection connection() {
+    return connection;
   }
 
   @Override
-  public void unbind(boolean isCommitted) {
-    if (!isCommitting) {
-      TransactionSynchronizationUtils.triggerBeforeCompletion();
-    }
-    var listeners = TransactionSynchronizationManager.getSynchronizations();
+  public void beforeRelease(Runnable cleanup) {
+    listeners.beforeRelease(cleanup);
+  }
+
+  @Override
+  public int call(Connection guarded, Callable<Integer> writer) throws Exception {
+    guardedHolder = new ConnectionHolder(guarded, true);
+    guardedHolder.setSynchronizedWithTransaction(true);
     TransactionSynchronizationManager.unbindResource(dataSource);
-    TransactionSynchronizationManager.clear();
-    int status =
-        isCommitting
-            ? TransactionSynchronization.STATUS_UNKNOWN
-            : TransactionSynchronization.STATUS_ROLLED_BACK;
-    if (isCommitted) {
-      status = TransactionSynchronization.STATUS_COMMITTED;
-      listeners.forEach(SinkTransaction::afterCommit);
+    TransactionSynchronizationManager.bindResource(dataSource, guardedHolder);
+    long joined = entityManagers();
+    int records = write(writer);
+    if (!isRollbackOnly()) {
+      TransactionSynchronizationUtils.triggerBeforeCommit(false);
+      // An entity manager accepts changes in any of Spring's transactions, but would not write
+      // them.
+      if (entityManagers() > joined) {
+        throw foreignJpa(null);
+      }
+      status.flush();
+      TransactionSynchronizationUtils.triggerBeforeCompletion();
+      listeners.warnIfShared(records);
     }
-    TransactionSynchronizationUtils.invokeAfterCompletion(listeners, status);
+    return records;
   }
 
-  private static void afterCommit(TransactionSynchronization listener) {
+  /** Where the application is set up wrongly, the partition waits and no record is blamed. */
+  private static int write(Callable<Integer> writer) throws Exception {
     try {
-      listener.afterCommit();
-    } catch (RuntimeException failure) {
-      LOG.error("a listener has failed after the commit; it is not called again", failure);
+      return writer.call();
+    } catch (NestedTransactionNotSupportedException refused) {
+      throw new ProcessorUnavailableException(refused.getMessage(), refused);
+    } catch (IllegalTransactionStateException refused) {
+      throw String.valueOf(refused.getMessage()).startsWith("Pre-bound JDBC Connection")
+          ? foreignJpa(refused)
+          : refused;
     }
+  }
+
+  private static long entityManagers() {
+    return TransactionSynchronizationManager.getResourceMap().values().stream()
+        .filter(resource -> resource.getClass().getName().equals(JPA_HOLDER))
+        .count();
+  }
+
+  private static ProcessorUnavailableException foreignJpa(Exception cause) {
+    return new ProcessorUnavailableException(
+        "the writer uses an EntityManager that is not part of the sink's transaction; give the sink the DataSource of its JpaTransactionManager, and use only one persistence unit",
+        cause);
+  }
+
+  @Override
+  public boolean isRollbackOnly() {
+    return status.isRollbackOnly() || guardedHolder != null && guardedHolder.isRollbackOnly();
+  }
+
+  @Override
+  public void commit() {
+    try {
+      manager.commit(status);
+    } catch (RuntimeException failure) {
+      if (!listeners.isCommitted()) {
+        throw failure;
+      }
+      LOG.error("a failure has followed the commit; the records are written", failure);
+    }
+  }
+
+  @Override
+  public void close() {
+    boolean rollsBack = !status.isCompleted();
+    try {
+      if (rollsBack) {
+        manager.rollback(status);
+      }
+    } catch (RuntimeException broken) {
+      LOG.debug("the connection has ended, and its transaction with it", broken);
+    }
+    listeners.afterRelease(rollsBack);
   }
 }

@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class TransactionBindersTest {
+class TransactionProvidersTest {
 
   @TempDir Path classes;
 
@@ -32,7 +32,7 @@ class TransactionBindersTest {
   private List<String> warnings() throws IOException {
     var warnings = new ArrayList<String>();
     try (var loader = new URLClassLoader(new URL[] {classes.toUri().toURL()})) {
-      TransactionBinders.find(loader, warnings::add);
+      TransactionProviders.find(loader, warnings::add);
     }
     return warnings;
   }

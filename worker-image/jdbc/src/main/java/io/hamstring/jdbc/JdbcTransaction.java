@@ -1,0 +1,73 @@
+package io.hamstring.jdbc;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.OptionalInt;
+import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A transaction without a framework. The connection returns to its pool as it came. */
+final class JdbcTransaction implements OpenTransaction {
+
+  private static final Logger LOG = LoggerFactory.getLogger(JdbcTransaction.class);
+
+  private final Connection connection;
+  private boolean hadAutoCommit;
+  private OptionalInt formerIsolation = OptionalInt.empty();
+  private Runnable cleanup = () -> {};
+
+  private JdbcTransaction(Connection connection) {
+    this.connection = connection;
+  }
+
+  static OpenTransaction begin(DataSource dataSource, OptionalInt isolation) throws SQLException {
+    var transaction = new JdbcTransaction(dataSource.getConnection());
+    try {
+      transaction.configure(isolation);
+      return transaction;
+    } catch (SQLException | RuntimeException failure) {
+      transaction.close();
+      throw failure;
+    }
+  }
+
+  private void configure(OptionalInt isolation) throws SQLException {
+    if (isolation.isPresent()) {
+      formerIsolation = OptionalInt.of(connection.getTransactionIsolation());
+      connection.setTransactionIsolation(isolation.getAsInt());
+    }
+    hadAutoCommit = connection.getAutoCommit();
+    connection.setAutoCommit(false);
+  }
+
+  @Override
+  public Connection connection() {
+    return connection;
+  }
+
+  @Override
+  public void beforeRelease(Runnable action) {
+    cleanup = action;
+  }
+
+  @Override
+  public void commit() throws SQLException {
+    connection.commit();
+  }
+
+  /** Switching auto-commit on would commit, so the rollback must succeed first. */
+  @Override
+  public void close() {
+    try (connection) {
+      connection.rollback();
+      connection.setAutoCommit(hadAutoCommit);
+      if (formerIsolation.isPresent()) {
+        connection.setTransactionIsolation(formerIsolation.getAsInt());
+      }
+      cleanup.run();
+    } catch (SQLException broken) {
+      LOG.debug("the connection has ended, and its transaction with it", broken);
+    }
+  }
+}

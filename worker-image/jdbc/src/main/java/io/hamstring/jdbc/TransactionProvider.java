@@ -1,0 +1,33 @@
+package io.hamstring.jdbc;
+
+import java.sql.SQLException;
+import java.util.OptionalInt;
+import javax.sql.DataSource;
+
+/**
+ * Internal: lets a framework begin and commit the transactions of a {@link JdbcSink}. It is found
+ * by {@link java.util.ServiceLoader}; the Spring Boot starter has one.
+ */
+public interface TransactionProvider {
+
+  /** Uses no framework. */
+  TransactionProvider JDBC =
+      (dataSource, options) -> () -> JdbcTransaction.begin(dataSource, options.isolation());
+
+  /** Called once for each sink. It must not connect. */
+  Source sourceFor(DataSource dataSource, Options options);
+
+  /**
+   * What a sink asks of its transactions.
+   *
+   * @param isolation a constant of {@link Connection}; empty for that of the data source
+   */
+  record Options(boolean isPerRecord, OptionalInt isolation) {
+    static final Options DEFAULT = new Options(false, OptionalInt.empty());
+  }
+
+  /** Begins the transactions of one sink, on any thread. */
+  interface Source {
+    OpenTransaction begin() throws SQLException;
+  }
+}

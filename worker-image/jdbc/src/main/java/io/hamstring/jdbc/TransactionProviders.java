@@ -1,0 +1,27 @@
+package io.hamstring.jdbc;
+
+import java.util.ServiceLoader;
+import java.util.function.Consumer;
+import org.slf4j.LoggerFactory;
+
+/** Finds the program's {@link TransactionProvider}, and warns if it needs one and has none. */
+final class TransactionProviders {
+
+  private static final String SPRING_JDBC = "org/springframework/jdbc/core/JdbcTemplate.class";
+
+  static final TransactionProvider INSTALLED =
+      find(
+          TransactionProvider.class.getClassLoader(),
+          LoggerFactory.getLogger(JdbcSink.class)::warn);
+
+  private TransactionProviders() {}
+
+  static TransactionProvider find(ClassLoader classes, Consumer<String> warnings) {
+    var provider = ServiceLoader.load(TransactionProvider.class, classes).findFirst();
+    if (provider.isEmpty() && classes.getResource(SPRING_JDBC) != null) {
+      warnings.accept(
+          "Spring's JdbcTemplate, JdbcClient and @Transactional do not join the transaction of a JdbcSink, so their rows can be written twice; write only through the writer's connection, or add io.hamstring:hamstring-spring-boot-starter");
+    }
+    return provider.orElse(TransactionProvider.JDBC);
+  }
+}

@@ -1,0 +1,32 @@
+package io.hamstring.jdbc;
+
+import java.time.Duration;
+
+/**
+ * Chooses how many records of a partition share a transaction, so that it takes about a second. It
+ * begins with one record, because the time of listeners shows only after the commit.
+ *
+ * <p>If even one record takes long, the target is twice that time. Otherwise a writer with a high
+ * cost for each batch would get single records forever.
+ *
+ * @param leastNanos what a transaction takes however small it is
+ */
+record TransactionSize(int records, long leastNanos) {
+
+  static final long TARGET_NANOS = Duration.ofSeconds(1).toNanos();
+  static final TransactionSize FIRST = new TransactionSize(1, 0);
+
+  private static final int MAX_GROWTH = 8;
+
+  /** The size that follows a transaction which has written this many records in this time. */
+  TransactionSize after(int written, long nanos) {
+    if (written == 0) {
+      return this;
+    }
+    long least = written == 1 ? nanos : Math.min(leastNanos, nanos);
+    double fitting = (double) written * Math.max(TARGET_NANOS, 2 * least) / Math.max(1, nanos);
+    double next = fitting > written ? Math.ceil(fitting) : Math.max(1, fitting);
+    return new TransactionSize(
+        (int) Math.min(next, Math.max(records, (long) MAX_GROWTH * written)), least);
+  }
+}

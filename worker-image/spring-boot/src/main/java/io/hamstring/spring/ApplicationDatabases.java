@@ -1,0 +1,105 @@
+package io.hamstring.spring;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import javax.sql.DataSource;
+import org.springframework.beans.BeanWrapperImpl;
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * The data sources of the running applications, and their transaction managers. A sink has only its
+ * data source, and need not come from {@link ProcessorBuilders}, so it looks them up here.
+ */
+final class ApplicationDatabases implements SmartInitializingSingleton, DisposableBean {
+
+  /** The latest comes first. There are several in tests. */
+  private static final List<ApplicationDatabases> RUNNING = new CopyOnWriteArrayList<>();
+
+  private final ListableBeanFactory beans;
+
+  /** An application without a sink keeps its lazy beans lazy. */
+  private final Supplier<Map<DataSource, PlatformTransactionManager>> managers =
+      SingletonSupplier.of(this::findManagers);
+
+  ApplicationDatabases(ListableBeanFactory beans) {
+    this.beans = beans;
+  }
+
+  static Optional<PlatformTransactionManager> managerOf(DataSource dataSource) {
+    return RUNNING.stream()
+        .map(application -> application.managers.get().get(dataSource))
+        .filter(Objects::nonNull)
+        .findFirst();
+  }
+
+  /** Whether the application's code uses only other data sources than this one. */
+  static boolean usesOnlyOthersThan(DataSource dataSource) {
+    var used = RUNNING.stream().flatMap(application -> application.used().stream()).toList();
+    return !used.isEmpty() && !used.contains(dataSource);
+  }
+
+  /** Spring binds connections to the target of this proxy. */
+  static DataSource targetOf(DataSource dataSource) {
+    return dataSource instanceof TransactionAwareDataSourceProxy proxy
+        ? proxy.getTargetDataSource()
+        : dataSource;
+  }
+
+  private List<DataSource> used() {
+    var used = new ArrayList<>(managers.get().keySet());
+    all(JdbcTemplate.class).forEach(template -> used.add(targetOf(template.getDataSource())));
+    return used.isEmpty()
+        ? all(DataSource.class).stream().map(ApplicationDatabases::targetOf).toList()
+        : used;
+  }
+
+  /** JPA's manager wins, because JDBC can join it but not the reverse. Then the primary one. */
+  private Map<DataSource, PlatformTransactionManager> findManagers() {
+    var primary = beans.getBeanProvider(PlatformTransactionManager.class).getIfUnique();
+    var candidates = new ArrayList<>(all(PlatformTransactionManager.class));
+    candidates.sort(
+        Comparator.<PlatformTransactionManager, Boolean>comparing(
+                DataSourceTransactionManager.class::isInstance)
+            .thenComparing(manager -> manager != primary));
+    var found = new IdentityHashMap<DataSource, PlatformTransactionManager>();
+    for (var manager : candidates) {
+      // The managers of JDBC, JPA and Hibernate have this property, but no common type for it.
+      var properties = new BeanWrapperImpl(manager);
+      if (properties.isReadableProperty("dataSource")
+          && properties.getPropertyValue("dataSource") instanceof DataSource dataSource) {
+        found.putIfAbsent(dataSource, manager);
+      }
+    }
+    return found;
+  }
+
+  private <T> Collection<T> all(Class<T> type) {
+    return BeanFactoryUtils.beansOfTypeIncludingAncestors(beans, type, false, true).values();
+  }
+
+  @Override
+  public void afterSingletonsInstantiated() {
+    RUNNING.add(0, this);
+  }
+
+  @Override
+  public void destroy() {
+    RUNNING.remove(this);
+  }
+}

@@ -1,0 +1,104 @@
+package io.hamstring.spring;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.transaction.support.ResourceHolderSynchronization;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionSynchronizationUtils;
+
+/**
+ * Takes over the synchronizations of a sink's transaction shortly before its end. So the sink can
+ * check the transaction after them, and one that fails after the commit affects no other.
+ *
+ * <p>Those of a single record follow the commit as usual, while JPA's session is open. Those of a
+ * batch run after the connection is released.
+ */
+final class TransactionListeners implements TransactionSynchronization {
+
+  private static final Logger LOG = LoggerFactory.getLogger(TransactionListeners.class);
+
+  private final boolean isPerRecord;
+  private final Runnable batchWarning;
+  private final List<TransactionSynchronization> listeners = new ArrayList<>();
+  private Runnable cleanup = () -> {};
+  private int outcome = STATUS_UNKNOWN;
+
+  private TransactionListeners(boolean isPerRecord, Runnable batchWarning) {
+    this.isPerRecord = isPerRecord;
+    this.batchWarning = batchWarning;
+  }
+
+  static TransactionListeners register(boolean isPerRecord, Runnable batchWarning) {
+    var created = new TransactionListeners(isPerRecord, batchWarning);
+    TransactionSynchronizationManager.registerSynchronization(created);
+    return created;
+  }
+
+  void beforeRelease(Runnable action) {
+    cleanup = action;
+  }
+
+  boolean isCommitted() {
+    return outcome == STATUS_COMMITTED;
+  }
+
+  void warnIfShared(int records) {
+    if (records > 1 && !listeners.stream().allMatch(TransactionListeners::releasesResource)) {
+      batchWarning.run();
+    }
+  }
+
+  private static boolean releasesResource(TransactionSynchronization listener) {
+    return listener instanceof ResourceHolderSynchronization<?, ?>
+        || listener.getClass().getName().startsWith("org.springframework.jdbc.");
+  }
+
+  @Override
+  public void beforeCompletion() {
+    listeners.addAll(TransactionSynchronizationManager.getSynchronizations());
+    listeners.remove(this);
+    TransactionSynchronizationManager.clearSynchronization();
+    TransactionSynchronizationManager.initSynchronization();
+    TransactionSynchronizationManager.registerSynchronization(this);
+  }
+
+  @Override
+  public void afterCommit() {
+    if (isPerRecord) {
+      notifyOfCommit();
+    }
+  }
+
+  @Override
+  public void afterCompletion(int status) {
+    outcome = status;
+    cleanup.run();
+    if (isPerRecord) {
+      TransactionSynchronizationUtils.invokeAfterCompletion(listeners, outcome);
+    }
+  }
+
+  /** Without an attempt to commit, even a lost connection is a certain rollback. */
+  void afterRelease(boolean isRolledBack) {
+    if (!isPerRecord) {
+      if (isCommitted()) {
+        notifyOfCommit();
+      }
+      TransactionSynchronizationUtils.invokeAfterCompletion(
+          listeners, isRolledBack ? STATUS_ROLLED_BACK : outcome);
+    }
+  }
+
+  private void notifyOfCommit() {
+    for (var listener : listeners) {
+      try {
+        listener.afterCommit();
+      } catch (RuntimeException | AssertionError | LinkageError failure) {
+        LOG.error("a listener has failed after the commit; it is not called again", failure);
+      }
+    }
+  }
+}
