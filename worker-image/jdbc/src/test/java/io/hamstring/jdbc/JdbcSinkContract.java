@@ -36,6 +36,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Random;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -143,6 +145,82 @@ abstract class JdbcSinkContract {
 
     assertThat(booked()).containsExactly(0L, 1L, 2L, 3L, 4L);
     assertThat(delivered(result)).containsExactly(1L, 2L, 3L, 4L);
+  }
+
+  @Test
+  void withATransactionPerRecordABadRecordRepeatsNoOther() throws Exception {
+    var calls = new ArrayList<Long>();
+    var sink =
+        newSink(
+                (payment, connection) -> {
+                  calls.add(payment.offset());
+                  book(payment, connection);
+                })
+            .withTransactionPerRecord();
+
+    var result = deliver(sink, batch(position(0, 0), withThird("-1")));
+    var afterCrash =
+        deliver(newSink().withTransactionPerRecord(), batch(position(1, 1), range(1, 6)));
+
+    assertThat(calls).containsExactly(0L, 1L, 2L, 3L, 4L);
+    assertThat(rejected(result)).containsExactly(2L).isEqualTo(rejected(afterCrash));
+    assertThat(booked()).containsExactly(0L, 1L, 3L, 4L, 5L);
+  }
+
+  @Test
+  void markersBetweenSingleRecordsAreNoRejections() throws Exception {
+    var records = List.of(Payment.of(0, "0"), Payment.of(2, "2"), Payment.of(5, "5"));
+
+    deliver(newSink().withTransactionPerRecord(), batch(position(0, 0), records));
+
+    assertThat(booked()).containsExactly(0L, 2L, 5L);
+    assertThat(database.rows("SELECT * FROM hamstring_rejections")).isEmpty();
+  }
+
+  @Test
+  void aTransactionEndsWhenItsRecordsBecomeSlow() throws Exception {
+    var sink =
+        newSink(
+            (payment, connection) -> {
+              book(payment, connection);
+              if (payment.offset() == 1) {
+                new CountDownLatch(1).await(TransactionSize.TARGET_NANOS, TimeUnit.NANOSECONDS);
+              }
+            });
+
+    var first = sink.processUntilStopped(batch(position(0, 0), range(0, 5)), null, () -> true);
+    var second = sink.processUntilStopped(batch(position(1, 1), range(1, 5)), null, () -> false);
+
+    assertThat(delivered(first.result())).containsExactly(0L);
+    assertThat(delivered(second.result())).containsExactly(1L);
+    assertThat(booked()).containsExactly(0L, 1L);
+    deliver(newSink(), batch(position(1, 1), range(1, 5)));
+    assertThat(booked()).containsExactly(0L, 1L, 2L, 3L, 4L);
+  }
+
+  @Test
+  void theIsolationCanBeSet() throws Exception {
+    var levels = new ArrayList<Integer>();
+    var sink = newSink((payment, connection) -> levels.add(connection.getTransactionIsolation()));
+
+    deliver(
+        sink.withIsolation(Connection.TRANSACTION_SERIALIZABLE),
+        batch(position(0, 0), range(0, 1)));
+    deliver(sink, batch(position(1, 1), range(1, 2)));
+
+    assertThat(levels)
+        .containsExactly(
+            Connection.TRANSACTION_SERIALIZABLE, Connection.TRANSACTION_READ_COMMITTED);
+    assertThatThrownBy(() -> sink.withIsolation(3))
+        .hasMessageContaining("TRANSACTION_SERIALIZABLE");
+  }
+
+  @Test
+  void aBackupWithoutOurTablesLacksAllSinceTheStart() throws Exception {
+    var sink = JdbcSink.ofRecords(pool, JdbcSinkContract::book);
+
+    assertThat(sink.findGaps(List.of(Payment.begunAt(3, 9, 9, Rewind.NONE))))
+        .containsExactly(new DeliveryGap(Payment.PARTITION, OptionalLong.of(3)));
   }
 
   @Test

@@ -2,9 +2,11 @@ package io.hamstring.kafka;
 
 import static io.hamstring.kafka.KafkaOffsetReader.await;
 
+import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.names.Incarnation;
 import io.hamstring.contract.records.ReplayMetadata;
 import io.hamstring.contract.settings.WorkerSettings;
+import io.hamstring.recovery.client.KafkaCallException;
 import io.hamstring.recovery.client.MemoryBudget;
 import io.hamstring.recovery.partition.OffsetMetadata;
 import io.hamstring.stage.DeliveryGap;
@@ -18,15 +20,46 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Moves the offsets of a program's group back to where its restored database is. */
 record DatabaseResume(Admin admin, WorkerSettings.Stage stage, OffsetStoringProcessor sink) {
+
+  private static final Logger LOG = LoggerFactory.getLogger("io.hamstring.worker.recovery");
+
+  /** A step before each join, which fails until it has succeeded once. */
+  static Runnable once(WorkerSettings settings, OffsetStoringProcessor sink) {
+    var isDone = new AtomicBoolean();
+    return () -> {
+      if (!isDone.get()) {
+        runBeforeJoin(settings, sink);
+        isDone.set(true);
+      }
+    };
+  }
+
+  private static void runBeforeJoin(WorkerSettings settings, OffsetStoringProcessor sink) {
+    try {
+      var offsets = run(settings, sink, false);
+      LOG.warn(
+          "the group {} continues from its database, {}; remove this setting, or each start does so unasked",
+          settings.stage().group(),
+          offsets.isEmpty() ? "which lacks nothing" : "at " + offsets);
+    } catch (ProcessorUnavailableException | IllegalStateException | KafkaException refused) {
+      throw new KafkaCallException(
+          FailureKind.PROCESSOR_UNAVAILABLE,
+          "cannot continue from the database yet: " + refused.getMessage(),
+          refused);
+    }
+  }
 
   /** Returns the new offsets. If it refuses one partition, it changes none. */
   static SortedMap<Partition, Long> run(

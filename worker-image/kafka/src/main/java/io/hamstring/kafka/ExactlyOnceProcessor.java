@@ -1,7 +1,6 @@
 package io.hamstring.kafka;
 
 import io.hamstring.contract.StageType;
-import io.hamstring.contract.names.Incarnation;
 import io.hamstring.contract.records.StateDecision;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.settings.BatchSettings;
@@ -15,8 +14,8 @@ import io.hamstring.contract.settings.WorkerSettings.Output;
 import io.hamstring.contract.settings.WorkerSettings.RecordLimits;
 import io.hamstring.contract.settings.WorkerSettings.Stage;
 import io.hamstring.contract.settings.WorkerSettings.Timeouts;
+import io.hamstring.kafka.runtime.RestartableLoop;
 import io.hamstring.recovery.loop.ProcessingLoop;
-import io.hamstring.recovery.runtime.WorkerThreads;
 import io.hamstring.stage.OffsetStoringProcessor;
 import io.hamstring.stage.Partition;
 import io.hamstring.stage.ProcessorUnavailableException;
@@ -31,18 +30,10 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,107 +54,45 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(ExactlyOnceProcessor.class);
 
-  private static final Duration METER_INTERVAL = Duration.ofSeconds(1);
-
-  private final ProcessingLoop loop;
-  private final WorkerThreads workerThreads;
-  private final Thread thread;
+  private final RestartableLoop loop;
   private final Duration closeTimeout;
-  private final StageProcessor<?> processor;
-  private final InstanceFolder instance;
-  private final ReportMeters meters;
-  private final ScheduledExecutorService meterUpdates;
 
-  /** Set by the first of {@link #start} and {@link #close}. */
-  private final AtomicBoolean isClaimed = new AtomicBoolean();
-
-  private final AtomicReference<Throwable> failure = new AtomicReference<>();
-
-  private ExactlyOnceProcessor(
-      WorkerSettings settings,
-      ProcessingLoop loop,
-      WorkerThreads workerThreads,
-      StageProcessor<?> processor,
-      InstanceFolder instance,
-      ReportMeters meters,
-      Consumer<Throwable> failureListener) {
-    this.processor = processor;
-    this.instance = instance;
-    this.meters = meters;
+  private ExactlyOnceProcessor(RestartableLoop loop, Timeouts timeouts) {
     this.loop = loop;
-    this.workerThreads = workerThreads;
-    this.closeTimeout = settings.timeouts().shutdown().plus(settings.timeouts().transactionApi());
-    this.thread =
-        new Thread(
-            () -> {
-              try {
-                releaseAfter(this::run);
-              } finally {
-                failure().ifPresent(failureListener);
-              }
-            },
-            "hamstring-" + settings.stage().group());
-    this.meterUpdates =
-        Executors.newSingleThreadScheduledExecutor(
-            updates -> new Thread(updates, thread.getName() + "-meters"));
-    workerThreads.onUncaught(this::fail);
+    this.closeTimeout = timeouts.shutdown().plus(timeouts.transactionApi());
   }
 
   /**
-   * Starts a processor that was built with {@link Builder#startedBy}. It does nothing if the
-   * processor has been started or closed.
+   * Starts a processor that was built with {@link Builder#startedBy}, or that was stopped. It does
+   * nothing if the processor runs or is closed.
    */
   public void start() {
-    if (isClaimed.compareAndSet(false, true)) {
-      meterUpdates.scheduleWithFixedDelay(
-          this::updateMeters, 0, METER_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
-      thread.start();
-    }
+    loop.start();
   }
 
-  private void updateMeters() {
-    meters.update(report());
+  /**
+   * Finishes the running batches and leaves the group, until {@link #start} is called again. The
+   * counters then begin at zero.
+   *
+   * @param timeout how long the caller waits for that; the stop continues afterwards
+   */
+  public void stop(Duration timeout) {
+    loop.stop(timeout);
   }
 
-  private void releaseAfter(Runnable work) {
-    try (instance;
-        workerThreads;
-        processor) {
-      work.run();
-    } finally {
-      // The last update follows the periodic ones, and precedes the meters of a successor.
-      CompletableFuture.runAsync(this::updateMeters, meterUpdates)
-          .whenComplete((updated, thrown) -> meterUpdates.shutdown())
-          .join();
-    }
+  /** Whether it was started, and has not been stopped or closed since. */
+  public boolean isRunning() {
+    return loop.isRunning();
   }
 
-  private void run() {
-    try {
-      loop.run();
-      if (loop.hasAbandonedBatch()) {
-        fail(
-            new TimeoutException(
-                "a call of the processor took longer than max.poll.interval.ms and ignored its interruption; give the calls that it makes a timeout"));
-      }
-    } catch (RuntimeException | Error thrown) {
-      fail(thrown);
-    }
-    if (failure.get() != null) {
-      loop.closeAfterFailure();
-    }
-  }
-
-  private void fail(Throwable thrown) {
-    if (failure.compareAndSet(null, thrown)) {
-      loop.fail();
-      LOG.error("{} has failed and leaves its group; no record is lost", thread.getName(), thrown);
-    }
+  /** Whether it was closed or has failed, and so cannot start again. */
+  public boolean isClosed() {
+    return loop.isClosed();
   }
 
   /** What has ended this processor, if it has failed. Its report is then not live. */
   public Optional<Throwable> failure() {
-    return Optional.ofNullable(failure.get());
+    return loop.failure();
   }
 
   /**
@@ -186,19 +115,12 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
    */
   @Override
   public void close() {
-    if (isClaimed.compareAndSet(false, true)) {
-      releaseAfter(() -> {});
-      return;
-    }
-    loop.stop();
-    if (Thread.currentThread() == thread || workerThreads.ownsCurrentThread()) {
-      return;
-    }
-    try {
-      thread.join(closeTimeout.toMillis());
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-    }
+    close(closeTimeout);
+  }
+
+  /** Like {@link #close()}, but neither this call nor a later one waits beyond the timeout. */
+  public void close(Duration timeout) {
+    loop.close(timeout);
   }
 
   /** The settings of a processor. Only the topics are required. */
@@ -216,6 +138,7 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
     private RecordLimits recordLimits = RecordLimits.NONE;
     private GroupCommit groupCommit = GroupCommit.DEFAULT;
     private boolean oldestFirst;
+    private boolean continuesFromDatabase;
     private StateDecision onStateMismatch;
     private Duration shutdownTimeout = Timeouts.DEFAULT.shutdown();
     private Consumer<Throwable> failureListener = thrown -> {};
@@ -450,6 +373,11 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
       if (oldestFirst && recordLimits.isParallel()) {
         throw new IllegalStateException("use either oldestFirst() or parallelRecords(...)");
       }
+      if (continuesFromDatabase && !(processor instanceof OffsetStoringProcessor)) {
+        throw new IllegalStateException(
+            "the group %s has no JdbcSink, so it cannot continue from a database; remove that setting"
+                .formatted(group));
+      }
       SupportedClient.require();
       var settings = settings();
       processor.init(new StageContext(group, outputs, Map.of(), observer));
@@ -479,6 +407,16 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
       return DatabaseResume.run(settings(), sink, dryRun);
     }
 
+    /**
+     * Does the same as {@link #continueFromDatabase} before the processor first joins its group.
+     * While that is refused, for example until the other instances have stopped, the processor
+     * waits and reports why. Set it for one start, then remove it.
+     */
+    public Builder continueFromDatabaseAtStart() {
+      continuesFromDatabase = true;
+      return this;
+    }
+
     private void requireInputs() {
       if (inputs.isEmpty()) {
         throw new IllegalStateException("name the topics to read with from(...)");
@@ -488,24 +426,14 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
     private ExactlyOnceProcessor startIn(
         InstanceFolder instance, WorkerSettings settings, StageProcessor<?> processor)
         throws IOException {
-      var restarts = RestartCounter.openAndIncrement(instance.path(), Instant.now());
-      var incarnation =
-          new Incarnation("library", "library", "library", instance.id(), restarts.current());
-      var workerThreads = new WorkerThreads(settings.stage().maxCalls());
-      var loop =
-          new ProcessingLoop(
-              settings,
-              incarnation,
-              new LibraryClientFactory(settings, incarnation, restarts, metrics, processor)
-                  .creatingChangelogs(),
-              processor,
-              workerThreads,
-              new RecoveryLogger());
-      loop.observe(new LoopMeters(metrics, loop.report()));
-      var meters = new ReportMeters(metrics, loop.report());
+      Runnable beforeJoin =
+          continuesFromDatabase
+              ? DatabaseResume.once(settings, (OffsetStoringProcessor) processor)
+              : () -> {};
+      var runs = new LibraryRuns(settings, processor, instance, metrics, beforeJoin);
       var created =
           new ExactlyOnceProcessor(
-              settings, loop, workerThreads, processor, instance, meters, failureListener);
+              new RestartableLoop(runs, runs::release, failureListener), settings.timeouts());
       starter.accept(created);
       return created;
     }

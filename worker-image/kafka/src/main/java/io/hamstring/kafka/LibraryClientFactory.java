@@ -12,21 +12,25 @@ import io.micrometer.core.instrument.MeterRegistry;
 final class LibraryClientFactory extends KafkaClientFactory {
 
   private final StageProcessor<?> processor;
+  private final Runnable beforeJoin;
 
   LibraryClientFactory(
       WorkerSettings settings,
       Incarnation incarnation,
       RestartCounter restarts,
       MeterRegistry metrics,
-      StageProcessor<?> processor) {
+      StageProcessor<?> processor,
+      Runnable beforeJoin) {
     super(settings, incarnation, restarts, metrics);
     this.processor = processor;
+    this.beforeJoin = beforeJoin;
     fenceDepartedInstances();
   }
 
   @Override
   public ConsumerClient openConsumer(RebalanceListener listener) {
     ProcessorPreparation.prepare(processor);
+    beforeJoin.run();
     return super.openConsumer(listener);
   }
 }

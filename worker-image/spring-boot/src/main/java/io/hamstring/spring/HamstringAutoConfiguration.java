@@ -12,6 +12,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.context.LifecycleProperties;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.LivenessState;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -27,14 +28,19 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Provides {@link ProcessorBuilders}, and connects its processors to the application. */
 @AutoConfiguration(after = KafkaAutoConfiguration.class)
-@EnableConfigurationProperties(KafkaProperties.class)
+@EnableConfigurationProperties({
+  KafkaProperties.class,
+  LifecycleProperties.class,
+  HamstringProperties.class
+})
 public final class HamstringAutoConfiguration {
 
   HamstringAutoConfiguration() {}
 
   @Bean
-  ProcessorLifecycle hamstringLifecycle(ApplicationContext context) {
-    return new ProcessorLifecycle(context);
+  ProcessorLifecycle hamstringLifecycle(
+      ApplicationContext context, HamstringProperties properties, LifecycleProperties lifecycle) {
+    return new ProcessorLifecycle(context, properties, lifecycle.getTimeoutPerShutdownPhase());
   }
 
   @Bean
@@ -47,6 +53,7 @@ public final class HamstringAutoConfiguration {
   @ConditionalOnMissingBean
   ProcessorBuilders hamstringProcessorBuilders(
       ApplicationContext context,
+      HamstringProperties properties,
       KafkaConnection connection,
       ProcessorLifecycle lifecycle,
       ObjectProvider<MeterRegistry> meters,
@@ -56,8 +63,12 @@ public final class HamstringAutoConfiguration {
           ExactlyOnceProcessor.builder(connection.bootstrapServers(), group)
               .defaultClientProperties(connection.clientProperties())
               .startedBy(lifecycle::add)
+              .shutdownTimeout(lifecycle.timeForCalls())
               .onFailure(
                   thrown -> AvailabilityChangeEvent.publish(context, thrown, LivenessState.BROKEN));
+      if (properties.continueFromDatabase().contains(group)) {
+        builder.continueFromDatabaseAtStart();
+      }
       meters.ifAvailable(builder::metrics);
       observers.ifAvailable(available -> builder.observer(available.forGroup(group)));
       return builder;

@@ -8,6 +8,8 @@ import java.util.UUID;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.common.config.SslConfigs;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.kafka.autoconfigure.KafkaConnectionDetails;
 import org.springframework.boot.kafka.autoconfigure.KafkaProperties;
 
@@ -17,6 +19,8 @@ import org.springframework.boot.kafka.autoconfigure.KafkaProperties;
  * {@code spring.kafka.consumer.auto-offset-reset}, do not apply.
  */
 final class KafkaConnection implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(KafkaConnection.class);
 
   private static final List<String> CONNECTION_PREFIXES =
       List.of("security.", "ssl.", "sasl.", "config.providers", "client.dns.", "client.rack");
@@ -35,6 +39,8 @@ final class KafkaConnection implements AutoCloseable {
             (name, value) -> {
               if (isForConnection(name)) {
                 clientProperties.put(name, value.toString());
+              } else if (name.equals(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG)) {
+                warnIfNotFollowed(value.toString());
               }
             });
     if (details == null) {
@@ -55,6 +61,16 @@ final class KafkaConnection implements AutoCloseable {
       clientProperties.put(NamedBundleEngineFactory.BUNDLE_ID, bundleId);
       clientProperties.put(
           SslConfigs.SSL_ENGINE_FACTORY_CLASS_CONFIG, NamedBundleEngineFactory.class.getName());
+    }
+  }
+
+  private void warnIfNotFollowed(String reset) {
+    var own = clientProperties.getOrDefault(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
+    if (!own.equalsIgnoreCase(reset)) {
+      LOG.warn(
+          "spring.kafka.consumer.auto-offset-reset={} applies only to listeners, and a processor without committed offsets uses '{}'; keep the listener's group, or set auto.offset.reset in spring.kafka.properties or clientProperties(...)",
+          reset,
+          own);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.hamstring.spring;
 
+import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
 import io.hamstring.kafka.ExactlyOnceProcessor;
@@ -41,10 +42,8 @@ final class ProcessorHealth implements CompositeHealthContributor {
   }
 
   private Health health(ExactlyOnceProcessor processor) {
-    if (!lifecycle.hasStartedProcessors()) {
-      return Health.status(WAITING)
-          .withDetail("waits", List.of("the application is not ready"))
-          .build();
+    if (!processor.isRunning() && processor.failure().isEmpty()) {
+      return Health.status(WAITING).withDetail("waits", List.of(lifecycle.whyNotRunning())).build();
     }
     return processor
         .failure()
@@ -58,6 +57,13 @@ final class ProcessorHealth implements CompositeHealthContributor {
     }
     var waits = waits(report);
     var health = waits.isEmpty() ? Health.up() : Health.status(WAITING).withDetail("waits", waits);
+    if (report.diagnostics().problems().stream()
+        .anyMatch(problem -> problem.kind() == WorkerProblem.Kind.DELIVERIES_LOST)) {
+      health.withDetail(
+          "remedy",
+          "if this is the right database, and its failover or restore is complete, restart all instances once with hamstring.continue-from-database="
+              + report.stage());
+    }
     return health
         .withDetail("state", report.state())
         .withDetail("partitions", report.partitions().stream().map(ProcessorHealth::name).toList())

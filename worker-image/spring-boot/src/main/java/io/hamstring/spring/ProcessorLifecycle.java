@@ -1,31 +1,53 @@
 package io.hamstring.spring;
 
-import io.hamstring.contract.report.WorkerReport.WorkerState;
 import io.hamstring.kafka.ExactlyOnceProcessor;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationContext;
-import org.springframework.context.ApplicationListener;
+import org.springframework.context.ApplicationEvent;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.SmartApplicationListener;
 
 /**
- * Starts the processors when the application is ready. It closes them in the first phase of the
- * shutdown, while the beans that they use still work.
+ * Starts the processors when the application is ready, and lets them follow a pause, stop or start
+ * of its context. It closes them side by side in the first phase of the shutdown, while the beans
+ * that they use still work.
  */
-final class ProcessorLifecycle
-    implements SmartLifecycle, DisposableBean, ApplicationListener<ApplicationReadyEvent> {
+final class ProcessorLifecycle implements SmartLifecycle, DisposableBean, SmartApplicationListener {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ProcessorLifecycle.class);
 
   private final ApplicationContext context;
+  private final HamstringProperties properties;
+  private final Duration timeout;
   private final List<ExactlyOnceProcessor> processors = new CopyOnWriteArrayList<>();
+
+  /** Those that start as soon as the application is ready and its context runs. */
+  private final Queue<ExactlyOnceProcessor> due = new ConcurrentLinkedQueue<>();
+
   private volatile boolean isReady;
   private volatile boolean isStopped;
+  private volatile boolean isClosing;
 
-  ProcessorLifecycle(ApplicationContext context) {
+  ProcessorLifecycle(ApplicationContext context, HamstringProperties properties, Duration timeout) {
     this.context = context;
+    this.properties = properties;
+    this.timeout = timeout;
+  }
+
+  /** How long running calls may take at a stop. The rest of the time is for leaving the group. */
+  Duration timeForCalls() {
+    return timeout.minus(timeout.dividedBy(6));
   }
 
   /** A processor takes the place of those of its group that have ended. */
@@ -33,12 +55,13 @@ final class ProcessorLifecycle
     processors.removeIf(
         earlier ->
             groupOf(earlier).equals(groupOf(processor))
-                && (earlier.failure().isPresent() || isClosed(earlier)));
+                && (earlier.failure().isPresent() || earlier.isClosed()));
     processors.add(processor);
-    if (isStopped) {
+    if (isClosing) {
       processor.close();
-    } else if (isReady) {
-      processor.start();
+    } else if (properties.autoStartup()) {
+      due.add(processor);
+      startDue();
     }
   }
 
@@ -64,31 +87,86 @@ final class ProcessorLifecycle
   }
 
   private static boolean isClosed(ExactlyOnceProcessor processor) {
-    return processor.failure().isEmpty() && processor.report().state() == WorkerState.STOPPED;
+    return processor.failure().isEmpty() && processor.isClosed();
   }
 
-  boolean hasStartedProcessors() {
-    return isReady;
+  /** Why a processor that has not failed does not run. */
+  String whyNotRunning() {
+    if (!isReady) {
+      return "the application is not ready";
+    }
+    return properties.autoStartup()
+        ? "the processor is stopped"
+        : "hamstring.auto-startup is false";
   }
 
   @Override
-  public void onApplicationEvent(ApplicationReadyEvent event) {
-    // A child context, too, reports here that it is ready.
-    if (event.getApplicationContext() == context) {
+  public boolean supportsEventType(Class<? extends ApplicationEvent> type) {
+    return type == ApplicationReadyEvent.class || type == ContextClosedEvent.class;
+  }
+
+  /** The events of a child context arrive here too. */
+  @Override
+  public void onApplicationEvent(ApplicationEvent event) {
+    if (event instanceof ApplicationReadyEvent ready && ready.getApplicationContext() == context) {
       isReady = true;
-      processors.forEach(ExactlyOnceProcessor::start);
+      warnOfUnknownGroups();
+      startDue();
+    } else if (event.getSource() == context) {
+      isClosing = true;
+      // Spring stops only what runs.
+      if (isStopped) {
+        stop();
+      }
+    }
+  }
+
+  private void warnOfUnknownGroups() {
+    var groups = processors.stream().map(ProcessorLifecycle::groupOf).toList();
+    for (var group : properties.continueFromDatabase()) {
+      if (!groups.contains(group)) {
+        LOG.warn(
+            "hamstring.continue-from-database names '{}', but the groups are {}", group, groups);
+      }
+    }
+  }
+
+  private void startDue() {
+    if (isReady && !isStopped) {
+      for (var processor = due.poll(); processor != null; processor = due.poll()) {
+        processor.start();
+      }
     }
   }
 
   @Override
   public void start() {
-    // Runners and migrations still follow, so the processors wait for the event.
+    isStopped = false;
+    startDue();
   }
 
   @Override
   public void stop() {
     isStopped = true;
-    processors.forEach(ExactlyOnceProcessor::close);
+    long deadline = System.nanoTime() + timeout.toNanos();
+    processors.stream().filter(ExactlyOnceProcessor::isRunning).forEach(due::add);
+    processors.forEach(processor -> processor.stop(Duration.ZERO));
+    for (var processor : processors) {
+      var left = Duration.ofNanos(Math.max(0, deadline - System.nanoTime()));
+      if (isClosing) {
+        close(processor, left);
+      } else {
+        processor.stop(left);
+      }
+    }
+  }
+
+  private static void close(ExactlyOnceProcessor processor, Duration left) {
+    try {
+      processor.close(left);
+    } catch (RuntimeException failure) {
+      LOG.warn("cannot close the processor of the group {}", groupOf(processor), failure);
+    }
   }
 
   @Override
@@ -96,17 +174,10 @@ final class ProcessorLifecycle
     return !isStopped;
   }
 
-  /** A closed processor cannot start again. */
-  @Override
-  public boolean isPauseable() {
-    return false;
-  }
-
   /** After a failed start, Spring only destroys its beans. */
   @Override
   public void destroy() {
-    if (!isStopped) {
-      stop();
-    }
+    isClosing = true;
+    stop();
   }
 }

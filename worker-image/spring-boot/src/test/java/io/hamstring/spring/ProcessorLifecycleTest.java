@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.hamstring.contract.report.WorkerReport.WorkerState;
 import io.hamstring.kafka.ExactlyOnceProcessor;
 import io.hamstring.stage.Batch;
 import io.hamstring.stage.Result;
@@ -22,6 +23,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.ApplicationRunner;
@@ -33,6 +35,8 @@ import org.springframework.boot.availability.LivenessState;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.test.context.FilteredClassLoader;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -77,6 +81,65 @@ class ProcessorLifecycleTest {
         .hasMessageContaining("the migration has failed");
 
     assertThat(events.all()).containsExactly("processor closed", "pool closed");
+  }
+
+  @Test
+  void aProcessorFollowsItsContextAndIsClosedOnce() {
+    try (var context = run(getClass().getClassLoader())) {
+      var processor = context.getBean(ExactlyOnceProcessor.class);
+      context.pause();
+      assertThat(processor.report().state()).isEqualTo(WorkerState.STOPPED);
+      assertThat(waits(context)).contains("the processor is stopped");
+
+      context.restart();
+      assertThat(processor.report().restart()).isEqualTo(2);
+      context.stop();
+      assertThat(processor.isRunning()).isFalse();
+      context.start();
+      // This start comes before the stop has ended.
+      processor.stop(Duration.ZERO);
+      processor.start();
+      await().atMost(PATIENCE).until(() -> processor.report().restart() == 4);
+      context.pause();
+      assertThat(events.all()).doesNotContain("processor closed");
+    }
+
+    assertThat(events.all()).endsWith("processor closed", "pool closed").doesNotHaveDuplicates();
+  }
+
+  @Test
+  void aPropertyLeavesTheStartToTheApplication() {
+    try (var context = run(getClass().getClassLoader(), "--hamstring.auto-startup=false")) {
+      var processor = context.getBean(ExactlyOnceProcessor.class);
+      context.restart();
+      assertThat(waits(context)).contains("hamstring.auto-startup is false");
+
+      processor.start();
+      context.restart();
+      assertThat(processor.isRunning()).isTrue();
+    }
+  }
+
+  @Test
+  void onlyASinkCanContinueFromADatabase() {
+    assertThatThrownBy(
+            () -> run(getClass().getClassLoader(), "--hamstring.continue-from-database=orders"))
+        .hasMessageContaining("the group orders has no JdbcSink");
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void settingsWithoutAnEffectAreNamed(CapturedOutput log) {
+    var latest = "--spring.kafka.consumer.auto-offset-reset=latest";
+    run(getClass().getClassLoader(), latest, "--spring.kafka.properties.auto.offset.reset=latest")
+        .close();
+    assertThat(log).doesNotContain("applies only to listeners");
+
+    run(getClass().getClassLoader(), latest, "--hamstring.continue-from-database=true").close();
+    assertThat(log)
+        .contains(
+            "auto-offset-reset=latest applies only to listeners",
+            "names 'true', but the groups are [orders]");
   }
 
   @Test

@@ -3,10 +3,12 @@ package io.hamstring.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hamstring.jdbc.InvalidRecordException;
 import io.hamstring.jdbc.JdbcRecordWriter;
 import io.hamstring.jdbc.JdbcSink;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.ProcessorUnavailableException;
+import io.hamstring.stage.RecordConflictException;
 import io.hamstring.stage.Result;
 import io.hamstring.stage.StageContext;
 import jakarta.persistence.Entity;
@@ -18,28 +20,36 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.function.BiConsumer;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationContext;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.jdbc.datasource.lookup.IsolationLevelDataSourceRouter;
 import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.kafka.core.DefaultKafkaProducerFactory;
+import org.springframework.kafka.transaction.KafkaTransactionManager;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
+import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
-import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
+@ExtendWith(OutputCaptureExtension.class)
 class SinkTransactionTest {
 
   private static final String INSERT = "INSERT INTO orders VALUES (?)";
@@ -80,7 +90,7 @@ class SinkTransactionTest {
   }
 
   @Test
-  void listenersLearnOnlyOfCommittedRows() throws Exception {
+  void listenersLearnOnlyOfCommittedRows(CapturedOutput log) throws Exception {
     var committed = new ArrayList<String>();
 
     assertExact(
@@ -99,12 +109,14 @@ class SinkTransactionTest {
                 }));
 
     assertThat(committed).containsExactly("a true", "b true", "c true");
+    assertThat(log).containsOnlyOnce("add withTransactionPerRecord()");
   }
 
   @Test
-  void aSwallowedRollbackCommitsNothing() {
-    assertThatThrownBy(() -> write(this::insertOrIgnore, "bad", "a"))
-        .isInstanceOf(UnexpectedRollbackException.class);
+  void aSwallowedRollbackIsAConflictThatNamesTheRemedies() throws Exception {
+    assertThat(failureOf(this::insertOrIgnore, "bad", "a"))
+        .isInstanceOf(RecordConflictException.class)
+        .hasMessageContainingAll("NESTED", "ON CONFLICT");
     assertThat(rows()).isEmpty();
   }
 
@@ -117,39 +129,139 @@ class SinkTransactionTest {
   }
 
   @Test
-  void jpaIsRefusedByNameAndBlamesNoRecord() {
-    withJpa(
-        (transaction, entities) -> {
-          assertRefused(
-              (record, connection) ->
-                  transaction.executeWithoutResult(status -> entities.persist(new Note())));
-          assertRefused((record, connection) -> entities.persist(new Note()));
+  void aTemplateCannotCommit() throws Exception {
+    var failure =
+        failureOf(
+            (record, unused) ->
+                jdbc.execute(
+                    (Connection connection) -> {
+                      connection.commit();
+                      return null;
+                    }),
+            "a");
 
-          transaction.executeWithoutResult(status -> entities.persist(new Note()));
-          assertThat(jdbc.queryForObject("SELECT count(*) FROM note", Long.class)).isOne();
-        });
+    assertThat(failure)
+        .isInstanceOf(ProcessorUnavailableException.class)
+        .hasMessageContaining("calls commit()");
   }
 
-  private void withJpa(BiConsumer<TransactionTemplate, EntityManager> test) {
+  @Test
+  void jpaAndTheManagerOfJdbcJoinOneTransaction() {
+    withJpa()
+        .run(
+            context -> {
+              var jpa = new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
+
+              assertExact(
+                  (record, connection) -> {
+                    jpa.executeWithoutResult(
+                        status -> entities(context).persist(new Note(record.offset())));
+                    insertInTransaction(record.text());
+                  });
+
+              assertThat(jdbc.queryForList("SELECT id FROM note ORDER BY id", Long.class))
+                  .containsExactly(0L, 1L, 3L);
+            });
+  }
+
+  @Test
+  void anotherDataSourceIsNamedAndLosesNoEntity(CapturedOutput log) {
+    withJpa()
+        .run(
+            context -> {
+              var sink =
+                  JdbcSink.ofRecords(
+                      new DelegatingDataSource(dataSource),
+                      (record, connection) -> entities(context).persist(new Note(1)));
+
+              assertThatThrownBy(() -> write(sink, "a"))
+                  .isInstanceOf(ProcessorUnavailableException.class)
+                  .hasMessageContaining("EntityManager");
+              assertThat(log).containsOnlyOnce("is not the application's");
+            });
+  }
+
+  @Test
+  void theManagersOfKafkaAndOfAnotherDatabaseAreNotUsed(CapturedOutput log) {
     new ApplicationContextRunner()
+        .withConfiguration(AutoConfigurations.of(HamstringAutoConfiguration.class))
+        .withBean(JdbcTemplate.class, () -> jdbc)
+        .withBean(
+            "other",
+            PlatformTransactionManager.class,
+            () -> new JdbcTransactionManager(new DriverManagerDataSource("jdbc:none")))
+        .withBean(
+            "kafka",
+            PlatformTransactionManager.class,
+            () ->
+                new KafkaTransactionManager<>(
+                    new DefaultKafkaProducerFactory<>(Map.of("transactional.id", "shop"))))
+        .run(
+            context -> {
+              assertThat(context).hasNotFailed();
+              assertExact((record, connection) -> insertInTransaction(record.text()));
+            });
+
+    assertThat(log).doesNotContain("is not the application's", "withTransactionPerRecord()");
+  }
+
+  @Test
+  void aRoutingDataSourceIsNamed(CapturedOutput log) throws Exception {
+    var routing = new IsolationLevelDataSourceRouter();
+    routing.setTargetDataSources(Map.of());
+    routing.setDefaultTargetDataSource(dataSource);
+    routing.afterPropertiesSet();
+
+    write(
+        JdbcSink.ofRecords(new LazyConnectionDataSourceProxy(routing), (record, connection) -> {})
+            .withTransactionPerRecord(),
+        "a",
+        "b");
+
+    assertThat(log).containsOnlyOnce("routing DataSource " + routing.getClass().getName());
+  }
+
+  @Test
+  void aFailureAfterTheCommitOfOneRecordBlamesNone(CapturedOutput log) throws Exception {
+    var sink =
+        JdbcSink.ofRecords(
+            dataSource,
+            (record, connection) -> {
+              insertInTransaction(record.text());
+              TransactionSynchronizationManager.registerSynchronization(
+                  new TransactionSynchronization() {
+                    @Override
+                    public void afterCommit() {
+                      throw new InvalidRecordException("too late");
+                    }
+                  });
+            });
+
+    assertThat(write(sink.withTransactionPerRecord(), "a", "b").rejectedRecords()).isEmpty();
+    assertThat(rows()).containsExactly("a", "b");
+    assertThat(log).contains("too late").doesNotContain("withTransactionPerRecord()");
+  }
+
+  private ApplicationContextRunner withJpa() {
+    return new ApplicationContextRunner()
         .withBean(DataSource.class, () -> dataSource)
-        .withUserConfiguration(Entities.class)
+        .withBean(
+            PersistenceManagedTypes.class, () -> PersistenceManagedTypes.of(Note.class.getName()))
         .withPropertyValues("spring.jpa.hibernate.ddl-auto=create")
         .withConfiguration(
             AutoConfigurations.of(
-                HibernateJpaAutoConfiguration.class, HamstringAutoConfiguration.class))
-        .run(
-            context ->
-                test.accept(
-                    new TransactionTemplate(context.getBean(PlatformTransactionManager.class)),
-                    SharedEntityManagerCreator.createSharedEntityManager(
-                        context.getBean(EntityManagerFactory.class))));
+                HibernateJpaAutoConfiguration.class, HamstringAutoConfiguration.class));
   }
 
-  private void assertRefused(JdbcRecordWriter writer) {
-    assertThatThrownBy(() -> write(writer, "a"))
-        .isInstanceOf(ProcessorUnavailableException.class)
-        .hasMessageContaining("JPA cannot join");
+  private static EntityManager entities(ApplicationContext context) {
+    return SharedEntityManagerCreator.createSharedEntityManager(
+        context.getBean(EntityManagerFactory.class));
+  }
+
+  private Exception failureOf(JdbcRecordWriter writer, String... texts) throws Exception {
+    var sink = JdbcSink.ofRecords(dataSource, writer);
+    sink.prepare();
+    return sink.processUntilFailure(TestRecord.batchOf(texts), null).failure();
   }
 
   private void insertOrIgnore(InputRecord record, Connection unused) {
@@ -170,7 +282,11 @@ class SinkTransactionTest {
   }
 
   private Result<Void> write(JdbcRecordWriter writer, String... texts) throws Exception {
-    try (var sink = JdbcSink.ofRecords(dataSource, writer)) {
+    return write(JdbcSink.ofRecords(dataSource, writer), texts);
+  }
+
+  private static Result<Void> write(JdbcSink sink, String... texts) throws Exception {
+    try (sink) {
       sink.init(new StageContext("shop", List.of(), Map.of()));
       sink.prepare();
       return sink.process(TestRecord.batchOf(texts), null);
@@ -181,11 +297,14 @@ class SinkTransactionTest {
     return jdbc.queryForList("SELECT name FROM orders ORDER BY name", String.class);
   }
 
-  @AutoConfigurationPackage
-  static class Entities {}
-
   @Entity(name = "Note")
   static class Note {
-    @Id long id = 1;
+    @Id long id;
+
+    Note() {}
+
+    Note(long id) {
+      this.id = id;
+    }
   }
 }

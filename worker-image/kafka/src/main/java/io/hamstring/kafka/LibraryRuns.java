@@ -1,0 +1,49 @@
+package io.hamstring.kafka;
+
+import io.hamstring.contract.names.Incarnation;
+import io.hamstring.contract.settings.WorkerSettings;
+import io.hamstring.kafka.runtime.LoopRun;
+import io.hamstring.kafka.runtime.RestartableLoop;
+import io.hamstring.recovery.loop.ProcessingLoop;
+import io.hamstring.recovery.runtime.WorkerThreads;
+import io.hamstring.stage.StageProcessor;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.io.IOException;
+import java.time.Instant;
+
+/** Creates the loop for each start of a processor. To the brokers, each is a restarted program. */
+record LibraryRuns(
+    WorkerSettings settings,
+    StageProcessor<?> processor,
+    InstanceFolder instance,
+    MeterRegistry metrics,
+    Runnable beforeJoin)
+    implements RestartableLoop.Runs {
+
+  @Override
+  public LoopRun next() throws IOException {
+    var restarts = RestartCounter.openAndIncrement(instance.path(), Instant.now());
+    var incarnation =
+        new Incarnation("library", "library", "library", instance.id(), restarts.current());
+    var workerThreads = new WorkerThreads(settings.stage().maxCalls());
+    var clients =
+        new LibraryClientFactory(settings, incarnation, restarts, metrics, processor, beforeJoin)
+            .creatingChangelogs();
+    var loop =
+        new ProcessingLoop(
+            settings, incarnation, clients, processor, workerThreads, new RecoveryLogger());
+    loop.observe(new LoopMeters(metrics, loop.report()));
+    var meters = new ReportMeters(metrics, loop.report());
+    return new LoopRun(
+        "hamstring-" + settings.stage().group(),
+        loop,
+        workerThreads,
+        new LostDeliveriesLog().andThen(meters::update));
+  }
+
+  void release() {
+    try (instance) {
+      processor.close();
+    }
+  }
+}
