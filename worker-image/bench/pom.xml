@@ -37,6 +37,25 @@
       <artifactId>hamstring-jdbc</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- Only "run.sh listener" has these two, because they change how a sink commits. -->
+    <dependency>
+      <groupId>io.hamstring</groupId>
+      <artifactId>hamstring-spring-boot-starter</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-starter</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-jdbc</artifactId>
+      <version>7.1.0</version>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>com.zaxxer</groupId>
       <artifactId>HikariCP</artifactId>

@@ -8,6 +8,8 @@ bench=$(CDPATH= cd -- "$(dirname -- "$0")" && pwd -P)
 root=$(dirname -- "$(dirname -- "$bench")")
 stamp=$bench/target/bench.stamp
 path=$bench/target/bench-classpath.txt
+# This class path also has Spring.
+[ "${1:-}" != listener ] || path=$bench/target/startup-classpath.txt
 
 fail() {
   echo "run.sh: $*" >&2
@@ -20,7 +22,7 @@ command -v "$java" >/dev/null 2>&1 || fail "no Java found; install JDK 17 or new
 up_to_date() {
   [ -f "$stamp" ] && [ -f "$path" ] || return 1
   set -- "$root/pom.xml"
-  for module in contract stage-api deprecated-api recovery broker kafka stage-support dns-traffic dns-stages clickhouse-sink jdbc formats worker; do
+  for module in contract stage-api deprecated-api recovery broker kafka stage-support dns-traffic dns-stages clickhouse-sink jdbc spring-boot formats worker; do
     [ -d "$root/worker-image/$module/target/classes" ] || return 1
     set -- "$@" "$root/worker-image/$module/pom.xml" "$root/worker-image/$module/src/main"
   done

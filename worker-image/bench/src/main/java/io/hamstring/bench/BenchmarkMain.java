@@ -38,7 +38,7 @@ import picocli.CommandLine.Spec;
  */
 @Command(
     name = "run.sh",
-    subcommands = {StateTakeoverMain.class, SqlMain.class, AvroMain.class},
+    subcommands = {StateTakeoverMain.class, SqlMain.class, ListenerMain.class, AvroMain.class},
     sortOptions = false,
     usageHelpAutoWidth = true,
     showDefaultValues = true,

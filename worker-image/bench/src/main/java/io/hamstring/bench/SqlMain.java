@@ -7,7 +7,6 @@ import io.hamstring.bench.support.BenchBroker;
 import io.hamstring.broker.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,6 +76,17 @@ final class SqlMain implements Callable<Integer> {
           command.commandLine(),
           "--records must be at least 10000, and the other options at least 1");
     }
+    return withServers(records, batchSize, this::measure);
+  }
+
+  /** Returns whether its checks have passed. */
+  interface Measurement {
+    boolean run(SqlRuns runs) throws IOException, SQLException;
+  }
+
+  /** Runs a measurement with a broker and PostgreSQL, and returns the exit status. */
+  static int withServers(int records, int batchSize, Measurement measurement)
+      throws IOException, SQLException {
     if (PostgresServer.programs().isEmpty()) {
       print("run.sh: install Debian's package postgresql");
       return 1;
@@ -90,18 +100,18 @@ final class SqlMain implements Callable<Integer> {
       pool.setUsername(PostgresServer.USER);
       pool.setPassword(SqlRuns.PASSWORD);
       pool.setMaximumPoolSize(2);
-      return measure(new SqlRuns(broker, server, pool, folder, records, batchSize), folder) ? 0 : 1;
+      return measurement.run(new SqlRuns(broker, server, pool, folder, records, batchSize)) ? 0 : 1;
     } finally {
       BenchmarkMain.deleteAll(folder);
     }
   }
 
-  private boolean measure(SqlRuns runs, Path folder) throws IOException, SQLException {
+  private boolean measure(SqlRuns runs) throws IOException, SQLException {
     runs.prepare();
     var broker = runs.broker();
     var clients =
         ClientSettings.ofLibrary(
-            broker.servers(), broker.newTopic("empty", 1), folder.resolve("settings"));
+            broker.servers(), broker.newTopic("empty", 1), runs.folder().resolve("settings"));
     var measured = new ArrayList<Round>();
     int sinkBatchSize = batchSize;
     for (int number = -WARM_UP_ROUNDS; number < rounds; number++) {
@@ -168,7 +178,7 @@ final class SqlMain implements Callable<Integer> {
     }
   }
 
-  private static void print(String format, Object... values) {
+  static void print(String format, Object... values) {
     System.out.printf(Locale.ROOT, format + "%n", values);
   }
 }

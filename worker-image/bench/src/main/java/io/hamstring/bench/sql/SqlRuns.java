@@ -48,9 +48,9 @@ public record SqlRuns(
   public static final String DATABASE = "postgres";
   public static final String PASSWORD = "benchmark";
 
-  private static final String TOPIC = "payments";
+  static final String TOPIC = "payments";
   private static final int PARTITIONS = 6;
-  private static final Duration TIMEOUT = Duration.ofMinutes(10);
+  static final Duration TIMEOUT = Duration.ofMinutes(10);
 
   /** The result of a run. Two are comparable if their batches have about the same size. */
   public record Speed(double rowsPerSecond, int rowsPerBatch) {}
@@ -185,7 +185,7 @@ public record SqlRuns(
     return broker.committedOffsets(group).values().stream().mapToLong(Long::longValue).sum();
   }
 
-  private void checkAndEmptyTable() {
+  void checkAndEmptyTable() {
     var counts =
         server.query(
             DATABASE,

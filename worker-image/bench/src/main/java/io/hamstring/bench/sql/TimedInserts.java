@@ -39,7 +39,12 @@ final class TimedInserts implements JdbcBatchWriter {
       }
       insert.executeBatch();
     }
-    rows += values.size();
+    count(values.size());
+  }
+
+  /** Counts the rows of one transaction. */
+  void count(int inserted) {
+    rows += inserted;
     batches++;
     if (rowsAtStart == 0 && rows >= total / 10) {
       rowsAtStart = rows;

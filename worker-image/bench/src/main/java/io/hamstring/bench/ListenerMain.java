@@ -1,0 +1,75 @@
+package io.hamstring.bench;
+
+import io.hamstring.bench.sql.ListenerRuns;
+import io.hamstring.bench.sql.SqlRuns;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.concurrent.Callable;
+import java.util.stream.DoubleStream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** Measures the ratio {@code sink/listener}. PostgreSQL has its default settings, with fsync. */
+@Command(
+    name = "listener",
+    description =
+        "Compares a sink that commits each record with Spring's listener container. Fails if rows are lost or duplicated.",
+    showDefaultValues = true,
+    mixinStandardHelpOptions = true)
+final class ListenerMain implements Callable<Integer> {
+
+  private static final Ratio.Goal GOAL = new Ratio.Goal(0.6, true);
+  private static final int WARM_UP_ROUNDS = 2;
+  private static final int MIN_RECORDS = 1_000;
+
+  @Option(names = "--records", description = "Number of records that each run copies.")
+  private int records = 10_000;
+
+  @Option(names = "--rounds", description = "Number of measured rounds. An interval needs five.")
+  private int rounds = 5;
+
+  @Spec private CommandSpec command;
+
+  @Override
+  public Integer call() throws IOException, SQLException {
+    if (records < MIN_RECORDS || rounds < 1) {
+      throw new ParameterException(
+          command.commandLine(), "--records must be at least 1000, and --rounds at least 1");
+    }
+    return SqlMain.withServers(records, 1, this::measure);
+  }
+
+  private boolean measure(SqlRuns runs) throws IOException {
+    runs.prepare();
+    var ratios = DoubleStream.builder();
+    for (int number = -WARM_UP_ROUNDS; number < rounds; number++) {
+      ratios.add(round(new ListenerRuns(runs), number));
+    }
+    var estimate = Estimate.of(ratios.build().skip(WARM_UP_ROUNDS));
+    var ratio = new Ratio("sink/listener", estimate, "listener", GOAL);
+    SqlMain.print(
+        "%s: %.2f (90 %% interval %.2f to %.2f); goal %s: %s",
+        ratio.name(), estimate.median(), estimate.low(), estimate.high(), GOAL, ratio.verdict());
+    return true;
+  }
+
+  /** The candidates take turns at being first. */
+  private static double round(ListenerRuns runs, int number) throws IOException {
+    double sink;
+    double listener;
+    if (number % 2 == 0) {
+      listener = runs.listener("listener" + number);
+      sink = runs.sink("sink" + number);
+    } else {
+      sink = runs.sink("sink" + number);
+      listener = runs.listener("listener" + number);
+    }
+    SqlMain.print(
+        "sink %,7.0f rows/s, listener %,7.0f rows/s%s",
+        sink, listener, number < 0 ? " (warm-up)" : "");
+    return sink / listener;
+  }
+}
