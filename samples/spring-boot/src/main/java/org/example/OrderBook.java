@@ -1,6 +1,5 @@
 package org.example;
 
-import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -8,21 +7,21 @@ import org.springframework.transaction.annotation.Transactional;
 @Service
 class OrderBook {
 
-  private final JdbcTemplate jdbc;
+  private final OrderRepository orders;
+  private final TotalRepository totals;
 
-  OrderBook(JdbcTemplate jdbc) {
-    this.jdbc = jdbc;
+  OrderBook(OrderRepository orders, TotalRepository totals) {
+    this.orders = orders;
+    this.totals = totals;
   }
 
   @Transactional
   void add(Order order) {
-    jdbc.update("INSERT INTO orders VALUES (?, ?, ?)", order.id(), order.customer(), order.cents());
-    jdbc.update(
-        """
-        INSERT INTO totals VALUES (?, ?)
-        ON CONFLICT (customer) DO UPDATE SET cents = totals.cents + excluded.cents
-        """,
-        order.customer(),
-        order.cents());
+    orders.save(new BookedOrder(order));
+    var total =
+        totals
+            .findByCustomer(order.customer())
+            .orElseGet(() -> totals.save(new Total(order.customer())));
+    total.add(order.cents());
   }
 }

@@ -1,6 +1,7 @@
 package org.example;
 
 import io.hamstring.jdbc.InvalidRecordException;
+import io.hamstring.jdbc.JdbcRecordWriter;
 import io.hamstring.jdbc.JdbcSink;
 import io.hamstring.kafka.ExactlyOnceProcessor;
 import io.hamstring.spring.ProcessorBuilders;
@@ -36,17 +37,15 @@ public class ShopApplication {
   @Bean
   ExactlyOnceProcessor bookings(ProcessorBuilders builders, DataSource dataSource, OrderBook book)
       throws IOException {
+    JdbcRecordWriter writer =
+        (record, connection) ->
+            book.add(
+                read(record).orElseThrow(() -> new InvalidRecordException("it is not an order")));
     return builders
         .forGroup("bookings")
         .from("orders")
         .deadLetterTopic("invalid-orders")
-        .startBatches(
-            JdbcSink.ofRecords(
-                dataSource,
-                (record, connection) ->
-                    book.add(
-                        read(record)
-                            .orElseThrow(() -> new InvalidRecordException("it is not an order")))));
+        .startBatches(JdbcSink.ofRecords(dataSource, writer).withTransactionPerRecord());
   }
 
   @Bean

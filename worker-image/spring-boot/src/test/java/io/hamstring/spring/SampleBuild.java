@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
+import org.springframework.boot.SpringBootVersion;
 import org.springframework.util.FileSystemUtils;
 
 /**
@@ -29,7 +30,11 @@ final class SampleBuild {
   static Path in(Path project) throws IOException {
     var sample = ROOT.resolve("samples/spring-boot");
     FileSystemUtils.copyRecursively(sample.resolve("src"), project.resolve("src"));
-    Files.copy(sample.resolve("pom.xml"), project.resolve("pom.xml"));
+    // The first version is that of the parent. -Dspring-boot.version so also applies to the sample.
+    var boot = "<version>" + SpringBootVersion.getVersion() + "</version>";
+    Files.writeString(
+        project.resolve("pom.xml"),
+        VERSION.matcher(Files.readString(sample.resolve("pom.xml"))).replaceFirst(boot));
     // Maven looks here first, so it takes no older libraries of ours that someone has installed.
     var downloads = Path.of("target/sample-downloads").toAbsolutePath();
     FileSystemUtils.deleteRecursively(downloads.resolve("io/hamstring"));

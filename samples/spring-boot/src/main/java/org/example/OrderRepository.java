@@ -1,0 +1,5 @@
+package org.example;
+
+import org.springframework.data.repository.CrudRepository;
+
+interface OrderRepository extends CrudRepository<BookedOrder, Long> {}
