@@ -91,6 +91,21 @@ public final class PostgresServer extends ServerProcess {
     return run("", "pg_dump", "--clean", "--if-exists", "-d", database);
   }
 
+  /** Starts a standby that streams from this server. {@code SELECT pg_promote()} promotes it. */
+  public PostgresServer startStandby() throws IOException {
+    var standby = new PostgresServer(password);
+    run(
+        "",
+        "pg_basebackup",
+        "--no-sync",
+        "--checkpoint=fast",
+        "--write-recovery-conf",
+        "--pgdata=" + standby.data());
+    settings.forEach(standby.settings::putIfAbsent);
+    standby.start();
+    return standby;
+  }
+
   @Override
   void launch() {
     try {

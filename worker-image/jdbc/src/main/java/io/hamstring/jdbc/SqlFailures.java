@@ -86,7 +86,7 @@ final class SqlFailures {
       return outcome;
     }
     return new RecordConflictException(
-        "a transactional method has failed or asked for a rollback, but the writer went on; let its exception pass, avoid it with ON CONFLICT, or use the propagation NESTED"
+        "a transactional method has failed or asked for a rollback, but the writer went on; let its exception pass, avoid it with ON CONFLICT, or without JPA use the propagation NESTED"
             + error.map(cause -> ": " + describe(cause)).orElse(""),
         error.orElse(null));
   }

@@ -462,10 +462,15 @@ class PostgresSinkTest extends JdbcSinkContract {
   void theRecipeForAnArrayColumn() throws Exception {
     database.execute("CREATE TABLE posts (id text, tags text[])");
 
-    follow("A JSON array", "", "a={\"tags\": [\"x,y\", \"z\"]}", "b={\"tags\": []}");
+    follow(
+        "A JSON array",
+        "",
+        "a={\"tags\": [\"x,y\", \"z\"]}",
+        "b={\"tags\": []}",
+        "c={\"tags\": null}");
 
     assertThat(database.rows("SELECT * FROM posts ORDER BY id"))
-        .containsExactly("a|{\"x,y\",z}", "b|{}");
+        .containsExactly("a|{\"x,y\",z}", "b|{}", "c|null");
   }
 
   @Test

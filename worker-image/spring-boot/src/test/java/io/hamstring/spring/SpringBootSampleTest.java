@@ -10,18 +10,14 @@ import io.hamstring.broker.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
@@ -83,7 +79,7 @@ class SpringBootSampleTest {
             });
     var line = "sending the receipt for order " + TRACED_ORDER;
     var receipt =
-        read("receipts").stream()
+        TestShop.read(kafka, "receipts").stream()
             .filter(one -> line.endsWith(one.value()))
             .findFirst()
             .orElseThrow();
@@ -205,7 +201,8 @@ class SpringBootSampleTest {
   }
 
   private void awaitExactRows() {
-    var query = "SELECT count(*), count(DISTINCT id), (SELECT sum(cents) FROM totals) FROM orders";
+    var query =
+        "SELECT count(*), count(DISTINCT order_id), (SELECT sum(cents) FROM totals) FROM orders";
     long count = goodOrders().count();
     var expected = count + "|" + count + "|" + goodOrders().mapToLong(id -> id + 1).sum();
     await()
@@ -213,24 +210,7 @@ class SpringBootSampleTest {
   }
 
   private List<String> sortedValues(String topic) {
-    return read(topic).stream().map(ConsumerRecord::value).sorted().toList();
-  }
-
-  private List<ConsumerRecord<String, String>> read(String topic) {
-    Map<String, Object> settings =
-        Map.of("bootstrap.servers", kafka.bootstrapServers(), "isolation.level", "read_committed");
-    try (var consumer =
-        new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
-      var partition = new TopicPartition(topic, 0);
-      consumer.assign(List.of(partition));
-      consumer.seek(partition, 0);
-      long end = consumer.endOffsets(List.of(partition)).get(partition);
-      var records = new ArrayList<ConsumerRecord<String, String>>();
-      while (consumer.position(partition) < end) {
-        consumer.poll(Duration.ofMillis(100)).forEach(records::add);
-      }
-      return records;
-    }
+    return TestShop.read(kafka, topic).stream().map(ConsumerRecord::value).sorted().toList();
   }
 
   private static double sum(String name, String group, SampleInstance first, SampleInstance second)

@@ -1,0 +1,168 @@
+package io.hamstring.spring;
+
+import io.hamstring.broker.BrokerProcess;
+import io.hamstring.broker.PostgresServer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.LongStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+import org.springframework.boot.SpringApplication;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/** The topics, the group and the database of one {@link ShopApplication}. All have its name. */
+record TestShop(BrokerProcess kafka, PostgresServer postgres, Path folder, String name) {
+
+  static final String PASSWORD = "secret";
+  static final String OUTBOX_TABLE =
+      "CREATE TABLE outbox (id bigserial PRIMARY KEY, topic text NOT NULL, key text, value text);";
+
+  private static final int PARTITIONS = 2;
+  private static final AtomicInteger NUMBERS = new AtomicInteger();
+
+  static TestShop create(BrokerProcess kafka, PostgresServer postgres, Path folder)
+      throws Exception {
+    var name = "shop" + NUMBERS.incrementAndGet();
+    var shop = new TestShop(kafka, postgres, folder, name);
+    postgres.query("postgres", "CREATE DATABASE " + name);
+    // Without a key, so that a record that is applied twice shows.
+    shop.query(
+        "CREATE TABLE booking (id bigint CHECK (id >= 0)); CREATE TABLE counter AS SELECT 0 AS total;"
+            + OUTBOX_TABLE);
+    try (var admin = Admin.create(shop.clientSettings())) {
+      admin
+          .createTopics(
+              List.of(
+                  new NewTopic(name, PARTITIONS, (short) 1),
+                  new NewTopic(name + "-dead", 1, (short) 1),
+                  new NewTopic(shop.output(), 1, (short) 1)))
+          .all()
+          .get();
+    }
+    return shop;
+  }
+
+  static ConditionFactory await() {
+    return Awaitility.await().pollInterval(Duration.ofMillis(200)).atMost(Duration.ofSeconds(60));
+  }
+
+  static List<Long> ids(long first, long end) {
+    return LongStream.range(first, end).boxed().toList();
+  }
+
+  ConfigurableApplicationContext start(
+      ShopApplication.Container container, ShopApplication.Code code, String... arguments) {
+    var application = new SpringApplication(ShopApplication.class);
+    application.setDefaultProperties(
+        Map.of(
+            "listens",
+            container == ShopApplication.Container.LISTENER,
+            "folder",
+            folder.resolve("state" + NUMBERS.incrementAndGet()).toString(),
+            "logging.level.org.apache.kafka",
+            "warn",
+            "spring.kafka.bootstrap-servers",
+            kafka.bootstrapServers(),
+            "spring.kafka.consumer.auto-offset-reset",
+            "earliest",
+            "spring.datasource.url",
+            postgres.url(name),
+            "spring.datasource.username",
+            PostgresServer.USER,
+            "spring.datasource.password",
+            PASSWORD,
+            "spring.datasource.hikari.minimum-idle",
+            0));
+    application.addInitializers(
+        context ->
+            context
+                .getBeanFactory()
+                .registerSingleton("setup", new ShopApplication.Setup(name, container, code)));
+    return application.run(arguments);
+  }
+
+  String output() {
+    return name + "-out";
+  }
+
+  void send(List<Long> ids) {
+    try (var producer =
+        new KafkaProducer<>(clientSettings(), new StringSerializer(), new StringSerializer())) {
+      ids.forEach(
+          id ->
+              producer.send(
+                  new ProducerRecord<>(name, Math.floorMod(id, PARTITIONS), null, id.toString())));
+    }
+  }
+
+  /** Waits until the group has committed at least this many records. */
+  void awaitCommitted(long records) {
+    try (var admin = Admin.create(clientSettings())) {
+      await()
+          .until(
+              () ->
+                  admin
+                      .listConsumerGroupOffsets(name)
+                      .partitionsToOffsetAndMetadata()
+                      .get()
+                      .values()
+                      .stream()
+                      .mapToLong(OffsetAndMetadata::offset)
+                      .sum(),
+              sum -> sum >= records);
+    }
+  }
+
+  String query(String sql) {
+    return postgres.query(name, sql);
+  }
+
+  List<Long> rows() {
+    return query("SELECT id FROM booking ORDER BY id").lines().map(Long::valueOf).toList();
+  }
+
+  List<Long> messages() {
+    return read(kafka, output()).stream()
+        .map(record -> Long.valueOf(record.value()))
+        .sorted()
+        .toList();
+  }
+
+  /** The committed records of a topic with one partition. */
+  static List<ConsumerRecord<String, String>> read(BrokerProcess kafka, String topic) {
+    Map<String, Object> settings =
+        Map.of("bootstrap.servers", kafka.bootstrapServers(), "isolation.level", "read_committed");
+    try (var consumer =
+        new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+      var partition = new TopicPartition(topic, 0);
+      consumer.assign(List.of(partition));
+      consumer.seek(partition, 0);
+      long end = consumer.endOffsets(List.of(partition)).get(partition);
+      var records = new ArrayList<ConsumerRecord<String, String>>();
+      while (consumer.position(partition) < end) {
+        consumer.poll(Duration.ofMillis(100)).forEach(records::add);
+      }
+      return records;
+    }
+  }
+
+  /** With more requests, a producer can get stuck if a new partition refuses its first one. */
+  private Map<String, Object> clientSettings() {
+    return Map.of(
+        "bootstrap.servers", kafka.bootstrapServers(), "max.in.flight.requests.per.connection", 1);
+  }
+}
