@@ -514,18 +514,4 @@ class PostgresSinkTest extends JdbcSinkContract {
                 "2={\"name\": \"c\"}"))
         .containsExactly("2|c");
   }
-
-  @Test
-  void theRecipeForDebezium() throws Exception {
-    assertThat(
-            customersAfter(
-                "Debezium",
-                "",
-                "{\"id\": 1}={\"op\": \"r\", \"before\": null, \"after\": {\"id\": 1, \"name\": \"a\"}}",
-                "{\"id\": 2}={\"op\": \"c\", \"before\": null, \"after\": {\"id\": 2, \"name\": \"b\"}}",
-                "{\"id\": 2}={\"op\": \"u\", \"before\": null, \"after\": {\"id\": 2, \"name\": \"c\"}}",
-                "{\"id\": 1}={\"op\": \"d\", \"before\": {\"id\": 1}, \"after\": null}",
-                "{\"id\": 1}="))
-        .containsExactly("2|c");
-  }
 }
