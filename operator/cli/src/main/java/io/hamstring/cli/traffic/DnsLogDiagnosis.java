@@ -146,7 +146,9 @@ final class DnsLogDiagnosis {
       }
       rejection = broken.or(() -> Optional.ofNullable(line.invalidBecause()));
       var refusal =
-          broken.isPresent() ? ofFields(number, line, broken.get()) : ofOther(number, line, text);
+          broken.isPresent()
+              ? ofFields(number, line, text, broken.get())
+              : ofOther(number, line, text);
       if (closest == null || refusal.progress.compareTo(closest.progress) > 0) {
         closest = refusal;
       }
@@ -217,9 +219,12 @@ final class DnsLogDiagnosis {
         : null;
   }
 
-  private static Refusal ofFields(long number, LogLine line, String rule) {
+  private static Refusal ofFields(long number, LogLine line, String text, String rule) {
     if (!line.isQuery()) {
-      return new Refusal(Progress.OTHER_RECORD, "has no DNS queries; " + FORMATS);
+      // Zeek's other logs have this field too.
+      return text.contains(LogLine.ZEEK_SRC_IP)
+          ? new Refusal(Progress.OTHER_RECORD, "has no DNS queries; " + FORMATS)
+          : new Refusal(Progress.OTHER_RECORD, unknownFormat(number, text));
     }
     var field = rule.substring(0, rule.lastIndexOf(':'));
     var value = line.fields().path(field);
@@ -290,9 +295,11 @@ final class DnsLogDiagnosis {
                   .formatted(number)
               + " #fields, for example with zeek-cut -C, and do not save the log with a spreadsheet");
     }
-    return new Refusal(
-        Progress.NOTHING,
-        "has an unknown format: line %d is '%s'; %s".formatted(number, excerpt(text), FORMATS));
+    return new Refusal(Progress.NOTHING, unknownFormat(number, text));
+  }
+
+  private static String unknownFormat(long number, String text) {
+    return "has an unknown format: line %d is '%s'; %s".formatted(number, excerpt(text), FORMATS);
   }
 
   private static String excerpt(String text) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.hamstring.cli.traffic.CheckedLog;
 import io.hamstring.cli.traffic.LogFile;
 import io.hamstring.stage.StageTestDriver;
@@ -20,12 +21,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs the logs of {@code dns-inputs-3} through the stages of the sample pipeline. */
+/** Runs the logs of resolvers through the stages of the sample pipeline. */
 class ResolverLogsTest {
 
   private static final Path INPUTS =
@@ -34,6 +36,13 @@ class ResolverLogsTest {
   private static final String EXTRA = "\\d+ [\\d.]+/\\d+ ";
 
   @TempDir private Path folder;
+
+  private PipelineFile pipeline;
+
+  @BeforeEach
+  void readPipeline() throws IOException {
+    pipeline = PipelineFile.read(PIPELINE);
+  }
 
   @ParameterizedTest
   @CsvSource({
@@ -146,6 +155,33 @@ class ResolverLogsTest {
         .hasMessageNotContainingAny("querylog", "log-queries");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "adguard.log, AdGuard Home",
+    "technitium.log, Technitium",
+    "gcp.log, Google Cloud DNS"
+  })
+  void otherJsonIsAnUnknownFormatUntilItHasTheFieldsOfTheManual(String file, String program)
+      throws Exception {
+    var path = INPUTS.resolveSibling("dns-inputs-4").resolve(file);
+    assertThatThrownBy(() -> notes(path))
+        .hasMessageContainingAll("has an unknown format: line 1", "config.fields");
+
+    var row =
+        Files.readString(Path.of("../docs/dns-logs.md")).split("\n\\| " + program + " \\| `")[1];
+    var fields = new YAMLMapper().readTree(row.substring(0, row.indexOf('`')));
+    for (var stage : pipeline.object().at("/spec/stages")) {
+      if (stage.path("type").asText().matches("logserver|collector")) {
+        stage.withObject("/config").set("fields", fields);
+      }
+    }
+
+    assertThat(notes(path))
+        .noneMatch(note -> note.contains("rejected") || note.contains("no time"));
+    assertThat(findings(run("logserver", lines(path), 2_000), 2_000))
+        .isEqualTo("dga-detector 10.9.4.66; domainator 10.9.4.77");
+  }
+
   private static String text(String file) throws IOException {
     return Files.readString(INPUTS.resolve(file));
   }
@@ -154,8 +190,8 @@ class ResolverLogsTest {
     return Files.writeString(folder.resolve("resolver.log"), log);
   }
 
-  private static List<String> notes(Path path) throws IOException {
-    return CheckedLog.of(path, PipelineFile.read(PIPELINE).collectorConfigs()).notes();
+  private List<String> notes(Path path) throws IOException {
+    return CheckedLog.of(path, pipeline.collectorConfigs()).notes();
   }
 
   private static List<String> lines(Path path) throws IOException {
@@ -165,7 +201,7 @@ class ResolverLogsTest {
   }
 
   /** Each detector with each client that it reports. */
-  private static String findings(List<String> lines, int batchSize) throws Exception {
+  private String findings(List<String> lines, int batchSize) throws Exception {
     var batches = run("dga-inspector", run("dga-collector", lines, batchSize), 50);
     Set<String> findings = new TreeSet<>();
     for (var detector : List.of("dga-detector", "domainator")) {
@@ -177,10 +213,9 @@ class ResolverLogsTest {
   }
 
   /** Returns what a stage writes to its first topic. */
-  private static List<String> run(String name, List<String> values, int batchSize)
-      throws Exception {
+  private List<String> run(String name, List<String> values, int batchSize) throws Exception {
     var stage =
-        PipelineFile.read(PIPELINE).resolve().stages().stream()
+        pipeline.resolve().stages().stream()
             .map(each -> each.settings().stage())
             .filter(each -> each.name().equals(name))
             .findFirst()
