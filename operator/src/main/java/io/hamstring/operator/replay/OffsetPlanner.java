@@ -127,7 +127,7 @@ record OffsetPlanner(
                     : log.start());
   }
 
-  private boolean hasStartedIn(String topic) {
+  boolean hasStartedIn(String topic) {
     return committed.keySet().stream().anyMatch(other -> other.topic().equals(topic));
   }
 
@@ -185,7 +185,7 @@ record OffsetPlanner(
     return new Replay.Move(partition, log.topicId(), from, position.offset() + 1);
   }
 
-  private List<Replay.Move> deadLetters(List<Replay> history) {
+  List<Replay.Move> deadLetters(List<Replay> history) {
     var moves = new ArrayList<Replay.Move>();
     group
         .logs(List.of(stage.settings().stage().onPoison().deadLetterTopic()))

@@ -87,20 +87,21 @@ record ReplayStep(
     }
     try (var group = groups.get()) {
       var committed = group.committed();
+      var planner = new OffsetPlanner(stage, group, committed);
       var fingerprint = RequestHistory.in(committed.values()).fingerprintOf(request.id());
       if (fingerprint.isPresent()) {
         return replay
             .withFingerprint(fingerprint.get())
             .in(
                 Replay.Phase.COMPLETED,
-                "the offsets in Kafka show that the request has run before",
+                "the offsets in Kafka show that the request has run before"
+                    + remainingDeadLetters(replay, planner),
                 now);
       }
       if (request.action().isAboutState() && workers.reports().isEmpty()) {
         throw ReplayException.temporary("no worker has reported which partitions wait");
       }
       group.requireOnlyOwnMembers();
-      var planner = new OffsetPlanner(stage, group, committed);
       var planned =
           replay.with(
               request.action() == ReplayRequest.Action.FROM_DATABASE
@@ -116,6 +117,21 @@ record ReplayStep(
       ReplayRetention.requireRoomFor(planned, history);
       return planned.in(Replay.Phase.STOPPING, "the stage's workers stop", now);
     }
+  }
+
+  /** The ID is stored before the workers begin, so it does not show that they have finished. */
+  private String remainingDeadLetters(Replay replay, OffsetPlanner planner) {
+    if (replay.action() != ReplayRequest.Action.DEAD_LETTERS) {
+      return "";
+    }
+    if (!planner.hasStartedIn(stage.settings().stage().onPoison().deadLetterTopic())) {
+      return "; Kafka no longer knows which dead letters it has processed, so a new id would process all of them";
+    }
+    long remaining = replay.with(planner.deadLetters(history)).records();
+    return remaining == 0
+        ? "; no dead letter remains"
+        : "; at most %d dead letters remain, because it was interrupted or they are newer; give the request a new id to process them"
+            .formatted(remaining);
   }
 
   /** The restore may have ended just before the request, or after its dry run. */

@@ -2,6 +2,7 @@ package io.hamstring.operator.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.operator.telemetry.Partition;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -12,6 +13,30 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RequestIdentityTest extends ReplayScenario {
 
   private static final String MARCH = "id: r, action: fromTime, time: '1970-01-01T00:00:30Z'";
+
+  @Test
+  void recreatedResourceSaysHowManyDeadLettersRemain() {
+    run("id: r, action: deadLetters");
+    group.offsets.put(new Partition("dead", 0), new StageGroup.Offset(8, ""));
+    group.offsets.put(new Partition("dead", 1), new StageGroup.Offset(5, ""));
+
+    assertThat(messageAfterRecreation()).contains("at most 3 dead letters remain", "new id");
+    assertThat(deadLetterEnds()).isEmpty();
+    run("id: next, action: deadLetters, dryRun: true");
+    assertThat(last().records()).isEqualTo(3);
+
+    group.offsets.put(new Partition("dead", 1), new StageGroup.Offset(8, ""));
+    assertThat(messageAfterRecreation()).endsWith("no dead letter remains");
+
+    group.offsets.keySet().removeIf(partition -> partition.topic().equals("dead"));
+    assertThat(messageAfterRecreation()).contains("a new id would process all of them");
+  }
+
+  private String messageAfterRecreation() {
+    replays = new PipelineReplays(List.of());
+    run("id: r, action: deadLetters");
+    return last().message();
+  }
 
   @Test
   void recreatedResourceRepeatsNoneOfTheLastTenRequests() {
