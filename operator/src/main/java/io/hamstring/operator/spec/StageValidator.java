@@ -2,6 +2,7 @@ package io.hamstring.operator.spec;
 
 import static java.util.stream.Collectors.joining;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.hamstring.api.v1alpha1.AuthenticationSpec.AuthenticationType;
 import io.hamstring.api.v1alpha1.HamstringPipelineSpec;
@@ -36,6 +37,8 @@ record StageValidator(StageGraph graph, ProblemCollector problems) {
           StageType.SQL, EnumSet.complementOf(EnumSet.of(StageType.MONITORING)),
           StageType.CUSTOM, EnumSet.allOf(StageType.class));
 
+  private static final int MAX_CONFIG_MAP_BYTES = 1 << 20;
+
   static void validate(
       HamstringPipelineSpec spec,
       PipelineIdentity identity,
@@ -48,6 +51,8 @@ record StageValidator(StageGraph graph, ProblemCollector problems) {
     graph.nodes().forEach(check::inputs);
     graph.nodes().forEach(check::outputs);
     graph.nodes().forEach(check::parallelRecords);
+    graph.nodes().forEach(check::className);
+    graph.nodes().forEach(check::configSize);
     graph.nodes().stream()
         .filter(node -> node.type() == StageType.SQL)
         .forEach(node -> check.sql(node, spec.timeouts.maxPollInterval));
@@ -108,6 +113,37 @@ record StageValidator(StageGraph graph, ProblemCollector problems) {
       problems.warn(
           writer.path(),
           "no stage or topic receives the output of '" + writer.name() + "', so it is discarded");
+    }
+  }
+
+  private void className(Node node) {
+    var processor = node.spec().processor;
+    var name = processor == null ? null : processor.className;
+    if (name != null && name.matches(".+\\.(java|class|kt|scala)")) {
+      problems.add(
+          node.path() + ".processor.className",
+          "is the name of a file",
+          "write " + name.substring(0, name.lastIndexOf('.')));
+    }
+  }
+
+  private void configSize(Node node) {
+    if (node.spec().config == null) {
+      return;
+    }
+    // As deep as in the workers' file, because the indentation counts too.
+    var nested = Map.of("pipeline", Map.of("stage", Map.of("config", node.spec().config)));
+    try {
+      int bytes = Mappers.YAML.writeValueAsBytes(nested).length;
+      if (bytes > MAX_CONFIG_MAP_BYTES) {
+        problems.add(
+            node.path() + ".config",
+            "needs %d KiB, but the workers' ConfigMap holds at most %d KiB"
+                .formatted(bytes >> 10, MAX_CONFIG_MAP_BYTES >> 10),
+            "shorten it, or let your stage read the data from a file in its image or a volume");
+      }
+    } catch (JsonProcessingException unwritable) {
+      problems.add(node.path() + ".config", unwritable.getOriginalMessage(), "simplify it");
     }
   }
 

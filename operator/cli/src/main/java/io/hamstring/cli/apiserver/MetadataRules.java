@@ -60,7 +60,8 @@ final class MetadataRules {
 
   private static String notDnsName(String field, JsonNode metadata) {
     return "metadata.%s: is %s; use a text of at most 63 lower-case letters, digits and '-', with a letter or digit at each end"
-        .formatted(field, metadata.get(field));
+            .formatted(field, metadata.get(field))
+        + TextForm.NAME.suggestion(metadata.get(field).asText(), "(?=.{1,63}$)" + DNS_LABEL);
   }
 
   private static List<String> entryProblems(String field, JsonNode metadata, String valuePattern) {

@@ -48,7 +48,9 @@ public final class ResourceValidator {
     checked
         .unknown()
         .forEach(field -> problems.add(field + ": is unknown; " + alternatives(field)));
-    checked.errors().forEach(error -> problems.add(error.field() + ": " + explain(error)));
+    checked
+        .errors()
+        .forEach(error -> problems.add(error.field() + ": " + explain(error, resource)));
     return problems;
   }
 
@@ -95,13 +97,18 @@ public final class ResourceValidator {
     return one.regionMatches(true, 0, other, 0, Math.min(one.length(), other.length()));
   }
 
-  private String explain(FieldError error) {
+  private String explain(FieldError error, JsonNode resource) {
     var field = schemaOf(error.field());
     var values = field.path("enum").valueStream().map(JsonNode::asText).toList();
     var message = error.message();
     if (message.startsWith("Required")) {
       return "is missing; "
           + (values.isEmpty() ? "add it" : "set it to one of " + String.join(", ", values));
+    }
+    if (message.endsWith("should match " + field.get("pattern"))) {
+      var pattern = field.path("pattern").asText();
+      var value = resource.at("/" + error.field().replace("]", "").replaceAll("[.\\[]", "/"));
+      return TextForm.of(pattern).map(form -> form.explain(value, pattern)).orElse(message);
     }
     boolean needsText = message.endsWith("must be of type string");
     if (needsText) {

@@ -71,12 +71,13 @@ public final class PipelineChecker {
       var resolution = resolve(document.content());
       warnings = new ArrayList<>(resolution.warnings());
       warnings.addAll(stagesNamedAsTopics(document.content().at("/spec/stages")));
+      warnings.addAll(PodValues.warnings(document.content().path("spec")));
       if (!resolution.problems().isEmpty()) {
         problems = resolution.problems();
       } else if (problems.isEmpty()) {
         problems = new ArrayList<>(claimNames(resolution.pipeline().orElseThrow()));
         problems.addAll(referenceProblems(resolution, objects));
-        problems.addAll(ByteQuantities.problems(document.content().path("spec"), "spec"));
+        problems.addAll(PodValues.problems(document.content().path("spec")));
       }
     }
     return new Findings(

@@ -1,6 +1,7 @@
 package io.hamstring.cli.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,6 +60,15 @@ class PipelineMistakesTest {
           type: custom   | name: again       | line 9: spec.stages[0].name is also set in line 8
           *topic         | *other            | line 16: found undefined alias other
           *topic         | &self [*self]     | does an alias contain itself?
+          example.Check  | example.Check.java  | :13: spec.stages[0].processor.className: is the name of a file; write org.example.Check
+          example.Check  | example.Check.class | is the name of a file; write org.example.Check
+          org.example.Check | src/main/java/org/example/Check.java | write "org.example.Check"
+          kafka:9092     | PLAINTEXT://a:1,SSL://b:2 | without a protocol, which follows from spec.kafka.tls and authentication; write "a:1,b:2"
+          kafka:9092     | kafka             | write "kafka:9092"
+          name: second   | name: count_visits | :15: spec.stages[1].name: is "count_visits", but needs lower-case letters, digits and '-', with a letter or digit at each end; write "count-visits"
+          name: second   | name: countVisits | write "count-visits"
+          name: orders   | name: My_Orders   | write "my-orders"
+          [checked]      | [checked orders]  | write "checked-orders"
           v1alpha1       | v1                | :1: apiVersion: must be hamstring.io/v1alpha1
           '  stages:'    | stages:           | :6: stages: is unknown
           topics: [&     | stages: [&        | :10: spec.stages[0].inputs.stages
@@ -97,6 +108,35 @@ class PipelineMistakesTest {
     assertThat(file.stages()).containsExactly("first", "second");
     assertThat(file.object().at("/spec/stages/1/type").asText()).isEqualTo("custom");
     assertThat(file.object().at("/spec/stages/1/config/value")).hasToString(json);
+  }
+
+  @Test
+  void aConfigMustFitIntoAConfigMap() throws IOException {
+    var large = PipelineFile.read(write(PIPELINE.replace("*topic", listOfKilobytes(1_300))));
+    var fitting = PipelineFile.read(write(PIPELINE.replace("*topic", listOfKilobytes(1_000))));
+
+    assertThatThrownBy(large::check)
+        .hasMessageContainingAll(":16: spec.stages[1].config: needs", "1024 KiB", "file");
+    assertThat(fitting.check()).isEmpty();
+  }
+
+  private static String listOfKilobytes(int count) {
+    return Collections.nCopies(count, "\n        " + "x".repeat(1_000)).toString();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"8080, 8080", "1.10, 1.1", "yes, true"})
+  void aVariableWithoutQuotesGetsAWarningWithItsValue(String written, String passed)
+      throws IOException {
+    var variable = "      template: {env: [{name: A, value: %s}]}".formatted(written);
+
+    assertThat(PipelineFile.read(write(PIPELINE + variable)).check())
+        .singleElement()
+        .asString()
+        .contains(
+            ":17: warning: spec.stages[1].template.env[0].value",
+            "gets \"" + passed + "\"",
+            "quotes");
   }
 
   @Test

@@ -1,0 +1,91 @@
+package io.hamstring.cli.apiserver;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Says in words what a pattern of the CRD asks for, and corrects the usual mistakes. */
+enum TextForm {
+  GROUP("a b", "a text without spaces at its ends", String::strip),
+  ADDRESSES(
+      "a:1,b:2",
+      "HOST:PORT, or several with commas between them, without a protocol, which follows from spec.kafka.tls and authentication",
+      TextForm::addresses),
+  URL(
+      "https://a",
+      "a URL that begins with http:// or https://, without a user, a password or a query",
+      text -> text.contains("://") ? text.strip() : "https://" + text.strip()),
+  PATH("/a", "an absolute path without spaces and commas", String::strip),
+  LABEL_KEY("a.b/C", "the key of a label, such as topology.kubernetes.io/zone", String::strip),
+  CLASS("a.B$C", "the name of a class with its package", TextForm::className),
+  TOPIC(
+      "A_b.c-d",
+      "letters, digits, '.', '_' and '-'",
+      text -> text.strip().replaceAll("[\\s/:]+", "-")),
+  IDENTIFIER(
+      "A_b",
+      "letters, digits and '_', and no digit at the start",
+      text -> text.strip().replaceAll("[\\s.-]+", "_")),
+  OBJECT_NAME(
+      "a.b-c",
+      "lower-case letters, digits, '.' and '-', with a letter or digit at each end",
+      TextForm::name),
+  NAME(
+      "a-b",
+      "lower-case letters, digits and '-', with a letter or digit at each end",
+      text -> name(text.replace('.', '-'))),
+  SIZE(
+      "16Mi",
+      "a whole number of bytes, or one with Ki, Mi, Gi, k, M or G",
+      text -> text.replaceAll("\\s|B$", ""));
+
+  /** A pattern has the first form whose example it accepts. */
+  private final String example;
+
+  private final String description;
+  private final UnaryOperator<String> correction;
+
+  TextForm(String example, String description, UnaryOperator<String> correction) {
+    this.example = example;
+    this.description = description;
+    this.correction = correction;
+  }
+
+  static Optional<TextForm> of(String pattern) {
+    return Stream.of(values()).filter(form -> form.example.matches(pattern)).findFirst();
+  }
+
+  /** Why a text does not match the pattern of this form. */
+  String explain(JsonNode text, String pattern) {
+    return "is " + text + ", but needs " + description + suggestion(text.asText(), pattern);
+  }
+
+  /** The end of a message with the corrected text; empty if that does not match either. */
+  String suggestion(String text, String pattern) {
+    var corrected = correction.apply(text);
+    return !corrected.isEmpty() && corrected.matches(pattern)
+        ? "; write " + TextNode.valueOf(corrected)
+        : "";
+  }
+
+  private static String addresses(String text) {
+    return Stream.of(text.strip().split("[,;\\s]+"))
+        .map(address -> address.replaceAll("^\\w+://|/$", ""))
+        .map(address -> address.contains(":") ? address : address + ":9092")
+        .collect(Collectors.joining(","));
+  }
+
+  private static String className(String text) {
+    return text.strip().replaceAll("^(.*/)?(java|classes)/|\\.(java|class)$", "").replace('/', '.');
+  }
+
+  private static String name(String text) {
+    return text.replaceAll("(?<=[a-z])(?=[A-Z])|[\\s_]+", "-")
+        .replaceAll("^-|-$", "")
+        .toLowerCase(Locale.ROOT);
+  }
+}

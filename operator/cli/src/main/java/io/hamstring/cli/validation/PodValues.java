@@ -1,0 +1,64 @@
+package io.hamstring.cli.validation;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Finds values in the settings of pods that are accepted, but may not mean what they seem to. */
+final class PodValues {
+
+  private static final Pattern SIZE =
+      Pattern.compile("\\.(?:(?:limits|requests)\\.(?:memory|ephemeral-storage)|sizeLimit)$");
+  private static final Pattern VARIABLE = Pattern.compile("\\.env\\[\\d+]\\.value$");
+
+  /** With more digits, a tool has probably written a real size in this unit. */
+  private static final Pattern THOUSANDTHS = Pattern.compile("\\d{1,6}(?:\\.\\d+)?m");
+
+  private record Field(String path, JsonNode value) {}
+
+  private PodValues() {}
+
+  /** Sizes such as {@code 512m}, which Kubernetes reads as thousandths of a byte. */
+  static List<String> problems(JsonNode spec) {
+    return fields(spec, "spec")
+        .filter(
+            field ->
+                SIZE.matcher(field.path).find()
+                    && THOUSANDTHS.matcher(field.value.asText()).matches())
+        .map(
+            field ->
+                "%s: is %s, which means thousandths of a byte; write %s"
+                    .formatted(
+                        field.path, field.value.asText(), field.value.asText().replace("m", "Mi")))
+        .toList();
+  }
+
+  /** Variables that the operator turns into text, after YAML has read 1.10 as 1.1 or 010 as 8. */
+  static List<String> warnings(JsonNode spec) {
+    return fields(spec, "spec")
+        .filter(
+            field ->
+                VARIABLE.matcher(field.path).find()
+                    && (field.value.isNumber() || field.value.isBoolean()))
+        .map(
+            field ->
+                "%s: is no text, so the variable gets \"%s\"; write the value in quotes to keep its spelling"
+                    .formatted(field.path, field.value))
+        .toList();
+  }
+
+  private static Stream<Field> fields(JsonNode node, String path) {
+    if (node.isArray()) {
+      return IntStream.range(0, node.size())
+          .boxed()
+          .flatMap(index -> fields(node.get(index), path + "[" + index + "]"));
+    }
+    // Kubernetes does not read a stage's own settings.
+    return node.isObject() && !path.endsWith(".config")
+        ? node.propertyStream()
+            .flatMap(entry -> fields(entry.getValue(), path + "." + entry.getKey()))
+        : Stream.of(new Field(path, node));
+  }
+}
