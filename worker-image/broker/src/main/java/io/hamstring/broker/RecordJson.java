@@ -2,17 +2,15 @@ package io.hamstring.broker;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import java.io.IOException;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.Optional;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -22,7 +20,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 /**
  * A Kafka record as one line of JSON, with the fields key, value, headers and timestamp. The same
  * form serves input and output. Bytes that are not UTF-8 are in keyBase64, valueBase64 and
- * headersBase64.
+ * headersBase64. Input may also come from {@code kcat -J} or {@code rpk topic consume}.
  */
 public final class RecordJson {
 
@@ -44,14 +42,6 @@ public final class RecordJson {
   private static final String EXAMPLE =
       "; write one record per line, such as {\"key\": \"a\", \"value\": {\"id\": 1}, \"headers\": {\"source\": \"shop\"}}";
 
-  /** Numbers keep their digits. */
-  private static final JsonMapper JSON =
-      JsonMapper.builder()
-          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-          .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-          .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
-          .build();
-
   private RecordJson() {}
 
   /**
@@ -60,7 +50,10 @@ public final class RecordJson {
    * @throws IllegalArgumentException if the line is no record; the message has the remedy
    */
   public static ProducerRecord<byte[], byte[]> parse(String topic, byte[] line) {
-    var json = object(line).orElseThrow(() -> invalid("it is not a JSON object in UTF-8"));
+    var json = JsonLine.object(line).orElseThrow(() -> noObject(line));
+    if (isOfKafkaTool(json)) {
+      renameFieldsOfTool(json);
+    }
     for (var field : json.properties()) {
       if (!FIELDS.contains(field.getKey())) {
         throw invalid("the field " + TextNode.valueOf(field.getKey()) + " is unknown");
@@ -83,14 +76,32 @@ public final class RecordJson {
 
   /** Whether a line that is about to become a value was probably meant as a whole record. */
   public static boolean looksLikeRecord(byte[] line) {
-    return object(line).filter(json -> json.has("key") && json.has("value")).isPresent();
+    return JsonLine.object(line)
+        .filter(json -> json.has("key") && json.has("value") || isOfKafkaTool(json))
+        .isPresent();
   }
 
-  private static Optional<JsonNode> object(byte[] line) {
-    try {
-      return Optional.of(JSON.readTree(line)).filter(JsonNode::isObject);
-    } catch (IOException | NumberFormatException noJson) {
-      return Optional.empty();
+  private static IllegalArgumentException noObject(byte[] line) {
+    return JsonLine.mistake(line)
+        .map(IllegalArgumentException::new)
+        .orElseGet(() -> invalid("it is not a JSON object in UTF-8"));
+  }
+
+  private static boolean isOfKafkaTool(JsonNode json) {
+    return json.has("topic") && json.has("partition") && json.has("offset");
+  }
+
+  private static void renameFieldsOfTool(ObjectNode json) {
+    json.remove(List.of("topic", "tstype", "broker", "key_schema_id", "value_schema_id"));
+    // rpk leaves out the value of a tombstone.
+    if (!json.has("value") && !json.has("valueBase64")) {
+      json.set("value", json.remove("payload"));
+    }
+    if (!json.has("timestamp")) {
+      json.set("timestamp", json.remove("ts"));
+    }
+    if (json.get("timestamp").asLong() == ConsumerRecord.NO_TIMESTAMP) {
+      json.remove("timestamp");
     }
   }
 
@@ -107,13 +118,32 @@ public final class RecordJson {
   /** A list holds the values of a repeated header. */
   private static void addHeaders(
       JsonNode headers, Function<JsonNode, byte[]> toBytes, ProducerRecord<byte[], byte[]> record) {
-    if (!headers.isObject() && !headers.isMissingNode() && !headers.isNull()) {
+    if (headers.isArray()) {
+      addListedHeaders(headers.iterator(), toBytes, record);
+    } else if (!headers.isObject() && !headers.isMissingNode() && !headers.isNull()) {
       throw invalid("headers must be an object");
     }
     headers.forEachEntry(
         (name, values) ->
             (values.isArray() ? values.valueStream() : Stream.of(values))
                 .forEach(value -> record.headers().add(name, toBytes.apply(value))));
+  }
+
+  /** rpk lists objects with a key and a value; kcat lists names and values in turn. */
+  private static void addListedHeaders(
+      Iterator<JsonNode> items,
+      Function<JsonNode, byte[]> toBytes,
+      ProducerRecord<byte[], byte[]> record) {
+    while (items.hasNext()) {
+      var item = items.next();
+      if (item.path("key").isTextual() && item.has("value")) {
+        record.headers().add(item.get("key").asText(), toBytes.apply(item.get("value")));
+      } else if (item.isTextual() && items.hasNext()) {
+        record.headers().add(item.asText(), toBytes.apply(items.next()));
+      } else {
+        throw invalid("headers must be an object");
+      }
+    }
   }
 
   private static byte[] bytes(JsonNode json, String field) {
@@ -160,7 +190,8 @@ public final class RecordJson {
 
   /** An object with only the key and the value of a record; each may be null. */
   public static ObjectNode keyAndValue(byte[] key, byte[] value) {
-    return JSON.createObjectNode()
+    return JsonNodeFactory.instance
+        .objectNode()
         .put(field("key", key), text(key))
         .put(field("value", value), text(value));
   }

@@ -44,7 +44,7 @@ final class RunInput {
       if (format == InputFormat.LINES && beginsWithRecord(checked.file())) {
         notes.add(
             checked.file().path()
-                + " has the fields key and value, but each whole line becomes a value without a"
+                + " seems to have records with keys and values, but each whole line becomes a value without a"
                 + " key; add --input-format records");
       }
     }

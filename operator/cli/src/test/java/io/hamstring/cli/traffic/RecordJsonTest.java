@@ -49,6 +49,16 @@ class RecordJsonTest {
       textBlock =
           """
           plain text                         | it is not a JSON object
+          {"value": 1},                      | it ends with a comma; remove it
+          {"value": {"a": 1, }}              | it has a comma before the bracket in column 20; remove it
+          {"value": [1,]}                    | it has a comma before the bracket in column 14; remove it
+          {                                  | the object does not end in this line; write one per line with jq -c .
+          [{"value": 1}]                     | it begins a JSON array; write one object per line with jq -c '.[]'
+          {"value": 1} {"value": 2}          | more text follows the object
+          {"value": NaN}                     | it is not valid JSON in UTF-8 near column
+          {"value": 1, "payload": 2}         | the field "payload" is unknown
+          {"topic":"t","partition":0,"offset":1,"payload":null,"payload_error":"x"} | the field "payload_error" is unknown
+          {"topic":"t","partition":0,"offset":1,"value_size":3} | the field "value_size" is unknown
           {"id": 1}                          | the field "id" is unknown
           {"key": "a"}                       | it has no value
           {"value": 1, "headers": ["a"]}     | headers must be an object
@@ -60,6 +70,32 @@ class RecordJsonTest {
 
     assertThatThrownBy(() -> LogFile.countRecords(file))
         .hasMessageStartingWith(file + ": line 3: " + reason);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        """
+        {"topic":"old","partition":9,"offset":4,"tstype":"create","ts":7,"broker":1,"headers":["a","b","c","","a","d"],"key":"k","payload":"v"}
+        {"topic":"old","partition":9,"offset":5,"tstype":"create","ts":8,"broker":1,"key":null,"payload":null}
+        """,
+        """
+        {"topic":"old","key":"k","value":"v","headers":[{"key":"a","value":"b"},{"key":"c","value":""},{"key":"a","value":"d"}],"timestamp":7,"partition":9,"offset":4}
+        {"topic":"old","timestamp":8,"partition":9,"offset":5}
+        """
+      })
+  void recordsOfKcatAndRpkAreRead(String saved) {
+    var records = saved.lines().map(line -> RecordJson.parse("t", line.getBytes(UTF_8))).toList();
+
+    var first = records.get(0);
+    assertThat(first.key()).containsExactly('k');
+    assertThat(first.value()).containsExactly('v');
+    assertThat(first.timestamp()).isEqualTo(7);
+    assertThat(first.headers())
+        .map(header -> header.key() + "=" + new String(header.value(), UTF_8))
+        .containsExactly("a=b", "c=", "a=d");
+    assertThat(records.get(1))
+        .isEqualTo(new ProducerRecord<byte[], byte[]>("t", null, 8L, null, null));
   }
 
   @Test

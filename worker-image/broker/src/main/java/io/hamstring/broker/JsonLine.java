@@ -1,0 +1,77 @@
+package io.hamstring.broker;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.io.JsonEOFException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.exc.MismatchedInputException;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.util.Optional;
+
+/** Reads a line that must be one JSON object, and names the usual mistakes. */
+final class JsonLine {
+
+  /** Numbers keep their digits. */
+  private static final JsonMapper JSON =
+      JsonMapper.builder()
+          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+          .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+          .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+          .build();
+
+  private JsonLine() {}
+
+  static Optional<ObjectNode> object(byte[] line) {
+    try {
+      return JSON.readTree(line) instanceof ObjectNode object
+          ? Optional.of(object)
+          : Optional.empty();
+    } catch (IOException | NumberFormatException noJson) {
+      return Optional.empty();
+    }
+  }
+
+  /** Why a line is no object, with the remedy. Empty if it does not resemble one. */
+  static Optional<String> mistake(byte[] line) {
+    var text = new String(line, UTF_8).stripTrailing();
+    if (text.matches("(?s)\\s*\\[\\s*(\\{.*)?")) {
+      return Optional.of("it begins a JSON array; write one object per line with jq -c '.[]'");
+    }
+    if (!text.stripLeading().startsWith("{")) {
+      return Optional.empty();
+    }
+    try {
+      JSON.readTree(text);
+      return Optional.of(
+          "it has bytes that are not UTF-8; write binary data as keyBase64 and valueBase64");
+    } catch (JsonEOFException early) {
+      return Optional.of(
+          "the object does not end in this line; write one per line with jq -c . or with --pretty-print=false of rpk");
+    } catch (MismatchedInputException trailing) {
+      return Optional.of("more text follows the object; write one per line with jq -c .");
+    } catch (JsonProcessingException invalid) {
+      return Optional.ofNullable(invalid.getLocation())
+          .map(
+              at ->
+                  mistakeAt(text, (int) Math.max(0, Math.min(at.getCharOffset(), text.length()))));
+    } catch (NumberFormatException hugeExponent) {
+      return Optional.empty();
+    }
+  }
+
+  private static String mistakeAt(String text, int index) {
+    var rest = text.substring(index);
+    if (rest.equals(",")) {
+      return "it ends with a comma; remove it";
+    }
+    return text.substring(0, index).stripTrailing().endsWith(",") && rest.matches("(?s)[]}].*")
+        ? "it has a comma before the bracket in column " + (index + 1) + "; remove it"
+        : "it is not valid JSON in UTF-8 near column "
+            + (index + 1)
+            + "; check its commas, and write names and texts in double quotes";
+  }
+}
