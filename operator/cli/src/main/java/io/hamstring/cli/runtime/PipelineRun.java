@@ -6,9 +6,9 @@ import io.hamstring.broker.ClickHouseServer;
 import io.hamstring.cli.audit.Audit;
 import io.hamstring.cli.audit.AuditReport;
 import io.hamstring.cli.audit.AuditScope;
+import io.hamstring.cli.logs.StageLogs;
 import io.hamstring.cli.userkafka.UserKafka;
 import io.hamstring.cli.validation.ConfigEntries;
-import io.hamstring.cli.view.LocalRemedies;
 import io.hamstring.cli.view.ProgressDisplay;
 import io.hamstring.cli.view.RunPage;
 import io.hamstring.cli.view.Takeovers;
@@ -23,17 +23,19 @@ import io.hamstring.cli.watch.PipelineProgressSnapshot;
 import io.hamstring.cli.watch.PipelineSettings;
 import io.hamstring.cli.watch.ProgressEstimate;
 import io.hamstring.cli.watch.RegistryRecords;
+import io.hamstring.cli.watch.ReplayProgress;
 import io.hamstring.cli.watch.RunStart;
 import io.hamstring.cli.watch.StateFiles;
-import io.hamstring.cli.watch.WorkerWaits;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.settings.WorkerSettings.Stage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -50,13 +52,12 @@ final class PipelineRun implements AutoCloseable {
 
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-  /** Longer than a short outage of a service and the next attempt at a blocked record. */
-  private static final Duration BLOCKED_TIMEOUT = Duration.ofSeconds(75);
+  /** While the workers start, and for the first moments of the input, which may be short. */
+  private static final Duration QUICK_POLL_INTERVAL = Duration.ofMillis(100);
 
+  private static final int QUICK_POLLS = 20;
+  private static final int POLLS_PER_DIAGNOSIS = 10;
   private static final int POLLS_PER_PAGE = 5;
-
-  /** A new pod can lack its ConfigMap for a moment. */
-  private static final int POLLS_UNTIL_START_FAILS = 5;
 
   // Longer than a dead worker's session and transaction timeouts together.
   private static final Duration STALL_TIMEOUT = Duration.ofMinutes(4);
@@ -70,14 +71,16 @@ final class PipelineRun implements AutoCloseable {
   private final ClickHouseServer sink;
   private final PipelineFile file;
   private final PipelineMonitor pipelineMonitor;
-  private final WorkerWaits workerWaits;
+  private final ReplayProgress replays;
+  private final RunDiagnosis diagnosis;
+  private final Set<String> shownObstacles = new HashSet<>();
   private final BrokerMonitor brokerMonitor;
   private final WorkerKiller workerKiller;
   private final RunPage page = new RunPage();
   private final Takeovers takeovers = new Takeovers(page);
   private final UserKafka userKafka;
   private final WorkerShutdown workerShutdown;
-  private final ProcessorLogs processorLogs;
+  private final StageLogs logs;
   private PipelineSettings settings;
   private RunStart start = RunStart.EMPTY;
   private Duration duration;
@@ -93,7 +96,7 @@ final class PipelineRun implements AutoCloseable {
       UserKafka userKafka) {
     this.userKafka = userKafka;
     workerShutdown = new WorkerShutdown(cluster, file, userKafka);
-    processorLogs = new ProcessorLogs(file.object());
+    logs = new StageLogs(file.object(), progressDisplay::print);
     this.options = options;
     this.cluster = cluster;
     this.progressDisplay = progressDisplay;
@@ -101,7 +104,8 @@ final class PipelineRun implements AutoCloseable {
     this.file = file;
     var stages = file.stagesWithMonitoring();
     pipelineMonitor = new PipelineMonitor(cluster.client(), file.namespace(), file.name(), stages);
-    workerWaits = new WorkerWaits(cluster.client(), file.namespace());
+    replays = new ReplayProgress(file.object());
+    diagnosis = new RunDiagnosis(pipelineMonitor, replays);
     brokerMonitor = new BrokerMonitor(asOperator());
     workerKiller = new WorkerKiller(options.kills);
   }
@@ -131,35 +135,49 @@ final class PipelineRun implements AutoCloseable {
     }
   }
 
-  /** Waits until all workers of all stages are ready, and returns their settings. */
+  /** Waits until all requests have ended and all workers are ready, and returns their settings. */
   PipelineSettings awaitWorkers() throws RunFailedException, InterruptedException, IOException {
-    var pollsByProblem = new HashMap<String, Integer>();
-    while (!pipelineMonitor.isReady()) {
+    for (int polls = 1; !isReady(); polls++) {
       failIfBrokerEnded();
-      for (var problem : workerWaits.containers()) {
-        if (pollsByProblem.merge(problem, 1, Integer::sum) == POLLS_UNTIL_START_FAILS) {
-          if (options.once) {
-            throw new RunFailedException(problem);
-          }
-          progressDisplay.print(problem);
-        }
+      if (polls % POLLS_PER_DIAGNOSIS == 0) {
+        checkStart();
       }
-      failIf("SpecValid", "False");
-      failIf("NotAuthorized", "True");
-      failIf("Misconfigured", "True");
-      failIf("WorkersNotReady", "True");
-      failIfTimedOut(() -> "the workers are not ready");
-      progressDisplay.showStart(
-          cluster.age(), "workers " + pipelineMonitor.workers(), pipelineMonitor.conditions());
-      Thread.sleep(POLL_INTERVAL.toMillis());
+      Thread.sleep(QUICK_POLL_INTERVAL.toMillis());
     }
     // A suspended pipeline is ready too, but must get no input.
     endIfInterrupted();
     settings = pipelineMonitor.settings();
     if (userKafka != null) {
-      start = userKafka.start();
+      start = replays.after(userKafka.start());
+    }
+    if (options.once && replays.haveMovedRecords()) {
+      progressDisplay.print(
+          "the audit of a stage leaves out the records of its request; --output has their results");
     }
     return settings;
+  }
+
+  private boolean isReady() {
+    return replays.haveEnded() && pipelineMonitor.isReady();
+  }
+
+  private void checkStart() throws RunFailedException {
+    endIfInterrupted();
+    followLogsAndRequests();
+    report(diagnosis.ofStart(cluster.age()));
+    failIfTimedOut(
+        () -> replays.haveEnded() ? "the workers are not ready" : "a request has not ended");
+    progressDisplay.showStart(
+        cluster.age(), "workers " + pipelineMonitor.workers(), pipelineMonitor.conditions());
+  }
+
+  private void followLogsAndRequests() throws RunFailedException {
+    logs.poll(cluster.kubelet().pods());
+    replays.update(pipelineMonitor.replays()).forEach(progressDisplay::print);
+    // A failure must not interrupt the request of another stage.
+    if (options.once && replays.haveEnded() && !replays.failures().isEmpty()) {
+      throw new RunFailedException(String.join("\n", replays.failures()));
+    }
   }
 
   /**
@@ -181,7 +199,6 @@ final class PipelineRun implements AutoCloseable {
                 : new StateFiles(asWorker(), settings.stages(), options.output)) {
       watch(feed, total, outputs, files, state);
       duration = feed.elapsed();
-      processorLogs.addPods(cluster.kubelet().pods());
       var scope = AuditScope.EVERYTHING;
       if (userKafka != null) {
         progressDisplay.print("stopping the workers …");
@@ -236,7 +253,11 @@ final class PipelineRun implements AutoCloseable {
     var stages = settings.stages();
     var completionDetector = new CompletionDetector(stages, STALL_TIMEOUT);
     var catchUpDetector = new CatchUpDetector(stages, settings.inputTopics());
-    var auditTopics = Stream.ofNullable(settings.auditTopic()).collect(Collectors.toSet());
+    // A transaction ends in its topics one after the other, and the audit needs all of them.
+    var otherTopics =
+        userKafka == null
+            ? settings.allTopics()
+            : Stream.ofNullable(settings.auditTopic()).collect(Collectors.toSet());
     for (int polls = 0; ; polls++) {
       endIfInterrupted();
       failIfBrokerEnded();
@@ -244,10 +265,11 @@ final class PipelineRun implements AutoCloseable {
         throw new RunFailedException("the feed failed: " + feed.failure().get());
       }
       try {
-        var polled = brokerMonitor.poll(stages, auditTopics);
+        var polled = brokerMonitor.poll(stages, otherTopics);
         var snapshot = start.completed(polled);
         brokerMonitor.addAssignments(stages, page, seconds(feed));
         failedPolls = 0;
+        followLogsAndRequests();
         takeovers.poll().forEach(progressDisplay::print);
         killDueWorker(feed, polled);
         boolean complete = isComplete(completionDetector, catchUpDetector, snapshot, feed);
@@ -273,12 +295,10 @@ final class PipelineRun implements AutoCloseable {
       }
       failIfTimedOut(completionDetector::describeRemainingWork);
       var idle = completionDetector.idle(Instant.now());
-      for (var condition : pipelineMonitor.conditions()) {
-        if (staysBlocked(condition.type, condition.reason, idle)) {
-          failIf(condition.type, "True");
-        }
+      if (polls >= QUICK_POLLS) {
+        report(diagnosis.ofProcessing(idle));
       }
-      Thread.sleep(POLL_INTERVAL.toMillis());
+      Thread.sleep((polls < QUICK_POLLS ? QUICK_POLL_INTERVAL : POLL_INTERVAL).toMillis());
     }
   }
 
@@ -295,6 +315,7 @@ final class PipelineRun implements AutoCloseable {
 
   @Override
   public void close() {
+    logs.poll(cluster.kubelet().pods());
     brokerMonitor.close();
   }
 
@@ -304,7 +325,8 @@ final class PipelineRun implements AutoCloseable {
       PipelineProgressSnapshot snapshot,
       RecordFeed feed)
       throws RunFailedException {
-    boolean inputComplete = feed.isDone() && workerKiller.pending().isEmpty();
+    boolean inputComplete =
+        feed.isDone() && replays.haveEnded() && workerKiller.pending().isEmpty();
     var state = completionDetector.update(snapshot, inputComplete, Instant.now());
     if (options.once && state == CompletionDetector.State.STALLED) {
       throw new RunFailedException(
@@ -314,7 +336,7 @@ final class PipelineRun implements AutoCloseable {
                   STALL_TIMEOUT.toSeconds(),
                   completionDetector.describeRemainingWork(),
                   workerKiller.pending(),
-                  causes()));
+                  diagnosis.causes()));
     }
     // The user's Kafka may never be idle.
     return options.once
@@ -325,7 +347,10 @@ final class PipelineRun implements AutoCloseable {
 
   /** The logs of the sidecars whose stages had dead letters. */
   List<Path> processorLogs(AuditReport report) {
-    return processorLogs.ofDeadLetters(report);
+    return report.stages().stream()
+        .filter(stage -> stage.deadLetters() != null)
+        .flatMap(stage -> logs.ofSidecar(stage.name()))
+        .toList();
   }
 
   private void killDueWorker(RecordFeed feed, PipelineProgressSnapshot snapshot) {
@@ -370,17 +395,6 @@ final class PipelineRun implements AutoCloseable {
         .orElse("");
   }
 
-  /** Whether waiting is useless while a condition with this type and reason is true. */
-  static boolean staysBlocked(String type, String reason, Duration idle) {
-    return switch (type) {
-      case "ProcessorUnavailable" -> "StageCannotRun".equals(reason);
-      case "PoisonRecords" ->
-          "PartitionBlocked".equals(reason) && idle.compareTo(BLOCKED_TIMEOUT) > 0;
-      case "NotAuthorized" -> idle.compareTo(BLOCKED_TIMEOUT) > 0;
-      default -> false;
-    };
-  }
-
   /** On the user's Kafka, this process outlives a signal until the workers have stopped. */
   private void endIfInterrupted() {
     if (cluster.isShuttingDown()) {
@@ -397,12 +411,15 @@ final class PipelineRun implements AutoCloseable {
     }
   }
 
-  /** A run that should end cannot succeed when a condition has this status. */
-  private void failIf(String type, String status) throws RunFailedException {
-    var condition = pipelineMonitor.condition(type, status);
-    if (options.once && condition.isPresent()) {
-      throw new RunFailedException(type + ": " + LocalRemedies.in(condition.get().message));
+  /** Ends a run with {@code --once}. In other runs, the user can still apply a correction. */
+  private void report(Optional<String> obstacle) throws RunFailedException {
+    if (options.once && obstacle.isPresent()) {
+      throw new RunFailedException(obstacle.get());
     }
+    // The display shows conditions anyway.
+    obstacle
+        .filter(text -> text.startsWith("stage ") && shownObstacles.add(text))
+        .ifPresent(progressDisplay::print);
   }
 
   private void failIfTimedOut(Supplier<String> remaining) throws RunFailedException {
@@ -410,20 +427,8 @@ final class PipelineRun implements AutoCloseable {
       throw new RunFailedException(
           ExitStatus.TIMED_OUT,
           "the run is not complete after %d s: %s%s"
-              .formatted(options.timeout.toSeconds(), remaining.get(), causes()));
+              .formatted(options.timeout.toSeconds(), remaining.get(), diagnosis.causes()));
     }
-  }
-
-  /** What the operator and the workers report, each in a line of its own. */
-  private String causes() {
-    return Stream.of(
-            ProgressDisplay.problems(pipelineMonitor.conditions()),
-            workerWaits.containers(),
-            workerWaits.partitions(),
-            workerWaits.problems())
-        .flatMap(List::stream)
-        .map("%n  %s"::formatted)
-        .collect(Collectors.joining());
   }
 
   private void countFailedPoll(KafkaException e) throws RunFailedException {

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.api.v1alpha1.HamstringPipelineStatus;
 import io.hamstring.api.v1alpha1.PipelineCondition;
+import io.hamstring.api.v1alpha1.ReplayStatus;
 import io.hamstring.contract.names.WorkerPodConstants;
 import io.hamstring.operator.spec.ReservedPodNames;
 import java.util.Comparator;
@@ -55,6 +56,10 @@ public record PipelineMonitor(
 
   public List<PipelineCondition> conditions() {
     return status().map(s -> s.conditions).orElse(List.of());
+  }
+
+  public List<ReplayStatus> replays() {
+    return status().map(s -> s.replays).orElse(List.of());
   }
 
   /** The ready and the wanted workers of all stages, such as {@code 6/7}. */

@@ -3,16 +3,19 @@ package io.hamstring.cli.watch;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.hamstring.contract.PrintableText;
 import io.hamstring.contract.names.WorkerPodConstants;
+import io.hamstring.contract.report.WaitCause;
 import io.hamstring.operator.spec.ReservedPodNames;
 import java.io.IOException;
 import java.net.Proxy;
 import java.net.URI;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Says what the workers of a local run wait for, earlier than the operator's conditions do. */
@@ -20,6 +23,10 @@ public record WorkerWaits(KubernetesClient client, String namespace) {
 
   private static final Set<String> CANNOT_START =
       Set.of("CreateContainerConfigError", "RunContainerError");
+  private static final Pattern NEEDS_EDIT =
+      Pattern.compile(
+          "set config\\.sidecar\\.|the stage has no output topic|\\b(ImportError|ModuleNotFoundError)\\(");
+  private static final int MAX_FAILED_STARTS = 4;
   private static final int TIMEOUT_MILLIS = 2_000;
   private static final int MAX_LINES_PER_POD = 2;
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -29,9 +36,7 @@ public record WorkerWaits(KubernetesClient client, String namespace) {
     return pods()
         .flatMap(
             pod ->
-                Stream.concat(
-                        pod.getStatus().getInitContainerStatuses().stream(),
-                        pod.getStatus().getContainerStatuses().stream())
+                containersOf(pod)
                     .filter(one -> one.getState() != null && one.getState().getWaiting() != null)
                     .filter(one -> CANNOT_START.contains(one.getState().getWaiting().getReason()))
                     .map(
@@ -44,6 +49,58 @@ public record WorkerWaits(KubernetesClient client, String namespace) {
         .map(PrintableText::of)
         .distinct()
         .toList();
+  }
+
+  /** A line for each container that keeps ending. */
+  public List<String> crashLoops() {
+    return pods()
+        .flatMap(
+            pod ->
+                containersOf(pod)
+                    .filter(
+                        one ->
+                            one.getRestartCount() >= MAX_FAILED_STARTS
+                                && one.getState().getWaiting() != null
+                                && one.getLastState().getTerminated() != null)
+                    .map(
+                        one ->
+                            "stage %s cannot start: container %s keeps ending with exit code %d"
+                                .formatted(
+                                    stageOf(pod),
+                                    one.getName(),
+                                    one.getLastState().getTerminated().getExitCode())))
+        .distinct()
+        .toList();
+  }
+
+  /** A line for each wait that only a change of the code or of the pipeline can end. */
+  public List<String> permanentWaits() {
+    return pods()
+        .flatMap(
+            pod ->
+                permanentWaits(reportOf(pod))
+                    .map(detail -> "stage %s cannot continue: %s".formatted(stageOf(pod), detail)))
+        .map(PrintableText::of)
+        .toList();
+  }
+
+  private static Stream<String> permanentWaits(JsonNode report) {
+    return Stream.of(
+            report.path("partitions").valueStream().map(one -> one.path("waiting")),
+            report.at("/diagnostics/problems").valueStream(),
+            Stream.of(report.path("recovery")))
+        .flatMap(waits -> waits)
+        .filter(
+            wait ->
+                WaitCause.STAGE_FAULT.name().equals(wait.path("cause").asText())
+                    || NEEDS_EDIT.matcher(wait.path("detail").asText()).find())
+        .map(wait -> wait.path("detail").asText());
+  }
+
+  private static Stream<ContainerStatus> containersOf(Pod pod) {
+    return Stream.concat(
+        pod.getStatus().getInitContainerStatuses().stream(),
+        pod.getStatus().getContainerStatuses().stream());
   }
 
   /** Lines for the first partitions of each worker that cannot continue. */

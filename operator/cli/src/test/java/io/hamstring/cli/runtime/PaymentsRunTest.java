@@ -1,16 +1,12 @@
 package io.hamstring.cli.runtime;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.broker.BrokerOptions;
 import io.hamstring.broker.BrokerProcess;
 import io.hamstring.broker.BrokerSecurity;
 import io.hamstring.support.Json;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -73,8 +69,6 @@ class PaymentsRunTest {
   private Path output;
   private String payments;
   private String refunds;
-
-  private record Result(int code, String text) {}
 
   @BeforeEach
   void writeFiles() throws IOException {
@@ -176,7 +170,7 @@ class PaymentsRunTest {
         .anyMatch(text -> text.endsWith("write inputs.stages: [ledger]"));
   }
 
-  private void assertSucceeded(Result result, int records) throws IOException {
+  private void assertSucceeded(FinishedRun result, int records) throws IOException {
     assertThat(result.code()).as(result.text()).isZero();
     assertThat(result.text()).contains("\n" + records + " records in ");
     assertThat(Files.readAllLines(output.resolve("balances.jsonl"))).hasSize(records);
@@ -195,22 +189,8 @@ class PaymentsRunTest {
         .toList();
   }
 
-  private Result run(String... options) {
-    var arguments = new ArrayList<>(List.of(options));
-    arguments.addAll(
-        List.of(
-            pipeline.toString(),
-            "--once",
-            "--timeout=4m",
-            "--classpath=target/test-classes",
-            "--output=" + output));
-    var printed = new ByteArrayOutputStream();
-    var out = new PrintStream(printed, true, UTF_8);
-    int code =
-        LocalRunMain.commandLine(out)
-            .setErr(new PrintWriter(out, true, UTF_8))
-            .execute(arguments.toArray(String[]::new));
-    return new Result(code, printed.toString(UTF_8));
+  private FinishedRun run(String... options) {
+    return FinishedRun.of(pipeline, options);
   }
 
   private BrokerProcess startBroker() {

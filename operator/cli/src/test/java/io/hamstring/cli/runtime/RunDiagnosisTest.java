@@ -6,7 +6,7 @@ import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class PipelineRunTest {
+class RunDiagnosisTest {
 
   @ParameterizedTest
   @CsvSource({
@@ -19,7 +19,7 @@ class PipelineRunTest {
   })
   void aRunOutlastsAnOutageButEndsOnAMissingClass(
       String type, String reason, int idleSeconds, boolean ends) {
-    assertThat(PipelineRun.staysBlocked(type, reason, Duration.ofSeconds(idleSeconds)))
+    assertThat(RunDiagnosis.staysBlocked(type, reason, Duration.ofSeconds(idleSeconds)))
         .isEqualTo(ends);
   }
 }

@@ -1,0 +1,60 @@
+package io.hamstring.cli.logs;
+
+import com.google.common.base.Ascii;
+import io.hamstring.contract.PrintableText;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Prints the lines and exceptions of one stage, within limits. Not thread-safe. */
+final class StageConsole {
+
+  private static final int MAX_LINES = 100;
+  private static final int MAX_EXCEPTIONS = 20;
+  private static final int MAX_LENGTH = 500;
+
+  private final String stage;
+  private final Consumer<String> out;
+  private final Set<List<String>> shownOrigins = new HashSet<>();
+  private long lines;
+
+  StageConsole(String stage, Consumer<String> out) {
+    this.stage = stage;
+    this.out = out;
+  }
+
+  void line(String text, Path log) {
+    lines++;
+    if (lines <= MAX_LINES) {
+      print(text);
+    } else if (lines == MAX_LINES + 1) {
+      out.accept("stage " + stage + " prints more; see " + log);
+    }
+  }
+
+  /**
+   * Prints an exception if it is new.
+   *
+   * @param origin its type and frames; not its message, which may quote a record
+   */
+  void exception(List<String> origin, List<String> text, Path log) {
+    if (shownOrigins.size() > MAX_EXCEPTIONS || !shownOrigins.add(List.copyOf(origin))) {
+      return;
+    }
+    if (shownOrigins.size() > MAX_EXCEPTIONS) {
+      out.accept("stage " + stage + " has more exceptions; see " + log);
+    } else {
+      text.forEach(this::print);
+      print("(shown once; see " + log + ")");
+    }
+  }
+
+  private void print(String text) {
+    out.accept(
+        stage
+            + " | "
+            + PrintableText.of(Ascii.truncate(text, MAX_LENGTH, "…").replace("\t", "    ")));
+  }
+}

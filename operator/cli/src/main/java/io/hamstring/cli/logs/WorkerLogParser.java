@@ -1,0 +1,96 @@
+package io.hamstring.cli.logs;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds what comes from the user's code among the JSON lines of a worker's log. */
+record WorkerLogParser(StageConsole console, Path log) implements Consumer<String> {
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final Pattern NOT_THE_USERS =
+      Pattern.compile(
+          "(io\\.hamstring|io\\.micrometer|org\\.apache\\.kafka|picocli|java|jdk|sun)\\.");
+  private static final int MAX_FRAMES = 10;
+  private static final int MAX_CAUSES = 5;
+
+  @Override
+  public void accept(String line) {
+    var entry = entryOf(line);
+    if (!entry.has("loggerName")) {
+      console.line(line, log);
+      return;
+    }
+    var message = entry.path("formattedMessage").asText();
+    boolean isOfUser = isOfUser(entry.path("loggerName"));
+    if (entry.hasNonNull("throwable")) {
+      showException(
+          message, entry.get("throwable"), isOfUser || message.startsWith("the record at"));
+    } else if (isOfUser) {
+      console.line(entry.path("level").asText() + " " + message, log);
+    }
+  }
+
+  private static JsonNode entryOf(String line) {
+    try {
+      return line.startsWith("{\"timestamp\"") ? JSON.readTree(line) : MissingNode.getInstance();
+    } catch (JsonProcessingException printed) {
+      return MissingNode.getInstance();
+    }
+  }
+
+  private void showException(String message, JsonNode thrown, boolean isOfStage) {
+    var causes =
+        Stream.iterate(thrown, JsonNode::isObject, one -> one.path("cause"))
+            .limit(MAX_CAUSES)
+            .toList();
+    boolean hasFrames = causes.stream().anyMatch(cause -> !frames(cause).isEmpty());
+    var origin = new ArrayList<String>();
+    var text = new ArrayList<>(List.of(message));
+    for (var cause : causes) {
+      var type = cause.path("className").asText();
+      text.add(
+          (origin.isEmpty() ? "" : "Caused by: ") + type + ": " + cause.path("message").asText());
+      text.addAll(frames(cause));
+      origin.add(type);
+      origin.addAll(frames(cause));
+    }
+    if (hasFrames || isOfStage) {
+      console.exception(origin, hasFrames ? text : List.of(message), log);
+    }
+  }
+
+  /**
+   * A long trace keeps both ends: where a library has thrown, and where the stage has called it.
+   */
+  private static List<String> frames(JsonNode thrown) {
+    var frames = new ArrayList<String>();
+    for (var frame : thrown.path("stepArray")) {
+      if (isOfUser(frame.path("className"))) {
+        frames.add(
+            "    at %s.%s(%s:%s)"
+                .formatted(
+                    frame.path("className").asText(),
+                    frame.path("methodName").asText(),
+                    frame.path("fileName").asText(),
+                    frame.path("lineNumber").asText()));
+      }
+    }
+    if (frames.size() > MAX_FRAMES) {
+      frames.subList(MAX_FRAMES / 2, frames.size() - MAX_FRAMES / 2).clear();
+      frames.add(MAX_FRAMES / 2, "    …");
+    }
+    return frames;
+  }
+
+  private static boolean isOfUser(JsonNode className) {
+    return !NOT_THE_USERS.matcher(className.asText()).lookingAt();
+  }
+}

@@ -1,0 +1,99 @@
+package io.hamstring.cli.runtime;
+
+import io.hamstring.api.v1alpha1.PipelineCondition;
+import io.hamstring.cli.view.LocalRemedies;
+import io.hamstring.cli.view.ProgressDisplay;
+import io.hamstring.cli.watch.PipelineMonitor;
+import io.hamstring.cli.watch.ReplayProgress;
+import io.hamstring.cli.watch.WorkerWaits;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds out whether a run can still succeed, and what it waits for. Not thread-safe. */
+final class RunDiagnosis {
+
+  /** Longer than a short outage of a service and the next attempt at a blocked record. */
+  private static final Duration BLOCKED_TIMEOUT = Duration.ofSeconds(75);
+
+  /** A new pod can lack its ConfigMap for a moment. */
+  private static final Duration CONTAINER_TIMEOUT = Duration.ofSeconds(4);
+
+  private static final Set<String> FAILED_START =
+      Set.of("SpecValid=False", "NotAuthorized=True", "Misconfigured=True", "WorkersNotReady=True");
+
+  private final PipelineMonitor pipeline;
+  private final WorkerWaits workers;
+  private final ReplayProgress replays;
+  private final Map<String, Duration> firstSeen = new HashMap<>();
+
+  RunDiagnosis(PipelineMonitor pipeline, ReplayProgress replays) {
+    this.pipeline = pipeline;
+    this.replays = replays;
+    workers = new WorkerWaits(pipeline.client(), pipeline.namespace());
+  }
+
+  /** Why the workers will not become ready, at this time since the start of the run. */
+  Optional<String> ofStart(Duration time) {
+    return workers.containers().stream()
+        .filter(
+            problem ->
+                time.minus(firstSeen.computeIfAbsent(problem, first -> time))
+                        .compareTo(CONTAINER_TIMEOUT)
+                    >= 0)
+        .findFirst()
+        .or(() -> condition(one -> FAILED_START.contains(one.type + "=" + one.status)))
+        .or(() -> workers.crashLoops().stream().findFirst())
+        .or(this::permanentWait);
+  }
+
+  /** Why the input will not be processed, after this time without progress. */
+  Optional<String> ofProcessing(Duration idle) {
+    return permanentWait()
+        .or(
+            () ->
+                condition(
+                    one -> one.status.equals("True") && staysBlocked(one.type, one.reason, idle)));
+  }
+
+  /** Whether waiting is useless while a condition with this type and reason is true. */
+  static boolean staysBlocked(String type, String reason, Duration idle) {
+    return switch (type) {
+      case "ProcessorUnavailable" -> "StageCannotRun".equals(reason);
+      case "PoisonRecords" ->
+          "PartitionBlocked".equals(reason) && idle.compareTo(BLOCKED_TIMEOUT) > 0;
+      case "NotAuthorized" -> idle.compareTo(BLOCKED_TIMEOUT) > 0;
+      default -> false;
+    };
+  }
+
+  /** What the operator and the workers report, each in a line of its own. */
+  String causes() {
+    return Stream.of(
+            replays.unfinished(),
+            ProgressDisplay.problems(pipeline.conditions()),
+            workers.containers(),
+            workers.partitions(),
+            workers.problems())
+        .flatMap(List::stream)
+        .map("%n  %s"::formatted)
+        .collect(Collectors.joining());
+  }
+
+  private Optional<String> permanentWait() {
+    return workers.permanentWaits().stream().findFirst().map(LocalRemedies::in);
+  }
+
+  private Optional<String> condition(Predicate<PipelineCondition> selected) {
+    return pipeline.conditions().stream()
+        .filter(selected)
+        .findFirst()
+        .map(one -> one.type + ": " + LocalRemedies.in(one.message));
+  }
+}
