@@ -25,8 +25,13 @@ final class RunInput {
   private final Map<String, List<CheckedFile>> filesByTopic = new LinkedHashMap<>();
   private final List<String> notes = new ArrayList<>();
 
-  /** A file that was read once without an error. */
-  record CheckedFile(InputFile file, CheckedLog content) {}
+  /**
+   * A file that was read once without an error.
+   *
+   * @param keepsOrder whether its records without a key go to one partition. Built-in stages do not
+   *     need that
+   */
+  record CheckedFile(InputFile file, CheckedLog content, boolean keepsOrder) {}
 
   /**
    * Assigns the files to topics.
@@ -105,7 +110,9 @@ final class RunInput {
     for (var topic : filesByTopic.entrySet()) {
       var ofTopic = new ArrayList<Iterator<ProducerRecord<byte[], byte[]>>>();
       for (var checked : topic.getValue()) {
-        var records = open(checked, topic.getKey());
+        var records =
+            open(checked, topic.getKey())
+                .map(record -> checked.keepsOrder() ? inOrder(record) : record);
         opened.add(records);
         ofTopic.add(records.iterator());
       }
@@ -120,6 +127,13 @@ final class RunInput {
         .takeWhile(Optional::isPresent)
         .map(Optional::orElseThrow)
         .onClose(() -> opened.forEach(Stream::close));
+  }
+
+  private static ProducerRecord<byte[], byte[]> inOrder(ProducerRecord<byte[], byte[]> record) {
+    return record.key() != null
+        ? record
+        : new ProducerRecord<>(
+            record.topic(), 0, record.timestamp(), null, record.value(), record.headers());
   }
 
   /** Passes on the first records of each file, and names the first one that the check refuses. */

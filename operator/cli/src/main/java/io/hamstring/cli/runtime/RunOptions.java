@@ -28,6 +28,7 @@ import picocli.CommandLine.TypeConversionException;
 public final class RunOptions {
 
   private static final long DEFAULT_GENERATED_RECORDS = 20_000;
+  private static final long MAX_RECORDS_OF_SHORT_RUN = 10_000;
   private static final double CONTINUOUS_RATE = 200;
   private static final String ADDRESS = "([\\w.-]+|\\[[0-9a-fA-F:.]+]):\\d{1,5}";
 
@@ -240,11 +241,27 @@ public final class RunOptions {
                 input,
                 inputFormat == InputFormat.RECORDS
                     ? new CheckedLog(LogFile.countRecords(input.path()), List.of(), false)
-                    : CheckedLog.of(input.path(), collectors)));
+                    : CheckedLog.of(input.path(), collectors),
+                file.isReadByOwnStage(input.topic())));
       }
     } catch (IOException e) {
       throw usage("--input: " + e.getMessage());
     }
+  }
+
+  /** A line for the user if a later stage may get the records of a file in another order. */
+  Optional<String> orderNote(PipelineFile file) {
+    boolean mayReorder =
+        checkedInputs.stream().anyMatch(CheckedFile::keepsOrder)
+            && file.stages().size() > 1
+            && file.object().at("/spec/kafka/topics/partitions").asInt() != 1;
+    return Optional.of(
+            "%s; to keep the whole order in all stages, set spec.kafka.topics.partitions: 1"
+                .formatted(
+                    inputFormat == InputFormat.LINES
+                        ? "the first stage gets the lines in order, but its outputs keep it only within a key"
+                        : "records keep their order only within a key"))
+        .filter(note -> mayReorder);
   }
 
   /** Whether the run feeds generated DNS traffic. */
@@ -264,6 +281,14 @@ public final class RunOptions {
     long otherwise = inFile.orElse(once ? DEFAULT_GENERATED_RECORDS : Long.MAX_VALUE);
     long wanted = records == null ? otherwise : records;
     return inFile.map(lines -> Math.min(lines, wanted)).orElse(wanted);
+  }
+
+  /** Whether the start takes most of the run's time. */
+  boolean isShort(Optional<Long> inFile) {
+    return once
+        && kafka == null
+        && kills.isEmpty()
+        && recordsToFeed(inFile) <= MAX_RECORDS_OF_SHORT_RUN;
   }
 
   FeedRate feedRate(WorkerKiller workerKiller, long total) {

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,6 +55,15 @@ class RunInputTest {
   }
 
   @Test
+  void recordsWithoutAKeyShareAPartition() throws IOException {
+    var file = file(null, "{\"value\": 1}", "{\"key\": \"a\", \"value\": 2}", "{\"value\": 3}");
+
+    try (var records = new RunInput(List.of(file), InputFormat.RECORDS, List.of("in")).records()) {
+      assertThat(records.map(ProducerRecord::partition)).containsExactly(0, null, 0);
+    }
+  }
+
+  @Test
   void severalFilesNeedTheirTopics() {
     assertThatThrownBy(() -> input(file(null, "1"), file(null, "x")))
         .hasMessageContaining("needs a topic")
@@ -82,6 +92,6 @@ class RunInputTest {
 
   private CheckedFile file(String topic, String... lines) throws IOException {
     var path = Files.write(Files.createTempFile(folder, "input", ".txt"), List.of(lines));
-    return new CheckedFile(new InputFile(topic, path), CheckedLog.of(path, List.of()));
+    return new CheckedFile(new InputFile(topic, path), CheckedLog.of(path, List.of()), true);
   }
 }
