@@ -20,12 +20,16 @@ import java.util.concurrent.TimeUnit;
  */
 final class ContainerProbes {
 
+  private static final Duration EARLY_PERIOD = Duration.ofMillis(150);
+
   private final HttpClient http;
+  private final boolean probesEarly;
   private final Check startup;
   private final Check liveness;
   private final Check readiness;
 
-  ContainerProbes(Container container, String podIp, HttpClient http) {
+  ContainerProbes(Container container, String podIp, HttpClient http, boolean probesEarly) {
+    this.probesEarly = probesEarly;
     this.http = http;
     startup = new Check(container.getStartupProbe(), container, podIp);
     liveness = new Check(container.getLivenessProbe(), container, podIp);
@@ -79,6 +83,10 @@ final class ContainerProbes {
     private CompletableFuture<Boolean> pending;
     private boolean succeeds;
     private int failures;
+    private Instant sentAt = Instant.EPOCH;
+
+    /** Whether the pending probe was due. The failure of an early one does not count. */
+    private boolean wasDue;
 
     private Check(Probe probe, Container container, String podIp) {
       this.probe = probe;
@@ -103,11 +111,17 @@ final class ContainerProbes {
       if (pending != null && pending.isDone()) {
         var isSuccess = pending.join();
         pending = null;
-        failures = isSuccess ? 0 : failures + 1;
+        failures = isSuccess ? 0 : failures + (wasDue ? 1 : 0);
         succeeds = isSuccess || succeeds && !hasFailed();
       }
-      if (pending == null && !now.isBefore(nextAt)) {
-        nextAt = now.plusSeconds(Objects.requireNonNullElse(probe.getPeriodSeconds(), 10));
+      boolean isDue = !now.isBefore(nextAt);
+      boolean isEarly = probesEarly && !succeeds && now.isAfter(sentAt.plus(EARLY_PERIOD));
+      if (pending == null && (isDue || isEarly)) {
+        wasDue = isDue;
+        sentAt = now;
+        if (isDue) {
+          nextAt = now.plusSeconds(Objects.requireNonNullElse(probe.getPeriodSeconds(), 10));
+        }
         var seconds = Objects.requireNonNullElse(probe.getTimeoutSeconds(), 1);
         pending = probe(http, uri, Duration.ofSeconds(seconds));
       }

@@ -102,10 +102,16 @@ final class ContainerRuntime {
       process.kill();
     } else if (process != null && killAt == null) {
       probes.update(now);
-      if (probes.requireRestart() && pod.settings.restarts()) {
+      if (probes.requireRestart() && pod.settings.restarts() && !hasDebugger()) {
         terminate(now, pod.gracePeriod());
       }
     }
+  }
+
+  /** A JVM at a breakpoint answers no probe. */
+  private boolean hasDebugger() {
+    return container.getEnv().stream()
+        .anyMatch(variable -> String.valueOf(variable.getValue()).contains("-agentlib:jdwp"));
   }
 
   /**
@@ -170,7 +176,7 @@ final class ContainerRuntime {
       process = ChildProcess.start(builder);
       process.ended().thenRun(pod.wake);
       starts++;
-      probes = new ContainerProbes(container, pod.podIp, pod.http);
+      probes = new ContainerProbes(container, pod.podIp, pod.http, pod.settings.probesEarly());
       state =
           new ContainerStateBuilder()
               .withNewRunning()
@@ -262,6 +268,8 @@ final class ContainerRuntime {
     environment
         .keySet()
         .retainAll(List.of("PATH", "HOME", "LANG", "LC_ALL", "LC_CTYPE", "JAVA_HOME"));
+    // Otherwise Python holds back what a stage prints to a file.
+    environment.put("PYTHONUNBUFFERED", "1");
     environment.put("HOSTNAME", pod.pod.getMetadata().getName());
     variables.forEach(
         (name, value) -> environment.put(name, pod.folder.toLocalPaths(value, container)));

@@ -14,13 +14,16 @@ import java.util.List;
  * @param fixedRestartDelay how long after its end each container is restarted; null for a delay
  *     that grows with the number of failures
  * @param exitDelay time until the kubelet notices that a process has ended
+ * @param probesEarly whether a container that is not ready is also probed between the periods of
+ *     its probes
  */
 public record KubeletSettings(
     Path folder,
     List<String> worker,
     Path imageFiles,
     Duration fixedRestartDelay,
-    Duration exitDelay) {
+    Duration exitDelay,
+    boolean probesEarly) {
 
   private static final long FIRST_DELAY_MILLIS = 200;
   private static final long MAX_DELAY_MILLIS = 10_000;
@@ -28,21 +31,25 @@ public record KubeletSettings(
 
   /** Creates settings with which containers are restarted after a short delay. */
   public static KubeletSettings of(Path folder, List<String> worker) {
-    return new KubeletSettings(folder.toAbsolutePath(), worker, null, null, Duration.ZERO);
+    return new KubeletSettings(folder.toAbsolutePath(), worker, null, null, Duration.ZERO, false);
   }
 
   public KubeletSettings withImageFiles(Path copies) {
-    return new KubeletSettings(folder, worker, copies, fixedRestartDelay, exitDelay);
+    return new KubeletSettings(folder, worker, copies, fixedRestartDelay, exitDelay, probesEarly);
   }
 
   /** Restarts containers only after this time; never if it is null. */
   public KubeletSettings withRestartsAfter(Duration delay) {
     return new KubeletSettings(
-        folder, worker, imageFiles, delay == null ? NEVER : delay, exitDelay);
+        folder, worker, imageFiles, delay == null ? NEVER : delay, exitDelay, probesEarly);
   }
 
   public KubeletSettings withExitDelay(Duration delay) {
-    return new KubeletSettings(folder, worker, imageFiles, fixedRestartDelay, delay);
+    return new KubeletSettings(folder, worker, imageFiles, fixedRestartDelay, delay, probesEarly);
+  }
+
+  public KubeletSettings withEarlyProbes() {
+    return new KubeletSettings(folder, worker, imageFiles, fixedRestartDelay, exitDelay, true);
   }
 
   /** Whether containers are restarted when they end or do not respond. */

@@ -27,15 +27,19 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
  * A broker, a Kubernetes API server, the operator and a kubelet on this machine. They stop on
@@ -45,10 +49,24 @@ public final class LocalCluster implements AutoCloseable {
 
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
+  /** The operator needs several polls until a pipeline is ready. */
+  private static final Duration QUICK_POLL_INTERVAL = Duration.ofMillis(400);
+
+  /** By default, a new member waits up to five seconds for its partitions. */
+  private static final Map<String, String> QUICK_GROUPS =
+      Map.of(
+          "group.initial.rebalance.delay.ms",
+          "0",
+          "group.consumer.min.heartbeat.interval.ms",
+          "200",
+          "group.consumer.heartbeat.interval.ms",
+          "200");
+
   // The name does not matter: the kubelet runs the worker's command for any image.
   private static final WorkerImage IMAGE = WorkerImage.of("hamstring-worker:local");
 
   private final Path folder;
+  private final Map<String, String> brokerSettings;
   private final long startedAt = System.nanoTime();
   private final Deque<AutoCloseable> closeables = new ArrayDeque<>();
   private final Thread shutdownHook = new Thread(this::closeOnShutdown, "local-cluster-shutdown");
@@ -61,7 +79,8 @@ public final class LocalCluster implements AutoCloseable {
   private OperatorSettings operatorSettings;
   private HamstringOperator operator;
 
-  private LocalCluster(Path folder) {
+  private LocalCluster(Path folder, Map<String, String> brokerSettings) {
+    this.brokerSettings = brokerSettings;
     this.folder = folder;
   }
 
@@ -76,13 +95,25 @@ public final class LocalCluster implements AutoCloseable {
       BrokerSecurity security,
       UnaryOperator<OperatorSettings> operator)
       throws IOException {
-    var cluster = new LocalCluster(folder);
-    Runtime.getRuntime().addShutdownHook(cluster.shutdownHook);
+    return new LocalCluster(folder, Map.of()).started(pods, security, operator);
+  }
+
+  /** The same with short intervals. They cost CPU, and make takeovers faster than on a cluster. */
+  static LocalCluster startForShortRun(Path folder, KubeletSettings pods, BrokerSecurity security)
+      throws IOException {
+    return new LocalCluster(folder, QUICK_GROUPS)
+        .started(pods, security, usual -> usual.with(QUICK_POLL_INTERVAL, usual.timeScale()));
+  }
+
+  private LocalCluster started(
+      KubeletSettings pods, BrokerSecurity security, UnaryOperator<OperatorSettings> settings)
+      throws IOException {
+    Runtime.getRuntime().addShutdownHook(shutdownHook);
     try {
-      cluster.startAll(pods, security, operator);
-      return cluster;
+      startAll(pods, security, settings);
+      return this;
     } catch (IOException | RuntimeException e) {
-      cluster.close();
+      close();
       throw e;
     }
   }
@@ -233,16 +264,60 @@ public final class LocalCluster implements AutoCloseable {
   private void startAll(
       KubeletSettings pods, BrokerSecurity security, UnaryOperator<OperatorSettings> settings)
       throws IOException {
-    if (security != null) {
-      // Input can have old timestamps. The first check of the retention never comes, so that a
-      // topic's own limits delete nothing either.
-      var options =
-          BrokerOptions.withDefaults(folder.resolve("broker"))
-              .with(security)
-              .with("log.retention.ms", "-1")
-              .with("log.initial.task.delay.ms", Long.toString(TimeUnit.DAYS.toMillis(10_000)));
-      broker = closeLater(BrokerProcess.start(options));
+    var starting =
+        CompletableFuture.supplyAsync(
+            () -> security == null ? null : startBroker(security),
+            task -> new Thread(task, "broker-start").start());
+    try {
+      startKubernetes(pods, settings);
+      loadClientClasses();
+    } finally {
+      awaitBroker(starting);
     }
+  }
+
+  private BrokerProcess startBroker(BrokerSecurity security) {
+    var options =
+        BrokerOptions.withDefaults(folder.resolve("broker"))
+            .with(security)
+            // Input can have old timestamps. The first check of the retention never comes, so that
+            // a topic's own limits delete nothing either.
+            .with("log.retention.ms", "-1")
+            .with("log.initial.task.delay.ms", Long.toString(TimeUnit.DAYS.toMillis(10_000)))
+            // Kafka's sizes are for a large cluster, and take seconds to set up.
+            .with("offsets.topic.num.partitions", "2")
+            .with("transaction.state.log.num.partitions", "2")
+            .with("log.cleaner.dedupe.buffer.size", Integer.toString(16 << 20));
+    for (var setting : brokerSettings.entrySet()) {
+      options = options.with(setting.getKey(), setting.getValue());
+    }
+    var jvmOptions = new ArrayList<>(options.jvmOptions());
+    jvmOptions.addAll(ClassArchives.current().jvmOptions(ClassArchives.BROKER, true));
+    return BrokerProcess.start(options.withJvmOptions(jvmOptions));
+  }
+
+  /** Both clients load all of their types at the first use. The broker starts meanwhile. */
+  private void loadClientClasses() {
+    client
+        .resource(
+            "{\"apiVersion\": \"v1\", \"kind\": \"Namespace\", \"metadata\": {\"name\": \"default\"}}")
+        .get();
+    ApiKeys.clientApis();
+  }
+
+  private void awaitBroker(CompletableFuture<BrokerProcess> starting) {
+    try {
+      broker = starting.join();
+    } catch (CompletionException failed) {
+      throw new IllegalStateException(failed.getCause().getMessage(), failed);
+    }
+    synchronized (this) {
+      Optional.ofNullable(broker).ifPresent(closeables::addLast);
+    }
+  }
+
+  private void startKubernetes(KubeletSettings pods, UnaryOperator<OperatorSettings> settings)
+      throws IOException {
     api = closeLater(LocalApiServer.start());
     try (var crd = PipelineChecker.openCrd()) {
       api.createCrd(crd);

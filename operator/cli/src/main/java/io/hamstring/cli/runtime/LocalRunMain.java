@@ -18,7 +18,10 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
@@ -92,6 +95,7 @@ public final class LocalRunMain implements Callable<Integer> {
       var file = checkedPipeline(folder);
       var input = checkedInput(folder, file);
       input.notes().forEach(note -> out.println("input       " + note));
+      options.orderNote(file).ifPresent(note -> out.println("input       " + note));
       folder.requireSpace();
       try (var registry = checkedRegistry(folder, file, input);
           var userKafka = options.kafka == null ? null : userKafka(folder, file)) {
@@ -110,6 +114,12 @@ public final class LocalRunMain implements Callable<Integer> {
       options.validate();
       var file = options.pipelineFile();
       file.check().forEach(out::println);
+      // Users leave old requests in their files.
+      if (options.kafka == null && !file.object().at("/spec/replays").isEmpty()) {
+        file.object().withObject("/spec").remove("replays");
+        out.println(
+            "replays     left out, because the run's broker starts empty; they run with --kafka");
+      }
       return file;
     } catch (IOException | RunFailedException invalid) {
       folder.discard();
@@ -189,10 +199,17 @@ public final class LocalRunMain implements Callable<Integer> {
     Files.createDirectories(
         folder.resolve("pods"),
         PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    var worker = new ArrayList<>(LocalCluster.workerCommand(options.classPath));
+    worker.addAll(
+        1, ClassArchives.current().jvmOptions(ClassArchives.WORKER, hasPlainWorkers(file)));
     var pods =
-        KubeletSettings.of(folder.resolve("pods"), LocalCluster.workerCommand(options.classPath))
-            .withImageFiles(options.pipeline.toAbsolutePath().getParent());
-    try (var cluster = LocalCluster.start(folder, pods, security, UnaryOperator.identity())) {
+        KubeletSettings.of(folder.resolve("pods"), worker)
+            .withImageFiles(options.pipeline.toAbsolutePath().getParent())
+            .withEarlyProbes();
+    try (var cluster =
+        options.isShort(input.count())
+            ? LocalCluster.startForShortRun(folder, pods, security)
+            : LocalCluster.start(folder, pods, security, UnaryOperator.identity())) {
       ClickHouseServer sink = null;
       if (options.needsClickHouse(file)) {
         var password = UUID.randomUUID().toString();
@@ -210,7 +227,9 @@ public final class LocalRunMain implements Callable<Integer> {
         }
         cluster.database().ifPresent(local -> out.println("postgres    " + local.address()));
         run.create(entries);
-        return feedAndAudit(cluster, run, input, sink, registry);
+        var status = feedAndAudit(cluster, run, input, sink, registry);
+        writeArchives(cluster, file);
+        return status;
       } catch (RuntimeException e) {
         if (cluster.isShuttingDown()) {
           return ExitStatus.INTERRUPTED;
@@ -219,6 +238,35 @@ public final class LocalRunMain implements Callable<Integer> {
       }
     } catch (IOException | IllegalStateException e) {
       throw new RunFailedException(RunFolder.explain(String.valueOf(e.getMessage()), folder));
+    }
+  }
+
+  /** Whether the workers run with neither classes nor JVM options of the user. */
+  private boolean hasPlainWorkers(PipelineFile file) {
+    return options.once
+        && options.classPath.isEmpty()
+        && file.object().findValue("envFrom") == null
+        && file.object().findValuesAsText("name").stream()
+            .noneMatch(name -> name.contains("JAVA_"));
+  }
+
+  private void writeArchives(LocalCluster cluster, PipelineFile file) {
+    var pids = new HashMap<>(Map.of(ClassArchives.COMMAND, ProcessHandle.current().pid()));
+    if (cluster.broker() != null) {
+      pids.put(ClassArchives.BROKER, cluster.broker().pid());
+    }
+    if (hasPlainWorkers(file)) {
+      cluster
+          .kubelet()
+          .workers(file.namespace(), file.stages().get(0))
+          .forEach(pod -> pod.pid().ifPresent(pid -> pids.put(ClassArchives.WORKER, pid)));
+    }
+    var archives = ClassArchives.current();
+    pids.keySet().removeIf(name -> !archives.isMissing(name));
+    if (!pids.isEmpty()) {
+      progressDisplay.print("saving the loaded classes, so that the next runs start faster …");
+      cluster.stopOperator();
+      archives.write(pids);
     }
   }
 

@@ -114,7 +114,7 @@ public record RunFolder(Path path) implements AutoCloseable {
     return ProcessHandle.of(Long.parseLong(pid)).isPresent();
   }
 
-  private static void delete(Path folder) throws IOException {
+  static void delete(Path folder) throws IOException {
     try (var all = Files.walk(folder)) {
       for (var path : all.sorted(Comparator.reverseOrder()).toList()) {
         Files.deleteIfExists(path);

@@ -38,11 +38,21 @@ public final class CommittedReader implements AutoCloseable {
         new KafkaConsumer<>(
             kafka.clientSettings(
                 Map.of(
-                    "isolation.level", "read_committed",
-                    "enable.auto.commit", "false",
-                    "auto.offset.reset", "earliest",
-                    "allow.auto.create.topics", "false",
-                    "client.id", "hamstring-reader")),
+                    "isolation.level",
+                    "read_committed",
+                    "enable.auto.commit",
+                    "false",
+                    "auto.offset.reset",
+                    "earliest",
+                    "allow.auto.create.topics",
+                    "false",
+                    // Each other request, and closing, waits for the answer to a fetch.
+                    "fetch.max.wait.ms",
+                    "20",
+                    "enable.metrics.push",
+                    "false",
+                    "client.id",
+                    "hamstring-reader")),
             new ByteArrayDeserializer(),
             new ByteArrayDeserializer());
     openNewPartitions();

@@ -1,0 +1,125 @@
+package io.hamstring.cli.runtime;
+
+import io.hamstring.broker.ChildProcess;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The classes that the JVMs of a run have loaded, kept in the user's cache so that later runs start
+ * faster. A run works without them.
+ *
+ * @param folder {@code bin/hamstring} names one for each package and JDK; null for no archives
+ */
+record ClassArchives(Path folder) {
+
+  /** The archive of this process. {@code bin/hamstring} knows this name too. */
+  static final String COMMAND = "command";
+
+  static final String BROKER = "broker";
+  static final String WORKER = "worker";
+
+  private static final Logger LOG = LoggerFactory.getLogger(ClassArchives.class);
+  private static final Path JCMD = Path.of(System.getProperty("java.home"), "bin", "jcmd");
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+  private static final int MAX_OTHER_FOLDERS = 1;
+
+  static ClassArchives current() {
+    var folder = System.getProperty("hamstring.archives");
+    return new ClassArchives(
+        folder == null || !Files.isExecutable(JCMD) ? null : Path.of(folder).toAbsolutePath());
+  }
+
+  /**
+   * The options with which a JVM uses its archive, or prepares to write it.
+   *
+   * @param mayWrite false for a JVM with the user's classes or agents
+   */
+  List<String> jvmOptions(String name, boolean mayWrite) {
+    if (isMissing(name)) {
+      return mayWrite ? List.of("-XX:+RecordDynamicDumpInfo", "-Xlog:disable") : List.of();
+    }
+    return folder == null || file(name).toFile().length() == 0
+        ? List.of()
+        : List.of("-XX:SharedArchiveFile=" + file(name), "-Xlog:cds*=off");
+  }
+
+  boolean isMissing(String name) {
+    return folder != null && Files.notExists(file(name));
+  }
+
+  /** Lets running JVMs write the archives of these names, side by side. */
+  void write(Map<String, Long> pids) {
+    try {
+      Files.createDirectories(folder);
+      deleteOldFolders();
+      var commands = new HashMap<String, ChildProcess>();
+      for (var jvm : pids.entrySet()) {
+        commands.put(jvm.getKey(), startDump(jvm.getValue(), draft(jvm.getKey())));
+      }
+      for (var command : commands.entrySet()) {
+        keep(command.getKey(), command.getValue());
+      }
+    } catch (IOException failure) {
+      LOG.warn("cannot write the class archives to {}", folder, failure);
+    }
+  }
+
+  private static ChildProcess startDump(long pid, Path file) throws IOException {
+    return ChildProcess.start(
+        new ProcessBuilder(
+                JCMD.toString(), Long.toString(pid), "VM.cds", "dynamic_dump", "\"" + file + "\"")
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD));
+  }
+
+  /** A JVM must never see half of an archive. An empty one says that this JDK cannot write it. */
+  private void keep(String name, ChildProcess dump) throws IOException {
+    var draft = draft(name);
+    try {
+      if (dump.waitFor(TIMEOUT) && dump.exitValue().orElseThrow() == 0 && Files.exists(draft)) {
+        try (var content = FileChannel.open(draft)) {
+          content.force(true);
+        }
+        Files.move(draft, file(name), StandardCopyOption.ATOMIC_MOVE);
+      } else if (isMissing(name)) {
+        Files.createFile(file(name));
+      }
+    } finally {
+      dump.kill();
+      Files.deleteIfExists(draft);
+    }
+  }
+
+  private void deleteOldFolders() throws IOException {
+    try (var siblings = Files.list(folder.getParent())) {
+      var old =
+          siblings
+              .filter(
+                  other -> !other.equals(folder) && other.getFileName().toString().matches("\\d+"))
+              .sorted(Comparator.comparingLong(other -> -other.toFile().lastModified()))
+              .skip(MAX_OTHER_FOLDERS)
+              .toList();
+      for (var other : old) {
+        RunFolder.delete(other);
+      }
+    }
+  }
+
+  private Path file(String name) {
+    return folder.resolve(name + ".jsa");
+  }
+
+  private Path draft(String name) {
+    return folder.resolve(name + "." + ProcessHandle.current().pid());
+  }
+}
