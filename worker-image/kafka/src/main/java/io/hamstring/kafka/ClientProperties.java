@@ -4,6 +4,7 @@ import io.hamstring.contract.names.Incarnation;
 import io.hamstring.contract.settings.ConnectTimeouts;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
+import io.hamstring.kafka.internals.KeepAliveProbes;
 import io.hamstring.recovery.client.MemoryBudget;
 import java.time.Duration;
 import java.util.HashMap;
@@ -31,7 +32,8 @@ record ClientProperties(
     WorkerSettings worker,
     Incarnation incarnation,
     SecretFiles secrets,
-    MemoryBudget memoryBudget) {
+    MemoryBudget memoryBudget,
+    LoginSpeed loginSpeed) {
 
   private static final int TOKEN_TIMEOUT_MILLIS = 10_000;
   private static final int MIN_BYTES_PER_MILLISECOND = 500;
@@ -47,6 +49,18 @@ record ClientProperties(
           RangeAssignor.class,
           RoundRobinAssignor.class,
           StickyAssignor.class);
+
+  ClientProperties(
+      WorkerSettings worker,
+      Incarnation incarnation,
+      SecretFiles secrets,
+      MemoryBudget memoryBudget) {
+    this(worker, incarnation, secrets, memoryBudget, new LoginSpeed(false));
+  }
+
+  ClientProperties with(LoginSpeed other) {
+    return new ClientProperties(worker, incarnation, secrets, memoryBudget, other);
+  }
 
   /**
    * @param offersAllAssignors whether the consumer also offers Kafka's own assignors; the
@@ -182,11 +196,16 @@ record ClientProperties(
     properties.putAll(known);
     addCommon(properties);
     properties.put("client.id", incarnation.instanceId() + "-cleanup");
-    int call = millis(worker.timeouts().transactionApi());
-    // A call that first asks a lost broker has time to ask another one.
-    properties.put("request.timeout.ms", Math.max(call / 3, Math.min(call, 5_000)));
-    properties.put("default.api.timeout.ms", call);
+    properties.put("request.timeout.ms", millis(adminRequestTimeout()));
+    properties.put("default.api.timeout.ms", millis(worker.timeouts().transactionApi()));
     return properties;
+  }
+
+  /** A call that first asks a lost broker has time to ask another one. This also limits a login. */
+  Duration adminRequestTimeout() {
+    int call = millis(worker.timeouts().transactionApi());
+    return Duration.ofMillis(
+        loginSpeed.isSlow() ? call : Math.max(call / 3, Math.min(call, 5_000)));
   }
 
   private void addCommon(Map<String, Object> properties) {
@@ -194,7 +213,9 @@ record ClientProperties(
     properties.put("client.id", incarnation.instanceId());
     if (ConnectTimeouts.SETTINGS.keySet().stream().noneMatch(properties::containsKey)) {
       // A user who sets one of these has a network that needs more patience.
-      properties.putAll(ConnectTimeouts.SETTINGS);
+      if (!loginSpeed.isSlow()) {
+        properties.putAll(ConnectTimeouts.SETTINGS);
+      }
       properties.merge(
           "metric.reporters",
           KeepAliveProbes.class.getName(),

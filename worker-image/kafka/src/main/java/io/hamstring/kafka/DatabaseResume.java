@@ -77,7 +77,8 @@ record DatabaseResume(Admin admin, WorkerSettings.Stage stage, OffsetStoringProc
     var properties =
         new ClientProperties(settings, incarnation, new SecretFiles(Path.of("")), memory);
     properties.allowTokenSource();
-    return Admin.create(properties.admin());
+    // There is no second attempt.
+    return Admin.create(properties.with(new LoginSpeed(true)).admin());
   }
 
   private SortedMap<Partition, Long> move(boolean isDryRun) throws ProcessorUnavailableException {

@@ -3,6 +3,7 @@ package io.hamstring.kafka;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.names.Incarnation;
 import io.hamstring.contract.report.WorkerProblem;
+import io.hamstring.contract.settings.ConnectTimeouts;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.recovery.client.ChangelogReader;
 import io.hamstring.recovery.client.ClientFactory;
@@ -30,6 +31,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,6 +64,7 @@ public class KafkaClientFactory implements ClientFactory {
 
   private boolean offersAllAssignors;
   private boolean warmedUp;
+  private boolean isReconnecting;
   private boolean createsChangelogs;
 
   /** Null where an operator fences dead workers. */
@@ -149,6 +152,35 @@ public class KafkaClientFactory implements ClientFactory {
 
   @Override
   public ProducerClient openProducer() {
+    if (isReconnecting) {
+      measureLoginSpeed();
+    }
+    isReconnecting = true;
+    var producer = newProducer();
+    if (clientProperties.loginSpeed().isSlow()) {
+      measureLoginSpeed();
+      if (!clientProperties.loginSpeed().isSlow()) {
+        // It was an outage, which has ended meanwhile.
+        producer.close(Duration.ZERO);
+        return newProducer();
+      }
+    }
+    return producer;
+  }
+
+  private void measureLoginSpeed() {
+    try {
+      var properties = clientProperties.producer();
+      if (ConnectTimeouts.includeLogin(properties)) {
+        listenerCheck.check(properties);
+        clientProperties.loginSpeed().measure(clientProperties);
+      }
+    } catch (KafkaException | KafkaCallException refused) {
+      LOG.debug("the next client reports why it cannot be created", refused);
+    }
+  }
+
+  private ProducerClient newProducer() {
     KafkaProducer<byte[], byte[]> producer;
     try {
       var properties = clientProperties.producer();
@@ -231,7 +263,8 @@ public class KafkaClientFactory implements ClientFactory {
     }
     var next = clientProperties.incarnation().withRestart(restartCounter.current());
     onNewIncarnation.accept(next);
-    clientProperties = new ClientProperties(settings, next, secrets, MEMORY);
+    clientProperties =
+        new ClientProperties(settings, next, secrets, MEMORY, clientProperties.loginSpeed());
     return Optional.of(next);
   }
 

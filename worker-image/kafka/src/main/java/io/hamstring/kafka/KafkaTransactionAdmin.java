@@ -3,22 +3,31 @@ package io.hamstring.kafka;
 import static io.hamstring.kafka.KafkaOffsetReader.await;
 
 import io.hamstring.contract.FailureKind;
+import io.hamstring.kafka.internals.BrokerConnection;
+import io.hamstring.kafka.internals.CoordinatorRequests;
+import io.hamstring.kafka.internals.Linkage;
 import io.hamstring.recovery.client.KafkaCallException;
 import io.hamstring.recovery.client.OffsetSnapshot.Range;
 import io.hamstring.recovery.client.TransactionAdmin;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
+import org.apache.kafka.clients.admin.DescribeTransactionsOptions;
 import org.apache.kafka.clients.admin.TransactionDescription;
 import org.apache.kafka.clients.admin.TransactionState;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.Node;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,6 +38,7 @@ import org.slf4j.LoggerFactory;
 final class KafkaTransactionAdmin implements TransactionAdmin {
 
   private static final Logger LOG = LoggerFactory.getLogger(KafkaTransactionAdmin.class);
+  private static final Duration OUTCOME_INTERVAL = Duration.ofMillis(10);
 
   private final ClientProperties properties;
   private final AuthorizationHints authorizationHints;
@@ -36,6 +46,8 @@ final class KafkaTransactionAdmin implements TransactionAdmin {
   private final Supplier<Map<Partition, Long>> written;
   private final Duration callTimeout;
   private Admin admin;
+  private BrokerConnection coordinator;
+  private boolean hasLostConnection;
 
   /** A commit of markers that was interrupted. Anything else would abort its transaction. */
   private CoordinatorRequests.Producer unfinishedCommit;
@@ -63,6 +75,33 @@ final class KafkaTransactionAdmin implements TransactionAdmin {
   }
 
   @Override
+  public BrokerKind askOneBroker(Duration timeout) {
+    return call(timeout, limit -> new BrokerReleases(admin(), properties).askOne(limit));
+  }
+
+  @Override
+  public boolean areAllBrokersOlder(Set<Partition> partitions) {
+    return call(null, limit -> new BrokerReleases(admin(), properties).areAllOlder(partitions));
+  }
+
+  @Override
+  public Map<Partition, LeaderEpoch> leaderEpochs(Set<String> topics, Duration timeout) {
+    if (whyNoMarkers().isPresent()) {
+      return Map.of();
+    }
+    var stage = properties.worker().stage();
+    var all = new HashSet<>(topics);
+    all.addAll(stage.outputTopics(reader -> true));
+    Optional.ofNullable(stage.onPoison().deadLetterTopic()).ifPresent(all::add);
+    return call(timeout, limit -> connect(limit).leaderEpochs(all));
+  }
+
+  @Override
+  public Optional<String> whyNoMarkers() {
+    return Linkage.problem();
+  }
+
+  @Override
   public Outcome awaitOutcome() {
     return write(this::outcome);
   }
@@ -70,8 +109,7 @@ final class KafkaTransactionAdmin implements TransactionAdmin {
   private Outcome outcome() {
     long deadline = System.nanoTime() + callTimeout.toNanos();
     do {
-      var state = describe().map(TransactionDescription::state).orElse(TransactionState.UNKNOWN);
-      switch (state) {
+      switch (state()) {
         case COMPLETE_COMMIT -> {
           return Outcome.COMMITTED;
         }
@@ -80,26 +118,38 @@ final class KafkaTransactionAdmin implements TransactionAdmin {
         }
         case ONGOING -> {
           // Only once, because an attempt that succeeds erases the outcome.
-          try (var requests = connect()) {
-            requests.tryInit();
+          // Without this request, the transaction's timeout aborts it.
+          if (whyNoMarkers().isEmpty()) {
+            connect(callTimeout).tryInit();
           }
         }
-        case PREPARE_COMMIT, PREPARE_ABORT, PREPARE_EPOCH_FENCE -> CoordinatorRequests.backOff();
+        case PREPARE_COMMIT, PREPARE_ABORT, PREPARE_EPOCH_FENCE -> {
+          // The markers are being written.
+        }
         default -> {
           return Outcome.UNKNOWN;
         }
       }
+      LockSupport.parkNanos(OUTCOME_INTERVAL.toNanos());
     } while (System.nanoTime() - deadline < 0);
     throw new KafkaException("its coordinator has not completed it within " + callTimeout);
   }
 
-  /** Empty if the transactional ID has expired. */
-  private Optional<TransactionDescription> describe() {
+  private TransactionState state() {
+    return describe(callTimeout)
+        .map(TransactionDescription::state)
+        .orElse(TransactionState.UNKNOWN);
+  }
+
+  /** Empty if the transactional ID has expired, or the brokers lack this request. */
+  private Optional<TransactionDescription> describe(Duration timeout) {
     var id = transactionalId();
+    var options = new DescribeTransactionsOptions().timeoutMs((int) timeout.toMillis());
     try {
-      return Optional.of(await(admin().describeTransactions(List.of(id)).description(id)));
+      return Optional.of(await(admin().describeTransactions(List.of(id), options).description(id)));
     } catch (KafkaException failed) {
-      if (KafkaErrorClassifier.isUnknownTransactionalId(failed)) {
+      if (KafkaErrorClassifier.isUnknownTransactionalId(failed)
+          || KafkaErrorClassifier.isUnsupported(failed)) {
         return Optional.empty();
       }
       throw failed;
@@ -113,8 +163,7 @@ final class KafkaTransactionAdmin implements TransactionAdmin {
 
   @Override
   public Map<Partition, Range> ranges(Set<Partition> partitions, Duration timeout) {
-    var limit = timeout == null ? callTimeout : timeout;
-    var ranges = call(() -> offsetReader().rangesWithLeader(partitions, limit));
+    var ranges = call(timeout, limit -> offsetReader().rangesWithLeader(partitions, limit));
     if (timeout == null && ranges.size() < partitions.size()) {
       writeProblems.timedOut();
     }
@@ -123,8 +172,7 @@ final class KafkaTransactionAdmin implements TransactionAdmin {
 
   @Override
   public GroupOffsets groupOffsets(Set<Partition> partitions, Duration timeout) {
-    return call(
-        () -> offsetReader().groupOffsets(partitions, timeout == null ? callTimeout : timeout));
+    return call(timeout, limit -> offsetReader().groupOffsets(partitions, limit));
   }
 
   @Override
@@ -133,17 +181,11 @@ final class KafkaTransactionAdmin implements TransactionAdmin {
     boolean hasGroup = ofTopics.remove(GROUP_OFFSETS);
     write(
         () -> {
-          if (describe().isEmpty()) {
-            LOG.warn(
-                "{} has expired, so it cannot end anything in {}", transactionalId(), ofTopics);
-            return null;
-          }
-          try (var requests = connect()) {
-            writeMarkers(requests, ofTopics, hasGroup, outcome == Outcome.COMMITTED);
-            if (hasGroup) {
-              // A worker cannot see the leader epoch there, so a short gap could go unnoticed.
-              writeMarkers(requests, Set.of(), true, outcome == Outcome.COMMITTED);
-            }
+          var requests = connect(callTimeout);
+          writeMarkers(requests, ofTopics, hasGroup, outcome == Outcome.COMMITTED);
+          if (hasGroup) {
+            // A worker cannot see the leader epoch there, so a short gap could go unnoticed.
+            writeMarkers(requests, Set.of(), true, outcome == Outcome.COMMITTED);
           }
           LOG.info(
               "repeated the {} marker of {} in {}{}, because it may have been missing",
@@ -159,7 +201,7 @@ final class KafkaTransactionAdmin implements TransactionAdmin {
   private void writeMarkers(
       CoordinatorRequests requests, Set<Partition> partitions, boolean hasGroup, boolean commits) {
     var producer = requests.init();
-    var leaders = requests.leaderEpochs(partitions);
+    var leaders = requests.requireLeaders(partitions);
     if (leaders.isEmpty() && !hasGroup) {
       return;
     }
@@ -179,16 +221,16 @@ final class KafkaTransactionAdmin implements TransactionAdmin {
     if (hasGroup) {
       requests.requireGroupCoordinator(group());
     }
-    if (!requests.leaderEpochs(partitions).equals(leaders)) {
+    if (!requests.requireLeaders(partitions).equals(leaders)) {
       throw new KafkaException("a leader has changed in " + partitions);
     }
   }
 
   private void finishCommit() {
-    var state = describe().map(TransactionDescription::state);
-    if (state.equals(Optional.of(TransactionState.ONGOING))) {
-      try (var requests = connect()) {
-        requests.end(unfinishedCommit, true);
+    var state = state();
+    if (state == TransactionState.ONGOING || state == TransactionState.UNKNOWN) {
+      try {
+        connect(callTimeout).end(unfinishedCommit, true);
       } catch (KafkaException failed) {
         if (KafkaErrorClassifier.kind(KafkaOperation.END_TRANSACTION, failed)
             != FailureKind.PRODUCER_LOST) {
@@ -199,27 +241,44 @@ final class KafkaTransactionAdmin implements TransactionAdmin {
     unfinishedCommit = null;
   }
 
-  private CoordinatorRequests connect() {
-    var brokers = admin().describeCluster().nodes();
-    int id = describe().map(TransactionDescription::coordinatorId).orElse(-1);
-    var coordinator =
-        await(brokers).stream()
-            .filter(broker -> broker.id() == id)
+  /** Keeps the connection while the same broker coordinates, because a login can take long. */
+  private CoordinatorRequests connect(Duration timeout) {
+    int id =
+        describe(timeout)
+            .map(TransactionDescription::coordinatorId)
+            .orElseGet(() -> findCoordinator(timeout));
+    if (coordinator == null || !coordinator.reaches(id, timeout)) {
+      closeCoordinator();
+      coordinator = connection(broker -> broker.id() == id, timeout);
+    }
+    coordinator.restartTimeout(callTimeout);
+    return requestsTo(coordinator);
+  }
+
+  private int findCoordinator(Duration timeout) {
+    try (var any = connection(broker -> true, timeout)) {
+      return requestsTo(any).findCoordinator();
+    }
+  }
+
+  private BrokerConnection connection(Predicate<Node> isWanted, Duration timeout) {
+    var options = new DescribeClusterOptions().timeoutMs((int) timeout.toMillis());
+    var broker =
+        await(admin().describeCluster(options).nodes()).stream()
+            .filter(isWanted)
             .findFirst()
             .orElseThrow(() -> new KafkaException("its coordinator is not available"));
-    return new CoordinatorRequests(
-        new BrokerConnection(
-            new AdminClientConfig(properties.admin()),
-            coordinator,
-            System.nanoTime() + callTimeout.toNanos()),
-        transactionalId(),
-        properties.worker().timeouts().transaction());
+    return new BrokerConnection(properties.admin(), broker, timeout);
+  }
+
+  private CoordinatorRequests requestsTo(BrokerConnection broker) {
+    return broker.requestsFor(transactionalId(), properties.worker().timeouts().transaction());
   }
 
   /** For calls that need replicas in sync. */
   private <T> T write(Supplier<T> request) {
     try {
-      return call(request);
+      return call(null, limit -> request.get());
     } catch (KafkaCallException failed) {
       if (failed.kind() == FailureKind.TRANSPORT_LOST) {
         writeProblems.timedOut();
@@ -228,15 +287,31 @@ final class KafkaTransactionAdmin implements TransactionAdmin {
     }
   }
 
-  private <T> T call(Supplier<T> request) {
+  /**
+   * @param timeout null for a call that the worker cannot do without
+   */
+  private <T> T call(Duration timeout, Function<Duration, T> request) {
     try {
+      if (timeout == null && hasLostConnection) {
+        hasLostConnection = false;
+        properties.loginSpeed().measure(properties);
+      }
       if (unfinishedCommit != null) {
         finishCommit();
       }
-      return request.get();
+      return request.apply(timeout == null ? callTimeout : timeout);
+    } catch (LinkageError unsupported) {
+      Linkage.failed(unsupported);
+      throw new KafkaCallException(
+          FailureKind.TRANSPORT_LOST, whyNoMarkers().orElseThrow(), unsupported);
     } catch (RuntimeException failure) {
-      // The next attempt gets new metadata, and reads the credentials again.
-      disconnect();
+      closeCoordinator();
+      // A login that outlasts a short call serves the next one.
+      if (timeout == null || !KafkaErrorClassifier.isTimeout(failure)) {
+        // The next attempt gets new metadata, and reads the credentials again.
+        disconnect();
+        hasLostConnection = timeout == null;
+      }
       throw authorizationHints.toFailedCall(KafkaOperation.END_TRANSACTION, failure);
     }
   }
@@ -256,8 +331,16 @@ final class KafkaTransactionAdmin implements TransactionAdmin {
     return admin;
   }
 
+  private void closeCoordinator() {
+    if (coordinator != null) {
+      coordinator.close();
+      coordinator = null;
+    }
+  }
+
   @Override
   public void disconnect() {
+    closeCoordinator();
     if (admin != null) {
       admin.close(Duration.ZERO);
       admin = null;

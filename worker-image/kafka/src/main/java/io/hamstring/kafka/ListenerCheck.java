@@ -12,7 +12,7 @@ import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import org.apache.kafka.common.utils.Utils;
+import java.util.regex.Pattern;
 
 /**
  * Checks that the bootstrap servers speak Kafka's protocol without TLS. A client takes the first
@@ -27,6 +27,7 @@ final class ListenerCheck {
   private static final int TLS_ALERT = 0x1503;
   private static final short API_VERSIONS = 18;
   private static final int HEADER_LENGTH = 10;
+  private static final Pattern ADDRESS = Pattern.compile("(.*://)?(?<host>.+):(?<port>\\d+)");
 
   /** The line ends make an HTTP server answer. */
   private static final byte[] CLIENT_ID = "hamstring\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
@@ -50,13 +51,17 @@ final class ListenerCheck {
   }
 
   private void checkServer(String server) {
+    var address = ADDRESS.matcher(server);
+    if (!address.matches()) {
+      return;
+    }
     int length;
     try {
-      var port = Utils.getPort(server);
-      if (port == null || goodPorts.contains(port)) {
+      int port = Integer.parseInt(address.group("port"));
+      if (goodPorts.contains(port)) {
         return;
       }
-      length = answerLength(new InetSocketAddress(Utils.getHost(server), port));
+      length = answerLength(new InetSocketAddress(address.group("host"), port));
       if (length >= 0 && length <= MAX_ANSWER_LENGTH) {
         goodPorts.add(port);
         return;

@@ -3,7 +3,8 @@ package io.hamstring.kafka;
 import io.hamstring.recovery.failure.UnreadableInput;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.RecordOutput;
-import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.serialization.Serde;
 
 /**
@@ -32,7 +33,7 @@ public record RecordSerde<K, V>(Serde<K> keySerde, Serde<V> valueSerde) {
 
   /** Writes a record, with the headers that the serializers add. Key and value may be null. */
   public void send(RecordOutput output, String topic, K key, V value) {
-    var headers = new RecordHeaders();
+    var headers = newHeaders();
     var keyBytes = key == null ? null : keySerde.serializer().serialize(topic, headers, key);
     var valueBytes =
         value == null ? null : valueSerde.serializer().serialize(topic, headers, value);
@@ -40,11 +41,16 @@ public record RecordSerde<K, V>(Serde<K> keySerde, Serde<V> valueSerde) {
     output.send(topic, keyBytes, valueBytes);
   }
 
+  /** Kafka has no public class for headers. */
+  private static Headers newHeaders() {
+    return new ProducerRecord<>("", null).headers();
+  }
+
   private static <T> T read(Serde<T> serde, InputRecord record, byte[] bytes) {
     if (bytes == null) {
       return null;
     }
-    var headers = new RecordHeaders();
+    var headers = newHeaders();
     record.headers().forEach(header -> headers.add(header.name(), header.value()));
     try {
       return serde.deserializer().deserialize(record.partition().topic(), headers, bytes);

@@ -2,6 +2,8 @@ package io.hamstring.kafka;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -14,6 +16,7 @@ import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
 import io.hamstring.architecture.CommonRules;
 import io.hamstring.architecture.ScannedClasses;
+import io.hamstring.kafka.internals.BrokerConnection;
 import java.util.Set;
 
 @AnalyzeClasses(
@@ -43,6 +46,9 @@ class ArchitectureTest {
                       KafkaClientFactory.class,
                       KafkaOffsetReader.class,
                       KafkaTransactionAdmin.class,
+                      BrokerReleases.class,
+                      BrokerConnection.class,
+                      LoginSpeed.class,
                       DepartedInstances.class,
                       InSyncReplicas.class,
                       ReleasedPartitions.class,
@@ -54,6 +60,27 @@ class ArchitectureTest {
           .should()
           .dependOnClassesThat()
           .resideInAPackage("org.apache.kafka.clients.admin..");
+
+  /** Kafka keeps only the packages in its Javadoc compatible between releases. */
+  @ArchTest
+  static final ArchRule onePackageUsesTheInternalsOfKafka =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage("io.hamstring.kafka.internals")
+          .should()
+          .dependOnClassesThat(
+              resideInAPackage("org.apache.kafka..")
+                  .and(
+                      resideOutsideOfPackages(
+                          "org.apache.kafka.clients.admin",
+                          "org.apache.kafka.clients.consumer",
+                          "org.apache.kafka.clients.producer",
+                          "org.apache.kafka.common",
+                          "org.apache.kafka.common.acl",
+                          "org.apache.kafka.common.config",
+                          "org.apache.kafka.common.errors",
+                          "org.apache.kafka.common.header",
+                          "org.apache.kafka.common.serialization")));
 
   @ArchTest
   static void theRulesSawTheModule(JavaClasses classes) {

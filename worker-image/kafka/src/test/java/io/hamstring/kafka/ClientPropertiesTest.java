@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
 import io.hamstring.contract.settings.WorkerSettings.Timeouts;
+import io.hamstring.kafka.internals.KeepAliveProbes;
 import io.hamstring.recovery.client.MemoryBudget;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.hamstring.recovery.client;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -33,7 +34,42 @@ public interface TransactionAdmin {
    */
   record GroupOffsets(Map<Partition, CommittedOffset> committed, Set<Partition> unstable) {}
 
+  /** What the answer of one broker says about lost markers. */
+  enum BrokerKind {
+    /** Not Apache Kafka with KRaft, so no broker of its cluster loses markers. */
+    OTHER,
+    /** It loses none, but other brokers may have been upgraded. */
+    OLDER,
+    AFFECTED
+  }
+
+  /** It changes whenever a partition loses or changes its leader, or its topic is recreated. */
+  record LeaderEpoch(String topicId, int number) {}
+
   String transactionalId();
+
+  /**
+   * @param timeout null for that of all other calls
+   */
+  BrokerKind askOneBroker(Duration timeout);
+
+  /**
+   * Whether each broker of the cluster answers that it is {@link BrokerKind#OLDER}.
+   *
+   * @param written their replicas count too, if the cluster does not list brokers that are away
+   */
+  boolean areAllBrokersOlder(Set<Partition> written);
+
+  /**
+   * The leaders of these topics and of the worker's outputs, as far as they are known. It is the
+   * view of the transactions' coordinator, because that view decides whether a marker is skipped.
+   *
+   * @param timeout null for that of all other calls
+   */
+  Map<Partition, LeaderEpoch> leaderEpochs(Set<String> topics, Duration timeout);
+
+  /** Why {@link #writeMarkers} must not be called, with the remedy. It does not ask the brokers. */
+  Optional<String> whyNoMarkers();
 
   /**
    * The partitions that the producer's latest transaction may have written to, each with the offset

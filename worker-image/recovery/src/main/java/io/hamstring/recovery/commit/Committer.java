@@ -25,9 +25,6 @@ public final class Committer {
 
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
-  /** After so long without a transaction, the markers of the last ones are checked. */
-  private static final Duration CHECK_MARKERS_AFTER = Duration.ofSeconds(10);
-
   private final Timeouts timeouts;
   private final LoopContext context;
   private final TransactionBuilder transactions;
@@ -35,6 +32,7 @@ public final class Committer {
   private final AbortHandler abortHandler;
   private final RecoveryTracker recoveryTracker;
   private final LoopMetrics metrics;
+  private final MarkerChecks markerChecks;
 
   /** Whether the producer can be used again after an abort. */
   private boolean producerUsable;
@@ -45,8 +43,6 @@ public final class Committer {
   /** Runs right after the results of an aborted transaction were queued again. */
   private Runnable afterCommitRetry = () -> {};
 
-  private long idleSince;
-  private boolean isCheckingMarkers;
   private WorkerProblem unendedTransaction;
 
   public Committer(
@@ -64,24 +60,24 @@ public final class Committer {
     this.abortHandler = abortHandler;
     this.recoveryTracker = recoveryTracker;
     this.metrics = metrics;
+    this.markerChecks = new MarkerChecks(context, transactionalWriter, this::noteObstacle);
   }
 
   /** Starts the next transaction, if there is something to commit and none is open. */
   public void commitIfDue(GroupMembership membership, long now) {
     metrics.recordStaleBatches(transactions.dropStaleBatches());
-    transactions.nextTransaction(membership, now).ifPresent(this::writeTransaction);
-    if (transactions.hasOpenTransaction() || isCheckingMarkers) {
-      idleSince = now;
-    } else if (now - idleSince >= CHECK_MARKERS_AFTER.toNanos()) {
-      isCheckingMarkers = true;
-      context.runOnProducerThread(
-          transactionalWriter::checkMarkers,
-          failure -> {
-            isCheckingMarkers = false;
-            idleSince = context.nanos();
-            noteObstacle();
-          });
+    if (!transactions.hasOpenTransaction()) {
+      markerChecks.startIfDue(now);
     }
+    transactions.nextTransaction(membership, now).ifPresent(this::writeTransaction);
+  }
+
+  /**
+   * Writes the markers that the last transactions lack, which no later worker can do. Call it after
+   * the clients are closed, until it returns true.
+   */
+  public boolean finish(long now) {
+    return markerChecks.finish(now);
   }
 
   /** Why the worker may not write, if its last transaction cannot be ended. */
@@ -136,7 +132,6 @@ public final class Committer {
 
   private void transactionEnded(Transaction transaction, KafkaCallException failure) {
     var now = context.nanos();
-    idleSince = now;
     noteObstacle();
     transactions
         .sizeLimit()
@@ -195,6 +190,7 @@ public final class Committer {
     producerUsable = true;
     writeProblems = clients::writeProblems;
     runOnProducerThread(() -> transactionalWriter.openProducer(clients), ended);
+    markerChecks.producerOpened();
   }
 
   public void abortTransaction(Consumer<KafkaCallException> ended) {
@@ -202,7 +198,8 @@ public final class Committer {
   }
 
   public void closeProducer(Consumer<KafkaCallException> ended) {
-    runOnProducerThread(() -> transactionalWriter.closeProducer(CLOSE_TIMEOUT), ended);
+    boolean isStopping = recoveryTracker.state().isStopping();
+    runOnProducerThread(() -> transactionalWriter.closeProducer(CLOSE_TIMEOUT, isStopping), ended);
   }
 
   private void runOnProducerThread(Runnable task, Consumer<KafkaCallException> ended) {
@@ -210,7 +207,6 @@ public final class Committer {
         task,
         failure -> {
           producerUsable &= failure == null;
-          idleSince = context.nanos();
           noteObstacle();
           ended.accept(failure);
         });

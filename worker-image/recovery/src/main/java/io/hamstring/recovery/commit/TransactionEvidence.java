@@ -47,6 +47,25 @@ record TransactionEvidence(State commits, State failed, boolean isAcknowledged) 
     };
   }
 
+  boolean isHidden() {
+    return commits == State.HIDDEN || failed == State.HIDDEN;
+  }
+
+  /**
+   * Kafka writes each marker while a partition keeps its leader. What the partition shows counts
+   * more.
+   *
+   * @param sinceCommit whether it has kept its leader since before the last committed transaction
+   * @param sinceFailed the same for the failed one
+   */
+  TransactionEvidence withSameLeader(boolean sinceCommit, boolean sinceFailed) {
+    if (commits == State.OPEN || failed == State.OPEN) {
+      return this;
+    }
+    return new TransactionEvidence(
+        sinceCommit ? State.ENDED : commits, sinceFailed ? State.ENDED : failed, isAcknowledged);
+  }
+
   private Action afterAbort() {
     return switch (commits) {
       case ENDED -> Action.ABORT;

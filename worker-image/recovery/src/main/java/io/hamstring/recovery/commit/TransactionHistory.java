@@ -1,10 +1,12 @@
 package io.hamstring.recovery.commit;
 
+import static io.hamstring.recovery.client.TransactionAdmin.GROUP_OFFSETS;
 import static io.hamstring.recovery.client.TransactionAdmin.UNACKNOWLEDGED;
 
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.OffsetSnapshot.Range;
 import io.hamstring.recovery.client.TransactionAdmin.GroupOffsets;
+import io.hamstring.recovery.client.TransactionAdmin.LeaderEpoch;
 import io.hamstring.recovery.commit.TransactionEvidence.State;
 import io.hamstring.stage.Partition;
 import java.util.ArrayDeque;
@@ -13,6 +15,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Where the transactions of one transactional ID have written, until their markers are seen. It
@@ -27,6 +30,22 @@ final class TransactionHistory {
   private final Map<Partition, Deque<Long>> commits = new HashMap<>();
   private Map<Partition, CommittedOffset> committedOffsets = Map.of();
   private Failed failed = Failed.NONE;
+
+  /** Also for {@code GROUP_OFFSETS}. Its marker ends the earlier commits too. */
+  private final Map<Partition, LastCommit> lastCommits = new HashMap<>();
+
+  /** From before the failed transaction, or before the next one. */
+  private Map<Partition, LeaderEpoch> leaders = Map.of();
+
+  /** For each partition, an offset that all its unchecked records are below. */
+  private final Map<Partition, Long> bounds = new HashMap<>();
+
+  private long round;
+
+  /**
+   * @param leader from before its records were written; null if it is unknown
+   */
+  private record LastCommit(long round, LeaderEpoch leader) {}
 
   /**
    * A transaction that was aborted, or whose commit was not answered.
@@ -44,6 +63,8 @@ final class TransactionHistory {
 
   void committed(Map<Partition, Long> written, Map<Partition, CommittedOffset> offsets) {
     committedOffsets = offsets;
+    bounds.clear();
+    lastCommits.put(GROUP_OFFSETS, new LastCommit(round, null));
     written.forEach(
         (partition, first) -> {
           var firsts = commits.computeIfAbsent(partition, any -> new ArrayDeque<>());
@@ -54,11 +75,52 @@ final class TransactionHistory {
             firsts.removeFirst();
           }
           firsts.addLast(first);
+          lastCommits.put(partition, new LastCommit(round, leaders.get(partition)));
         });
   }
 
   void failed(Failed transaction) {
     failed = transaction;
+    bounds.clear();
+  }
+
+  /** Only between transactions, and not while a failed one is unchecked. */
+  void leadersSeen(Map<Partition, LeaderEpoch> current) {
+    leaders = current;
+  }
+
+  /** Counts the regular checks, which give commits their age. */
+  long nextRound() {
+    return ++round;
+  }
+
+  /** The partitions that have had no commit for so many whole rounds. */
+  Set<Partition> quietFor(int rounds) {
+    var quiet = new TreeSet<>(lastCommits.keySet());
+    quiet.removeIf(partition -> round - lastCommits.get(partition).round <= rounds);
+    return quiet;
+  }
+
+  Set<String> topics() {
+    return partitions().stream().map(Partition::topic).collect(Collectors.toSet());
+  }
+
+  /**
+   * @param current read after the coordinator has completed all transactions; null if unknown
+   */
+  TransactionEvidence withLeader(
+      Partition partition, TransactionEvidence seen, LeaderEpoch current) {
+    if (current == null) {
+      return seen;
+    }
+    var last = lastCommits.get(partition);
+    return seen.withSameLeader(
+        last != null && current.equals(last.leader), current.equals(leaders.get(partition)));
+  }
+
+  /** Whether readers have passed all that the partition had at the first such call. */
+  boolean haveReadersPassed(Partition partition, Range range) {
+    return range.end() >= bounds.merge(partition, range.highWatermark(), Math::min);
   }
 
   Failed failed() {
@@ -145,14 +207,22 @@ final class TransactionHistory {
 
   /** Forgets a partition, because all its transactions have ended. */
   void ended(Partition partition) {
-    commits.remove(partition);
-    var written = new HashMap<>(failed.written);
-    written.remove(partition);
-    failed = new Failed(written, failed.offsets, failed.areOffsetsAcknowledged);
+    lastCommits.remove(partition);
+    if (partition.equals(GROUP_OFFSETS)) {
+      committedOffsets = Map.of();
+    } else {
+      commits.remove(partition);
+    }
+    failedEnded(partition);
   }
 
-  void offsetsEnded() {
-    committedOffsets = Map.of();
-    failed = new Failed(failed.written, Map.of(), false);
+  void failedEnded(Partition partition) {
+    if (partition.equals(GROUP_OFFSETS)) {
+      failed = new Failed(failed.written, Map.of(), false);
+    } else if (failed.written.containsKey(partition)) {
+      var written = new HashMap<>(failed.written);
+      written.remove(partition);
+      failed = new Failed(written, failed.offsets, failed.areOffsetsAcknowledged);
+    }
   }
 }

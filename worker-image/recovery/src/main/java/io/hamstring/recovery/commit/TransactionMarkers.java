@@ -8,11 +8,13 @@ import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.KafkaCallException;
 import io.hamstring.recovery.client.OffsetSnapshot.Range;
 import io.hamstring.recovery.client.TransactionAdmin;
+import io.hamstring.recovery.client.TransactionAdmin.BrokerKind;
 import io.hamstring.recovery.client.TransactionAdmin.Outcome;
 import io.hamstring.recovery.commit.TransactionEvidence.Action;
 import io.hamstring.recovery.commit.TransactionEvidence.State;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -21,16 +23,33 @@ import java.util.TreeSet;
 
 /**
  * Makes sure that transactions have ended in their partitions. Kafka 4.3 and 4.4 skip the marker of
- * a partition without a leader, and still complete the transaction. The producer's next marker then
- * decides about those records too, so a commit would make aborted records visible. Used by the
- * producer thread only, except for {@link #obstacle}.
+ * a partition without a leader, and still complete the transaction (KAFKA-20734). The producer's
+ * next marker then decides about those records too, so a commit would make aborted records visible.
+ * Used by the producer thread only, except for {@link #obstacle} and {@link #isWriting}.
  */
 final class TransactionMarkers {
 
   /** A check without a failure must not hold up the next transaction for long. */
   private static final Duration QUICK_CHECK = Duration.ofSeconds(1);
 
+  /** The time between two calls of {@link #checkCommits}. */
+  static final Duration ROUND = Duration.ofSeconds(5);
+
+  /** A commit returns before its markers are written. */
+  private static final int ROUNDS_FOR_MARKERS = 2;
+
+  private static final int ROUNDS_BETWEEN_LEADERS = 12;
+
   private TransactionAdmin admin;
+
+  /** The latest answer, or null. */
+  private BrokerKind brokers;
+
+  /** The topics for which {@link #noteLeaders} has succeeded; null if it has to be repeated. */
+  private Set<String> notedTopics;
+
+  private volatile boolean isWriting;
+
   private TransactionHistory history = new TransactionHistory();
 
   /** The failed transaction, until the producer can say where it has written. */
@@ -53,6 +72,9 @@ final class TransactionMarkers {
     if (admin != null && next.filter(this::hasSameId).isEmpty()) {
       history = new TransactionHistory();
     }
+    if (history.isEmpty()) {
+      brokers = null;
+    }
     disconnect();
     admin = next.orElse(null);
     isFenced = false;
@@ -74,7 +96,7 @@ final class TransactionMarkers {
 
   /** Whether {@link #end} has to succeed before the next transaction. */
   boolean isDue() {
-    return failure != null || history.hasFailed() || isFenced;
+    return failure != null || history.hasFailed() || isFenced || obstacle != null;
   }
 
   /** Whether a new producer is needed, because markers were written in the name of the last one. */
@@ -87,6 +109,65 @@ final class TransactionMarkers {
     return Optional.ofNullable(obstacle);
   }
 
+  /** Whether a marker's own transaction may be open. Its timeout would abort committed records. */
+  boolean isWriting() {
+    return isWriting;
+  }
+
+  /**
+   * Remembers the leaders before records are written. A failure does no harm, because an unknown
+   * leader counts as changed.
+   *
+   * @param timeout null for that of all other calls
+   */
+  void noteLeaders(Duration timeout) {
+    if (admin == null || isDue()) {
+      return;
+    }
+    var topics = new HashSet<>(history.topics());
+    Optional.ofNullable(notedTopics).ifPresent(topics::addAll);
+    notedTopics = null;
+    if (askBrokers(timeout) == BrokerKind.AFFECTED) {
+      history.leadersSeen(admin.leaderEpochs(topics, timeout));
+    }
+    notedTopics = topics;
+  }
+
+  /** A downgrade brings no marker back, so an affected broker is remembered. */
+  private BrokerKind askBrokers(Duration timeout) {
+    if (brokers != BrokerKind.AFFECTED) {
+      brokers = admin.askOneBroker(timeout);
+    }
+    return brokers;
+  }
+
+  /**
+   * Writes the markers that older commits are seen to lack. Partitions with steady traffic need no
+   * check, because the next commit brings a marker.
+   */
+  void checkCommits() {
+    if (admin == null) {
+      return;
+    }
+    long round = history.nextRound();
+    if (brokers != BrokerKind.OTHER && lacksMarker(history.quietFor(ROUNDS_FOR_MARKERS))) {
+      settle(false);
+    }
+    if (round % ROUNDS_BETWEEN_LEADERS == 0
+        || notedTopics == null
+        || !notedTopics.containsAll(history.topics())) {
+      noteLeaders(QUICK_CHECK);
+    }
+  }
+
+  private boolean lacksMarker(Set<Partition> quiet) {
+    var ofTopics = new TreeSet<>(quiet);
+    boolean hasGroup = ofTopics.remove(GROUP_OFFSETS);
+    var evidence = evidence(ranges(ofTopics, QUICK_CHECK), hasGroup, QUICK_CHECK);
+    forgetEnded(evidence);
+    return evidence.values().stream().anyMatch(seen -> seen.commits() == State.OPEN);
+  }
+
   /**
    * Ends the failed transaction in all its partitions, and committed ones where that is needed.
    *
@@ -94,54 +175,111 @@ final class TransactionMarkers {
    * @throws KafkaCallException if the failed transaction may still be open somewhere
    */
   void end(boolean isProducerClosed) {
-    if (failure != null) {
-      learnOutcome();
+    if (failure != null && failure.offsets.isEmpty() && admin.written().isEmpty()) {
+      failure = null;
     }
-    if (isProducerClosed && history.hasFailed() && !isFenced) {
-      admin.fence();
-      isFenced = true;
+    if (isDue() || (isProducerClosed && !history.isEmpty())) {
+      settle(isProducerClosed);
     }
-    check(isProducerClosed, null);
   }
 
-  /** Writes the markers that committed transactions are seen to lack. */
-  void checkCommits() {
-    check(false, QUICK_CHECK);
+  private void settle(boolean isProducerClosed) {
+    if (askBrokers(null) != BrokerKind.OTHER) {
+      if (failure != null) {
+        learnOutcome();
+      }
+      // Releases and leaders prove something only after the coordinator has sent its markers.
+      awaitCompletion(isProducerClosed);
+      if (mayLoseMarkers()) {
+        check(isProducerClosed);
+        return;
+      }
+    }
+    history = new TransactionHistory();
+    failure = null;
+    obstacle = null;
+  }
+
+  private boolean mayLoseMarkers() {
+    return brokers == BrokerKind.AFFECTED || !admin.areAllBrokersOlder(history.partitions());
   }
 
   private void learnOutcome() {
     var written = admin.written();
-    if (!written.isEmpty() || !failure.offsets.isEmpty()) {
-      // The markers of an ordinary abort are written when this returns.
-      var atCoordinator = admin.awaitOutcome();
-      // A commit is sent only after all records were acknowledged.
-      boolean isInDoubt = failure.mayBeCommitted && !written.containsValue(UNACKNOWLEDGED);
-      outcome = isInDoubt ? atCoordinator : Outcome.ABORTED;
-      history.failed(
-          new TransactionHistory.Failed(written, failure.offsets, failure.areOffsetsAcknowledged));
+    history.failed(
+        new TransactionHistory.Failed(written, failure.offsets, failure.areOffsetsAcknowledged));
+    // A commit is sent only after all records were acknowledged.
+    if (!failure.mayBeCommitted || written.containsValue(UNACKNOWLEDGED)) {
+      outcome = Outcome.ABORTED;
+    } else {
+      outcome = mayLoseMarkers() ? admin.awaitOutcome() : Outcome.UNKNOWN;
     }
     failure = null;
   }
 
-  private void check(boolean isLastChance, Duration timeout) {
-    if (history.isEmpty()) {
-      return;
+  /** Fencing waits for it too, and also stops late requests of a closed producer. */
+  private void awaitCompletion(boolean isProducerClosed) {
+    if ((isProducerClosed && history.hasFailed()) || admin.awaitOutcome() == Outcome.UNKNOWN) {
+      isFenced = true;
+      admin.fence();
     }
-    var ranges = admin.ranges(history.partitions(), timeout);
+  }
+
+  private Map<Partition, Range> ranges(Set<Partition> partitions, Duration timeout) {
+    return partitions.isEmpty() ? Map.of() : admin.ranges(partitions, timeout);
+  }
+
+  private Map<Partition, TransactionEvidence> evidence(
+      Map<Partition, Range> ranges, boolean withGroup, Duration timeout) {
     var evidence = new TreeMap<Partition, TransactionEvidence>();
     ranges.forEach(
         (partition, range) -> evidence.put(partition, history.evidence(partition, range)));
-    if (!history.inputs().isEmpty()) {
+    if (withGroup && !history.inputs().isEmpty()) {
       evidence.put(GROUP_OFFSETS, history.evidence(admin.groupOffsets(history.inputs(), timeout)));
     }
+    return evidence;
+  }
+
+  /** Looks for other proof where a partition does not show whether its transactions have ended. */
+  private void resolveHidden(
+      Map<Partition, TransactionEvidence> evidence, Map<Partition, Range> ranges) {
+    var hidden = ranges.keySet().stream().filter(one -> evidence.get(one).isHidden()).toList();
+    if (admin.whyNoMarkers().isPresent()) {
+      hidden.stream()
+          .filter(one -> history.haveReadersPassed(one, ranges.get(one)))
+          .forEach(
+              one -> evidence.put(one, new TransactionEvidence(State.ENDED, State.ENDED, false)));
+    } else if (!hidden.isEmpty()) {
+      var leaders = admin.leaderEpochs(history.topics(), null);
+      hidden.forEach(
+          one -> evidence.put(one, history.withLeader(one, evidence.get(one), leaders.get(one))));
+    }
+  }
+
+  private void forgetEnded(Map<Partition, TransactionEvidence> evidence) {
+    evidence.forEach(
+        (partition, seen) -> {
+          if (seen.failed() == State.ENDED && seen.commits() == State.ENDED) {
+            history.ended(partition);
+          } else if (seen.failed() == State.ENDED) {
+            history.failedEnded(partition);
+          }
+        });
+  }
+
+  private void check(boolean isLastChance) {
+    var ranges = ranges(history.partitions(), null);
+    var evidence = evidence(ranges, true, null);
+    resolveHidden(evidence, ranges);
+    forgetEnded(evidence);
     var actions = new TreeMap<Action, Set<Partition>>();
     evidence.forEach(
         (partition, seen) -> {
           var action = seen.action(outcome, isLastChance);
-          actions.computeIfAbsent(action, any -> new TreeSet<>()).add(partition);
-          if (action == Action.NONE && seen.commits() == State.ENDED) {
-            forget(partition);
-          }
+          boolean isPossible = action == Action.NONE || admin.whyNoMarkers().isEmpty();
+          actions
+              .computeIfAbsent(isPossible ? action : Action.WAIT, any -> new TreeSet<>())
+              .add(partition);
         });
     writeMarkers(actions.get(Action.COMMIT), Outcome.COMMITTED);
     writeMarkers(actions.get(Action.ABORT), Outcome.ABORTED);
@@ -163,16 +301,13 @@ final class TransactionMarkers {
   private void writeMarkers(Set<Partition> partitions, Outcome marker) {
     if (partitions != null) {
       isFenced = true;
-      admin.writeMarkers(partitions, marker);
-      partitions.forEach(this::forget);
-    }
-  }
-
-  private void forget(Partition partition) {
-    if (partition.equals(GROUP_OFFSETS)) {
-      history.offsetsEnded();
-    } else {
-      history.ended(partition);
+      isWriting = true;
+      try {
+        admin.writeMarkers(partitions, marker);
+      } finally {
+        isWriting = false;
+      }
+      partitions.forEach(history::ended);
     }
   }
 
@@ -183,6 +318,10 @@ final class TransactionMarkers {
     var id = admin.transactionalId();
     var place = range == null ? partition.topic() : partition + " at offset " + range.end();
     var remedy = "follow TransactionMarkerMissing in the runbook";
+    if (admin.whyNoMarkers().isPresent()) {
+      return "a transaction of %s may still be open in %s. If it outlasts its timeout, %s. The worker cannot end it, because %s"
+          .formatted(id, place, remedy, admin.whyNoMarkers().orElseThrow());
+    }
     if (seen.commits() == State.OPEN && outcome == Outcome.ABORTED) {
       return "Kafka has lost the markers of a committed and then an aborted transaction of %s in %s, and one marker would end both; %s"
           .formatted(id, place, remedy);

@@ -45,13 +45,30 @@ public final class TransactionalWriter {
 
   public void openProducer(ClientFactory clientFactory) {
     clients = clientFactory;
+    // First, because a new producer erases the outcome of the last transaction.
+    endLastTransactions();
+    open();
+  }
+
+  /** Ends what the closed producer has left open in partitions. */
+  void endLastTransactions() {
     try {
-      // First, because a new producer erases the outcome of the last transaction.
       markers.end(true);
     } finally {
       markers.disconnect();
     }
-    open();
+  }
+
+  /** Prepares the proof that the next transactions have lost no marker. */
+  void noteLeaders() {
+    if (producer != null) {
+      markers.noteLeaders(null);
+    }
+  }
+
+  /** Safe to call from any thread. */
+  boolean isWritingMarkers() {
+    return markers.isWriting();
   }
 
   private void open() {
@@ -181,7 +198,7 @@ public final class TransactionalWriter {
   }
 
   /**
-   * Writes the markers that Kafka has skipped, while no transaction follows that would do it.
+   * Writes the markers that Kafka has skipped, where no transaction follows that would do it.
    *
    * @throws KafkaCallException if that is not possible now; the next transaction tries again
    */
@@ -209,8 +226,14 @@ public final class TransactionalWriter {
     return markers.obstacle();
   }
 
-  public void closeProducer(Duration timeout) {
-    markers.disconnect();
+  /**
+   * @param isStopping whether {@link #endLastTransactions} follows at once, and needs the
+   *     connections
+   */
+  void closeProducer(Duration timeout, boolean isStopping) {
+    if (!isStopping) {
+      markers.disconnect();
+    }
     Optional.ofNullable(producer).ifPresent(open -> open.close(timeout));
     producer = null;
     transactionOpen = false;

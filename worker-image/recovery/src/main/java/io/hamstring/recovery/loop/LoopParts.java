@@ -46,6 +46,7 @@ final class LoopParts {
   final AssignedPartitions partitions;
   final StartOffsetResolver startOffsets;
   final TransactionBuilder transactions;
+  final Committer committer;
   final StateManager stateManager;
   final LaneExecutor executor;
   final ProcessingStep processing;
@@ -108,7 +109,7 @@ final class LoopParts {
     var poisonRecords =
         new PoisonRecordHandler(
             settings, context, clients, partitions, transactions, auditTrail, metrics, failureLog);
-    var committer =
+    committer =
         new Committer(
             timeouts,
             context,

@@ -36,6 +36,7 @@ public final class ProcessingLoop implements Runnable {
   private final LoopContext context;
   private final LoopParts parts;
   private WorkerRole reportedRole;
+  private boolean isStopped;
   private volatile long lastIterationAt;
   private volatile boolean failed;
 
@@ -132,7 +133,7 @@ public final class ProcessingLoop implements Runnable {
     parts.recoveryTracker.handle(new RecoveryEvent.Stopping(context.moment()));
     long deadline = context.nanos() + LIVENESS_TIMEOUT.toNanos();
     while (!isStopped() && context.nanos() - deadline < 0) {
-      parts.recoveryRunner.runSteps(parts.rebalanceHandler);
+      runSteps();
       context.awaitEvent(Poller.BUSY_POLL).ifPresent(Runnable::run);
     }
     parts.report.publish();
@@ -184,9 +185,16 @@ public final class ProcessingLoop implements Runnable {
   }
 
   boolean isStopped() {
-    return parts.shutdownController.isStopping()
-        && parts.recoveryTracker.isStable()
-        && parts.recoveryTracker.openClients().equals(OpenClients.NONE);
+    return isStopped;
+  }
+
+  private void runSteps() {
+    parts.recoveryRunner.runSteps(parts.rebalanceHandler);
+    isStopped =
+        parts.shutdownController.isStopping()
+            && parts.recoveryTracker.isStable()
+            && parts.recoveryTracker.openClients().equals(OpenClients.NONE)
+            && parts.committer.finish(context.nanos());
   }
 
   /** One iteration: handle events, continue recoveries, poll, start calls and commit. */
@@ -203,7 +211,7 @@ public final class ProcessingLoop implements Runnable {
       reportedRole = parts.roleController.role();
       parts.announce(new WorkerEvent.RoleChanged(reportedRole));
     }
-    parts.recoveryRunner.runSteps(parts.rebalanceHandler);
+    runSteps();
     // What events have finished must not wait for new records.
     parts.poller.pollOrWait(handledEvents ? Duration.ZERO : pollTimeout());
     parts.processing.advance();

@@ -4,6 +4,7 @@ import static io.hamstring.recovery.client.TransactionAdmin.GROUP_OFFSETS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.report.WorkerProblem;
+import io.hamstring.recovery.client.TransactionAdmin.BrokerKind;
 import io.hamstring.recovery.simulation.SimulatedKafka;
 import io.hamstring.recovery.simulation.SimulatedKafka.CommitFault;
 import io.hamstring.stage.Partition;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A partition has no leader while a transaction ends, so it gets no marker. */
@@ -32,6 +34,8 @@ class LostMarkersTest {
     kafka.transactionTimeout(Duration.ofMinutes(10));
     worker = scenario.start("pod");
     scenario.runUntilNoLag();
+    // The worker learns the leaders, which must not mislead it later.
+    scenario.runFor(Duration.ofSeconds(7));
   }
 
   static Stream<Arguments> faults() {
@@ -138,6 +142,131 @@ class LostMarkersTest {
     assertThat(problem()).get().asString().contains("a committed and then an aborted");
     assertThat(kafka.hasHangingTransaction(OUT)).isTrue();
     assertThat(scenario.outputs()).containsExactly("first");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void anotherProducersTransactionDelaysNothingWhileTheLeaderStays(BrokerKind kind) {
+    restartWith(kind);
+    kafka.beginOutput("other", OUT);
+
+    fenceDuringCommitOf("second");
+
+    assertThat(scenario.outputs()).containsExactly("first", "second");
+    assertThat(kafka.releases().repeatedMarkers).isZero();
+    assertNothingWaits();
+  }
+
+  @Test
+  void anEarlierChangeOfTheLeaderDoesNotCount() {
+    kafka.beginOutput("other", OUT);
+    scenario.write(0, "second");
+    scenario.runUntilNoLag();
+    kafka.setLeader(OUT, false);
+    endOutage(OUT);
+    scenario.runFor(OUTAGE);
+
+    fenceDuringCommitOf("third");
+
+    assertThat(scenario.outputs()).containsExactly("first", "second", "third");
+    assertNothingWaits();
+  }
+
+  @Test
+  void aLeaderThatIsSeenAfterALostCommitMarkerProvesNothingAboutIt() {
+    kafka.beginOutput("other", OUT);
+    loseLeaderBeforeCommitOf("second", OUT, CommitFault.NONE);
+    endOutage(OUT);
+    scenario.runFor(OUTAGE);
+
+    stop();
+
+    assertThat(scenario.outputs()).containsExactly("first", "second");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"OLDER", "AFFECTED"})
+  void anUpgradeOfAnyBrokerIsNoticed(BrokerKind answering) {
+    restartWith(BrokerKind.OLDER);
+    kafka.releases().brokers = List.of(answering, BrokerKind.AFFECTED);
+    loseLeaderBeforeCommitOf("second", OUT, CommitFault.REQUEST_IS_LOST);
+
+    endOutage(OUT);
+
+    assertThat(scenario.outputs()).containsExactly("first", "second");
+    assertNothingWaits();
+  }
+
+  @ParameterizedTest
+  @MethodSource("faults")
+  void aWorkerThatStopsRightAfterTheOutageLeavesNothingOpen(
+      Partition partition, CommitFault fault, boolean hasTraffic) {
+    loseLeaderBeforeCommitOf("second", partition, fault);
+    if (hasTraffic) {
+      scenario.write(0, "third");
+    }
+    scenario.runFor(OUTAGE);
+    kafka.setLeader(partition, true);
+
+    stop();
+
+    assertThat(kafka.hasHangingTransaction(partition)).isFalse();
+    scenario.start("next");
+    scenario.runUntilNoLag();
+    assertThat(scenario.outputs())
+        .isEqualTo(hasTraffic ? List.of("first", "second", "third") : List.of("first", "second"));
+  }
+
+  @Test
+  void aHealthyRunWritesNoMarker() {
+    kafka.beginOutput("other", OUT);
+    for (int pause = 1; pause < 20; pause += 3) {
+      scenario.write(0, "more");
+      scenario.runFor(Duration.ofSeconds(pause));
+    }
+
+    stop();
+
+    assertThat(kafka.releases().repeatedMarkers).isZero();
+  }
+
+  @Test
+  void aClientThatCannotWriteMarkersWaitsWhileTheTransactionIsOpen() {
+    kafka.releases().clientProblem = "use another client";
+    loseLeaderBeforeCommitOf("second", OUT, CommitFault.REQUEST_IS_LOST);
+    endOutage(OUT);
+    assertThat(problem()).get().asString().contains("out-0 at offset 1", "use another client");
+
+    kafka.abortHangingTransactions();
+    scenario.runFor(OUTAGE);
+
+    assertThat(scenario.outputs()).containsExactly("first", "second");
+    assertThat(kafka.releases().repeatedMarkers).isZero();
+    assertNothingWaits();
+  }
+
+  private void stop() {
+    worker.processingLoop.stop();
+    scenario.runUntil(worker.processingLoop::isStopped);
+  }
+
+  private void restartWith(BrokerKind kind) {
+    if (kind != BrokerKind.AFFECTED) {
+      stop();
+      kafka.releases().brokers = List.of(kind);
+      worker = scenario.start("next");
+      scenario.runFor(OUTAGE);
+    }
+  }
+
+  private void fenceDuringCommitOf(String value) {
+    kafka.beforeNextCommit(
+        () -> {
+          kafka.fenceProducer(worker.client.incarnation().transactionalId());
+          return CommitFault.NONE;
+        });
+    scenario.write(0, value);
+    scenario.runFor(OUTAGE);
   }
 
   private void loseLeaderBeforeCommitOf(String value, Partition partition, CommitFault fault) {

@@ -145,8 +145,13 @@ public final class SimulatedKafka {
     return action == null ? CommitFault.NONE : action.get();
   }
 
+  public SimulatedReleases releases() {
+    return transactions.releases;
+  }
+
   /** Takes the leader from a partition that workers write to, or gives it back. */
   public void setLeader(Partition partition, boolean isPresent) {
+    transactions.logs.leaderChanged(partition);
     if (isPresent) {
       transactions.logs.withoutLeader.remove(partition);
     } else {

@@ -28,6 +28,8 @@ final class SimulatedOutputLogs {
   /** Whether a marker fails the test if it contradicts the outcome of a transaction. */
   boolean checksMarkers;
 
+  final Map<Partition, Integer> leaderEpochs = new HashMap<>();
+
   private final List<Entry> open = new ArrayList<>();
   private final Map<Partition, Long> ends = new HashMap<>();
 
@@ -47,6 +49,7 @@ final class SimulatedOutputLogs {
    * @param inputs the partitions whose offsets the entry has
    */
   long append(String producer, Partition partition, Set<Partition> inputs, Runnable makeVisible) {
+    leaderEpochs.putIfAbsent(partition, 0);
     var entry = new Entry();
     entry.producer = producer;
     entry.partition = partition;
@@ -66,10 +69,18 @@ final class SimulatedOutputLogs {
         partitions.add(entry.partition);
       }
     }
-    partitions.removeIf(
-        partition ->
-            withoutLeader.contains(partition) || (!commits && losesAbortMarker.getAsBoolean()));
+    partitions.removeAll(withoutLeader);
+    for (var partition : List.copyOf(partitions)) {
+      if (!commits && losesAbortMarker.getAsBoolean()) {
+        partitions.remove(partition);
+        leaderChanged(partition);
+      }
+    }
     writeMarkers(producer, partitions, commits);
+  }
+
+  void leaderChanged(Partition partition) {
+    leaderEpochs.merge(partition, 1, Integer::sum);
   }
 
   void writeMarkers(String producer, Set<Partition> partitions, boolean commits) {

@@ -8,6 +8,7 @@ import io.hamstring.stage.Partition;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -22,6 +23,33 @@ record SimulatedTransactionAdmin(
   @Override
   public Map<Partition, Long> written() {
     return Map.copyOf(firstOffsets);
+  }
+
+  @Override
+  public BrokerKind askOneBroker(Duration timeout) {
+    return coordinator(Set.of()).releases.brokers.get(0);
+  }
+
+  @Override
+  public boolean areAllBrokersOlder(Set<Partition> written) {
+    return !coordinator(Set.of()).releases.brokers.contains(BrokerKind.AFFECTED);
+  }
+
+  @Override
+  public Map<Partition, LeaderEpoch> leaderEpochs(Set<String> topics, Duration timeout) {
+    var logs = coordinator(Set.of()).logs;
+    var epochs = new HashMap<Partition, LeaderEpoch>();
+    logs.leaderEpochs.forEach(
+        (partition, number) -> epochs.put(partition, new LeaderEpoch(partition.topic(), number)));
+    epochs
+        .keySet()
+        .removeIf(one -> !topics.contains(one.topic()) || logs.withoutLeader.contains(one));
+    return epochs;
+  }
+
+  @Override
+  public Optional<String> whyNoMarkers() {
+    return Optional.ofNullable(client.kafka.releases().clientProblem);
   }
 
   @Override
@@ -52,6 +80,7 @@ record SimulatedTransactionAdmin(
   @Override
   public void writeMarkers(Set<Partition> partitions, Outcome outcome) {
     var coordinator = coordinator(partitions);
+    coordinator.releases.repeatedMarkers++;
     coordinator.init(transactionalId);
     coordinator.logs.writeMarkers(transactionalId, partitions, outcome == Outcome.COMMITTED);
   }

@@ -27,6 +27,7 @@ final class SimulatedTransactionCoordinator {
   private final CommitInvariants commitInvariants;
   final List<OutputRecord> changelogs = new ArrayList<>();
   final SimulatedOutputLogs logs = new SimulatedOutputLogs();
+  final SimulatedReleases releases = new SimulatedReleases();
 
   /** How the last transaction of each ID has ended, until the ID is fenced. */
   private final Map<String, Outcome> outcomes = new TreeMap<>();

@@ -1,4 +1,4 @@
-package io.hamstring.kafka;
+package io.hamstring.kafka.internals;
 
 import java.io.IOException;
 import java.nio.channels.SocketChannel;
@@ -53,7 +53,7 @@ public final class KeepAliveProbes implements MetricsReporter {
         connections.add(
             new OnConnection((java.nio.channels.Selector) field(selector, "nioSelector")));
       }
-    } catch (ReflectiveOperationException | RuntimeException unsupported) {
+    } catch (ReflectiveOperationException | RuntimeException | LinkageError unsupported) {
       warnOnce(unsupported);
     }
   }

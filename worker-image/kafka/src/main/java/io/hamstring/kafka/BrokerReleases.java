@@ -1,0 +1,79 @@
+package io.hamstring.kafka;
+
+import static io.hamstring.kafka.KafkaOffsetReader.await;
+
+import io.hamstring.kafka.internals.BrokerConnection;
+import io.hamstring.kafka.internals.Linkage;
+import io.hamstring.recovery.client.TransactionAdmin.BrokerKind;
+import io.hamstring.stage.Partition;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Set;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
+import org.apache.kafka.clients.admin.DescribeFeaturesOptions;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.Node;
+
+/**
+ * Finds out whether brokers can lose transaction markers. A broker does not name its release, but
+ * the highest metadata version that it supports shows it, also before an upgrade is finalized.
+ */
+record BrokerReleases(Admin admin, ClientProperties properties) {
+  private static final String METADATA_VERSION = "metadata.version";
+
+  /** The level of 4.3-IV0. No later release is known to have the fix. */
+  private static final int FIRST_AFFECTED = 30;
+
+  BrokerKind askOne(Duration timeout) {
+    var options = new DescribeFeaturesOptions().timeoutMs((int) timeout.toMillis());
+    var levels =
+        await(admin.describeFeatures(options).featureMetadata())
+            .supportedFeatures()
+            .get(METADATA_VERSION);
+    if (levels == null) {
+      return BrokerKind.OTHER;
+    }
+    return levels.maxVersion() < FIRST_AFFECTED ? BrokerKind.OLDER : BrokerKind.AFFECTED;
+  }
+
+  /** A broker that is away or silent may be the one that was upgraded. */
+  boolean areAllOlder(Set<Partition> written) {
+    try {
+      var brokers = brokers(written);
+      return !brokers.isEmpty()
+          && brokers.stream().noneMatch(broker -> broker.isEmpty() || broker.isFenced())
+          && Linkage.problem().isEmpty()
+          && brokers.stream().allMatch(this::isOlder);
+    } catch (KafkaException unanswered) {
+      return false;
+    }
+  }
+
+  private Collection<Node> brokers(Set<Partition> written) {
+    try {
+      return await(
+          admin.describeCluster(new DescribeClusterOptions().includeFencedBrokers(true)).nodes());
+    } catch (KafkaException failed) {
+      if (!KafkaErrorClassifier.isUnsupported(failed)) {
+        throw failed;
+      }
+    }
+    // Kafka 3.9 shows a broker that is away only as a replica without an address.
+    var brokers = new HashSet<>(await(admin.describeCluster().nodes()));
+    var topics = written.stream().map(Partition::topic).distinct().toList();
+    for (var topic : await(admin.describeTopics(topics).allTopicNames()).values()) {
+      topic.partitions().forEach(partition -> brokers.addAll(partition.replicas()));
+    }
+    return brokers;
+  }
+
+  /** Only opens a connection, because the admin client of 4.1 cannot ask a certain broker. */
+  private boolean isOlder(Node broker) {
+    try (var connection =
+        new BrokerConnection(properties.admin(), broker, properties.adminRequestTimeout())) {
+      return connection.highestLevelOf(METADATA_VERSION) < FIRST_AFFECTED;
+    }
+  }
+}

@@ -1,0 +1,68 @@
+package io.hamstring.kafka;
+
+import static io.hamstring.kafka.KafkaOffsetReader.await;
+
+import io.hamstring.contract.settings.ConnectTimeouts;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListTransactionsOptions;
+import org.apache.kafka.common.KafkaException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Knows whether TLS and SASL fit into the {@link ConnectTimeouts}. If not, new clients get Kafka's
+ * own limits. They do not get them always, because a client that waits for a lost node learns of
+ * new leaders late. Thread-safe.
+ */
+final class LoginSpeed {
+  private static final Logger LOG = LoggerFactory.getLogger(LoginSpeed.class);
+  private static final int TRIAL_MILLIS = 5_000;
+
+  private volatile boolean isSlow;
+
+  LoginSpeed(boolean isSlow) {
+    this.isSlow = isSlow;
+  }
+
+  boolean isSlow() {
+    return isSlow;
+  }
+
+  /**
+   * Tries all brokers with the short limits. An outage looks like a slow login until it is over.
+   */
+  void measure(ClientProperties properties) {
+    var settings = properties.with(new LoginSpeed(false)).admin();
+    if (ConnectTimeouts.includeLogin(settings)) {
+      boolean wasSlow = isSlow;
+      isSlow = timesOut(settings);
+      if (isSlow != wasSlow) {
+        LOG.info(
+            isSlow
+                ? "a broker is away or its login is slow, so connections get more time"
+                : "all brokers answer quickly again");
+      }
+    }
+  }
+
+  private static boolean timesOut(Map<String, Object> settings) {
+    // This request goes to each broker, needs no permission, and finds nothing.
+    var nothing =
+        new ListTransactionsOptions()
+            .filterProducerIds(List.of(Long.MAX_VALUE))
+            .timeoutMs(TRIAL_MILLIS);
+    var admin = Admin.create(settings);
+    try {
+      await(admin.listTransactions(nothing).all());
+      return false;
+    } catch (KafkaException failed) {
+      return KafkaErrorClassifier.causeChain(failed).stream()
+          .anyMatch(KafkaErrorClassifier::isTimeout);
+    } finally {
+      admin.close(Duration.ZERO);
+    }
+  }
+}
