@@ -4,28 +4,25 @@ import static org.awaitility.Awaitility.await;
 
 import io.hamstring.broker.BrokerCluster;
 import io.hamstring.broker.BrokerOptions;
+import io.hamstring.broker.CommittedRecords;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
-import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /** Three brokers, of which the last can be away while changelogs are compacted, and then lead. */
 final class LedgerBrokers implements AutoCloseable {
@@ -57,28 +54,7 @@ final class LedgerBrokers implements AutoCloseable {
 
   /** The committed records of a topic. It works while a broker is away. */
   List<ConsumerRecord<byte[], byte[]>> records(String topic) {
-    var settings =
-        Map.<String, Object>of(
-            "bootstrap.servers",
-            cluster.node(1).bootstrapServers(),
-            "isolation.level",
-            "read_committed",
-            "auto.offset.reset",
-            "earliest",
-            "fetch.max.wait.ms",
-            10);
-    var bytes = new ByteArrayDeserializer();
-    try (var consumer = new KafkaConsumer<>(settings, bytes, bytes)) {
-      var partitions =
-          IntStream.range(0, PARTITIONS).mapToObj(each -> new TopicPartition(topic, each)).toList();
-      consumer.assign(partitions);
-      var ends = consumer.endOffsets(partitions);
-      var records = new ArrayList<ConsumerRecord<byte[], byte[]>>();
-      while (partitions.stream().anyMatch(each -> consumer.position(each) < ends.get(each))) {
-        consumer.poll(Duration.ofMillis(100)).forEach(records::add);
-      }
-      return records;
-    }
+    return CommittedRecords.of(cluster.node(1).bootstrapServers(), topic);
   }
 
   void createTopics(String... names) throws ExecutionException, InterruptedException {

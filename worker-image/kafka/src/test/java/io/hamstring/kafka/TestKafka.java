@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.hamstring.broker.BrokerOptions;
 import io.hamstring.broker.BrokerProcess;
+import io.hamstring.broker.CommittedRecords;
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -11,7 +12,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -33,14 +33,12 @@ import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.TransactionState;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclBinding;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** A real Kafka broker with clients for writing test data and checking results. */
@@ -88,7 +86,8 @@ public final class TestKafka implements AutoCloseable {
     return ofRelease(BrokerOptions.forTests(folder), System.getProperty(RELEASE));
   }
 
-  private static BrokerOptions ofRelease(BrokerOptions options, String release) {
+  /** Options for a broker of this release, or of the newest one if it is null. */
+  public static BrokerOptions ofRelease(BrokerOptions options, String release) {
     return release == null
         ? options
         : options.withKafka(
@@ -255,6 +254,7 @@ public final class TestKafka implements AutoCloseable {
   public Producer<byte[], byte[]> beginTransaction(String topic, int partition, String... values) {
     var properties = properties();
     properties.put("transactional.id", "writer-" + TOPICS.incrementAndGet());
+    properties.put("transaction.timeout.ms", "900000");
     var writer =
         new KafkaProducer<>(properties, new ByteArraySerializer(), new ByteArraySerializer());
     writer.initTransactions();
@@ -284,24 +284,7 @@ public final class TestKafka implements AutoCloseable {
   /** All records that a read_committed consumer currently sees. */
   public List<ConsumerRecord<byte[], byte[]>> records(String topic) {
     awaitTransactionMarkers();
-    var properties = properties();
-    properties.put("isolation.level", "read_committed");
-    properties.put("enable.auto.commit", "false");
-    properties.put("auto.offset.reset", "earliest");
-    try (var consumer =
-        new KafkaConsumer<>(properties, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
-      var partitions =
-          consumer.partitionsFor(topic).stream()
-              .map(p -> new TopicPartition(p.topic(), p.partition()))
-              .toList();
-      consumer.assign(partitions);
-      var ends = consumer.endOffsets(partitions);
-      var records = new ArrayList<ConsumerRecord<byte[], byte[]>>();
-      while (ends.entrySet().stream().anyMatch(e -> consumer.position(e.getKey()) < e.getValue())) {
-        consumer.poll(Duration.ofMillis(100)).forEach(records::add);
-      }
-      return records;
-    }
+    return CommittedRecords.of(broker.internalServers(), topic);
   }
 
   public List<String> values(String topic) {

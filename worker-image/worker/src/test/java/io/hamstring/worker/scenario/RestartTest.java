@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.hamstring.broker.BrokerOptions;
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
+import io.hamstring.kafka.RecordFeed;
 import io.hamstring.kafka.TestKafka;
 import io.hamstring.kafka.TestWorkerSettings;
 import io.hamstring.worker.process.TestWorkerProcess;

@@ -1,9 +1,13 @@
 package io.hamstring.worker.scenario;
 
+import static org.awaitility.Awaitility.await;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hamstring.broker.BrokerProcess;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.contract.settings.WorkerSettings.Timeouts;
+import io.hamstring.kafka.OutputAudit;
+import io.hamstring.kafka.RecordFeed;
 import io.hamstring.kafka.TestWorkerSettings;
 import io.hamstring.worker.WorkerMain;
 import io.hamstring.worker.process.TestWorkerProcess;

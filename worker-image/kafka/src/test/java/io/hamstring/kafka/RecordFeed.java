@@ -1,4 +1,4 @@
-package io.hamstring.worker.scenario;
+package io.hamstring.kafka;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -17,20 +17,22 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
  * with a number that grows with each record. Both together are the record's ID, which stays unique
  * if the topic is recreated.
  */
-final class RecordFeed implements AutoCloseable {
+public final class RecordFeed implements AutoCloseable {
 
   private static final Duration PAUSE = Duration.ofMillis(10);
 
   private final String servers;
   private final String topic;
   private final int partitions;
+  private final Duration pause;
   private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
   private final Thread thread = new Thread(this::write, "feed");
   private KafkaProducer<byte[], byte[]> producer;
   private long written;
   private volatile boolean stopped;
 
-  private RecordFeed(String servers, String topic, int partitions) {
+  private RecordFeed(String servers, String topic, int partitions, Duration pause) {
+    this.pause = pause;
     this.servers = servers;
     this.topic = topic;
     this.partitions = partitions;
@@ -48,27 +50,32 @@ final class RecordFeed implements AutoCloseable {
         new ByteArraySerializer());
   }
 
-  static RecordFeed into(String servers, String topic, int partitions) {
-    var recordFeed = new RecordFeed(servers, topic, partitions);
+  public static RecordFeed into(String servers, String topic, int partitions) {
+    return into(servers, topic, partitions, PAUSE);
+  }
+
+  /** A feed with another pause between its records. */
+  public static RecordFeed into(String servers, String topic, int partitions, Duration pause) {
+    var recordFeed = new RecordFeed(servers, topic, partitions, pause);
     recordFeed.thread.setDaemon(true);
     recordFeed.thread.start();
     return recordFeed;
   }
 
   /** The IDs of the records acknowledged since the last call of {@link #drain}. */
-  Set<String> acknowledged() {
+  public Set<String> acknowledged() {
     return acknowledged;
   }
 
   /** The IDs of the records acknowledged since the last call. */
-  Set<String> drain() {
+  public Set<String> drain() {
     var ids = Set.copyOf(acknowledged);
     acknowledged.removeAll(ids);
     return ids;
   }
 
   /** Waits until all records are acknowledged, and writes no others while {@code action} runs. */
-  synchronized void pauseWhile(Runnable action) {
+  public synchronized void pauseWhile(Runnable action) {
     producer.flush();
     action.run();
     // A producer may need long to find out that its topic was recreated.
@@ -77,7 +84,8 @@ final class RecordFeed implements AutoCloseable {
   }
 
   /** Writes {@code records} records of {@code size} bytes to each partition of a range. */
-  synchronized void writeBacklog(int firstPartition, int endPartition, int records, int size) {
+  public synchronized void writeBacklog(
+      int firstPartition, int endPartition, int records, int size) {
     for (int partition = firstPartition; partition < endPartition; partition++) {
       for (int i = 0; i < records; i++) {
         send(partition, size);
@@ -87,7 +95,7 @@ final class RecordFeed implements AutoCloseable {
   }
 
   /** Stops writing and waits until all records are acknowledged. */
-  void stop() {
+  public void stop() {
     stopped = true;
     try {
       thread.join();
@@ -108,7 +116,7 @@ final class RecordFeed implements AutoCloseable {
       synchronized (this) {
         send(count % partitions, 0);
       }
-      LockSupport.parkNanos(PAUSE.toNanos());
+      LockSupport.parkNanos(pause.toNanos());
     }
   }
 

@@ -1,4 +1,4 @@
-package io.hamstring.worker.scenario;
+package io.hamstring.kafka;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -17,7 +17,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
  * Reads the output topic continuously with read_committed and counts the outputs of each input
  * record.
  */
-final class OutputAudit implements AutoCloseable {
+public final class OutputAudit implements AutoCloseable {
 
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -46,7 +46,7 @@ final class OutputAudit implements AutoCloseable {
         IntStream.range(0, partitions).mapToObj(p -> new TopicPartition(topic, p)).toList());
   }
 
-  static OutputAudit of(String servers, String topic, int partitions) {
+  public static OutputAudit of(String servers, String topic, int partitions) {
     var outputAudit = new OutputAudit(servers, topic, partitions);
     outputAudit.thread.setDaemon(true);
     outputAudit.thread.start();
@@ -54,31 +54,31 @@ final class OutputAudit implements AutoCloseable {
   }
 
   /** Whether each input partition has an output for a record written after {@code time}. */
-  boolean hasOutputsSince(IntStream partitions, long time) {
+  public boolean hasOutputsSince(IntStream partitions, long time) {
     return partitions.allMatch(p -> writtenLast.getOrDefault(p, 0L) > time);
   }
 
   /** How many of the {@code ids} have no output. */
-  long lost(Set<String> ids) {
+  public long lost(Set<String> ids) {
     return ids.stream().filter(id -> !outputs.containsKey(id)).count();
   }
 
   /** The number of input records with more than one output. */
-  long duplicated() {
+  public long duplicated() {
     return outputs.values().stream().filter(count -> count > 1).count();
   }
 
   /**
    * The number of outputs that came before the output of an earlier record of the same partition.
    */
-  long outOfOrder() {
+  public long outOfOrder() {
     return outOfOrder;
   }
 
   /**
    * Measures the latency only for records written from now on to the partitions {@code measured}.
    */
-  void resetLatency(IntPredicate measuredPartitions) {
+  public void resetLatency(IntPredicate measuredPartitions) {
     measured = measuredPartitions;
     maxLatency = 0;
     since = System.currentTimeMillis();
@@ -88,7 +88,7 @@ final class OutputAudit implements AutoCloseable {
    * The highest latency since {@link #resetLatency}, in milliseconds, from writing a record to
    * reading its output.
    */
-  long maxLatency() {
+  public long maxLatency() {
     return maxLatency;
   }
 
