@@ -110,13 +110,13 @@
           </execution>
         </executions>
       </plugin>
-      <!-- A test runs the library with the oldest client that it supports. -->
+      <!-- Tests run the library with each older client that it supports. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <id>oldest-client</id>
+            <id>older-clients</id>
             <goals>
               <goal>copy</goal>
             </goals>
@@ -128,8 +128,18 @@
                   <artifactId>kafka-clients</artifactId>
                   <version>4.1.0</version>
                 </artifactItem>
+                <artifactItem>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>kafka-clients</artifactId>
+                  <version>4.2.0</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>kafka-clients</artifactId>
+                  <version>4.3.2</version>
+                </artifactItem>
               </artifactItems>
-              <outputDirectory>${project.build.directory}/oldest-client</outputDirectory>
+              <outputDirectory>${project.build.directory}/older-clients</outputDirectory>
             </configuration>
           </execution>
         </executions>

@@ -28,7 +28,7 @@ public final class BrokerProcess extends ServerProcess {
   private static final Duration START_BOUND = Duration.ofSeconds(90);
   private static final int LOG_LINES = 25;
 
-  private final BrokerOptions options;
+  private BrokerOptions options;
   private final BrokerCluster cluster;
   private final int id;
 
@@ -56,6 +56,11 @@ public final class BrokerProcess extends ServerProcess {
     return options.security().isOn()
         ? HOST + ":" + cluster.ports(id).internal()
         : bootstrapServers();
+  }
+
+  /** Makes the next start use the default version of Kafka. */
+  public void upgrade() {
+    options = options.withKafka(null);
   }
 
   public int id() {

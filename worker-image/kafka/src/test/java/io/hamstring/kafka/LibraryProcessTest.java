@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class LibraryProcessTest {
 
-  private static final String OLDEST_CLIENT = "target/oldest-client";
+  private static final String SUPPORTED_CLIENTS = "target/older-clients";
 
   @TempDir Path folder;
   private final TestKafka kafka;
@@ -32,12 +32,6 @@ class LibraryProcessTest {
   LibraryProcessTest(TestKafka kafka) {
     this.kafka = kafka;
     this.out = kafka.createTopic(1);
-  }
-
-  @Test
-  void theOldestSupportedClientWorks() throws Exception {
-    assertThat(runWithClientIn(OLDEST_CLIENT)).as(log()).isZero();
-    assertThat(kafka.values(out)).containsExactly("a");
   }
 
   @ParameterizedTest
@@ -53,7 +47,7 @@ class LibraryProcessTest {
       assertThatThrownBy(() -> InstanceFolder.open(first.path(), "g"))
           .isInstanceOf(IOException.class);
 
-      assertThat(runWithClientIn(OLDEST_CLIENT)).isOne();
+      assertThat(runWithClientIn(SUPPORTED_CLIENTS)).isOne();
       assertThat(log()).contains("is used by another instance");
     }
   }

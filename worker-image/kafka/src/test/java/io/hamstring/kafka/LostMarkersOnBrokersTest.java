@@ -2,25 +2,25 @@ package io.hamstring.kafka;
 
 import static io.hamstring.kafka.TestKafka.bytes;
 import static io.hamstring.kafka.TestKafka.text;
+import static io.hamstring.kafka.TwoBrokers.LEAVES;
+import static io.hamstring.kafka.TwoBrokers.STAYS;
+import static io.hamstring.kafka.TwoBrokers.groupOn;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
-import io.hamstring.broker.BrokerCluster;
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
 import io.hamstring.recovery.conformance.MarkerConformance;
 import io.hamstring.recovery.conformance.TestCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.ConsumerInterceptor;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -41,41 +41,26 @@ import org.junit.jupiter.api.io.TempDir;
 class LostMarkersOnBrokersTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
-  private static final int STAYS = 1;
-  private static final int LEAVES = 2;
 
   /** The producer waits for the outage before it sends this value. */
   private static final String DURING_OUTAGE = "during the outage";
 
   private static final Semaphore WAITING = new Semaphore(0);
   private static final Semaphore OUTAGE = new Semaphore(0);
-  private static final List<String> LEAVING_TOPICS = new ArrayList<>();
+  private static final AtomicInteger TOPICS = new AtomicInteger();
 
   @TempDir static Path folder;
-  private static BrokerCluster brokers;
+  private static TwoBrokers brokers;
   private static TestKafka kafka;
-  private static Admin admin;
 
   @BeforeAll
-  static void startBrokers() throws Exception {
-    var options =
-        TestKafka.brokerOptions(folder.resolve("brokers"))
-            .with("offsets.topic.num.partitions", "2")
-            .with("transaction.state.log.num.partitions", "1");
-    brokers = BrokerCluster.start(options, 2);
-    kafka = TestKafka.connect(brokers.node(STAYS));
-    admin = Admin.create(Map.of("bootstrap.servers", brokers.node(STAYS).bootstrapServers()));
-    var internal =
-        List.of(
-            new NewTopic("__transaction_state", Map.of(0, List.of(STAYS))),
-            new NewTopic("__consumer_offsets", Map.of(0, List.of(STAYS), 1, List.of(LEAVES))));
-    admin.createTopics(internal).all().get();
+  static void startBrokers() {
+    brokers = new TwoBrokers(TestKafka.brokerOptions(folder.resolve("brokers")));
+    kafka = brokers.kafka;
   }
 
   @AfterAll
   static void stopBrokers() {
-    admin.close(Duration.ZERO);
-    kafka.close();
     brokers.close();
   }
 
@@ -84,23 +69,34 @@ class LostMarkersOnBrokersTest {
   void programsContinueWithoutDoublingOrLosingARecord() throws IOException {
     try (var aborting = new Program("aborting", STAYS, LEAVES);
         var committing = new Program("committing", STAYS, STAYS);
-        var idle = new Program("idle", LEAVES, STAYS)) {
-      var programs = List.of(aborting, committing, idle);
+        var idle = new Program("idle", LEAVES, STAYS);
+        var busy = new Program("busy", STAYS, STAYS);
+        var stopping = new Program("stopping", STAYS, STAYS)) {
+      var programs = List.of(aborting, committing, idle, busy, stopping);
       await().atMost(TIMEOUT).until(() -> WAITING.availablePermits() == programs.size());
       programs.forEach(program -> kafka.awaitWritten(program.out, 0, 1));
 
-      setLeaders(false);
+      brokers.setLeaders(false);
       OUTAGE.release(Integer.MAX_VALUE);
       await().atMost(TIMEOUT).until(() -> committing.records() == 1 && idle.records() == 1);
+      await().atMost(TIMEOUT).until(() -> busy.records() == 1 && stopping.records() == 1);
+      busy.startTraffic();
+      stopping.startTraffic();
       // Its next transaction fails, and must not take the committed one with it.
       kafka.write(committing.in, 0, "b");
       await().atMost(TIMEOUT).until(() -> aborting.isRecovering() && committing.isRecovering());
-      setLeaders(true);
+      brokers.setLeaders(true);
+      stopping.processor.close();
       await().atMost(TIMEOUT).until(() -> aborting.records() == 1 && committing.records() == 2);
 
       assertAll(
           () -> assertThat(kafka.values(aborting.out)).containsExactly("a", DURING_OUTAGE),
           () -> assertThat(kafka.values(committing.out)).containsExactly("a", "b"),
+          () -> assertThat(kafka.values(stopping.out)).as("after a stop").containsExactly("a"),
+          () ->
+              await("the marker under traffic")
+                  .atMost(Duration.ofSeconds(45))
+                  .until(() -> kafka.values(busy.out), List.of("a")::equals),
           () ->
               await()
                   .atMost(Duration.ofSeconds(45))
@@ -125,12 +121,12 @@ class LostMarkersOnBrokersTest {
 
     @Override
     protected String createTopicWithOneReplica() {
-      return createTopicOn("markers-" + LEAVING_TOPICS.size(), LEAVES);
+      return brokers.createTopicOn("markers-" + TOPICS.incrementAndGet(), LEAVES);
     }
 
     @Override
     protected void setLeaders(boolean arePresent) {
-      LostMarkersOnBrokersTest.setLeaders(arePresent);
+      brokers.setLeaders(arePresent);
     }
   }
 
@@ -141,15 +137,17 @@ class LostMarkersOnBrokersTest {
     final String in;
     final String out;
     private final ExactlyOnceProcessor processor;
+    private RecordFeed traffic;
 
     Program(String name, int brokerOfOffsets, int brokerOfSecondRecord) throws IOException {
       group = groupOn(name, brokerOfOffsets);
-      in = createTopicOn(name + "-in", STAYS);
-      out = createTopicOn(name + "-out", LEAVES);
-      var second = brokerOfSecondRecord == LEAVES ? out : createTopicOn(name + "-other", STAYS);
+      in = brokers.createTopicOn(name + "-in", STAYS);
+      out = brokers.createTopicOn(name + "-out", LEAVES);
+      var second =
+          brokerOfSecondRecord == LEAVES ? out : brokers.createTopicOn(name + "-other", STAYS);
       kafka.write(in, 0, "a");
       processor =
-          ExactlyOnceProcessor.builder(brokers.node(STAYS).bootstrapServers(), group)
+          ExactlyOnceProcessor.builder(brokers.servers(), group)
               .from(in)
               .to(Stream.of(out, second).distinct().toArray(String[]::new))
               .stateFolder(folder.resolve(name))
@@ -160,11 +158,16 @@ class LostMarkersOnBrokersTest {
                       "delivery.timeout.ms", "4000"))
               .start(
                   (record, output) -> {
-                    output.send(out, null, record.value());
+                    output.send(record.key() == null ? out : second, null, record.value());
                     if (record.text().equals("a")) {
                       output.send(second, null, bytes(DURING_OUTAGE));
                     }
                   });
+    }
+
+    /** These records have keys, and go only to the second topic. */
+    void startTraffic() {
+      traffic = RecordFeed.into(brokers.servers(), in, 1, Duration.ofMillis(500));
     }
 
     long records() {
@@ -177,6 +180,7 @@ class LostMarkersOnBrokersTest {
 
     @Override
     public void close() {
+      Optional.ofNullable(traffic).ifPresent(RecordFeed::close);
       processor.close();
     }
   }
@@ -210,38 +214,5 @@ class LostMarkersOnBrokersTest {
 
     @Override
     public void close() {}
-  }
-
-  /** The hash of a group's name chooses the partition for its offsets. */
-  private static String groupOn(String name, int broker) {
-    return (name.hashCode() & 1) == broker - 1 ? name : groupOn(name + "a", broker);
-  }
-
-  private static String createTopicOn(String name, int broker) {
-    KafkaOffsetReader.await(
-        admin.createTopics(List.of(new NewTopic(name, Map.of(0, List.of(broker))))).all());
-    if (broker == LEAVES) {
-      LEAVING_TOPICS.add(name);
-    }
-    awaitLeader(name);
-    return name;
-  }
-
-  private static void awaitLeader(String topic) {
-    var end = Map.of(new TopicPartition(topic, 0), OffsetSpec.latest());
-    await()
-        .atMost(TIMEOUT)
-        .pollDelay(Duration.ZERO)
-        .ignoreExceptions()
-        .until(() -> admin.listOffsets(end).all().get() != null);
-  }
-
-  private static void setLeaders(boolean arePresent) {
-    if (arePresent) {
-      brokers.node(LEAVES).start();
-      LEAVING_TOPICS.forEach(LostMarkersOnBrokersTest::awaitLeader);
-    } else {
-      brokers.node(LEAVES).stop();
-    }
   }
 }
