@@ -182,11 +182,11 @@ metrics:
 prometheusRule:
   enabled: false
   labels: {}
-  # Address where your team reads this page. Each alert links to its section.
+  # Address where your team reads the runbook. Each alert links to its section.
   runbookUrl: operator/docs/runbook.md
-  # Additional labels of all alerts.
+  # Additional labels of all alerts. They cannot change severity. Do not set namespace or pipeline, which the rules need.
   alertLabels: {}
-  # Names of alerts that you do not want.
+  # Names of alerts that you do not want, such as HamstringSlowBatches.
   disabled: []
 
 dashboards:

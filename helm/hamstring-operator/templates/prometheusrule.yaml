@@ -47,8 +47,8 @@
       "summary" (printf "%s: its state is unknown" $pipeline)
       "description" "The operator has had no recent information from the workers or from Kafka for 15 minutes. The condition Ready names what is missing.")
     (dict "name" "HamstringOperatorDown" "for" "2m" "severity" "critical"
-      "expr" (printf "absent(operator_sdk_reconciliations_queue_size_hamstringpipeline{%s})" $job)
-      "summary" "no operator is running, or Prometheus does not scrape it"
+      "expr" (printf "max by (job, namespace) (hamstring_operator_leading{%[1]s}) == 0 or (absent(hamstring_operator_leading{%[1]s}) and absent(operator_sdk_reconciliations_queue_size_hamstringpipeline{%[1]s}))" $job)
+      "summary" "no operator runs and leads, or Prometheus does not scrape it"
       "description" "The workers continue, but they are not monitored, repaired or scaled.")
     (dict "name" "HamstringOperatorCannotWatch" "for" "5m" "severity" "warning"
       "expr" "max by (namespace) (hamstring_operator_unwatched_namespace) == 1"

@@ -108,6 +108,23 @@ class AlertRulesTest {
   }
 
   @Test
+  void anOperatorThatNeverLeadsIsDown() throws Exception {
+    operator("##  ........####");
+
+    expect(Map.of("OperatorDown", "......######...."));
+  }
+
+  @Test
+  void anOperatorOfAnEarlierReleaseStillAlerts() throws Exception {
+    problem("a", SILENCE, "######..........");
+    series
+        .keySet()
+        .removeIf(name -> name.matches("hamstring_(operator_leading|pipeline_problem).*"));
+
+    expect(Map.of("InputWithoutOutput", "..####.........."));
+  }
+
+  @Test
   void pairsNameAlertsAndNeverHideALoss() throws IOException {
     var file = Chart.YAML.readTree(Chart.FOLDER.resolve("files/alerts.yaml").toFile());
     var names =

@@ -288,7 +288,7 @@ class MonitoringTest {
     // The problem starts after 20 minutes and ends 40 minutes later.
     switch (alert) {
       case "HamstringOperatorDown" -> {
-        inputs.add(input("operator_sdk_reconciliations_queue_size", "0x40 _x80 0x80"));
+        inputs.set(0, input("hamstring_operator_leading", "1x40 _x80 1x80"));
         labels.put("job", "hamstring-operator");
         labels.put("namespace", "ops");
       }
