@@ -88,6 +88,12 @@ bad_change() {
 # has_passed PIPELINE ID: whether all records up to this one have a result.
 has_passed() { count_is "$1" sent -gt "$2" && { count_is "$1" firstWaiting -gt "$2" || count_is "$1" firstWaiting -eq -1; }; }
 
+# The commands of the manual, for this pipeline.
+wait_for_proof() {
+  sed -n '/^generation=/,/versionState/p' operator/docs/rollouts.md | sed "s|hpl/minimal|hpl/$1|; s/alerter/work/" |
+    bash -e | grep -c 'condition met' | grep -qx 3
+}
+
 good_change() {
   local line old
   line=$(wc -l <"$work/traffic.log") old=$(pods_of "$1")
@@ -102,6 +108,7 @@ good_change() {
   wait_until 180 is_settled "$1"
   wait_until 60 all_ready "$1"
   ! pods_of "$1" | grep -qxF "$old" || fail "$1: an old pod still runs"
+  wait_for_proof "$1" >/dev/null || fail "$1: the status shows no proof"
   say "$1: a good change is rolled out"
   check_records "$1" "$line"
 }
