@@ -25,6 +25,7 @@ class KafkaInternalsTest {
             - AdminClientFactory copies what KafkaAdminClient.createInternal assembles. Compare them.
             - GuardedSaslChannelBuilder expects that sizes are read into a buffer of four bytes.
             - AccessTokens is needless once LoginManager logs in without its lock.
+            - SharedApiVersions expects that no admin client reads the epoch of a broker's features.
             - ImpatientSelector adds to the map that Selector.disconnected returns.
             Run SlowConnectionsTest, WrongListenerTest, NamespaceHostResolverTest and TokenEndpointTest, then change the version here.
             """)

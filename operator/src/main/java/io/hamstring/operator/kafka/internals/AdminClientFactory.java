@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.IntPredicate;
-import org.apache.kafka.clients.ApiVersions;
 import org.apache.kafka.clients.BootstrapConfiguration;
 import org.apache.kafka.clients.ClientUtils;
 import org.apache.kafka.clients.KafkaClient;
@@ -129,7 +128,7 @@ public final class AdminClientFactory {
         config.getLong("socket.connection.setup.timeout.max.ms"),
         Time.SYSTEM,
         true,
-        new ApiVersions(),
+        new SharedApiVersions(),
         null,
         logContext,
         resolver::resolve,
