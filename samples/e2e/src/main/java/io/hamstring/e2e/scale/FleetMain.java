@@ -1,5 +1,6 @@
 package io.hamstring.e2e.scale;
 
+import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.hamstring.broker.BrokerCertificates;
 import io.hamstring.broker.BrokerOptions;
@@ -44,7 +45,7 @@ public final class FleetMain implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException, ExecutionException {
     var security = security();
     // After a timeout the client repeats the request, which would cause a conflict.
-    var config = new ConfigBuilder().withRequestTimeout(60_000).build();
+    var config = new ConfigBuilder(Config.autoConfigure(null)).withRequestTimeout(60_000).build();
     try (var broker = BrokerProcess.start(brokerOptions().with(security));
         var admin = Admin.create(Map.of("bootstrap.servers", broker.internalServers()));
         var client = KubernetesClientFactory.create(config);

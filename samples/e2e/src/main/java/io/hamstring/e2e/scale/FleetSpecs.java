@@ -2,6 +2,8 @@ package io.hamstring.e2e.scale;
 
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 
 /** The objects that a user creates for each pipeline of the fleet. */
@@ -49,7 +51,8 @@ record FleetSpecs(FleetOptions options, String bootstrapServers) {
         .withNamespace(NAMESPACE)
         .withName(name)
         .endMetadata()
-        .addToStringData("value", value)
+        .addToData(
+            "value", Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8)))
         .build();
   }
 

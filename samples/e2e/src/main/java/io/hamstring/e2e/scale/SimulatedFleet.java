@@ -2,12 +2,15 @@ package io.hamstring.e2e.scale;
 
 import io.fabric8.kubernetes.api.model.apps.DeploymentStatusBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.api.v1alpha1.StageStatus;
 import io.hamstring.contract.names.Incarnation;
 import io.hamstring.contract.names.KubernetesNames;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -65,16 +68,22 @@ record SimulatedFleet(
         Waiting.forValue(name, Duration.ofSeconds(1), () -> Optional.ofNullable(stored.get()));
     var wanted = worker.podFrom(deployment.getSpec().getTemplate());
     var pod = client.resource(wanted).create();
+    wanted.getStatus().setQosClass(pod.getStatus().getQosClass());
     pod.setStatus(wanted.getStatus());
     client.resource(pod).updateStatus();
-    deployment.setStatus(
+    var status =
         new DeploymentStatusBuilder()
             .withObservedGeneration(deployment.getMetadata().getGeneration())
             .withReplicas(1)
             .withUpdatedReplicas(1)
             .withReadyReplicas(1)
             .withAvailableReplicas(1)
-            .build());
-    client.resource(deployment).updateStatus();
+            .build();
+    client
+        .resource(deployment)
+        .subresource("status")
+        .patch(
+            PatchContext.of(PatchType.JSON_MERGE),
+            client.getKubernetesSerialization().asJson(Map.of("status", status)));
   }
 }
