@@ -58,7 +58,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Creates and connects the parts that manage pipelines, and stops their threads. */
@@ -66,7 +65,7 @@ public final class PipelineController
     implements HamstringPipelineReconciler.Host, PipelineSupervisor.SharedServices, AutoCloseable {
 
   private final Supervisors supervisors = new Supervisors();
-  private final ManagedPipelines pipelines = new ManagedPipelines(this::onGone);
+  private final ManagedPipelines pipelines = new ManagedPipelines(this::forget);
   private final NameIndex names = new NameIndex();
   private final StoredNames storedNames = new StoredNames(names, pipelines::get);
   private final OwnedResourceCache ownedResources = new OwnedResourceCache();
@@ -166,9 +165,7 @@ public final class PipelineController
   }
 
   private PipelineMetrics.Coverage coverage(Set<String> unlistedNamespaces) {
-    return new PipelineMetrics.Coverage(
-        unlistedNamespaces,
-        pipelines.all().map(ManagedPipelines::keyOf).collect(Collectors.toSet()));
+    return new PipelineMetrics.Coverage(unlistedNamespaces, pipelines.existing());
   }
 
   public Duration longestRunningTask() {
@@ -214,6 +211,11 @@ public final class PipelineController
 
   @Override
   public void onGone(PipelineKey pipeline) {
+    pipelines.markGone(pipeline);
+    forget(pipeline);
+  }
+
+  private void forget(PipelineKey pipeline) {
     if (!supervisors.close(pipeline)) {
       // It may have been a rival before its first reconciliation.
       conflicts.forget(pipeline);
