@@ -1,9 +1,9 @@
 package io.hamstring.operator.resources;
 
-import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
@@ -32,9 +32,10 @@ record ConfigMapUsers(KubernetesClient client) {
    *
    * @param deployments the Deployments that stay
    * @param leftOver the ConfigMaps in question; pods are listed only if no template has one of them
- * @return empty if the answer is unknown
+   * @return empty if the answer is unknown
    */
-  Optional<Set<String>> namesInUse(HamstringPipeline owner, List<Deployment> deployments, Set<String> leftOver) {
+  Optional<Set<String>> namesInUse(
+      HamstringPipeline owner, List<Deployment> deployments, Set<String> leftOver) {
     var namespace = owner.getMetadata().getNamespace();
     var labels =
         Map.of(
@@ -46,32 +47,45 @@ record ConfigMapUsers(KubernetesClient client) {
     var users = new ArrayList<PodSpec>();
     deployments.forEach(deployment -> users.add(deployment.getSpec().getTemplate().getSpec()));
     try {
-replicaSets(namespace, labels).stream().filter(set -> stages.contains(stageOf(set))).forEach(set -> users.add(set.getSpec().getTemplate().getSpec()));
-if (!namesIn(users).containsAll(leftOver)) {
-client.pods().inNamespace(namespace).withLabels(labels).list().getItems().stream().filter(pod -> stages.contains(stageOf(pod))).forEach(pod -> users.add(pod.getSpec()));
-}
-} catch (KubernetesClientException failed) {
-LOG.atWarn().addKeyValue("namespace", namespace).addKeyValue("because", ApiErrors.messageOf(failed)).log("cannot list pods and ReplicaSets, so the operator keeps earlier configurations");
-return Optional.empty();
-}
-return Optional.of(namesIn(users));
-}
+      replicaSets(namespace, labels).stream()
+          .filter(set -> stages.contains(stageOf(set)))
+          .forEach(set -> users.add(set.getSpec().getTemplate().getSpec()));
+      if (!namesIn(users).containsAll(leftOver)) {
+        client.pods().inNamespace(namespace).withLabels(labels).list().getItems().stream()
+            .filter(pod -> stages.contains(stageOf(pod)))
+            .forEach(pod -> users.add(pod.getSpec()));
+      }
+    } catch (KubernetesClientException failed) {
+      LOG.atWarn()
+          .addKeyValue("namespace", namespace)
+          .addKeyValue("because", ApiErrors.messageOf(failed))
+          .log("cannot list pods and ReplicaSets, so the operator keeps earlier configurations");
+      return Optional.empty();
+    }
+    return Optional.of(namesIn(users));
+  }
 
-private List<ReplicaSet> replicaSets(String namespace, Map<String, String> labels) {
-try {
-return client.apps().replicaSets().inNamespace(namespace).withLabels(labels).list().getItems();
-} catch (KubernetesClientException failed) {
-// The API server of the local run has no ReplicaSets.
-if (failed.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
-return List.of();
-}
-throw failed;
-}
-}
+  private List<ReplicaSet> replicaSets(String namespace, Map<String, String> labels) {
+    try {
+      return client
+          .apps()
+          .replicaSets()
+          .inNamespace(namespace)
+          .withLabels(labels)
+          .list()
+          .getItems();
+    } catch (KubernetesClientException failed) {
+      // The API server of the local run has no ReplicaSets.
+      if (failed.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
+        return List.of();
+      }
+      throw failed;
+    }
+  }
 
-private static Set<String> namesIn(List<PodSpec> users) {
-return users.stream().flatMap(ReservedPodNames::configMapsOf).collect(Collectors.toSet());
-}
+  private static Set<String> namesIn(List<PodSpec> users) {
+    return users.stream().flatMap(ReservedPodNames::configMapsOf).collect(Collectors.toSet());
+  }
 
   private static String stageOf(HasMetadata object) {
     return object.getMetadata().getLabels().getOrDefault(ReservedPodNames.COMPONENT, "");

@@ -1,20 +1,21 @@
 package io.hamstring.operator.resources;
 
-import java.util.Optional;
 import io.hamstring.operator.telemetry.StageKey;
-import java.util.List;
 import io.hamstring.operator.telemetry.WorkerPod;
+import java.util.List;
+import java.util.Optional;
+
 /** Finds the pods of workers. */
 public interface PodLookup {
 
-    /** The pods of a stage from the informer's cache, including terminating ones. */
-    List<WorkerPod> podsOf(StageKey stage);
+  /** The pods of a stage from the informer's cache, including terminating ones. */
+  List<WorkerPod> podsOf(StageKey stage);
 
-    /**
-     * Asks the API server for a pod; may be slow.
-     *
-     * @return empty if the pod is deleted
-     * @throws KubernetesClientException if the API server does not answer
-     */
-    Optional<WorkerPod> find(String namespace, String pod);
-  }
+  /**
+   * Asks the API server for a pod; may be slow.
+   *
+   * @return empty if the pod is deleted
+   * @throws KubernetesClientException if the API server does not answer
+   */
+  Optional<WorkerPod> find(String namespace, String pod);
+}

@@ -30,8 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies the desired resources of one pipeline with server-side apply and deletes resources that are
- * no longer desired. It writes nothing if nothing differs, and does not touch fields of other
+ * Applies the desired resources of one pipeline with server-side apply and deletes resources that
+ * are no longer desired. It writes nothing if nothing differs, and does not touch fields of other
  * owners.
  *
  * <p>It changes an object only if the pipeline owns it, or if it has the operator's label and no
@@ -101,7 +101,7 @@ public final class ResourceApplier {
     var unwritten = new HashSet<String>();
     for (var object : desired) {
       if (object instanceof Secret secret) {
-        applyRun.attempt("create", secret, () -> createOnce( secret, applyRun));
+        applyRun.attempt("create", secret, () -> createOnce(secret, applyRun));
       } else if (!applyRun.attempt("apply", object, () -> writeIfDifferent(object, applyRun))) {
         unwritten.add(object.getMetadata().getName());
       }
@@ -162,12 +162,18 @@ public final class ResourceApplier {
     Predicate<HasMetadata> stays =
         child -> wanted.contains(idOf(child)) || kept.contains(child.getMetadata().getName());
     var leftOver = ownedResourceCache.ownedBy(owner).stream().filter(stays.negate()).toList();
-    var configMaps = leftOver.stream().filter(ConfigMap.class::isInstance).map(child -> child.getMetadata().getName()).collect(Collectors.toSet());
-var configMapsInUse =
+    var configMaps =
+        leftOver.stream()
+            .filter(ConfigMap.class::isInstance)
+            .map(child -> child.getMetadata().getName())
+            .collect(Collectors.toSet());
+    var configMapsInUse =
         isApplied && !configMaps.isEmpty()
             ? new ConfigMapUsers(client)
                 .namesInUse(
-                    owner, ownedResourceCache.deploymentsOf(owner).stream().filter(stays).toList(), configMaps)
+                    owner,
+                    ownedResourceCache.deploymentsOf(owner).stream().filter(stays).toList(),
+                    configMaps)
             : Optional.<Set<String>>empty();
     for (var child : leftOver) {
       var mayBeInUse =
@@ -195,7 +201,7 @@ var configMapsInUse =
    * so the operator only needs the permission to create Secrets. If somebody deletes it, the next
    * operator creates it again.
    */
-  private void createOnce( Secret secret, ApplyRun applyRun) {
+  private void createOnce(Secret secret, ApplyRun applyRun) {
     var name = secret.getMetadata().getName();
     if (createdSecrets.contains(name)) {
       return;
@@ -211,7 +217,6 @@ var configMapsInUse =
     }
     createdSecrets.add(name);
   }
-
 
   @SuppressWarnings("unchecked")
   private <R extends HasMetadata> void writeIfDifferent(R desired, ApplyRun applyRun) {

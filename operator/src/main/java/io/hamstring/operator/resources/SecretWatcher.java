@@ -1,6 +1,5 @@
 package io.hamstring.operator.resources;
 
-import io.hamstring.operator.runtime.Index;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodSpec;
@@ -10,6 +9,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import io.hamstring.operator.runtime.Index;
 import io.hamstring.operator.spec.SecretContent;
 import io.hamstring.operator.spec.SecretKeyReference;
 import io.hamstring.operator.spec.SecretResolver;
@@ -118,10 +118,10 @@ public final class SecretWatcher {
         throw failure;
       }
       return SecretContent.forbidden(ApiErrors.messageOf(failure));
-} finally {
-// The pipeline may have been deleted while the informer started.
-stopIfUnused(name);
-}
+    } finally {
+      // The pipeline may have been deleted while the informer started.
+      stopIfUnused(name);
+    }
   }
 
   private static Map<String, byte[]> dataOf(Object found) {
@@ -199,17 +199,19 @@ stopIfUnused(name);
   /** Notes the Secrets of a pipeline, and stops to watch those that no pipeline uses any more. */
   private void use(User user, Set<SecretName> names) {
     users.replace(user, names).forEach(this::stopIfUnused);
-}
+  }
 
-private void stopIfUnused(SecretName name) {
-informers.computeIfPresent(name, (same, informer) -> {
-if (users.hasKey(name)) {
-return informer;
-}
-informer.stop();
-contents.remove(name);
-return null;
-});
+  private void stopIfUnused(SecretName name) {
+    informers.computeIfPresent(
+        name,
+        (same, informer) -> {
+          if (users.hasKey(name)) {
+            return informer;
+          }
+          informer.stop();
+          contents.remove(name);
+          return null;
+        });
   }
 
   public void close() {

@@ -9,16 +9,16 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.contract.names.KubernetesNames;
-import io.hamstring.operator.telemetry.StageWorkerStatus;
 import io.hamstring.operator.spec.ExclusiveResources;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.spec.ReservedPodNames;
-import io.hamstring.operator.telemetry.StagePhase;
-import io.hamstring.operator.telemetry.StagePods;
 import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.telemetry.StageKey;
+import io.hamstring.operator.telemetry.StagePhase;
 import io.hamstring.operator.telemetry.StagePodLabels;
+import io.hamstring.operator.telemetry.StagePods;
+import io.hamstring.operator.telemetry.StageWorkerStatus;
 import io.hamstring.operator.telemetry.WorkerPod;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
@@ -158,7 +158,7 @@ public final class WorkerPodCache implements PodLookup, StagePodSource {
   }
 
   @Override
-public Optional<StagePods> withStandbys(StageKey stage, String deploymentName, int standby) {
+  public Optional<StagePods> withStandbys(StageKey stage, String deploymentName, int standby) {
     return ownedResourceCache
         .find(Deployment.class, stage.pipeline().namespace(), deploymentName)
         .map(
@@ -173,7 +173,7 @@ public Optional<StagePods> withStandbys(StageKey stage, String deploymentName, i
   }
 
   @Override
-public void setDeletionCost(String namespace, String pod, int cost) {
+  public void setDeletionCost(String namespace, String pod, int cost) {
     client
         .pods()
         .inNamespace(namespace)

@@ -1,6 +1,5 @@
 package io.hamstring.operator.resources;
 
-import io.hamstring.operator.telemetry.ContainerEnd;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
@@ -12,8 +11,9 @@ import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.hamstring.contract.names.WorkerPodConstants;
 import io.hamstring.operator.spec.ReservedPodNames;
-import io.hamstring.operator.telemetry.StartProblem;
+import io.hamstring.operator.telemetry.ContainerEnd;
 import io.hamstring.operator.telemetry.StagePodLabels;
+import io.hamstring.operator.telemetry.StartProblem;
 import io.hamstring.operator.telemetry.WorkerPod;
 import io.hamstring.operator.telemetry.WorkerPod.ContainerPhase;
 import java.time.Instant;
@@ -41,7 +41,7 @@ final class WorkerPodReader {
 
   private static final String OOM_KILLED = "OOMKilled";
 
-private static final int INVALID_SETTINGS = 78;
+  private static final int INVALID_SETTINGS = 78;
 
   /** Exit codes that are no failure: success, and the end after SIGTERM. */
   private static final Set<Integer> NORMAL_ENDS = Set.of(0, 143);
@@ -92,15 +92,21 @@ private static final int INVALID_SETTINGS = 78;
         hasProxy(pod),
         status.getPodIP() == null || status.getPodIP().isEmpty()
             ? null
-            : reportUri(status.getPodIP(), pod), endOf(worker, isRunning)); }
+            : reportUri(status.getPodIP(), pod),
+        endOf(worker, isRunning));
+  }
 
   /** The kubelet counts a restart only when the next container starts. */
   private static ContainerEnd endOf(ContainerStatus worker, boolean isRunning) {
     int restarts = Objects.requireNonNullElse(worker.getRestartCount(), 0);
-    return lastEnd(worker).map(end -> new ContainerEnd(isRunning ? restarts : restarts + 1,
-        Timestamps.parse(end.getFinishedAt()).orElse(null),
-        OOM_KILLED.equals(end.getReason()) || code(end) == HEAP_FULL))
-      .orElseGet(() -> new ContainerEnd(restarts, null, false));
+    return lastEnd(worker)
+        .map(
+            end ->
+                new ContainerEnd(
+                    isRunning ? restarts : restarts + 1,
+                    Timestamps.parse(end.getFinishedAt()).orElse(null),
+                    OOM_KILLED.equals(end.getReason()) || code(end) == HEAP_FULL))
+        .orElseGet(() -> new ContainerEnd(restarts, null, false));
   }
 
   static StagePodLabels labelsOf(Pod pod) {

@@ -1,11 +1,11 @@
 package io.hamstring.operator.resources;
 
-import java.time.Instant;
-import io.hamstring.operator.telemetry.ContainerEnd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.hamstring.operator.telemetry.ContainerEnd;
+import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -82,20 +82,25 @@ class WorkerPodReaderTest {
                 + " kubectl logs -n dns p -c processor --previous shows more");
   }
 
-
   @ParameterizedTest
-  @CsvSource(delimiter = '|', textBlock = """
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
           state: {running: {}}, lastState | exitCode: 137, reason: OOMKilled | 2 | true
           state: {waiting: {}}, lastState | exitCode: 3, reason: Error       | 3 | true
           state                           | exitCode: 137, reason: Error     | 3 | false
           """)
   void anEndCountsBeforeItsRestart(String state, String end, int count, boolean isOutOfMemory) {
-    var yaml = """
+    var yaml =
+        """
         metadata: {name: p}
         spec: {}
         status: {containerStatuses: [{name: worker, restartCount: 2, %s: {terminated: {%s, finishedAt: "%s"}}}]}
-        """.formatted(state, end, Instant.EPOCH);
+        """
+            .formatted(state, end, Instant.EPOCH);
 
-    assertThat(WorkerPodReader.read(Serialization.unmarshal(yaml, Pod.class)).lastEnd()).isEqualTo(new ContainerEnd(count, Instant.EPOCH, isOutOfMemory));
+    assertThat(WorkerPodReader.read(Serialization.unmarshal(yaml, Pod.class)).lastEnd())
+        .isEqualTo(new ContainerEnd(count, Instant.EPOCH, isOutOfMemory));
   }
 }
