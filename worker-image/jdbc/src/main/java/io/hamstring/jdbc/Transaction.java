@@ -141,8 +141,8 @@ final class Transaction {
    */
   private Optional<SQLException> useSavepoint(String command, Exception failure)
       throws EndedTransactionException {
-    try (var statement = connection.createStatement()) {
-      statement.execute(command + Dialect.SAVEPOINT);
+    try (var statement = connection.prepareStatement(command + Dialect.SAVEPOINT)) {
+      statement.execute();
       return Optional.empty();
     } catch (SQLException refused) {
       if (SqlFailures.isMissingSavepoint(refused)) {
