@@ -115,6 +115,9 @@ kafka:
   # [{path: /run/kafka/token, namespaces: [security], bootstrapServers: ["kafka.shared.svc:9093"]}]
   tokenFiles: []
 
+# The limit is meant for up to 200 pipelines of six stages. With a Kafka user for each, we estimate 1536Mi for 500 and 2560Mi
+# for 1,000. TLS needs more, and one kafka.admin.authentication for all needs less. Raise the request with the limit.
+# See "Size of the operator" in operator/docs/performance.md.
 resources:
   requests: {cpu: 100m, memory: 384Mi}
   limits: {memory: 640Mi}

@@ -13,11 +13,14 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Creates pipelines, and stands in for the Deployment controller and the kubelets. */
 record SimulatedFleet(
     KubernetesClient client, FleetSpecs specs, WorkerServers servers, GroupJoiner groups) {
 
+  private static final Logger LOG = LoggerFactory.getLogger(SimulatedFleet.class);
   private static final int DEATHS = 10;
 
   /** Creates the pipelines with these numbers, and starts their workers. */
@@ -45,6 +48,7 @@ record SimulatedFleet(
     groups.join(workers);
     workers.forEach(servers::add);
     workers.forEach(this::startPod);
+    LOG.info("pipeline {} has its workers", number);
   }
 
   private SimulatedWorker workerOf(int number, StageStatus stage) {
