@@ -9,8 +9,10 @@ import io.hamstring.contract.settings.FormatSettings.SchemaVersion;
 import io.hamstring.contract.settings.WorkerSettings.Output;
 import io.hamstring.formats.RecordedRegistry;
 import io.hamstring.stage.Batch;
+import io.hamstring.stage.OutputRecord;
 import io.hamstring.stage.Result;
 import io.hamstring.stage.StageProcessor;
+import io.hamstring.stage.StageTestDriver;
 import io.hamstring.stage.StateSnapshot;
 import io.hamstring.support.TestRecords;
 import io.hamstring.support.TestStageSettings;
@@ -18,7 +20,9 @@ import io.hamstring.worker.stage.StageProcessorFactory;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class RegistrySidecarTest {
 
@@ -46,6 +50,22 @@ class RegistrySidecarTest {
       assertThat(result.outputs().get(0).key()).isEqualTo(order.key());
       assertThat(result.outputs().get(0).value()).isEqualTo(order.value());
       assertThat(((StateSnapshot) result.state()).open().get(order.key())).containsExactly('1');
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void aPythonStageGetsTheNameOfTheType(@TempDir Path folder) throws Exception {
+    var driver = StageTestDriver.of((record, output) -> {});
+    var records =
+        List.of(driver.typedRecord("bank.Withdrawn", null, "{}"), driver.record(null, "{}"));
+    try (var python = PythonStage.of(folder, "output.send_text(None, str(record.type_name))");
+        var processor = python.processor(Map.of(), "out")) {
+      var result = process(processor, new Batch(records.get(0).partition(), records));
+
+      assertThat(result.outputs())
+          .map(OutputRecord::text)
+          .containsExactly("bank.Withdrawn", "None");
     }
   }
 
