@@ -27,7 +27,7 @@ class MappingTest {
   private static final String NOTES =
       """
       {'type':'object','additionalProperties':false,'required':['id'],'properties':{
-        'id':{'type':'integer'},'note':{'type':'string'},'end':{'type':['null','string']},
+        'id':{'type':'integer'},'patch':{},'note':{'type':'string'},'end':{'type':['null','string']},
         'parts':{'type':'array','items':{'$ref':'#'}},'next':{'oneOf':[{'type':'null'},{'$ref':'#'}]}}}""";
 
   @AutoClose private final RegistryStage stage = new RegistryStage();
@@ -138,6 +138,7 @@ class MappingTest {
           V1 | {'id':1,'end':null,'new':null}                              | {'id':1,'end':null}
           V2 | {'id':1,'end':null,'note':null}                             | {'id':1,'end':null}
           V2 | {'id':1,'parts':[{'id':2,'new':null},{'id':3,'note':null}]} | {'id':1,'parts':[{'id':2},{'id':3}]}
+          V2 | {'id':1,'patch':{'a':null},'next':{'id':2,'new':null}}      | {'id':1,'patch':{'a':null},'next':{'id':2}}
           V2 | {'id':1,'next':{'id':2,'end':null,'new':null}}              | {'id':1,'next':{'id':2,'end':null}}
           """)
   void anOutputOfJsonSchemaLosesTheNullsThatItMayNotHave(

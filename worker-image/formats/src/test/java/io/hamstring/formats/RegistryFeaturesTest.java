@@ -4,6 +4,7 @@ import static io.hamstring.contract.settings.FormatSettings.Mapping.V1;
 import static io.hamstring.contract.settings.FormatSettings.Mapping.V2;
 import static io.hamstring.formats.RegistryStage.framed;
 import static io.hamstring.formats.RegistryStage.json;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -87,6 +88,25 @@ class RegistryFeaturesTest {
 
     assertThat(read(mapping, box, "000a0608031202636d"))
         .isEqualTo("{'outer':{'n':3,'unit':'cm'},'lid':null}");
+  }
+
+  @ParameterizedTest
+  @EnumSource(Mapping.class)
+  void anEventOfJsonSchemaHasTheNameOfItsReference(Mapping mapping) throws Exception {
+    register("paid.json", 1, schema("JSON", "{'title':'Paid','required':['a']}"));
+    register("sent.json", 1, schema("JSON", "{'required':['b']}"));
+    int id =
+        stage.registry.add(
+            schema(
+                "JSON",
+                "{'oneOf':[{'$ref':'paid.json'},{'$ref':'sent.json'}]}",
+                "paid.json@1",
+                "sent.json@1"));
+
+    assertThat(stage.read(mapping, framed(id, json("{'a':1}").getBytes(UTF_8))).typeName())
+        .isEqualTo("Paid");
+    assertThat(stage.read(mapping, framed(id, json("{'b':1}").getBytes(UTF_8))).typeName())
+        .isEqualTo("sent.json");
   }
 
   @Test

@@ -124,12 +124,21 @@ final class JsonSchemaCodec implements Codec {
   private boolean removeNullsOf(Error error, JsonNode json) {
     var place = error.getInstanceLocation();
     if (isInUnion(error)) {
-      return removeInUnion(error, json);
+      // A name that no branch knows cannot decide between them.
+      if (editAt(
+          json, place, 0, part -> removeNulls(part, name -> !propertyNames.contains(name)))) {
+        return true;
+      }
+    } else if (UNKNOWN_MEMBER.contains(String.valueOf(error.getKeyword()))) {
+      return editAt(json, place, 0, part -> removeNull(part, error.getProperty()));
     }
-    if (UNKNOWN_MEMBER.contains(String.valueOf(error.getKeyword()))) {
-      return removeNull(json, place.append(error.getProperty()), 0);
-    }
-    return mapping != Mapping.V1 && removeNull(json, place, 0);
+    return mapping != Mapping.V1
+        && place.getNameCount() > 0
+        && editAt(
+            json,
+            place.getParent(),
+            0,
+            part -> removeNull(part, place.getName(place.getNameCount() - 1)));
   }
 
   private static boolean isInUnion(Error error) {
@@ -137,28 +146,20 @@ final class JsonSchemaCodec implements Codec {
         || error.getEvaluationPath().contains("anyOf");
   }
 
-  /** Only names that no branch knows are removed, because they cannot decide between them. */
-  private boolean removeInUnion(Error error, JsonNode json) {
-    return removeNulls(json, name -> !propertyNames.contains(name))
-        || mapping != Mapping.V1 && removeNull(json, error.getInstanceLocation(), 0);
+  /** An index stands for all items, so that a long array needs one round. */
+  private static boolean editAt(JsonNode json, NodePath path, int depth, Predicate<JsonNode> edit) {
+    if (depth == path.getNameCount()) {
+      return edit.test(json);
+    }
+    boolean hasChanged = false;
+    for (var part : json.isArray() ? json : List.of(json.path(path.getName(depth)))) {
+      hasChanged |= editAt(part, path, depth + 1, edit);
+    }
+    return hasChanged;
   }
 
-  /** An index stands for all items, so that a long array needs one round. */
-  private static boolean removeNull(JsonNode json, NodePath path, int depth) {
-    if (depth == path.getNameCount()) {
-      return false;
-    }
-    if (json instanceof ObjectNode object) {
-      var name = path.getName(depth);
-      return depth + 1 < path.getNameCount()
-          ? removeNull(json.path(name), path, depth + 1)
-          : json.path(name).isNull() && object.remove(name) != null;
-    }
-    boolean hasRemoved = false;
-    for (var item : json) {
-      hasRemoved |= removeNull(item, path, depth + 1);
-    }
-    return hasRemoved;
+  private static boolean removeNull(JsonNode json, String name) {
+    return json.path(name).isNull() && ((ObjectNode) json).remove(name) != null;
   }
 
   private static boolean removeNulls(JsonNode json, Predicate<String> names) {
