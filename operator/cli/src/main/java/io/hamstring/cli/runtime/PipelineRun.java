@@ -135,7 +135,7 @@ final class PipelineRun implements AutoCloseable {
     }
   }
 
-  /** Waits until all requests have ended and all workers are ready, and returns their settings. */
+  /** Waits for all workers, with {@code once} also for all requests, and returns their settings. */
   PipelineSettings awaitWorkers() throws RunFailedException, InterruptedException, IOException {
     for (int polls = 1; !isReady(); polls++) {
       failIfBrokerEnded();
@@ -158,7 +158,7 @@ final class PipelineRun implements AutoCloseable {
   }
 
   private boolean isReady() {
-    return replays.haveEnded() && pipelineMonitor.isReady();
+    return (!options.once || replays.haveEnded()) && pipelineMonitor.isReady();
   }
 
   private void checkStart() throws RunFailedException {
