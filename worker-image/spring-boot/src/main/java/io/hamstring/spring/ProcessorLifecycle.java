@@ -135,6 +135,9 @@ final class ProcessorLifecycle implements SmartLifecycle, DisposableBean, SmartA
     if (isReady && !isStopped) {
       for (var processor = due.poll(); processor != null; processor = due.poll()) {
         processor.start();
+        if (processor.isRunning()) {
+          LOG.info("started the processor of the group {}", groupOf(processor));
+        }
       }
     }
   }
