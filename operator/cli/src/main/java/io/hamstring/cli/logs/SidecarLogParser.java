@@ -14,14 +14,21 @@ final class SidecarLogParser implements Consumer<String> {
   private static final String FRAME = "  File \"";
   private static final Pattern BETWEEN_TRACEBACKS =
       Pattern.compile(
-          "|During handling of the above exception.*|The above exception was the direct cause.*");
+          "During handling of the above exception.*|The above exception was the direct cause.*");
   private static final Pattern LAST_LINE = Pattern.compile("([\\w.<>]+)(: .*)?");
+  private static final Pattern NOT_THE_USERS =
+      Pattern.compile(
+          "/sidecar\\.py\"|\"<frozen |/lib(64)?/python3\\.\\d+/(?!(site|dist)-packages/)");
   private static final int MAX_LINES = 40;
 
   private final StageConsole console;
   private final Path log;
   private final List<String> traceback = new ArrayList<>();
-  private boolean isInServer;
+  private boolean isInHiddenFrame;
+  private boolean wasLastOfUser;
+
+  /** The first line of the next traceback. It says so if that continues the last one. */
+  private String title = TITLE;
 
   SidecarLogParser(StageConsole console, Path log) {
     this.console = console;
@@ -30,28 +37,41 @@ final class SidecarLogParser implements Consumer<String> {
 
   @Override
   public void accept(String line) {
-    if (TITLE.equals(line) || BETWEEN_TRACEBACKS.matcher(line).matches()) {
+    if (line.isEmpty() || TITLE.equals(line)) {
+      return;
+    }
+    if (BETWEEN_TRACEBACKS.matcher(line).matches()) {
+      title = wasLastOfUser ? line : TITLE;
       return;
     }
     // A frame begins the traceback, because a syntax error has no title.
     if (line.startsWith(FRAME)) {
-      isInServer = line.contains("/sidecar.py\"");
+      isInHiddenFrame = NOT_THE_USERS.matcher(line).find();
       if (traceback.isEmpty()) {
-        traceback.add(TITLE);
+        traceback.add(title);
       }
     }
     var last = LAST_LINE.matcher(line);
     if (!traceback.isEmpty() && line.startsWith("  ")) {
-      if (!isInServer && traceback.size() < MAX_LINES) {
+      if (!isInHiddenFrame && traceback.size() < MAX_LINES) {
         traceback.add(line);
       }
     } else if (!traceback.isEmpty() && last.matches()) {
-      var origin = Stream.concat(traceback.stream(), Stream.of(last.group(1))).toList();
-      traceback.add(line);
-      console.exception(origin, traceback, log);
-      traceback.clear();
+      endTraceback(last.group(1), line);
     } else {
       console.line(line, log);
     }
+  }
+
+  /** An exception without a frame of the user was caught again, or the worker reports it. */
+  private void endTraceback(String type, String lastLine) {
+    wasLastOfUser = traceback.size() > 1;
+    if (wasLastOfUser) {
+      var origin = Stream.concat(traceback.stream(), Stream.of(type)).toList();
+      traceback.add(lastLine);
+      console.exception(origin, traceback, log);
+    }
+    traceback.clear();
+    title = TITLE;
   }
 }

@@ -57,6 +57,31 @@ class StageLogsTest {
   }
 
   @Test
+  void aChainIsShownAsOneWithoutWhatPythonItselfHasCaught() throws IOException {
+    var link = "During handling of the above exception, another exception occurred:";
+    var internal =
+        TRACEBACK
+            .formatted(1, "internal")
+            .replace("/app/stage", "/usr/lib/python3.11/json/encoder");
+
+    append(
+        "processor-0.log",
+        String.join(
+            "\n" + link + "\n\n",
+            internal,
+            TRACEBACK.formatted(3, "x"),
+            TRACEBACK.formatted(4, "y")));
+
+    assertThat(shown)
+        .filteredOn(line -> line.matches("a \\| \\w.*"))
+        .containsExactly(
+            "a | Traceback (most recent call last):",
+            "a | KeyError: 'x'",
+            "a | " + link,
+            "a | KeyError: 'y'");
+  }
+
+  @Test
   void printsAreLimitedAndHideNoException() throws IOException {
     append("processor-0.log", "\u001b[2J" + "x".repeat(3 << 20) + "\n" + "more\n".repeat(500));
     assertThat(shown)
