@@ -127,7 +127,12 @@ public final class ValidateCommand implements Callable<Integer> {
     findings.problems().forEach(this::fail);
     findings.warnings().forEach(strict ? this::fail : out::println);
     if (findings.problems().isEmpty() && (!strict || findings.warnings().isEmpty())) {
-      out.println(file + ": the pipeline " + object.at("/metadata/name").asText() + " is valid");
+      out.println(
+          file
+              + ": the pipeline "
+              + object.at("/metadata/name").asText()
+              + " is valid"
+              + (findings.warnings().isEmpty() ? "" : ", but has warnings"));
     }
   }
 
