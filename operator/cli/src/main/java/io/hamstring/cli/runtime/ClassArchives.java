@@ -31,6 +31,12 @@ record ClassArchives(Path folder) {
   private static final Logger LOG = LoggerFactory.getLogger(ClassArchives.class);
   private static final Path JCMD = Path.of(System.getProperty("java.home"), "bin", "jcmd");
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
+  private static final List<String> RECORD_QUIETLY =
+      List.of(
+          "-XX:+RecordDynamicDumpInfo",
+          "-Xlog:disable",
+          "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:-DisplayVMOutput");
   private static final int MAX_OTHER_FOLDERS = 1;
 
   static ClassArchives current() {
@@ -46,7 +52,7 @@ record ClassArchives(Path folder) {
    */
   List<String> jvmOptions(String name, boolean mayWrite) {
     if (isMissing(name)) {
-      return mayWrite ? List.of("-XX:+RecordDynamicDumpInfo", "-Xlog:disable") : List.of();
+      return mayWrite ? RECORD_QUIETLY : List.of();
     }
     return folder == null || file(name).toFile().length() == 0
         ? List.of()
