@@ -134,8 +134,15 @@ public enum WireFormat {
   }
 
   private MismatchException mismatch(Parsed schema, String reason) {
+    var hint =
+        codecOf(schema)
+            .faultOfFirstMapping(this == KEY)
+            .filter(fault -> schema.mapping() == Mapping.V1)
+            .map(fault -> "; without spec.schemaRegistry.mapping: v2, this schema " + fault)
+            .orElse("");
     return new MismatchException(
-        "the %s does not fit the schema with the ID %d: %s".formatted(this, schema.id(), reason));
+        "the %s does not fit the schema with the ID %d: %s%s"
+            .formatted(this, schema.id(), reason, hint));
   }
 
   @Override

@@ -82,6 +82,15 @@ class MappingTest {
   }
 
   @Test
+  void aFailureNamesTheMappingOnlyIfTheSchemaNeedsIt() {
+    int id = stage.add("AVRO", "['null','string']");
+
+    assertThatThrownBy(() -> stage.writeKey(V1, id, "A-1"))
+        .hasMessageContainingAll("mapping: v2", "quotes");
+    assertThatThrownBy(() -> stage.write(V1, id, "A-1")).hasMessageNotContaining("mapping");
+  }
+
+  @Test
   void anEncodedNullIsNoKeyButKeepsItsBytes() throws Exception {
     int id = stage.add("AVRO", "['null','string']");
     var input = new Input(framed(id, "00"), null);
