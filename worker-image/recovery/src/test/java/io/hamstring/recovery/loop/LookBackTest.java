@@ -3,6 +3,8 @@ package io.hamstring.recovery.loop;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.contract.settings.BatchSettings;
+import io.hamstring.contract.settings.BatchSettings.GroupCommit;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.Position;
 import io.hamstring.stage.Batch;
@@ -11,6 +13,7 @@ import io.hamstring.stage.StageProcessor;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,7 +36,7 @@ class LookBackTest {
         if ("reject".equals(record.text())) {
           result.reject(record, "bad record");
         } else {
-          count++;
+          count += "throw".equals(record.text()) ? Integer.parseInt("-") : 1;
           result.output(Scenario.OUT, null, count.toString().getBytes(UTF_8), record);
         }
       }
@@ -59,6 +62,27 @@ class LookBackTest {
     var scenario = Scenario.of(new Counter(10), "a", "a", "a", "reject", "a");
 
     assertThat(nextCountAfterRestart(scenario)).isEqualTo(5);
+  }
+
+  @Test
+  void offsetNamesEachRecordThatItsTransactionHasGivenUp() {
+    var scenario = Scenario.of(new Counter(10), "throw", "a");
+    scenario.onPoison = scenario.onPoison.rejectingDataErrors();
+    scenario.batch =
+        new BatchSettings(
+            BatchSettings.DEFAULT_LIMITS,
+            Map.of(),
+            Map.of(),
+            GroupCommit.DEFAULT.withInterval(GroupCommit.MAX_INTERVAL));
+    scenario.kafka.create(Scenario.DEAD, 1, 100_000);
+    scenario.start("pod");
+    scenario.runUntilNoLag();
+
+    scenario.write(0, "a", "throw", "a", "throw", "a");
+    scenario.runUntilNoLag();
+
+    assertThat(scenario.kafka.offset(Scenario.partition(0)).orElseThrow().metadata())
+        .contains("from=6", "replay=0,0,3,5");
   }
 
   @Test

@@ -95,6 +95,10 @@ enum Mutant {
       LookBackTest.class,
       "rejectedRecordDoesNotCutItOff",
       new Edit("partition/AssignedPartitions", "settings.hasLookBack()", "false")),
+  A_LATER_BATCH_FORGETS_WHAT_WAS_GIVEN_UP(
+      LookBackTest.class,
+      "offsetNamesEachRecordThatItsTransactionHasGivenUp",
+      new Edit("partition/StateCheckpoint", "replayLimitsOf(earlier)", "replayLimits")),
   MEMORY_IS_NOT_LIMITED(
       BackpressureTest.class,
       "aStageThatKeepsUpStopsAtTheLimitWhileCommitsWait",

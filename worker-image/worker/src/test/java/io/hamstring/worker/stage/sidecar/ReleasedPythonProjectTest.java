@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hamstring.recovery.failure.FailureCause;
 import io.hamstring.stage.Batch;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.OutputRecord;
@@ -57,6 +58,18 @@ class ReleasedPythonProjectTest {
               "{\"orders\":2,\"cents\":8001}",
               "{\"orders\":1,\"cents\":1}");
       assertThat(result.rejectedRecords()).hasSize(1);
+    }
+  }
+
+  @Test
+  void theWorkerRecognizesADataErrorOfAFileThatIsNotRenewed() throws Exception {
+    var released = Path.of("src/test/resources/released/3aeccc53/python-project");
+    var script = "import sidecar\nsidecar.serve(lambda record, output: record.value['item'])\n";
+
+    try (var python = new PythonStage(folder, released, script).start()) {
+      var call = python.rejectingDataErrors().processUntilStopped(orders("ada"), null, () -> false);
+
+      assertThat(FailureCause.of(call.failure(), true)).isEqualTo(FailureCause.RECORD);
     }
   }
 
