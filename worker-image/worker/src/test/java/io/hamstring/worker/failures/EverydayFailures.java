@@ -8,6 +8,7 @@ import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.worker.failures.FailureCases.Case;
 import io.hamstring.worker.failures.Service.Ending;
 import io.hamstring.worker.failures.Workers.Worker;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
@@ -28,6 +29,9 @@ final class EverydayFailures {
       kind -> kind != StageKind.PLAIN_SIDECAR;
 
   private static final Predicate<StageKind> WITH_OUTPUTS = kind -> kind != StageKind.SQL;
+
+  /** A worker waits up to five minutes after a missing permission. */
+  private static final Duration LONGEST_BACK_OFF = Duration.ofMinutes(7);
 
   private EverydayFailures() {}
 
@@ -168,8 +172,9 @@ final class EverydayFailures {
     run.spread(partitions);
     run.await("another refusal", () -> worker.report().get().counters().aborts() > 1);
 
-    run.assertResults(
-        record -> record < 2 * partitions || record % partitions > 0, record -> false);
+    for (int partition = 0; partition < partitions; partition++) {
+      run.awaitCommitted(partition, partition == 0 ? 2 : 4);
+    }
     run.kafka().deleteAcls(denial);
     run.assertEndsWith(isBad);
   }
@@ -194,6 +199,10 @@ final class EverydayFailures {
         });
 
     run.kafka().deleteAcls(denial);
+    run.await(
+        "the end of the back-off",
+        LONGEST_BACK_OFF,
+        () -> worker.report().get().recovery() == null);
     run.assertEndsWith(isBad);
   }
 

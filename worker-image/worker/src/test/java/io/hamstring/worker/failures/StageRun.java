@@ -126,13 +126,17 @@ final class StageRun {
 
   /** A failure shows what the workers report. */
   void await(String what, Callable<Boolean> condition) {
+    await(what, PATIENCE, condition);
+  }
+
+  void await(String what, Duration patience, Callable<Boolean> condition) {
     try {
-      patiently().until(condition);
+      patiently().atMost(patience).until(condition);
     } catch (ConditionTimeoutException late) {
       var reports = started.stream().map(worker -> summary(worker.report().get())).toList();
       throw new AssertionError(
           "not within %s: %s; after %d calls: %s"
-              .formatted(PATIENCE, what, service.calls().size(), reports),
+              .formatted(patience, what, service.calls().size(), reports),
           late);
     }
   }
