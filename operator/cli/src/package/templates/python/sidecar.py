@@ -445,7 +445,8 @@ def _encode(value: Any) -> bytes | None:
     try:
         return "".join(_JSON(value, 0)).encode()
     except TypeError:
-        return _with_decimals(value).encode()
+        pass  # handled outside, so that it is not part of a traceback
+    return _with_decimals(value).encode()
 
 
 def _with_decimals(value: Any) -> str:

@@ -1,5 +1,6 @@
 package io.hamstring.recovery.failure;
 
+import io.hamstring.contract.DurationFormat;
 import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
@@ -169,7 +170,11 @@ public final class FailurePolicy {
     }
     boolean isSettled = failing.isAtFault() && failing.attempts() >= onPoison.maxAttempts();
     if (failing.failures() == 1 && !isSettled && cause != FailureCause.STAGE) {
-      log.log(failureOf(record, thrown, 1), "is tried again");
+      var patience =
+          cause == FailureCause.TIMEOUT && !tolerance.isZero()
+              ? " for " + DurationFormat.format(tolerance) + ", because its service is slow or busy"
+              : "";
+      log.log(failureOf(record, thrown, 1), "is tried again" + patience);
     }
     return isSettled;
   }
