@@ -59,6 +59,9 @@ final class PipelineRun implements AutoCloseable {
   private static final int POLLS_PER_DIAGNOSIS = 10;
   private static final int POLLS_PER_PAGE = 5;
 
+  /** After this time without progress, an estimate of the remaining time would mislead. */
+  private static final Duration MAX_PAUSE = Duration.ofSeconds(5);
+
   // Longer than a dead worker's session and transaction timeouts together.
   private static final Duration STALL_TIMEOUT = Duration.ofMinutes(4);
 
@@ -280,9 +283,11 @@ final class PipelineRun implements AutoCloseable {
           state.update();
         }
         outputs.poll().forEach(progressDisplay::print);
+        boolean isStuck = completionDetector.idle(Instant.now()).compareTo(MAX_PAUSE) > 0;
         progressDisplay.show(
             cluster.age(),
-            figures(feed, outputs, snapshot, stages) + timeLeft(feed, snapshot, total),
+            figures(feed, outputs, snapshot, stages)
+                + (options.once && isStuck ? "; no progress" : timeLeft(feed, snapshot, total)),
             pipelineMonitor.conditions());
         if (complete) {
           return;
