@@ -24,9 +24,13 @@ import java.util.stream.Collectors;
  *
  * @param isMember by pod, whether its worker was last seen in the group or outside of it
  * @param outage the latest time in which Kafka did not answer, or null
+ * @param unansweredAt the time of the latest poll if Kafka did not answer it, or null
  */
 record MembershipHistory(
-    List<MembershipLoss> losses, Map<String, Boolean> isMember, Outage outage) {
+    List<MembershipLoss> losses,
+    Map<String, Boolean> isMember,
+    Outage outage,
+    Instant unansweredAt) {
 
   /** The highest threshold that a spec can set. */
   private static final int MAX_LOSSES = 1000;
@@ -49,7 +53,7 @@ record MembershipHistory(
   }
 
   static MembershipHistory of(PersistedWindow memory) {
-    return new MembershipHistory(memory.readLosses(), Map.of(), null);
+    return new MembershipHistory(memory.readLosses(), Map.of(), null, null);
   }
 
   /**
@@ -68,7 +72,12 @@ record MembershipHistory(
             .flatMap(member -> GroupInstanceId.of(member.instanceId()).stream())
             .map(GroupInstanceId::pod)
             .collect(Collectors.toSet());
-    var next = new MembershipHistory(losses, nextIsMember(poll, listed), nextOutage(poll));
+    var next =
+        new MembershipHistory(
+            losses,
+            nextIsMember(poll, listed),
+            nextOutage(poll),
+            isUnanswered(poll) ? poll.at() : null);
     for (var worker : poll.workers()) {
       if (worker.terminating()) {
         continue;
@@ -112,15 +121,18 @@ record MembershipHistory(
         || report.recovery() != null && report.memberId() == null;
   }
 
+  private static boolean isUnanswered(StageObservation poll) {
+    return poll.cluster().state() == ClusterConnectivity.State.UNREACHABLE
+        || poll.partitions().values().stream().anyMatch(one -> one.committed().isUnanswered());
+  }
+
+  /** A single poll can fail on a busy machine, and must not merge the losses around it. */
   private Outage nextOutage(StageObservation poll) {
-    boolean isDown =
-        poll.cluster().state() == ClusterConnectivity.State.UNREACHABLE
-            || poll.partitions().values().stream().anyMatch(one -> one.committed().isUnanswered());
-    if (!isDown) {
+    if (unansweredAt == null || !isUnanswered(poll)) {
       return outage;
     }
     return new Outage(
-        outage != null && outage.covers(poll.at()) ? outage.from : poll.at(), poll.at());
+        outage != null && outage.covers(poll.at()) ? outage.from : unansweredAt, poll.at());
   }
 
   /** An end before the pod's role was known counts if the pod turns out to be a member. */
@@ -215,7 +227,8 @@ record MembershipHistory(
     return new MembershipHistory(
         List.copyOf(all.subList(Math.max(0, all.size() - MAX_LOSSES), all.size())),
         isMember,
-        outage);
+        outage,
+        unansweredAt);
   }
 
   private boolean hasCommonCause(MembershipLoss other, String pod, Instant at, Cause cause) {
@@ -231,6 +244,6 @@ record MembershipHistory(
 
   private MembershipHistory without(Predicate<MembershipLoss> unwanted) {
     return new MembershipHistory(
-        losses.stream().filter(unwanted.negate()).toList(), isMember, outage);
+        losses.stream().filter(unwanted.negate()).toList(), isMember, outage, unansweredAt);
   }
 }

@@ -122,6 +122,20 @@ class DyingWorkersTest {
   }
 
   @Test
+  void singlePollsWithoutAnAnswerAreNoOutage() {
+    stage.run(10);
+    for (int losses = 0; losses < 3; losses++) {
+      stage.setKafkaDown(true);
+      stage.run(5);
+      stage.setKafkaDown(false);
+      worker.rejoin();
+      stage.run(30);
+    }
+
+    assertThat(stage.losses()).hasSize(3);
+  }
+
+  @Test
   void terminatingStandbyAndWithdrawnWorkersLoseNothing() {
     var standby = stage.worker("standby");
     var withdrawn = stage.worker("withdrawn");
