@@ -46,7 +46,9 @@ final class AbortRules {
     if (isFallingBehind(evidence, behind, length)) {
       return alert(evidence, samples.get(first), samples.get(last));
     }
-    return isRecovering(evidence, length.dividedBy(2)) ? healthy : healthy.keepingEarlier();
+    return isRecovering(evidence, length.dividedBy(2)) || isDraining(evidence, length.dividedBy(5))
+        ? healthy
+        : healthy.keepingEarlier();
   }
 
   private static List<StageSample> samplesWithin(StageEvidence evidence, Duration time) {
@@ -105,6 +107,14 @@ final class AbortRules {
     return commits
         && evidence.hasLasted(first.at(), time)
         && (abortsBetween(first, last) == 0 || last.lag().value() < first.lag().value());
+  }
+
+  /** Whether the lag has shrunk in this time without an abort, as it does after an outage. */
+  private static boolean isDraining(StageEvidence evidence, Duration time) {
+    var flow = evidence.window().backlog().flow(time);
+    return flow.time().compareTo(time) >= 0
+        && flow.hasLagShrunk()
+        && evidence.countersWithin(time).aborts() == 0;
   }
 
   private static long abortsBetween(StageSample first, StageSample last) {

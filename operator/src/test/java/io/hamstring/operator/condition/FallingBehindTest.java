@@ -122,4 +122,18 @@ class FallingBehindTest {
 
     assertThat(stage.raised()).isEmpty();
   }
+
+  @Test
+  void abortsOfAnOutageAreOverWithinTheSilenceOfTheirAlert() {
+    stage.process(0, 0);
+    for (int aborts = 1; aborts <= 6; aborts++) {
+      stage.worker("w-0").report().aborts(aborts);
+      stage.run(20);
+    }
+    assertThat(stage.condition("AbortsWhileLagGrows")).startsWith("True");
+
+    stage.process(22, 11);
+    stage.run(150);
+    assertThat(stage.condition("AbortsWhileLagGrows")).startsWith("False");
+  }
 }
