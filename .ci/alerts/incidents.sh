@@ -10,6 +10,9 @@ are_others_judged() {
   for name in "${incidents[@]}"; do [[ $name == "$incident" || -e $work/marks/$name.judged ]] || return 1; done
 }
 
+# The alert would otherwise end only twelve minutes after the first loss.
+forget_losses() { edit '{"alerts": {"membershipLoss": {"window": "10s"}}}'; }
+
 # die_three_times COMMAND...
 die_three_times() {
   local restarts
@@ -29,11 +32,13 @@ signal_worker() { kill "-$1" "$(worker_pid)"; }
 play_freezes() {
   die_three_times signal_worker STOP
   wait_until 40 says RepeatedMembershipLoss '3 froze'
+  forget_losses
 }
 
 play_out_of_memory() {
   die_three_times fault leak-once
   wait_until 40 says RepeatedMembershipLoss '3 ran out of memory; raise template.resources.limits.memory'
+  forget_losses
 }
 
 play_crash_loop() {
@@ -42,6 +47,7 @@ play_crash_loop() {
   await_alerts
   wait_until 40 says InputWithoutOutput 'is out of memory'
   mend leak
+  forget_losses
   # More memory would bring a new pod too, which has no back-off.
   kubectl delete pod "$(worker metadata.name)" >/dev/null
 }
@@ -55,10 +61,12 @@ play_pauses() {
     kill -STOP "$pid"
     sleep 19
     kill -CONT "$pid"
-    sleep 15
+    sleep 10
+    wait_until 90 has_caught_up
   done
   await_alerts
   wait_until 40 says RepeatedMembershipLoss 'membership 3 times'
+  forget_losses
 }
 
 play_slow() {
@@ -187,8 +195,8 @@ play_kill() {
 }
 
 play_kafka_restart() {
-  # Not while the workers of the other incidents start, which would make it an outage.
-  sleep 270
+  # Not while the other broker starts, which would make it an outage.
+  sleep 90
   kill_process default "$incident"
   sleep 60
 }
