@@ -3,8 +3,12 @@ package io.hamstring.kafka;
 import io.hamstring.kafka.internals.ErrorCodes;
 import io.hamstring.kafka.internals.Linkage;
 import org.apache.kafka.common.KafkaException;
+import org.slf4j.Logger;
 
-/** Refuses a kafka-clients that cannot work. Frameworks such as Spring Boot choose their own. */
+/**
+ * Refuses a kafka-clients or SLF4J that cannot work. Frameworks such as Spring Boot choose their
+ * own.
+ */
 final class SupportedClient {
 
   /** New in 4.1. A version number would not do, because distributions have their own. */
@@ -26,6 +30,13 @@ final class SupportedClient {
       throw new IllegalStateException(
           "ExactlyOnceProcessor cannot read the errors of this kafka-clients; use 4.1 to 4.4",
           tooNew);
+    }
+    try {
+      Logger.class.getMethod("atWarn");
+    } catch (NoSuchMethodException tooOld) {
+      throw new IllegalStateException(
+          "ExactlyOnceProcessor needs SLF4J 2, but kafka-clients or another library has brought 1.7; add a dependency on org.slf4j:slf4j-api:2.0.17",
+          tooOld);
     }
     // Warns now, and not at the first failure.
     Linkage.problem();

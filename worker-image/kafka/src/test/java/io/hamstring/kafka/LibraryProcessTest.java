@@ -42,6 +42,12 @@ class LibraryProcessTest {
   }
 
   @Test
+  void theLoggingApiThatKafkaBringsIsRefusedAtTheStart() throws Exception {
+    assertThat(runWith("slf4j-api", "../older-brokers/4.0/target/kafka")).isOne();
+    assertThat(log()).contains("needs SLF4J 2", "org.slf4j:slf4j-api");
+  }
+
+  @Test
   void aSecondInstanceInOneProcessLeavesTheLockOfTheFirst() throws Exception {
     try (var first = InstanceFolder.open(folder, "g")) {
       assertThatThrownBy(() -> InstanceFolder.open(first.path(), "g"))
@@ -53,10 +59,14 @@ class LibraryProcessTest {
   }
 
   private int runWithClientIn(String jars) throws Exception {
+    return runWith("kafka-clients", jars);
+  }
+
+  private int runWith(String library, String jars) throws Exception {
     var classPath =
         new ArrayList<>(List.of(System.getProperty("java.class.path").split(File.pathSeparator)));
-    assertThat(classPath.removeIf(entry -> entry.contains("kafka-clients-"))).isTrue();
-    try (var clients = Files.newDirectoryStream(Path.of(jars), "kafka-clients*.jar")) {
+    assertThat(classPath.removeIf(entry -> entry.contains(library + "-"))).isTrue();
+    try (var clients = Files.newDirectoryStream(Path.of(jars), library + "*.jar")) {
       classPath.add(clients.iterator().next().toString());
     }
     var in = kafka.createTopic(1);
