@@ -116,7 +116,14 @@ class FencingConditionsTest {
         var stranger = producer("somebody-" + Long.toString(System.nanoTime(), 36))) {
       begin(stranger, group.input());
       group.poll();
-      becomes(ConditionStatus.FALSE, group, SymptomType.BLOCKED_BY_TRANSACTION);
+      // Only workers see unstable offsets, so without them the condition is never false.
+      await()
+          .atMost(Duration.ofSeconds(60))
+          .until(
+              () ->
+                  verdict(group, SymptomType.BLOCKED_BY_TRANSACTION)
+                      .reason()
+                      .equals(SymptomEvaluator.NO_WORKERS));
 
       var alert = becomes(ConditionStatus.TRUE, group, SymptomType.BLOCKED_BY_TRANSACTION);
 
@@ -124,7 +131,9 @@ class FencingConditionsTest {
       assertThat(alert.message())
           .contains(group.input() + "-0", "transactional id somebody-", "at offset 0");
       stranger.commitTransaction();
-      becomes(ConditionStatus.FALSE, group, SymptomType.BLOCKED_BY_TRANSACTION);
+      await()
+          .atMost(Duration.ofSeconds(60))
+          .until(() -> verdict(group, SymptomType.BLOCKED_BY_TRANSACTION).ends(alert));
       assertThat(group.ended).isEmpty();
     }
   }
