@@ -151,9 +151,9 @@ class StoredResourcesTest {
   }
 
   private static HamstringPipeline withOldAndNewFields() {
-    // No released CRD has the interval.
+    // No released CRD has the mapping.
     var pipeline =
-        pipeline(1, "guard: {}\n  fencing: {}\n  batch: {groupCommit: {interval: 10ms}}");
+        pipeline(1, "guard: {}\n  fencing: {}\n  schemaRegistry: {url: 'http://r', mapping: v2}");
     pipeline.getMetadata().setName("probe");
     return pipeline;
   }
