@@ -10,6 +10,7 @@ import io.hamstring.broker.BrokerOptions;
 import io.hamstring.broker.BrokerProcess;
 import io.hamstring.broker.PostgresServer;
 import io.hamstring.broker.ServerProcess;
+import io.hamstring.contract.report.WorkerReport.WorkerState;
 import io.hamstring.jdbc.JdbcSink;
 import io.hamstring.kafka.ExactlyOnceProcessor;
 import io.hamstring.spring.ShopApplication.Code;
@@ -19,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -168,24 +170,22 @@ class MovedListenerTest {
     assertThat(shop.rows()).isEqualTo(ids(0, 100));
   }
 
-  /** Spring's test framework pauses a cached context, and restarts it for its next test. */
   @ParameterizedTest
   @EnumSource(names = {"LISTENER", "SINK"})
-  void onlyTheActiveOneOfTwoContextsGetsRecords(Container container) {
+  void onlyTheActiveOneOfTwoContextsGetsRecords(Container container) throws Exception {
     var inFirst = new CopyOnWriteArrayList<Long>();
     var inSecond = new CopyOnWriteArrayList<Long>();
-    try (var first = shop.start(container, (beans, id) -> inFirst.add(id))) {
-      shop.send(ids(0, 2));
-      shop.awaitCommitted(2);
-      first.pause();
-      try (var second = shop.start(container, (beans, id) -> inSecond.add(id))) {
-        shop.send(ids(100, 200));
-        shop.awaitCommitted(102);
-        second.pause();
-        first.restart();
-        shop.send(ids(2, 100));
-        shop.awaitCommitted(200);
-      }
+    try (var first =
+            new CachedContext(
+                CachedContext.First.class,
+                shop.initializer(container, (beans, id) -> inFirst.add(id)));
+        var second =
+            new CachedContext(
+                CachedContext.Second.class,
+                shop.initializer(container, (beans, id) -> inSecond.add(id)))) {
+      var cached = first.runTests(() -> sendAndAwait(ids(0, 2), 2));
+      second.runTests(() -> sendAndAwait(ids(100, 200), 102));
+      assertThat(first.runTests(() -> sendAndAwait(ids(2, 100), 200))).isSameAs(cached);
     }
 
     assertThat(inFirst).containsExactlyInAnyOrderElementsOf(ids(0, 100));
@@ -321,6 +321,50 @@ class MovedListenerTest {
     }
 
     await().untilAsserted(() -> assertThat(shop.messages()).containsExactly(0L, 0L));
+  }
+
+  /** The processor alone would wait ten minutes for its call, which ends only after the close. */
+  @Test
+  void aCallThatHangsDelaysTheShutdownOnlyForSpringsTimeout() throws Exception {
+    var isCalled = new CompletableFuture<Void>();
+    var mayReturn = new CompletableFuture<Void>();
+    shop.send(ids(0, 1));
+    var application =
+        shop.start(
+            Container.SINK, (beans, id) -> {}, "--spring.lifecycle.timeout-per-shutdown-phase=2s");
+    try {
+      var processor =
+          application
+              .getBean(ProcessorBuilders.class)
+              .forGroup("hangs")
+              .from(shop.name())
+              .to(shop.output())
+              .stateFolder(folder.resolve("hangs"))
+              .shutdownTimeout(Duration.ofMinutes(10))
+              .start(
+                  (record, output) -> {
+                    isCalled.complete(null);
+                    mayReturn.join();
+                    output.send(record.key(), record.text());
+                  });
+      await().until(isCalled::isDone);
+
+      // Spring closes a processor that is a bean once more.
+      var closing = CompletableFuture.runAsync(application::close).thenRunAsync(processor::close);
+
+      assertThat(closing).succeedsWithin(Duration.ofSeconds(25));
+      mayReturn.complete(null);
+      await().until(() -> processor.report().state() == WorkerState.STOPPED);
+      await().untilAsserted(() -> assertThat(shop.messages()).containsExactly(0L));
+    } finally {
+      mayReturn.complete(null);
+      application.close();
+    }
+  }
+
+  private void sendAndAwait(List<Long> ids, long committed) {
+    shop.send(ids);
+    shop.awaitCommitted(committed);
   }
 
   private void process(Container container, List<Long> ids, Code code) {

@@ -15,6 +15,7 @@ import org.springframework.boot.jdbc.autoconfigure.JdbcTemplateAutoConfiguration
 import org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration;
 import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.kafka.core.ConsumerFactory;
 import org.springframework.kafka.core.KafkaTemplate;
@@ -35,6 +36,7 @@ import org.springframework.util.backoff.FixedBackOff;
   HibernateJpaAutoConfiguration.class,
   TransactionAutoConfiguration.class
 })
+@Configuration(proxyBeanMethods = false)
 @Import({ShopService.class, Outbox.class})
 class ShopApplication {
 

@@ -22,7 +22,9 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.springframework.boot.SpringApplication;
+import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.MapPropertySource;
 
 /** The topics, the group and the database of one {@link ShopApplication}. All have its name. */
 record TestShop(BrokerProcess kafka, PostgresServer postgres, Path folder, String name) {
@@ -67,14 +69,19 @@ record TestShop(BrokerProcess kafka, PostgresServer postgres, Path folder, Strin
   ConfigurableApplicationContext start(
       ShopApplication.Container container, ShopApplication.Code code, String... arguments) {
     var application = new SpringApplication(ShopApplication.class);
-    application.setDefaultProperties(
+    application.setDefaultProperties(Map.of("logging.level.org.apache.kafka", "warn"));
+    application.addInitializers(initializer(container, code));
+    return application.run(arguments);
+  }
+
+  ApplicationContextInitializer<ConfigurableApplicationContext> initializer(
+      ShopApplication.Container container, ShopApplication.Code code) {
+    Map<String, Object> properties =
         Map.of(
             "listens",
             container == ShopApplication.Container.LISTENER,
             "folder",
             folder.resolve("state" + NUMBERS.incrementAndGet()).toString(),
-            "logging.level.org.apache.kafka",
-            "warn",
             "spring.kafka.bootstrap-servers",
             kafka.bootstrapServers(),
             "spring.kafka.consumer.auto-offset-reset",
@@ -86,13 +93,16 @@ record TestShop(BrokerProcess kafka, PostgresServer postgres, Path folder, Strin
             "spring.datasource.password",
             PASSWORD,
             "spring.datasource.hikari.minimum-idle",
-            0));
-    application.addInitializers(
-        context ->
-            context
-                .getBeanFactory()
-                .registerSingleton("setup", new ShopApplication.Setup(name, container, code)));
-    return application.run(arguments);
+            0);
+    return context -> {
+      context
+          .getEnvironment()
+          .getPropertySources()
+          .addLast(new MapPropertySource("shop", properties));
+      context
+          .getBeanFactory()
+          .registerSingleton("setup", new ShopApplication.Setup(name, container, code));
+    };
   }
 
   String output() {
