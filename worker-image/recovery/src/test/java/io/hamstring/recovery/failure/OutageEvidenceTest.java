@@ -19,7 +19,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** After an abort, the records in front of a failing one are processed again. */
-class OutageEvidenceTest {
+public class OutageEvidenceTest {
 
   private static final Partition IN = new Partition("in", 0);
   private static final Duration TOLERANCE = Duration.ofMinutes(2);

@@ -72,6 +72,23 @@ class EverydayFailuresTest {
   }
 
   @Test
+  void aNewExceptionIsLoggedOnceAlthoughOthersHaveUsedUpTheLimit() {
+    write(30);
+    start(parsing(number -> true));
+    scenario.runUntilNoLag();
+
+    code =
+        (number, output) -> {
+          throw new ArithmeticException();
+        };
+    write(5);
+    scenario.runUntilNoLag();
+
+    assertThat(worker.loggedFailures).hasSize(11);
+    assertThat(worker.loggedFailures.get(10).thrown()).isInstanceOf(ArithmeticException.class);
+  }
+
+  @Test
   void aVersionOnTrialGivesUpNoMalformedRecord() {
     write(300);
     start(parsing(ONE_PERCENT));

@@ -2,6 +2,7 @@ package io.hamstring.recovery.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.recovery.failure.OutageEvidenceTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -99,6 +100,17 @@ enum Mutant {
       LookBackTest.class,
       "offsetNamesEachRecordThatItsTransactionHasGivenUp",
       new Edit("partition/StateCheckpoint", "replayLimitsOf(earlier)", "replayLimits")),
+  A_HANDOVER_FORGETS_AN_OPEN_DECISION(
+      StateRestoreTest.class,
+      "handoverDuringARestoreKeepsTheNoteThatThereWasNoOffset",
+      new Edit("partition/StateCheckpoint", "isInDoubt |= found.offset() < 0;", "")),
+  A_REPEATED_RECORD_ERASES_A_PROOF(
+      OutageEvidenceTest.class,
+      "aSuccessEndsOnlyTheFailuresUpToItsRecord",
+      new Edit(
+          "failure/OutageEvidence",
+          "runs.headMap(record.offset(), true).clear();",
+          "runs.clear();")),
   MEMORY_IS_NOT_LIMITED(
       BackpressureTest.class,
       "aStageThatKeepsUpStopsAtTheLimitWhileCommitsWait",

@@ -1,7 +1,6 @@
 package io.hamstring.recovery.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.hamstring.recovery.simulation.RebalanceProtocol;
 import java.util.stream.IntStream;
@@ -10,7 +9,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -64,18 +62,6 @@ class StageSimulationTest {
   void everyRecordIsProcessedExactlyOnce(RebalanceProtocol rebalanceProtocol, long seed) {
     FIRST_PATHS.add(StageSimulation.run(rebalanceProtocol, seed));
     firstRuns++;
-  }
-
-  @ParameterizedTest(name = "{2}: {0}, seed {1}")
-  @CsvSource({
-    "EAGER, 71, a handover before the changelog of a recreated input is read",
-    "CONSUMER, 54, earlier records of a failing key are repeated"
-  })
-  void everyRecordIsProcessedExactlyOnceInRareSituations(
-      RebalanceProtocol rebalanceProtocol, long seed, String situation) {
-    assertThatCode(() -> StageSimulation.run(rebalanceProtocol, seed))
-        .as(situation)
-        .doesNotThrowAnyException();
   }
 
   @Tag("nightly")

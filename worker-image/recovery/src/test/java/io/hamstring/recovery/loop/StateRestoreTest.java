@@ -100,6 +100,24 @@ class StateRestoreTest extends StateScenario {
   }
 
   @Test
+  void handoverDuringARestoreKeepsTheNoteThatThereWasNoOffset() {
+    start(0);
+    process(numbered("key", 300).toArray(String[]::new));
+    stop();
+    scenario.kafka.setOffset(
+        FIRST, new CommittedOffset(Position.at(0), "owner=earlier state=none"));
+    scenario.kafka.changelogRecordsPerTurn(1);
+    restart();
+    scenario.runUntil(() -> scenario.kafka.changelogRecordsRead() > 10);
+
+    stop();
+
+    assertThat(scenario.kafka.offset(FIRST).orElseThrow().metadata())
+        .doesNotContain("owner=earlier")
+        .contains("state=none");
+  }
+
+  @Test
   void changelogThatIsRecreatedDuringARestoreIsReadFromItsBeginning() {
     start(0);
     process(numbered("key", 300).toArray(String[]::new));
