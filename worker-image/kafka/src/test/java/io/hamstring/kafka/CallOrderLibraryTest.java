@@ -45,7 +45,8 @@ class CallOrderLibraryTest {
 
   CallOrderLibraryTest(TestKafka kafka) {
     this.kafka = kafka;
-    this.out = kafka.createTopic(1);
+    // Only the broker checks this limit, so a larger output aborts its transaction.
+    this.out = kafka.createTopic(1, Map.of("max.message.bytes", "300000"));
     this.dead = kafka.createTopic(1);
   }
 
@@ -67,7 +68,7 @@ class CallOrderLibraryTest {
           if (record.text().equals("last")) {
             overtaken.countDown();
           }
-          output.send(null, record.offset() == 0 ? new byte[2 << 20] : record.value());
+          output.send(null, record.offset() == 0 ? new byte[600_000] : record.value());
         };
 
     try (var processor = builder(in, protocol, "only").threads(4).start(upsert)) {
