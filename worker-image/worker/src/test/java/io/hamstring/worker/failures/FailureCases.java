@@ -172,7 +172,7 @@ final class FailureCases {
     run.service().takes(call -> Duration.ofMillis(isFrequent.test(call.record()) ? 100 : 0));
     run.write(0, 200, keys);
     run.write(1, 200, keys);
-    run.startWorker();
+    var first = run.startWorker();
     run.await("the first calls", () -> !run.service().calls().isEmpty());
 
     var second = run.startWorker();
@@ -181,7 +181,11 @@ final class FailureCases {
     run.write(1, 5, keys);
 
     run.assertEndsWith(NONE);
-    assertThat(run.service().repeatedCalls()).as("repeated calls").isZero();
+    assertThat(run.service().calls().stream().filter(record -> run.service().attempts(record) > 1))
+        .as(
+            "repeated calls; the workers have %s and %s",
+            first.report().get().counters(), second.report().get().counters())
+        .isEmpty();
   }
 
   /** The service never takes a whole batch. */
