@@ -55,6 +55,9 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
   private final AuditTrail auditTrail;
   private final LoopMetrics metrics;
 
+  /** The latest record that has had to wait for the topic. */
+  private RecordFailure latestHeld;
+
   private boolean topicExists;
   private boolean checkingTopic;
   private long topicCheckedAt;
@@ -142,7 +145,9 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
     if (isTopicAvailable()) {
       transactions.add(partitionState, isQuick ? processedBatch.asQuick() : processedBatch);
     } else {
-      partitionState.waitForDeadLetterTopic(batch.firstRecord().offset(), context.now());
+      latestHeld = failures.get(0);
+      partitionState.waitForDeadLetterTopic(
+          batch.firstRecord().offset(), topicAdvice(), context.now());
       transactions.hold(partitionState, processedBatch);
     }
   }
@@ -209,6 +214,15 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
     }
   }
 
+  private String topicAdvice() {
+    return "check that the dead-letter topic %s exists, and that the worker may write to it"
+        .formatted(onPoison.deadLetterTopic());
+  }
+
+  private void logWait(RecordFailure failure) {
+    log.log(new RecordFailure(failure.record(), topicAdvice(), null, failure.attempts()), "waits");
+  }
+
   private void topicChecked(boolean exists) {
     var now = context.nanos();
     checkingTopic = false;
@@ -217,6 +231,8 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
     topicCheckedAt = now;
     if (exists) {
       transactions.pending.releaseHeldBatches();
+    } else {
+      logWait(latestHeld);
     }
   }
 

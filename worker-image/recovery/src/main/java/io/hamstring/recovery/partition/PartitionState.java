@@ -267,10 +267,10 @@ public final class PartitionState {
     waitFor(WaitSource.OFFSET, new PartitionWait(reason, -1, null, now));
   }
 
-  public void waitForDeadLetterTopic(long offset, Instant now) {
+  public void waitForDeadLetterTopic(long offset, String detail, Instant now) {
     waitFor(
         WaitSource.DEAD_LETTER_TOPIC,
-        new PartitionWait(WaitReason.DEAD_LETTER_TOPIC, offset, null, now));
+        new PartitionWait(WaitReason.DEAD_LETTER_TOPIC, offset, detail, now));
   }
 
   public void deadLetterTopicFound() {

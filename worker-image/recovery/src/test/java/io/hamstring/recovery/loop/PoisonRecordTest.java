@@ -184,10 +184,14 @@ class PoisonRecordTest {
     scenario.kafka.delete(Scenario.DEAD);
     scenario.write(0, "bad");
     scenario.write(1, "good");
-    scenario.start("pod");
+    var worker = scenario.start("pod");
 
     scenario.runUntil(() -> scenario.outputs().contains("good"));
-    scenario.runFor(Duration.ofMinutes(1));
+    scenario.runFor(Duration.ofMinutes(3));
+    assertThat(worker.processingLoop.report().partitions().get(0).waiting().detail())
+        .contains("topic dead exists");
+    assertThat(worker.loggedFailures)
+        .anyMatch(logged -> logged.reason().contains("topic dead exists"));
     var committed = scenario.kafka.committed(Scenario.partition(0));
     scenario.kafka.create(Scenario.DEAD, 1, 2_000);
     scenario.runUntilNoLag();
