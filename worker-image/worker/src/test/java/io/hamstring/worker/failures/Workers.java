@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.awaitility.Awaitility;
 
 /** Starts workers of one stage in this JVM, which is much cheaper than a process for each. */
 record Workers(
@@ -114,6 +115,12 @@ record Workers(
     var processor =
         new StageProcessorFactory(getClass().getClassLoader(), Clock.systemUTC(), folder)
             .create(worker);
+    // A worker's process also joins its group only when its sidecar is ready.
+    Awaitility.await()
+        .pollInSameThread()
+        .dontCatchUncaughtExceptions()
+        .atMost(2, TimeUnit.MINUTES)
+        .until(() -> !kind.hasSidecar() || processor.unreadyReason().isEmpty());
     var incarnation = TestWorkerSettings.incarnation(topics.input() + "-" + pod);
     var restarts = RestartCounter.openAndIncrement(folder.resolve(pod), Instant.now());
     var clients = new KafkaClientFactory(worker, incarnation, restarts, new SimpleMeterRegistry());
