@@ -119,6 +119,8 @@ class ConditionScenariosTest {
     aborting =
         newPipeline("aborting")
             .create(
+                // Only the broker refuses the large outputs, and that aborts their transactions.
+                "kafka: {producerConfig: {max.request.size: '3000000'}}",
                 SHORT_ALERT_WINDOWS,
                 "batch: {size: 1}",
                 "stage: {onPoison: {maxAttempts: 1, outageTolerance: 0s, then: skip}}");
