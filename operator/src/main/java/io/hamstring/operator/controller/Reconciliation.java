@@ -34,7 +34,7 @@ import java.util.function.UnaryOperator;
  * One reconciliation of a pipeline: resolve, plan, apply. Only {@link #apply} writes objects.
  *
  * @param valid the result of checking the latest spec alone
- * @param onGone is told if the API server no longer has the pipeline
+ * @param onGone is called if the API server no longer has the pipeline
  */
 record Reconciliation(
     HamstringPipeline resource,

@@ -37,7 +37,7 @@ public final class ManagedPipelines extends SimpleInboundEventSource<HamstringPi
   /**
    * Connects to the framework's cache, which exists once the reconciler is registered.
    *
-   * @param onChanged is told of each change of the cache, and must return at once
+   * @param onChanged is called for each change of the cache, and must return at once
    */
   public EventSource<?, HamstringPipeline> eventSource(
       EventSourceContext<HamstringPipeline> context, Consumer<PipelineKey> onChanged) {
