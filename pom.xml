@@ -4,7 +4,7 @@
 
   <groupId>io.hamstring</groupId>
   <artifactId>hamstring-parent</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Hamstring operator</name>
   <description>Runs chains of Kafka consumers on Kubernetes, exactly once, whatever dies.</description>
@@ -42,6 +42,8 @@
   </modules>
 
   <properties>
+    <!-- The version of all modules. -->
+    <revision>0.1.0</revision>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -59,6 +61,7 @@
     <bouncycastle.version>1.85</bouncycastle.version>
     <cel.version>0.14.0</cel.version>
     <fabric8.version>7.9.0</fabric8.version>
+    <!-- Not every Maven mirror has later versions, and this one works with the client above. -->
     <kube-api-test.version>7.6.1</kube-api-test.version>
     <google-java-format.version>1.28.0</google-java-format.version>
     <guava.version>33.7.2-jre</guava.version>
@@ -382,6 +385,55 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <!-- Installed and published POMs have the version itself, because a user's Maven does not know the property. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>1.8.0</version>
+        <configuration>
+          <flattenMode>resolveCiFriendliesOnly</flattenMode>
+          <updatePomFile>true</updatePomFile>
+          <outputDirectory>${project.build.directory}</outputDirectory>
+          <flattenedPomFilename>published.pom</flattenedPomFilename>
+        </configuration>
+        <executions>
+          <execution>
+            <id>published-pom</id>
+            <goals>
+              <goal>flatten</goal>
+            </goals>
+            <phase>process-resources</phase>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Finds the commit, unless the command line names it. Sources without git have none. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>3.1.0</version>
+        <executions>
+          <execution>
+            <id>commit</id>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <!-- The plugin needs the test classes of other modules, which "compile" does not build. -->
+            <phase>prepare-package</phase>
+            <configuration>
+              <exportAntProperties>true</exportAntProperties>
+              <target>
+                <exec errorproperty="git.error" executable="git" failifexecutionfails="false" outputproperty="git.head" resultproperty="git.status">
+                  <arg value="--git-dir=${maven.multiModuleProjectDirectory}/.git" />
+                  <arg line="rev-parse HEAD" />
+                </exec>
+                <condition else="unknown" property="hamstring.image.revision" value="${git.head}">
+                  <equals arg1="${git.status}" arg2="0" />
+                </condition>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
@@ -510,7 +562,6 @@
         <hamstring.image.main>none</hamstring.image.main>
         <hamstring.image.tag>${project.version}</hamstring.image.tag>
         <hamstring.image.architecture>amd64</hamstring.image.architecture>
-        <hamstring.image.revision>unknown</hamstring.image.revision>
         <!-- Which dependencies an image holds, and which of them Jib adds by itself. -->
         <hamstring.image.scope>runtime</hamstring.image.scope>
         <hamstring.image.left-out>libs/**</hamstring.image.left-out>
@@ -531,6 +582,7 @@
                   <configuration>
                     <includeScope>${hamstring.image.scope}</includeScope>
                     <outputDirectory>${project.build.directory}/image/app/libs</outputDirectory>
+                    <overWriteReleases>true</overWriteReleases>
                     <overWriteSnapshots>true</overWriteSnapshots>
                   </configuration>
                 </execution>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.hamstring</groupId>
     <artifactId>hamstring-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -35,7 +35,24 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <filtering>true</filtering>
+        <directory>src/main/resources</directory>
+      </resource>
+    </resources>
     <plugins>
+      <!-- The resources of this module contain the commit. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>commit</id>
+            <phase>initialize</phase>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Other modules use the architecture rules from the test jar. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -11,7 +11,7 @@
     <sequential>
       <local name="folder" />
       <property name="folder" location="${repository}/io/hamstring/@{name}/${project.version}" />
-      <copy file="${root}/@{module}/pom.xml" tofile="${folder}/@{name}-${project.version}.pom" />
+      <copy file="${root}/@{module}/target/published.pom" tofile="${folder}/@{name}-${project.version}.pom" />
       <copy todir="${folder}">
         <fileset dir="${root}/@{module}/target" erroronmissingdir="false">
           <include name="@{name}-${project.version}.jar" />

@@ -3,6 +3,7 @@ package io.hamstring.operator;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.extended.leaderelection.LeaderCallbacks;
+import io.hamstring.contract.BuildInfo;
 import io.hamstring.operator.controller.HamstringPipelineReconciler;
 import io.hamstring.operator.controller.OperatorSettings;
 import io.hamstring.operator.controller.PipelineController;
@@ -158,6 +159,10 @@ public final class HamstringOperator implements AutoCloseable {
   }
 
   private void begin() {
+    LOG.atInfo()
+        .addKeyValue("version", BuildInfo.CURRENT.version())
+        .addKeyValue("commit", BuildInfo.CURRENT.commit())
+        .log("operator starts");
     isLeader = !isElected();
     settings
         .policy()

@@ -5,6 +5,7 @@ import io.hamstring.cli.runtime.Installation;
 import io.hamstring.cli.runtime.LocalRunMain;
 import io.hamstring.cli.status.StatusCommand;
 import io.hamstring.cli.validation.ValidateCommand;
+import io.hamstring.contract.BuildInfo;
 import io.hamstring.operator.ConvertConfigCommand;
 import java.io.IOException;
 import java.io.InputStream;
@@ -130,8 +131,8 @@ public final class HamstringMain implements Callable<Integer> {
   /** The answer to {@code --version}. */
   static final class Version implements IVersionProvider {
     @Override
-    public String[] getVersion() throws IOException {
-      return new String[] {"hamstring " + Installation.version()};
+    public String[] getVersion() {
+      return new String[] {"hamstring " + BuildInfo.CURRENT};
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.hamstring.operator.status;
 
+import io.hamstring.contract.BuildInfo;
 import io.hamstring.operator.condition.PipelineConditions;
 import io.hamstring.operator.fencing.AdminCallResult;
 import io.hamstring.operator.fencing.FencingTask;
@@ -17,6 +18,7 @@ import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.InfoSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.time.Duration;
@@ -176,7 +178,18 @@ public final class PipelineMetrics implements MultiCollector {
         statusWrites.build(),
         leading.build(),
         unjudged(known.orElse(Coverage.NONE), all),
-        unexpectedErrors());
+        unexpectedErrors(),
+        buildInfo());
+  }
+
+  private static InfoSnapshot buildInfo() {
+    var labels =
+        Labels.of("version", BuildInfo.CURRENT.version(), "commit", BuildInfo.CURRENT.commit());
+    return InfoSnapshot.builder()
+        .name("hamstring_operator_build")
+        .help("1, with the version and commit of Hamstring")
+        .dataPoint(new InfoSnapshot.InfoDataPointSnapshot(labels))
+        .build();
   }
 
   private GaugeSnapshot unjudged(Coverage known, Map<PipelineKey, PipelineState> all) {

@@ -7,6 +7,7 @@ import io.hamstring.api.v1alpha1.StageStatus;
 import io.hamstring.api.v1alpha1.StageStatus.RecoveryStatus;
 import io.hamstring.api.v1alpha1.StageStatus.ScalingStatus;
 import io.hamstring.api.v1alpha1.StageStatus.WorkerRoleStatus;
+import io.hamstring.contract.BuildInfo;
 import io.hamstring.contract.DurationFormat;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
@@ -144,7 +145,7 @@ public record StatusBuilder(TelemetryStore telemetryStore) {
       telemetryStore
           .of(PipelineKey.of(pipeline).stage(stage.name()))
           .ifPresentOrElse(
-              window -> addObservations(status, window, now),
+              window -> addObservations(status, stage, window, now),
               () -> keepObservations(status, stored));
       addStandbyWarning(status, stage, state.workers().get(i));
       stages.add(status);
@@ -174,14 +175,18 @@ public record StatusBuilder(TelemetryStore telemetryStore) {
       var warning =
           "the stage has %d of %d standby workers; scale its Deployment to at least %d pods, or set replicas"
               .formatted(workers.standby(), stage.standby(), stage.podsFor(1));
-      status.warnings =
-          Stream.concat(
-                  Stream.ofNullable(status.warnings).flatMap(List::stream), Stream.of(warning))
-              .toList();
+      addWarning(status, warning);
     }
   }
 
-  private static void addObservations(StageStatus status, ObservationWindow window, Instant now) {
+  private static void addWarning(StageStatus status, String warning) {
+    status.warnings =
+        Stream.concat(Stream.ofNullable(status.warnings).flatMap(List::stream), Stream.of(warning))
+            .toList();
+  }
+
+  private static void addObservations(
+      StageStatus status, PipelineStage stage, ObservationWindow window, Instant now) {
     var latest = window.latest();
     if (status.standbyReplicas != null) {
       addRoles(status, latest.workers());
@@ -192,10 +197,10 @@ public record StatusBuilder(TelemetryStore telemetryStore) {
     if (!latest.unavailableFeatures().isEmpty()) {
       status.unavailableFeatures = latest.unavailableFeatures();
     }
-    var warnings = StateWarnings.lasting(latest);
-    if (!warnings.isEmpty()) {
-      status.warnings = warnings;
-    }
+    StateWarnings.lasting(latest).forEach(warning -> addWarning(status, warning));
+    new OlderWorkers(BuildInfo.CURRENT.version())
+        .warningAbout(stage, latest)
+        .ifPresent(warning -> addWarning(status, warning));
     var lag = latest.lag();
     if (lag.isComplete()) {
       status.lag = lag.total().value();

@@ -2,6 +2,7 @@ package io.hamstring.operator.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.contract.BuildInfo;
 import io.hamstring.operator.autoscaler.ScalingPlan;
 import io.hamstring.operator.condition.PipelineConditions;
 import io.hamstring.operator.condition.ReportedCondition;
@@ -102,6 +103,8 @@ class PipelineMetricsTest {
     assertThat(registry.scrape())
         .contains(
             "hamstring_operator_leading 1",
+            "hamstring_operator_build_info{commit=\"%s\",version=\"%s\"} 1"
+                .formatted(BuildInfo.CURRENT.commit(), BuildInfo.CURRENT.version()),
             unjudged,
             "unjudged{namespace=\"closed\",pipeline=\"\"} 1");
     publish(1);

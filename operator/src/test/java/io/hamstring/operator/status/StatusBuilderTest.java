@@ -3,6 +3,7 @@ package io.hamstring.operator.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.api.v1alpha1.HamstringPipelineStatus;
+import io.hamstring.contract.BuildInfo;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.Diagnostics;
 import io.hamstring.contract.report.StateReport;
@@ -38,6 +39,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The status of the sample pipeline with seven stages. */
 class StatusBuilderTest {
@@ -50,6 +53,7 @@ class StatusBuilderTest {
       SpecResolver.resolve(TestSpecs.sample("dns-pipeline")).pipeline().orElseThrow();
 
   private StateReport.Warning stateWarning;
+  private String release;
 
   private HamstringPipelineStatus status(String processorError) {
     return status(processorError, "");
@@ -75,6 +79,7 @@ class StatusBuilderTest {
       for (var stage : workers) {
         var key = new PipelineKey("security", "dns").stage(stage.stage());
         var report = Report.of("dns-" + stage.stage() + "-7d4b9c6f5-abcde", 1);
+        report.diagnostics(Diagnostics.NONE.withRelease(release));
         if (processorError != null) {
           report.recovering(FailureKind.PROCESSOR_UNAVAILABLE, 0, processorError);
         }
@@ -155,6 +160,31 @@ class StatusBuilderTest {
 
     assertThat(status.stages.get(0).warnings).containsExactly("merge them", "name a schema");
     assertThat(condition(status, "Healthy")).startsWith("True");
+  }
+
+  @ParameterizedTest
+  @CsvSource({", 0.1.0-SNAPSHOT", "0.0.12, 0.0.12"})
+  void onlyAnOwnImageWithAnOlderWorkerGetsAWarning(String reported, String named) {
+    release = reported;
+    pipeline.stages().get(0).template().worker().setImage("orders:1");
+
+    var status = status(null);
+
+    assertThat(status.stages.get(0).warnings)
+        .singleElement()
+        .asString()
+        .contains("has the worker " + named, "hamstring-worker:" + BuildInfo.CURRENT.version());
+    assertThat(status.stages.get(1).warnings).isNull();
+    assertThat(condition(status, "Healthy")).startsWith("True");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"%s", "99.0.0", "0.0.1-", "no version", "''"})
+  void otherReleasesInAnOwnImageGetNoWarning(String reported) {
+    release = reported.formatted(BuildInfo.CURRENT.version());
+    pipeline.stages().get(0).template().worker().setImage("orders:1");
+
+    assertThat(status(null).stages.get(0).warnings).isNull();
   }
 
   @Test

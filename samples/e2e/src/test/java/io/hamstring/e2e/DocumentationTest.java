@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.hamstring.cli.runtime.LocalRunMain;
+import io.hamstring.contract.BuildInfo;
 import io.hamstring.e2e.drill.DrillMain;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -126,6 +127,22 @@ class DocumentationTest {
     assertThat(pages())
         .filteredOn(page -> page.startsWith(MANUAL) && !page.equals(index))
         .isSubsetOf(listed);
+  }
+
+  @Test
+  void pagesAndSamplesNameTheBuiltVersion() throws IOException {
+    var named =
+        Pattern.compile(
+            "hamstring(?:-|-[a-z]+:|-[a-z-]+</artifactId>\\s*<version>)(\\d+\\.\\d+\\.\\d+(-SNAPSHOT)?)");
+    for (var suffix : List.of(".md", "pom.xml", "Dockerfile", "kafka.yaml")) {
+      for (var file : files(suffix)) {
+        findAll(named, Files.readString(file)).stream()
+            .filter(found -> !found.group(1).equals(BuildInfo.CURRENT.version()))
+            .forEach(found -> problems.add(ROOT.relativize(file) + " names " + found.group(1)));
+      }
+    }
+
+    assertThat(problems).isEmpty();
   }
 
   @Test

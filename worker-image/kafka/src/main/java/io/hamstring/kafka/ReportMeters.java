@@ -1,5 +1,6 @@
 package io.hamstring.kafka;
 
+import io.hamstring.contract.BuildInfo;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.StateReport;
 import io.hamstring.contract.report.WorkerReport;
@@ -88,6 +89,14 @@ public final class ReportMeters {
   }
 
   private void registerGauges() {
+    gauge(
+        "build.info",
+        "1, with the version and commit of Hamstring",
+        r -> 1,
+        "version",
+        BuildInfo.CURRENT.version(),
+        "commit",
+        BuildInfo.CURRENT.commit());
     gauge("restart.number", "Restart number of the worker", WorkerReport::restart);
     gauge("live", "1 while the processing loop is running", r -> r.live() ? 1 : 0);
     gauge("ready", "1 while the worker is ready", r -> r.ready() ? 1 : 0);

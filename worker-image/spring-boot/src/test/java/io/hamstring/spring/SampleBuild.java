@@ -3,6 +3,7 @@ package io.hamstring.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.broker.ChildProcess;
+import io.hamstring.contract.BuildInfo;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,8 +67,7 @@ final class SampleBuild {
 
   /** The libraries that the package lists, from their compiled classes. */
   private static void writeLibraries(Path repository) throws IOException {
-    var pom = Files.readString(ROOT.resolve("pom.xml"));
-    var version = VERSION.matcher(pom).results().findFirst().orElseThrow().group(1);
+    var version = BuildInfo.CURRENT.version();
     var list = Files.readString(ROOT.resolve("operator/cli/src/package/libraries.xml"));
     for (var library : LIBRARY.matcher(list).results().toList()) {
       var name = library.group(1);
@@ -75,7 +75,7 @@ final class SampleBuild {
       var folder =
           Files.createDirectories(repository.resolve("io/hamstring/" + name + "/" + version));
       var file = folder.resolve(name + "-" + version).toString();
-      Files.copy(module.resolve("pom.xml"), Path.of(file + ".pom"));
+      Files.copy(module.resolve("target/published.pom"), Path.of(file + ".pom"));
       var classes = module.resolve("target/classes");
       if (Files.isDirectory(classes)) {
         var jar = ToolProvider.findFirst("jar").orElseThrow();

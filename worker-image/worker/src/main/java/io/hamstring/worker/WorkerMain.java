@@ -1,5 +1,6 @@
 package io.hamstring.worker;
 
+import io.hamstring.contract.BuildInfo;
 import io.hamstring.contract.settings.BatchSettings.BatchLimits;
 import io.hamstring.contract.settings.InvalidSettingsException;
 import io.hamstring.worker.config.ConfigFile;
@@ -52,8 +53,10 @@ public final class WorkerMain implements Callable<Integer> {
           LOG.error("thread {} ended unexpectedly", thread.getName(), failure);
           Runtime.getRuntime().halt(ExitCode.UNEXPECTED_ERROR.code());
         });
+    var commandLine = new CommandLine(new WorkerMain(System.getenv()));
+    commandLine.getCommandSpec().version("hamstring-worker " + BuildInfo.CURRENT);
     System.exit(
-        new CommandLine(new WorkerMain(System.getenv()))
+        commandLine
             .setExecutionExceptionHandler(
                 (failure, command, parsed) -> {
                   LOG.error("the worker ended unexpectedly", failure);

@@ -3,6 +3,7 @@ package io.hamstring.cli.project;
 import io.hamstring.cli.runtime.ExitStatus;
 import io.hamstring.cli.runtime.Installation;
 import io.hamstring.cli.runtime.RunFailedException;
+import io.hamstring.contract.BuildInfo;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.AccessDeniedException;
@@ -145,8 +146,8 @@ public final class NewCommand implements Callable<Integer> {
   private ProjectFiles files(String name) throws IOException {
     var source = installation.get();
     var files = new ProjectFiles();
-    files.addTemplate(source.template("common"), name, Installation.version());
-    files.addTemplate(source.template(language.toString()), name, Installation.version());
+    files.addTemplate(source.template("common"), name, BuildInfo.CURRENT.version());
+    files.addTemplate(source.template(language.toString()), name, BuildInfo.CURRENT.version());
     if (language == Language.JAVA) {
       files.addFolder(source.mavenRepository());
     }

@@ -1,5 +1,6 @@
 package io.hamstring.cli.runtime;
 
+import io.hamstring.contract.BuildInfo;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -7,7 +8,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 
 /** Where the files of the local run are: in an unpacked package, or in a built checkout. */
 public sealed interface Installation {
@@ -37,18 +37,6 @@ public sealed interface Installation {
 
   /** Creates and returns a folder of this name for logs and temporary data. */
   Path writableFolder(String name) throws IOException;
-
-  /** The version of the package; a checkout that was only compiled has none. */
-  static String version() throws IOException {
-    var properties = new Properties();
-    var name = "/META-INF/maven/io.hamstring/hamstring-cli/pom.properties";
-    try (var content = Installation.class.getResourceAsStream(name)) {
-      if (content != null) {
-        properties.load(content);
-      }
-    }
-    return properties.getProperty("version", "(not packaged)");
-  }
 
   private static List<Path> readClassPath(Path list, Path base, String remedy) throws IOException {
     var entries = new ArrayList<Path>();
@@ -141,7 +129,10 @@ public sealed interface Installation {
     @Override
     public List<Path> workerClassPath() throws IOException {
       var entries = new ArrayList<Path>();
-      entries.add(existing(home.resolve("lib/hamstring-worker-" + version() + ".jar"), REMEDY));
+      entries.add(
+          existing(
+              home.resolve("lib/hamstring-worker-" + BuildInfo.CURRENT.version() + ".jar"),
+              REMEDY));
       entries.addAll(readClassPath(home.resolve("lib/worker-jars.txt"), home, REMEDY));
       return entries;
     }

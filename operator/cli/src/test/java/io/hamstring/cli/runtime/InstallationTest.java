@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hamstring.cli.runtime.Installation.Unpacked;
+import io.hamstring.contract.BuildInfo;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +38,7 @@ class InstallationTest {
   @Test
   void aMissingJarOfTheWorkerIsNamed() throws IOException {
     var lib = Files.createDirectory(folder.resolve("lib"));
-    Files.createFile(lib.resolve("hamstring-worker-" + Installation.version() + ".jar"));
+    Files.createFile(lib.resolve("hamstring-worker-" + BuildInfo.CURRENT.version() + ".jar"));
     Files.writeString(lib.resolve("worker-jars.txt"), "lib/absent.jar");
 
     assertThatThrownBy(new Unpacked(folder, Map.of())::workerClassPath)

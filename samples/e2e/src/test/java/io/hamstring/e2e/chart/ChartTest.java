@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.marcnuri.helm.Helm;
 import com.sun.net.httpserver.HttpServer;
+import io.hamstring.contract.BuildInfo;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
@@ -217,7 +218,8 @@ class ChartTest {
             .filter(object -> !object.path("kind").asText().equals("PrometheusRule"))
             .filter(object -> !object.path("kind").asText().equals("ConfigMap"))
             .map(Chart::toYaml)
-            .collect(Collectors.joining());
+            .collect(Collectors.joining())
+            .replace(BuildInfo.CURRENT.version(), "VERSION");
     var golden = EXPECTED_FOLDER.resolve(name + ".yaml");
     if (Boolean.getBoolean("hamstring.renew")) {
       Files.createDirectories(EXPECTED_FOLDER);
@@ -492,8 +494,8 @@ class ChartTest {
   void appVersionIsTheBuiltVersion() throws IOException {
     var chart = Chart.YAML.readTree(Files.readString(Chart.FOLDER.resolve("Chart.yaml")));
 
-    assertThat(Files.readString(Path.of("../../pom.xml")))
-        .contains("<version>" + chart.path("appVersion").asText() + "</version>");
+    assertThat(List.of(chart.path("version").asText(), chart.path("appVersion").asText()))
+        .containsOnly(BuildInfo.CURRENT.version());
   }
 
   private static String name(ObjectNode object) {

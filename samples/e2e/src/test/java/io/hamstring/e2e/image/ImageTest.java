@@ -8,6 +8,7 @@ import ai.onnxruntime.OrtEnvironment;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hamstring.broker.BrokerOptions;
 import io.hamstring.broker.BrokerProcess;
+import io.hamstring.contract.BuildInfo;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -176,7 +177,18 @@ class ImageTest {
     var labels = podman.podman("inspect", "-f", "{{.Config.Labels}}", image);
 
     assertThat(shell.exitCode()).as(shell.output()).isNotZero();
-    assertThat(labels.output()).contains("org.opencontainers.image.version:");
+    assertThat(labels.output())
+        .contains("org.opencontainers.image.version:" + BuildInfo.CURRENT.version());
+    var commit =
+        podman.podman(
+            "inspect",
+            "-f",
+            "{{index .Config.Labels \"org.opencontainers.image.revision\"}}",
+            image);
+    assertThat(podman.run(List.of(), image, "--version").output())
+        .contains(
+            "hamstring-worker "
+                + new BuildInfo(BuildInfo.CURRENT.version(), commit.output().strip()));
   }
 
   @Test

@@ -8,8 +8,8 @@ metadata:
     app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-    helm.sh/chart: "hamstring-operator-0.1.0"
+    app.kubernetes.io/version: "VERSION"
+    helm.sh/chart: "hamstring-operator-VERSION"
 automountServiceAccountToken: false
 ---
 apiVersion: "rbac.authorization.k8s.io/v1"
@@ -20,8 +20,8 @@ metadata:
     app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-    helm.sh/chart: "hamstring-operator-0.1.0"
+    app.kubernetes.io/version: "VERSION"
+    helm.sh/chart: "hamstring-operator-VERSION"
     rbac.authorization.k8s.io/aggregate-to-view: "true"
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
@@ -43,8 +43,8 @@ metadata:
     app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-    helm.sh/chart: "hamstring-operator-0.1.0"
+    app.kubernetes.io/version: "VERSION"
+    helm.sh/chart: "hamstring-operator-VERSION"
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
 rules:
@@ -67,8 +67,8 @@ metadata:
     app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-    helm.sh/chart: "hamstring-operator-0.1.0"
+    app.kubernetes.io/version: "VERSION"
+    helm.sh/chart: "hamstring-operator-VERSION"
 rules:
 - apiGroups:
   - "hamstring.io"
@@ -155,8 +155,8 @@ metadata:
     app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-    helm.sh/chart: "hamstring-operator-0.1.0"
+    app.kubernetes.io/version: "VERSION"
+    helm.sh/chart: "hamstring-operator-VERSION"
 roleRef:
   apiGroup: "rbac.authorization.k8s.io"
   kind: "ClusterRole"
@@ -175,8 +175,8 @@ metadata:
     app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-    helm.sh/chart: "hamstring-operator-0.1.0"
+    app.kubernetes.io/version: "VERSION"
+    helm.sh/chart: "hamstring-operator-VERSION"
 spec:
   selector:
     app.kubernetes.io/name: "hamstring-operator"
@@ -195,8 +195,8 @@ metadata:
   labels:
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-    helm.sh/chart: "hamstring-operator-0.1.0"
+    app.kubernetes.io/version: "VERSION"
+    helm.sh/chart: "hamstring-operator-VERSION"
   annotations:
     example.org/hook: "test"
     helm.sh/hook-delete-policy: "before-hook-creation,hook-succeeded"
@@ -220,7 +220,7 @@ spec:
     args:
     - "check"
     - "http://hamstring-operator.ops.svc:8080/readyz"
-    image: "hamstring-operator:0.1.0-SNAPSHOT"
+    image: "hamstring-operator:VERSION"
     imagePullPolicy: "IfNotPresent"
     resources:
       limits:
@@ -247,8 +247,8 @@ metadata:
     app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-    helm.sh/chart: "hamstring-operator-0.1.0"
+    app.kubernetes.io/version: "VERSION"
+    helm.sh/chart: "hamstring-operator-VERSION"
 spec:
   replicas: 1
   revisionHistoryLimit: 3
@@ -287,11 +287,11 @@ spec:
             weight: 100
       containers:
       - name: "operator"
-        image: "hamstring-operator:0.1.0-SNAPSHOT"
+        image: "hamstring-operator:VERSION"
         imagePullPolicy: "IfNotPresent"
         env:
         - name: "HAMSTRING_WORKER_IMAGE"
-          value: "hamstring-worker:0.1.0-SNAPSHOT"
+          value: "hamstring-worker:VERSION"
         - name: "HAMSTRING_POLL_INTERVAL"
           value: "5s"
         - name: "HAMSTRING_HTTP_PORT"

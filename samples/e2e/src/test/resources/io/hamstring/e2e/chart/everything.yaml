@@ -8,8 +8,8 @@ metadata:
     app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-    helm.sh/chart: "hamstring-operator-0.1.0"
+    app.kubernetes.io/version: "VERSION"
+    helm.sh/chart: "hamstring-operator-VERSION"
     team: "security"
   annotations:
     example.org/owner: "someone"
@@ -43,8 +43,8 @@ metadata:
     app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-    helm.sh/chart: "hamstring-operator-0.1.0"
+    app.kubernetes.io/version: "VERSION"
+    helm.sh/chart: "hamstring-operator-VERSION"
     team: "security"
   annotations:
     example.org/owner: "someone"
@@ -65,8 +65,8 @@ metadata:
     app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-    helm.sh/chart: "hamstring-operator-0.1.0"
+    app.kubernetes.io/version: "VERSION"
+    helm.sh/chart: "hamstring-operator-VERSION"
     team: "security"
   annotations:
     example.org/owner: "someone"
@@ -84,8 +84,8 @@ metadata:
   labels:
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-    helm.sh/chart: "hamstring-operator-0.1.0"
+    app.kubernetes.io/version: "VERSION"
+    helm.sh/chart: "hamstring-operator-VERSION"
     team: "security"
   annotations:
     example.org/hook: "test"
@@ -101,8 +101,8 @@ metadata:
     app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-    helm.sh/chart: "hamstring-operator-0.1.0"
+    app.kubernetes.io/version: "VERSION"
+    helm.sh/chart: "hamstring-operator-VERSION"
     team: "security"
     rbac.authorization.k8s.io/aggregate-to-view: "true"
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
@@ -127,8 +127,8 @@ metadata:
     app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-    helm.sh/chart: "hamstring-operator-0.1.0"
+    app.kubernetes.io/version: "VERSION"
+    helm.sh/chart: "hamstring-operator-VERSION"
     team: "security"
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
@@ -154,8 +154,8 @@ metadata:
     app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-    helm.sh/chart: "hamstring-operator-0.1.0"
+    app.kubernetes.io/version: "VERSION"
+    helm.sh/chart: "hamstring-operator-VERSION"
     team: "security"
   annotations:
     example.org/owner: "someone"
@@ -245,8 +245,8 @@ metadata:
     app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-    helm.sh/chart: "hamstring-operator-0.1.0"
+    app.kubernetes.io/version: "VERSION"
+    helm.sh/chart: "hamstring-operator-VERSION"
     team: "security"
   annotations:
     example.org/owner: "someone"
@@ -268,8 +268,8 @@ metadata:
     app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-    helm.sh/chart: "hamstring-operator-0.1.0"
+    app.kubernetes.io/version: "VERSION"
+    helm.sh/chart: "hamstring-operator-VERSION"
     team: "security"
 rules:
 - apiGroups:
@@ -292,8 +292,8 @@ metadata:
     app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-    helm.sh/chart: "hamstring-operator-0.1.0"
+    app.kubernetes.io/version: "VERSION"
+    helm.sh/chart: "hamstring-operator-VERSION"
     team: "security"
   annotations:
     example.org/owner: "someone"
@@ -323,8 +323,8 @@ metadata:
   labels:
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-    helm.sh/chart: "hamstring-operator-0.1.0"
+    app.kubernetes.io/version: "VERSION"
+    helm.sh/chart: "hamstring-operator-VERSION"
     team: "security"
   annotations:
     example.org/hook: "test"
@@ -351,8 +351,8 @@ metadata:
     app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-    helm.sh/chart: "hamstring-operator-0.1.0"
+    app.kubernetes.io/version: "VERSION"
+    helm.sh/chart: "hamstring-operator-VERSION"
     team: "security"
 roleRef:
   apiGroup: "rbac.authorization.k8s.io"
@@ -372,8 +372,8 @@ metadata:
     app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-    helm.sh/chart: "hamstring-operator-0.1.0"
+    app.kubernetes.io/version: "VERSION"
+    helm.sh/chart: "hamstring-operator-VERSION"
     team: "security"
   annotations:
     example.org/owner: "someone"
@@ -394,8 +394,8 @@ metadata:
   labels:
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-    helm.sh/chart: "hamstring-operator-0.1.0"
+    app.kubernetes.io/version: "VERSION"
+    helm.sh/chart: "hamstring-operator-VERSION"
     team: "security"
   annotations:
     example.org/hook: "test"
@@ -419,8 +419,8 @@ metadata:
     app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-    helm.sh/chart: "hamstring-operator-0.1.0"
+    app.kubernetes.io/version: "VERSION"
+    helm.sh/chart: "hamstring-operator-VERSION"
     team: "security"
   annotations:
     example.org/owner: "someone"
@@ -442,8 +442,8 @@ metadata:
   labels:
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-    helm.sh/chart: "hamstring-operator-0.1.0"
+    app.kubernetes.io/version: "VERSION"
+    helm.sh/chart: "hamstring-operator-VERSION"
     team: "security"
   annotations:
     example.org/hook: "test"
@@ -502,8 +502,8 @@ metadata:
   labels:
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-    helm.sh/chart: "hamstring-operator-0.1.0"
+    app.kubernetes.io/version: "VERSION"
+    helm.sh/chart: "hamstring-operator-VERSION"
     team: "security"
   annotations:
     example.org/hook: "test"
@@ -566,8 +566,8 @@ metadata:
     app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-    helm.sh/chart: "hamstring-operator-0.1.0"
+    app.kubernetes.io/version: "VERSION"
+    helm.sh/chart: "hamstring-operator-VERSION"
     team: "security"
   annotations:
     example.org/owner: "someone"
@@ -729,8 +729,8 @@ metadata:
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
     app.kubernetes.io/name: "hamstring-operator"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-    helm.sh/chart: "hamstring-operator-0.1.0"
+    app.kubernetes.io/version: "VERSION"
+    helm.sh/chart: "hamstring-operator-VERSION"
     team: "security"
 spec:
   selector:
@@ -753,8 +753,8 @@ metadata:
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
     app.kubernetes.io/name: "hamstring-operator"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-    helm.sh/chart: "hamstring-operator-0.1.0"
+    app.kubernetes.io/version: "VERSION"
+    helm.sh/chart: "hamstring-operator-VERSION"
     team: "security"
 spec:
   selector:

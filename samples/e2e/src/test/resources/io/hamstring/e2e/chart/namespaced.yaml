@@ -8,8 +8,8 @@ metadata:
     app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-    helm.sh/chart: "hamstring-operator-0.1.0"
+    app.kubernetes.io/version: "VERSION"
+    helm.sh/chart: "hamstring-operator-VERSION"
 automountServiceAccountToken: false
 ---
 apiVersion: "rbac.authorization.k8s.io/v1"
@@ -21,8 +21,8 @@ metadata:
     app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-    helm.sh/chart: "hamstring-operator-0.1.0"
+    app.kubernetes.io/version: "VERSION"
+    helm.sh/chart: "hamstring-operator-VERSION"
 rules:
 - apiGroups:
   - "hamstring.io"
@@ -110,8 +110,8 @@ metadata:
     app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-    helm.sh/chart: "hamstring-operator-0.1.0"
+    app.kubernetes.io/version: "VERSION"
+    helm.sh/chart: "hamstring-operator-VERSION"
 rules:
 - apiGroups:
   - "hamstring.io"
@@ -199,8 +199,8 @@ metadata:
     app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-    helm.sh/chart: "hamstring-operator-0.1.0"
+    app.kubernetes.io/version: "VERSION"
+    helm.sh/chart: "hamstring-operator-VERSION"
 roleRef:
   apiGroup: "rbac.authorization.k8s.io"
   kind: "Role"
@@ -219,8 +219,8 @@ metadata:
     app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-    helm.sh/chart: "hamstring-operator-0.1.0"
+    app.kubernetes.io/version: "VERSION"
+    helm.sh/chart: "hamstring-operator-VERSION"
 roleRef:
   apiGroup: "rbac.authorization.k8s.io"
   kind: "Role"
@@ -239,8 +239,8 @@ metadata:
     app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-    helm.sh/chart: "hamstring-operator-0.1.0"
+    app.kubernetes.io/version: "VERSION"
+    helm.sh/chart: "hamstring-operator-VERSION"
 spec:
   selector:
     app.kubernetes.io/name: "hamstring-operator"
@@ -259,8 +259,8 @@ metadata:
   labels:
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-    helm.sh/chart: "hamstring-operator-0.1.0"
+    app.kubernetes.io/version: "VERSION"
+    helm.sh/chart: "hamstring-operator-VERSION"
   annotations:
     example.org/hook: "test"
     helm.sh/hook-delete-policy: "before-hook-creation,hook-succeeded"
@@ -284,7 +284,7 @@ spec:
     args:
     - "check"
     - "http://hamstring-operator.ops.svc:8080/readyz"
-    image: "hamstring-operator:0.1.0-SNAPSHOT"
+    image: "hamstring-operator:VERSION"
     imagePullPolicy: "IfNotPresent"
     resources:
       limits:
@@ -311,8 +311,8 @@ metadata:
     app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
-    helm.sh/chart: "hamstring-operator-0.1.0"
+    app.kubernetes.io/version: "VERSION"
+    helm.sh/chart: "hamstring-operator-VERSION"
 spec:
   replicas: 1
   revisionHistoryLimit: 3
@@ -351,11 +351,11 @@ spec:
             weight: 100
       containers:
       - name: "operator"
-        image: "hamstring-operator:0.1.0-SNAPSHOT"
+        image: "hamstring-operator:VERSION"
         imagePullPolicy: "IfNotPresent"
         env:
         - name: "HAMSTRING_WORKER_IMAGE"
-          value: "hamstring-worker:0.1.0-SNAPSHOT"
+          value: "hamstring-worker:VERSION"
         - name: "HAMSTRING_WATCH_NAMESPACES"
           value: "a,b"
         - name: "HAMSTRING_POLL_INTERVAL"

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * @param trial null if the worker's version needed no trial, or its release does not report it
  * @param deliveries null unless the stage stores its own offsets, and they have been compared
  * @param warnings what can make the results of the stage wrong, although it works
+ * @param release the version of Hamstring in the worker; null before 0.1.0, and in the library
  */
 public record Diagnostics(
     List<WorkerProblem> problems,
@@ -26,7 +27,8 @@ public record Diagnostics(
     StateReport state,
     TrialReport trial,
     DeliveryReport deliveries,
-    List<String> warnings) {
+    List<String> warnings,
+    String release) {
 
   public static final Diagnostics NONE = new Diagnostics(List.of(), List.of(), Duration.ZERO);
 
@@ -50,7 +52,7 @@ public record Diagnostics(
       StateReport state,
       TrialReport trial,
       DeliveryReport deliveries) {
-    this(problems, offsetJumps, recordAgeMax, state, trial, deliveries, List.of());
+    this(problems, offsetJumps, recordAgeMax, state, trial, deliveries, List.of(), null);
   }
 
   /** Creates the diagnostics of a stage without a state store. */
@@ -81,12 +83,20 @@ public record Diagnostics(
   /** These diagnostics with the state of a trial, and with its problems. */
   public Diagnostics withTrial(TrialReport report, List<WorkerProblem> moreProblems) {
     var all = Stream.concat(problems.stream(), moreProblems.stream()).toList();
-    return new Diagnostics(all, offsetJumps, recordAgeMax, state, report, deliveries, warnings);
+    return new Diagnostics(
+        all, offsetJumps, recordAgeMax, state, report, deliveries, warnings, release);
   }
 
   /** These diagnostics with other warnings. */
   public Diagnostics withWarnings(List<String> others) {
-    return new Diagnostics(problems, offsetJumps, recordAgeMax, state, trial, deliveries, others);
+    return new Diagnostics(
+        problems, offsetJumps, recordAgeMax, state, trial, deliveries, others, release);
+  }
+
+  /** These diagnostics from a worker with this version of Hamstring. */
+  public Diagnostics withRelease(String version) {
+    return new Diagnostics(
+        problems, offsetJumps, recordAgeMax, state, trial, deliveries, warnings, version);
   }
 
   /** Whether the worker still has to show that its version works. */

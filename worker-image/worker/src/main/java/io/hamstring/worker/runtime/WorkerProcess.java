@@ -1,5 +1,6 @@
 package io.hamstring.worker.runtime;
 
+import io.hamstring.contract.BuildInfo;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.settings.BatchSettings.BatchLimits;
 import io.hamstring.contract.settings.InvalidSettingsException;
@@ -110,7 +111,7 @@ public record WorkerProcess(
             var http =
                 new WorkerHttpServer(
                     address,
-                    () -> withWarnings(trial.report(), processor),
+                    () -> completed(trial.report(), processor),
                     processor::unreadyReason,
                     roleRequests(trial),
                     processingLoop::searchReleasedPartitions,
@@ -119,6 +120,8 @@ public record WorkerProcess(
           LOG.atInfo()
               .addKeyValue("instanceId", incarnation.instanceId())
               .addKeyValue("address", http.address())
+              .addKeyValue("version", BuildInfo.CURRENT.version())
+              .addKeyValue("commit", BuildInfo.CURRENT.commit())
               .log("worker starts");
           return runWorker(processingLoop);
         }
@@ -167,10 +170,13 @@ public record WorkerProcess(
     }
   }
 
-  private static WorkerReport withWarnings(WorkerReport report, StageProcessor<?> processor) {
-    return processor instanceof FormatProcessor<?> formats
-        ? report.with(report.ready(), report.diagnostics().withWarnings(formats.warnings()))
-        : report;
+  private static WorkerReport completed(WorkerReport report, StageProcessor<?> processor) {
+    var diagnostics = report.diagnostics().withRelease(BuildInfo.CURRENT.version());
+    return report.with(
+        report.ready(),
+        processor instanceof FormatProcessor<?> formats
+            ? diagnostics.withWarnings(formats.warnings())
+            : diagnostics);
   }
 
   private Duration batchTimeout(StageProcessor<?> processor) {

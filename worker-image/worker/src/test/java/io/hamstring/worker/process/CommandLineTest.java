@@ -3,6 +3,7 @@ package io.hamstring.worker.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.hamstring.contract.BuildInfo;
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
 import io.hamstring.contract.settings.WorkerSettings.Timeouts;
 import io.hamstring.kafka.TestWorkerSettings;
@@ -94,7 +95,9 @@ class CommandLineTest {
       assertThat(report.get("latencies").get("commitP50").asText()).startsWith("PT");
       assertThat(metrics)
           .contains("hamstring_worker_ready{namespace=\"ns\",pipeline=\"dns\",pod=\"w-0\"")
+          .contains("hamstring_worker_build_info{commit=\"" + BuildInfo.CURRENT.commit())
           .contains("hamstring_worker_commits_total{");
+      assertThat(report.at("/diagnostics/release").asText()).isEqualTo(BuildInfo.CURRENT.version());
       assertThat(worker.awaitExitValue()).isZero();
     }
   }

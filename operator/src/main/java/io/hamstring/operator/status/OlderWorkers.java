@@ -1,0 +1,35 @@
+package io.hamstring.operator.status;
+
+import io.hamstring.operator.spec.PipelineStage;
+import io.hamstring.operator.telemetry.StageObservation;
+import java.lang.module.ModuleDescriptor.Version;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Warns about a stage whose own image was built on an older worker, which no upgrade replaces. */
+record OlderWorkers(String operatorRelease) {
+
+  /** All workers that report no release had this one. */
+  private static final String UNREPORTED = "0.1.0-SNAPSHOT";
+
+  private static final Pattern RELEASE =
+      Pattern.compile("\\d{1,4}(\\.\\d{1,4}){2}(-\\w[\\w.]{0,20})?");
+
+  Optional<String> warningAbout(PipelineStage stage, StageObservation observation) {
+    if (stage.template().worker().getImage() == null) {
+      return Optional.empty();
+    }
+    // During a rollout, the newest worker is that of the image in the spec.
+    return observation
+        .reports()
+        .map(report -> Optional.ofNullable(report.diagnostics().release()).orElse(UNREPORTED))
+        .filter(RELEASE.asMatchPredicate())
+        .map(Version::parse)
+        .max(Version::compareTo)
+        .filter(release -> release.compareTo(Version.parse(operatorRelease)) < 0)
+        .map(
+            release ->
+                "the stage's image has the worker %s, which lacks the fixes and features of %s; build it again on hamstring-worker:%2$s, and change template.image"
+                    .formatted(release, operatorRelease));
+  }
+}
