@@ -1,5 +1,6 @@
 package io.hamstring.operator.kafka;
 
+import io.hamstring.contract.settings.ConnectTimeouts;
 import io.hamstring.operator.kafka.internals.AdminClientFactory;
 import io.hamstring.operator.spec.HostNames;
 import io.hamstring.operator.spec.Pipeline;
@@ -21,6 +22,9 @@ public record KafkaCluster(
 
   /** Timeout of each request for polling. */
   public static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
+
+  /** A first call logs in at the bootstrap server, at any broker, and at the one that it needs. */
+  private static final Duration CALL_WITH_LOGINS = CALL_TIMEOUT.multipliedBy(3);
 
   public KafkaCluster {
     clientConfig = Map.copyOf(clientConfig);
@@ -61,6 +65,20 @@ public record KafkaCluster(
   }
 
   Admin createClient(String clientId, NamespaceHostResolver resolver, ResponseSizeGuard guard) {
+    return new AdminClientFactory(settings(clientId, resolver), resolver, guard::accepts).create();
+  }
+
+  /** Creates a client for a few calls, which also wait for slow logins. */
+  public Admin createPatientClient(String clientId) {
+    var resolver = NamespaceHostResolver.of(namespace);
+    var settings = settings(clientId, resolver);
+    if (ConnectTimeouts.includeLogin(settings)) {
+      settings.put("default.api.timeout.ms", (int) CALL_WITH_LOGINS.toMillis());
+    }
+    return new AdminClientFactory(settings, resolver, new ResponseSizeGuard()::accepts).create();
+  }
+
+  private Map<String, Object> settings(String clientId, NamespaceHostResolver resolver) {
     var settings = new HashMap<String, Object>(clientConfig);
     settings.put("bootstrap.servers", resolver.bootstrapServers(bootstrapServers));
     settings.put("client.id", clientId);
@@ -76,7 +94,7 @@ public record KafkaCluster(
     settings.put("sasl.login.retry.backoff.max.ms", 1000L);
     settings.put("enable.metrics.push", false);
     settings.put("metric.reporters", "");
-    return new AdminClientFactory(settings, resolver, guard::accepts).create();
+    return settings;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.hamstring.operator.kafka;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
@@ -7,6 +8,9 @@ import io.hamstring.broker.BrokerOptions;
 import io.hamstring.broker.BrokerProcess;
 import io.hamstring.broker.BrokerRelay;
 import io.hamstring.broker.BrokerSecurity;
+import io.hamstring.operator.replay.runtime.KafkaStageGroup;
+import io.hamstring.operator.spec.SpecResolver;
+import io.hamstring.operator.spec.TestSpecs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,6 +52,24 @@ class SlowConnectionsTest {
               () ->
                   assertThatThrownBy(() -> wrong.describeCluster().nodes().get())
                       .hasCauseInstanceOf(SaslAuthenticationException.class));
+    }
+  }
+
+  /** Each step of a replay and each change of a group has a new client, and so only one attempt. */
+  @Test
+  @Tag("nightly")
+  void aGroupIsReadAfterSlowLogins() throws IOException {
+    var slow = BrokerRelay.slowLogin(() -> Duration.ofSeconds(4));
+    try (var broker = BrokerProcess.start(BrokerOptions.forTests(folder).with(SECURITY));
+        var relay = new BrokerRelay(broker.bootstrapServers(), null, slow, threads)) {
+      var pipeline =
+          SpecResolver.resolve(TestSpecs.sample("dns-pipeline")).pipeline().orElseThrow();
+      var cluster = new KafkaCluster(relay.bootstrapServers(), "", SECURITY.clientSettings("dns"));
+
+      try (var group =
+          new KafkaStageGroup(cluster, pipeline, pipeline.stages().get(0), pod -> false)) {
+        assertThat(group.committed()).isEmpty();
+      }
     }
   }
 

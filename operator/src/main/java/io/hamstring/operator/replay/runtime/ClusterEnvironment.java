@@ -1,5 +1,6 @@
 package io.hamstring.operator.replay.runtime;
 
+import io.hamstring.operator.kafka.KafkaCluster;
 import io.hamstring.operator.replay.PipelineReplays;
 import io.hamstring.operator.replay.StageGroup;
 import io.hamstring.operator.replay.StageWorkers;
@@ -31,6 +32,7 @@ public record ClusterEnvironment(WorkerPodCache pods, TelemetryStore telemetrySt
   public StageGroup groupOf(Pipeline pipeline, PipelineStage stage) {
     var key = PipelineKey.of(pipeline).stage(stage.name());
     return new KafkaStageGroup(
+        KafkaCluster.of(pipeline),
         pipeline,
         stage,
         name ->

@@ -54,12 +54,13 @@ public final class KafkaStageGroup implements StageGroup {
    *
    * @param isOwnPod whether a pod of the stage has or had this name in this Kubernetes cluster
    */
-  public KafkaStageGroup(Pipeline pipeline, PipelineStage stage, Predicate<String> isOwnPod) {
+  public KafkaStageGroup(
+      KafkaCluster cluster, Pipeline pipeline, PipelineStage stage, Predicate<String> isOwnPod) {
     this.isOwnPod = isOwnPod;
     this.pipeline = pipeline;
     this.stage = stage;
     try {
-      this.admin = KafkaCluster.of(pipeline).createClient("hamstring-operator-replay");
+      this.admin = cluster.createPatientClient("hamstring-operator-replay");
     } catch (KafkaException unavailable) {
       throw ReplayException.temporary("cannot connect to Kafka; the conditions say why");
     }
