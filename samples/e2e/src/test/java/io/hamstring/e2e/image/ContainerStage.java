@@ -1,11 +1,15 @@
 package io.hamstring.e2e.image;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hamstring.cli.watch.CommittedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +18,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -46,6 +51,31 @@ final class ContainerStage implements AutoCloseable {
             .map(partition -> new NewTopic(partition.topic(), 1, (short) 1))
             .toList();
     admin.createTopics(topics).all().get();
+    awaitBroker();
+  }
+
+  /** A new broker creates its internal topics at their first use, and elects leaders afterwards. */
+  private void awaitBroker() throws InterruptedException, ExecutionException {
+    admin.fenceProducers(List.of(group)).all().get();
+    committedOffset();
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .ignoreExceptions()
+        .until(() -> endOf(input()) + endOf(output()) == 0);
+  }
+
+  private long endOf(TopicPartition partition) throws InterruptedException, ExecutionException {
+    return admin
+        .listOffsets(Map.of(partition, OffsetSpec.latest()))
+        .partitionResult(partition)
+        .get()
+        .offset();
+  }
+
+  /** How far Kafka has got with this stage. */
+  String progress() throws InterruptedException, ExecutionException {
+    return "committed %d of %d, output ends at %d"
+        .formatted(committedOffset(), endOf(input()), endOf(output()));
   }
 
   TopicPartition input() {
@@ -87,7 +117,7 @@ final class ContainerStage implements AutoCloseable {
   }
 
   /** Sends alerts to the input topic, and returns their ids. */
-  List<String> send(int count) {
+  List<String> send(int count) throws InterruptedException, ExecutionException {
     var ids = IntStream.range(0, count).mapToObj(Integer::toString).toList();
     var settings =
         Map.<String, Object>of(
@@ -107,6 +137,7 @@ final class ContainerStage implements AutoCloseable {
         producer.send(new ProducerRecord<>(input().topic(), alert));
       }
     }
+    assertThat(endOf(input())).as("records in the input").isEqualTo(count);
     return ids;
   }
 

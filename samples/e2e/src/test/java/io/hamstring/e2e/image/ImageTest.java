@@ -269,7 +269,13 @@ class ImageTest {
           .failFast("the worker ended", () -> !isRunning(container))
           .until(() -> stage.committedOffset() >= offset);
     } catch (ConditionTimeoutException | TerminalFailureException e) {
-      throw new AssertionError(podman.podman("logs", container).output(), e);
+      // The summary of a CI run shows only the first line of a failure.
+      var log =
+          podman.podman("logs", container).output().replaceAll("(?m)^.*\"formattedMessage\":", "");
+      var evidence =
+          "%s; worker: %s; broker: %s"
+              .formatted(stage.progress(), log, Files.readString(broker.log()));
+      throw new AssertionError(evidence.replace('\n', ' '), e);
     }
     return container;
   }
