@@ -38,11 +38,17 @@ record WriteFailures(String pod, String detail, Duration lasted) {
     if (running != null) {
       return Optional.of(since(report, running.detail(), first == null ? running.since() : first));
     }
-    boolean triesAgain = report.partitions().stream().anyMatch(one -> one.inWork() > 0);
+    boolean triesAgain = report.partitions().stream().anyMatch(WriteFailures::hasWork);
     return earlier.stream()
         .filter(failure -> triesAgain && earlier.size() > 1 && NO_ANSWER.contains(failure.cause()))
         .findFirst()
         .map(latest -> since(report, latest.detail(), first));
+  }
+
+  /** Records that wait for their transaction are no longer in work, but still uncommitted. */
+  private static boolean hasWork(WorkerReport.PartitionReport partition) {
+    return partition.inWork() > 0
+        || partition.oldestRecordAt() != null && partition.waiting() == null;
   }
 
   /** The newest first. An abort without an answer ends as a lost producer. */

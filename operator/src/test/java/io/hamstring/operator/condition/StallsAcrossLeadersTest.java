@@ -34,7 +34,7 @@ class StallsAcrossLeadersTest {
     IntFunction<StageObservations> stall =
         second -> {
           // Each recovery is over between two polls.
-          var report = Report.of("w-0", 1).at(second).processing(0);
+          var report = Report.of("w-0", 1).at(second).writing(0);
           for (int failedAt = 17; failedAt < second; failedAt += 20) {
             report.recovered(FailureKind.TRANSPORT_LOST, failedAt, "the delivery timed out");
           }

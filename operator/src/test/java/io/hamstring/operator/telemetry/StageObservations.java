@@ -317,6 +317,13 @@ public final class StageObservations {
       return this;
     }
 
+    /** The batches of this partition are processed, and wait for their transaction. */
+    public Report writing(int partition) {
+      partitions.add(
+          new WorkerReport.PartitionReport("in", partition, 1, T0, 15, 5, 0, 0, false, T0, null));
+      return this;
+    }
+
     /** The worker has committed its start positions but no records. */
     public Report idle() {
       recordsIn = 0;
