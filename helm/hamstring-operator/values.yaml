@@ -115,12 +115,12 @@ kafka:
   # [{path: /run/kafka/token, namespaces: [security], bootstrapServers: ["kafka.shared.svc:9093"]}]
   tokenFiles: []
 
-# The limit is meant for up to 200 pipelines of six stages. With a Kafka user for each, we estimate 1536Mi for 500 and 2560Mi
-# for 1,000. TLS needs more, and one kafka.admin.authentication for all needs less. Raise the request with the limit.
+# The limit holds 500 pipelines of six stages with a Kafka user for each. The operator uses about 550Mi for the first hundred
+# and 220Mi for each further hundred, so raise the request with your fleet. TLS and more brokers need more.
 # See "Size of the operator" in operator/docs/performance.md.
 resources:
   requests: {cpu: 100m, memory: 384Mi}
-  limits: {memory: 640Mi}
+  limits: {memory: 1536Mi}
 
 # Leaves the IDs of user and group out of the pods of operator and workers, so that OpenShift can assign them.
 openShift: false

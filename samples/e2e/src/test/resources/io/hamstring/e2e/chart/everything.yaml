@@ -480,7 +480,7 @@ spec:
     imagePullPolicy: "IfNotPresent"
     resources:
       limits:
-        memory: "640Mi"
+        memory: "1536Mi"
       requests:
         cpu: "100m"
         memory: "384Mi"
@@ -543,7 +543,7 @@ spec:
     imagePullPolicy: "IfNotPresent"
     resources:
       limits:
-        memory: "640Mi"
+        memory: "1536Mi"
       requests:
         cpu: "100m"
         memory: "384Mi"
@@ -698,7 +698,7 @@ spec:
           failureThreshold: 3
         resources:
           limits:
-            memory: "640Mi"
+            memory: "1536Mi"
           requests:
             cpu: "100m"
             memory: "384Mi"

@@ -288,7 +288,7 @@ spec:
     imagePullPolicy: "IfNotPresent"
     resources:
       limits:
-        memory: "640Mi"
+        memory: "1536Mi"
       requests:
         cpu: "100m"
         memory: "384Mi"
@@ -403,7 +403,7 @@ spec:
           failureThreshold: 3
         resources:
           limits:
-            memory: "640Mi"
+            memory: "1536Mi"
           requests:
             cpu: "100m"
             memory: "384Mi"
