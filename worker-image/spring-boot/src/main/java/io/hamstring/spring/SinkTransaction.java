@@ -3,11 +3,13 @@ package io.hamstring.spring;
 import io.hamstring.jdbc.OpenTransaction;
 import io.hamstring.stage.ProcessorUnavailableException;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.concurrent.Callable;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.support.JdbcUtils;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.NestedTransactionNotSupportedException;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -121,11 +123,22 @@ final class SinkTransaction implements OpenTransaction {
     boolean rollsBack = !status.isCompleted();
     try {
       if (rollsBack) {
+        rollBackOrClose();
         manager.rollback(status);
       }
     } catch (RuntimeException broken) {
       LOG.debug("the connection has ended, and its transaction with it", broken);
     }
     listeners.afterRelease(rollsBack);
+  }
+
+  /** Spring switches auto-commit on even after a failed rollback, which would commit the offset. */
+  private void rollBackOrClose() {
+    try {
+      connection.rollback();
+    } catch (SQLException | RuntimeException refused) {
+      LOG.debug("the connection is closed, because it cannot roll back", refused);
+      JdbcUtils.closeConnection(connection);
+    }
   }
 }

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.hamstring.jdbc.InvalidRecordException;
 import io.hamstring.jdbc.JdbcRecordWriter;
 import io.hamstring.jdbc.JdbcSink;
+import io.hamstring.stage.Batch;
+import io.hamstring.stage.InputPosition;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.ProcessorUnavailableException;
 import io.hamstring.stage.RecordConflictException;
@@ -16,15 +18,18 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.Id;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import javax.sql.DataSource;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -118,6 +123,50 @@ class SinkTransactionTest {
         .isInstanceOf(RecordConflictException.class)
         .hasMessageContainingAll("NESTED", "ON CONFLICT");
     assertThat(rows()).isEmpty();
+  }
+
+  @Test
+  void aRefusedRollbackCommitsNoOffset() throws Exception {
+    var refusing =
+        new DelegatingDataSource(dataSource) {
+          @Override
+          public Connection getConnection() throws SQLException {
+            return refusingRollbacks(super.getConnection());
+          }
+        };
+    var failing =
+        JdbcSink.ofRecords(
+            refusing,
+            (record, connection) -> {
+              throw new IllegalStateException("not now");
+            });
+    JdbcRecordWriter insert = (record, connection) -> jdbc.update(INSERT, record.text());
+    write(insert, "a");
+    var both = TestRecord.batchOf("a", "b");
+    var afterFirst =
+        new InputPosition(
+            "shop", both.partition(), both.topicId(), 1, 1, InputPosition.Rewind.NONE);
+    var second =
+        new Batch(both.partition(), both.records().subList(1, 2), both.topicId(), afterFirst, true);
+    failing.prepare();
+    assertThatThrownBy(() -> failing.process(second, null)).hasMessageContaining("not now");
+
+    write(insert, "a", "b");
+
+    assertThat(rows()).containsExactly("a", "b");
+  }
+
+  private static Connection refusingRollbacks(Connection connection) {
+    var proxy = new ProxyFactory(connection);
+    proxy.addAdvice(
+        (MethodInterceptor)
+            call -> {
+              if (call.getMethod().equals(Connection.class.getMethod("rollback"))) {
+                throw new SQLException("refused");
+              }
+              return call.proceed();
+            });
+    return (Connection) proxy.getProxy();
   }
 
   @Test
