@@ -53,6 +53,11 @@ class ReleasedRecordsTest {
     assertThat(isKey ? stage.writeKey(V1, id, sent) : stage.write(V1, id, sent))
         .isEqualTo(framed(id, hex));
     assertThat(read(V1, isKey, bytes)).isEqualTo(read);
+    if (isKey && CORRECTED_JSON.containsKey(read)) {
+      assertThat(stage.writeKey(V1, id, CORRECTED_JSON.get(read)))
+          .as("a key that the stage has taken from a value")
+          .isEqualTo(bytes);
+    }
     if (stage.warnings().isEmpty()) {
       assertThat(read(V2, isKey, bytes)).isEqualTo(read);
     }

@@ -31,12 +31,23 @@ record AvroUnions(AvroRules rules) {
         || schema.getType() == Type.RECORD && schema.getAliases().contains(name);
   }
 
-  /** With the first mapping, stages may still send Connect's decimal in Base64. */
+  /**
+   * With the first mapping, stages may still send Connect's decimal in Base64. Its keys are read in
+   * Base64, but a stage can build one from the number in a value.
+   */
   AvroMeaning meaningFor(Schema schema, JsonNode json) {
+    if (isDecimalInBase64(schema) && json.isNumber()) {
+      return AvroMeaning.CONNECT_DECIMAL;
+    }
     var meaning = AvroMeaning.of(schema, rules);
     return meaning == AvroMeaning.CONNECT_DECIMAL && rules != AvroRules.SECOND && json.isTextual()
         ? AvroMeaning.PLAIN
         : meaning;
+  }
+
+  private boolean isDecimalInBase64(Schema schema) {
+    return rules == AvroRules.FIRST_KEYS
+        && AvroMeaning.of(schema, AvroRules.FIRST_VALUES) == AvroMeaning.CONNECT_DECIMAL;
   }
 
   /** The branches for this kind of JSON. Those that keep the value best are first. */
@@ -48,7 +59,7 @@ record AvroUnions(AvroRules rules) {
   }
 
   boolean hasKindOf(Schema schema, JsonNode json) {
-    if (AvroMeaning.of(schema, rules) != AvroMeaning.PLAIN) {
+    if (AvroMeaning.of(schema, rules) != AvroMeaning.PLAIN || isDecimalInBase64(schema)) {
       return json.isTextual() || json.isNumber();
     }
     return switch (schema.getType()) {
@@ -64,7 +75,7 @@ record AvroUnions(AvroRules rules) {
   }
 
   private int rank(Schema branch, JsonNode json) {
-    if (meaningFor(branch, json) != AvroMeaning.PLAIN) {
+    if (meaningFor(branch, json) != AvroMeaning.PLAIN && !isDecimalInBase64(branch)) {
       return AvroMeaning.of(branch, rules).isTime() && json.isTextual() ? 0 : 1;
     }
     return switch (branch.getType()) {
