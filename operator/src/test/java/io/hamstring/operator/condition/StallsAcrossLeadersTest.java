@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,10 +32,15 @@ class StallsAcrossLeadersTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 10, 20, 30, 40, NEVER})
   void writesThatTimeOutAgainAndAgain(int leaderLostAt) {
+    assertTimeoutsAreReported(leaderLostAt, report -> report.processing(0));
+    assertTimeoutsAreReported(leaderLostAt, report -> report.writing(0));
+  }
+
+  private static void assertTimeoutsAreReported(int leaderLostAt, UnaryOperator<Report> activity) {
     IntFunction<StageObservations> stall =
         second -> {
           // Each recovery is over between two polls.
-          var report = Report.of("w-0", 1).at(second).writing(0);
+          var report = activity.apply(Report.of("w-0", 1).at(second));
           for (int failedAt = 17; failedAt < second; failedAt += 20) {
             report.recovered(FailureKind.TRANSPORT_LOST, failedAt, "the delivery timed out");
           }
