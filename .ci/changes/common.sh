@@ -32,9 +32,10 @@ collect_evidence() {
 
 # --- Kafka, pipelines and their records ----------------------------------------------------------------------------------
 
+# BROKER_SETTINGS names another file with the settings of the broker.
 start_kafka() {
   kubectl create secret generic password --from-literal=right=right --from-literal=wrong=wrong
-  kubectl create configmap kafka --from-file=.ci/changes/server.properties
+  kubectl create configmap kafka --from-file=server.properties="${BROKER_SETTINGS:-.ci/changes/server.properties}"
   kubectl apply -f - <<YAML
 ---
 {apiVersion: v1, kind: Pod, metadata: {name: kafka, labels: {app: kafka}}, spec: {

@@ -11,6 +11,8 @@ import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.DoubleSupplier;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -20,7 +22,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Sends payments to the pipeline, and compares its outputs with the model. Not thread-safe. */
-final class PaymentTraffic implements AutoCloseable {
+public final class PaymentTraffic implements AutoCloseable {
 
   private static final String INPUT = "payments";
   private static final String OUTPUT = "totals";
@@ -43,7 +45,7 @@ final class PaymentTraffic implements AutoCloseable {
   private final KafkaConsumer<String, String> consumer;
   private long sent;
 
-  PaymentTraffic(String bootstrapServers, DoubleSupplier clock) {
+  public PaymentTraffic(String bootstrapServers, DoubleSupplier clock) {
     this.clock = clock;
     var kafka = KafkaConnection.plaintext(bootstrapServers);
     var producing = kafka.clientSettings(IMPATIENT);
@@ -62,9 +64,9 @@ final class PaymentTraffic implements AutoCloseable {
     consumer.assign(partitions);
   }
 
-  void send() {
+  public void send() {
     long payment = ++sent;
-    var account = "account-" + payment % ACCOUNTS;
+    var account = accountOf(payment);
     model.onSent(account, payment);
     producer.send(
         new ProducerRecord<>(INPUT, account, Long.toString(payment)),
@@ -77,7 +79,26 @@ final class PaymentTraffic implements AutoCloseable {
         });
   }
 
-  void read(Duration timeout) {
+  private static String accountOf(long payment) {
+    return "account-" + payment % ACCOUNTS;
+  }
+
+  /** What is wrong with a copy of all outputs, whose lines have the form {@code key|value}. */
+  public Optional<String> checkCopy(Stream<String> lines) {
+    var ofCopy = new PaymentModel();
+    LongStream.rangeClosed(1, sent).forEach(payment -> ofCopy.onSent(accountOf(payment), payment));
+    return lines
+        .map(line -> line.split("\\|", 2))
+        .flatMap(columns -> ofCopy.onOutput(columns[0], columns[1]).stream())
+        .findFirst()
+        .or(
+            () ->
+                ofCopy.oldestWaiting().stream()
+                    .mapToObj(payment -> "the payment " + payment + " is missing")
+                    .findFirst());
+  }
+
+  public void read(Duration timeout) {
     consumer.poll(timeout).forEach(record -> check(record).ifPresent(problems::add));
   }
 
@@ -100,19 +121,19 @@ final class PaymentTraffic implements AutoCloseable {
     return model.oldestWaiting();
   }
 
-  boolean isComplete() {
+  public boolean isComplete() {
     return model.oldestWaiting().isEmpty();
   }
 
-  long sent() {
+  public long sent() {
     return sent;
   }
 
-  long outputs() {
+  public long outputs() {
     return model.outputs();
   }
 
-  List<String> problems() {
+  public List<String> problems() {
     return List.copyOf(problems);
   }
 

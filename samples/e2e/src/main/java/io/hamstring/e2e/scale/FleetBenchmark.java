@@ -29,7 +29,7 @@ final class FleetBenchmark {
     this.out = out;
   }
 
-  void run() throws IOException, InterruptedException {
+  void run() throws IOException {
     operator = OperatorProcess.await(fleet.client(), 0);
     out.println("no pipelines: " + operator.size());
     grow();
@@ -98,7 +98,7 @@ final class FleetBenchmark {
 
   private void restart() {
     long began = System.nanoTime();
-    operator.process().destroy();
+    operator.process().handle().destroy();
     operator = OperatorProcess.await(fleet.client(), 1);
     var ready =
         await("ready pipelines after the restart", sample -> sample.ready() == options.pipelines);

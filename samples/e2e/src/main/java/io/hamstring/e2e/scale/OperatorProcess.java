@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -13,10 +12,9 @@ import java.util.List;
 /**
  * One start of the operator's container, as the node sees it. Reading it fails once it has ended.
  */
-record OperatorProcess(ProcessHandle process) {
+record OperatorProcess(ContainerProcess process) {
 
   private static final URI METRICS = URI.create("http://127.0.0.1:8079/metrics");
-  private static final double TICKS_PER_SECOND = 100;
 
   /**
    * The figures at one moment.
@@ -47,19 +45,14 @@ record OperatorProcess(ProcessHandle process) {
     if (container.getRestartCount() > restarts) {
       throw new IllegalStateException("the operator has ended: " + container.getLastState());
     }
-    var id = URI.create(container.getContainerID()).getAuthority();
-    return new OperatorProcess(
-        ProcessHandle.allProcesses()
-            .filter(one -> read(Path.of("/proc/" + one.pid(), "cgroup")).contains(id))
-            .findFirst()
-            .orElseThrow());
+    return new OperatorProcess(ContainerProcess.of(container));
   }
 
   Sample sample() {
     try (var answer = METRICS.toURL().openStream()) {
       var lines = new String(answer.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
       return new Sample(
-          cpuSeconds(),
+          process.cpuSecondsWithoutCompiler(),
           sum(lines, "hamstring_cluster_poll_seconds_count", ""),
           pipelinesWith(lines, "Ready"),
           pipelinesWith(lines, "Healthy"));
@@ -83,66 +76,19 @@ record OperatorProcess(ProcessHandle process) {
         .sum();
   }
 
-  private double cpuSeconds() throws IOException {
-    try (var threads = Files.list(file("task"))) {
-      double compiling =
-          threads
-              .map(thread -> read(thread.resolve("stat")))
-              .filter(stat -> stat.contains("CompilerThre"))
-              .mapToDouble(OperatorProcess::secondsIn)
-              .sum();
-      return secondsIn(Files.readString(file("stat"))) - compiling;
-    }
-  }
-
-  /** The sum of utime and stime. */
-  private static double secondsIn(String stat) {
-    var fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
-    return (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) / TICKS_PER_SECOND;
-  }
-
-  /** Its threads and memory, as text. */
+  /** Its threads, files and memory, as text. */
   String size() {
-    return "%d threads, resident %d MiB (%d without mapped files), at most %d MiB"
+    return "%d threads, %d open files, resident %d MiB (%d without mapped files), at most %d MiB"
         .formatted(
-            status("Threads"),
-            status("VmRSS") / 1024,
-            status("RssAnon") / 1024,
-            status("VmHWM") / 1024);
-  }
-
-  private long status(String field) {
-    return read(file("status"))
-        .lines()
-        .filter(line -> line.startsWith(field + ":"))
-        .mapToLong(line -> Long.parseLong(line.split("\\s+")[1]))
-        .findFirst()
-        .orElseThrow();
+            process.status("Threads"),
+            process.openFiles(),
+            process.status("VmRSS") / 1024,
+            process.status("RssAnon") / 1024,
+            process.status("VmHWM") / 1024);
   }
 
   /** This collects the garbage. The native memory needs {@code -XX:NativeMemoryTracking}. */
-  void writeProfile(Path target) throws IOException, InterruptedException {
-    var jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
-    new ProcessBuilder(
-            jcmd,
-            Long.toString(process.pid()),
-            "VM.native_memory\nGC.class_histogram\nGC.heap_info")
-        .redirectErrorStream(true)
-        .redirectOutput(target.toFile())
-        .start()
-        .waitFor();
-  }
-
-  private Path file(String name) {
-    return Path.of("/proc/" + process.pid(), name);
-  }
-
-  /** Empty if the process or thread has ended. */
-  private static String read(Path file) {
-    try {
-      return Files.readString(file);
-    } catch (IOException ended) {
-      return "";
-    }
+  void writeProfile(Path target) throws IOException {
+    process.diagnose(target, "VM.native_memory", "GC.class_histogram", "GC.heap_info");
   }
 }

@@ -5,18 +5,18 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Waits for a step of the benchmark. */
-final class Waiting {
+/** Waits for a step of a long run. */
+public final class Waiting {
 
-  private static final Duration LIMIT = Duration.ofMinutes(5);
+  private static final Duration LIMIT = Duration.ofMinutes(10);
 
   private Waiting() {}
 
-  static void until(String what, Duration interval, BooleanSupplier condition) {
+  public static void until(String what, Duration interval, BooleanSupplier condition) {
     forValue(what, interval, () -> Optional.of(what).filter(any -> condition.getAsBoolean()));
   }
 
-  static <T> T forValue(String what, Duration interval, Supplier<Optional<T>> attempt) {
+  public static <T> T forValue(String what, Duration interval, Supplier<Optional<T>> attempt) {
     long began = System.nanoTime();
     while (System.nanoTime() - began < LIMIT.toNanos()) {
       var value = attempt.get();
@@ -28,12 +28,12 @@ final class Waiting {
     throw new IllegalStateException("waited in vain for " + what);
   }
 
-  static void pause(Duration time) {
+  public static void pause(Duration time) {
     try {
       Thread.sleep(time.toMillis());
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
-      throw new IllegalStateException("the benchmark was stopped", interrupted);
+      throw new IllegalStateException("the run was stopped", interrupted);
     }
   }
 }

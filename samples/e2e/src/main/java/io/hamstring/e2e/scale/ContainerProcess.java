@@ -1,0 +1,84 @@
+package io.hamstring.e2e.scale;
+
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** One start of a container, as its node sees it. Reading it fails once it has ended. */
+public record ContainerProcess(ProcessHandle handle) {
+
+  private static final double TICKS_PER_SECOND = 100;
+
+  public static ContainerProcess of(ContainerStatus container) {
+    var id = URI.create(container.getContainerID()).getAuthority();
+    return ProcessHandle.allProcesses()
+        .map(ContainerProcess::new)
+        .filter(one -> read(one.file("cgroup")).contains(id))
+        .findFirst()
+        .orElseThrow(
+            () -> new IllegalStateException("the container " + container.getName() + " has ended"));
+  }
+
+  /** A number of the kernel's status file, such as {@code Threads}. Sizes are KiB. */
+  public long status(String field) {
+    return read(file("status"))
+        .lines()
+        .filter(line -> line.startsWith(field + ":"))
+        .mapToLong(line -> Long.parseLong(line.split("\\s+")[1]))
+        .findFirst()
+        .orElseThrow(() -> new IllegalStateException("the container has ended"));
+  }
+
+  public long openFiles() {
+    try (var files = Files.list(file("fd"))) {
+      return files.count();
+    } catch (IOException ended) {
+      throw new UncheckedIOException("the container has ended", ended);
+    }
+  }
+
+  /** Runs commands of {@code jcmd} in the container's JVM, and writes their output to a file. */
+  public void diagnose(Path target, String... commands) throws IOException {
+    var jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
+    new ProcessBuilder(jcmd, Long.toString(handle.pid()), String.join("\n", commands))
+        .redirectErrorStream(true)
+        .redirectOutput(target.toFile())
+        .start()
+        .onExit()
+        .join();
+  }
+
+  double cpuSecondsWithoutCompiler() throws IOException {
+    try (var threads = Files.list(file("task"))) {
+      double compiling =
+          threads
+              .map(thread -> read(thread.resolve("stat")))
+              .filter(stat -> stat.contains("CompilerThre"))
+              .mapToDouble(ContainerProcess::secondsIn)
+              .sum();
+      return secondsIn(Files.readString(file("stat"))) - compiling;
+    }
+  }
+
+  /** The sum of utime and stime. */
+  private static double secondsIn(String stat) {
+    var fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
+    return (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) / TICKS_PER_SECOND;
+  }
+
+  private Path file(String name) {
+    return Path.of("/proc/" + handle.pid(), name);
+  }
+
+  /** Empty if the process or thread has ended. */
+  private static String read(Path file) {
+    try {
+      return Files.readString(file);
+    } catch (IOException ended) {
+      return "";
+    }
+  }
+}

@@ -1,0 +1,76 @@
+package io.hamstring.e2e.soak;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.e2e.scale.Waiting;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Pipelines that come and go, each with a name, topics, a Secret and a Kafka user of its own. */
+record BriefPipelines(KubernetesClient client) {
+
+  /** One of them has a worker. Two cores cannot start one for each beside the other work. */
+  static final int PER_MINUTE = 5;
+
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+  private static final String OBJECTS =
+      """
+      apiVersion: v1
+      kind: Secret
+      metadata: {name: %1$s, namespace: default}
+      stringData: {password: right}
+      ---
+      apiVersion: hamstring.io/v1alpha1
+      kind: HamstringPipeline
+      metadata: {name: %1$s, namespace: default}
+      spec:
+        kafka:
+          bootstrapServers: kafka-bootstrap:9095
+          authentication: {type: plain, username: %1$s, passwordSecret: {name: %1$s, key: password}}
+          topics: {partitions: 1, replicationFactor: 1}
+        stages:
+          - {name: copy, type: logserver, replicas: %2$d, inputs: {topics: [%1$s-in]}, outputs: {topics: [%1$s-out]}}
+      """;
+
+  /** Creates the pipelines of a minute, from 0. Deletes them when they are ready and polled. */
+  void comeAndGo(int minute) {
+    var names =
+        IntStream.rangeClosed(1, PER_MINUTE)
+            .mapToObj(i -> "brief-" + (minute * PER_MINUTE + i))
+            .toList();
+    var objects =
+        client.resourceList(
+            names.stream()
+                .map(name -> OBJECTS.formatted(name, name.equals(names.get(0)) ? 1 : 0))
+                .collect(Collectors.joining("---\n")));
+    objects.create();
+    Waiting.until(
+        "the worker of " + names.get(0), POLL_INTERVAL, () -> isReady(find(names.get(0))));
+    names.forEach(
+        name -> Waiting.until("a poll of " + name, POLL_INTERVAL, () -> isPolled(find(name))));
+    objects.delete();
+    names.forEach(
+        name -> Waiting.until("the end of " + name, POLL_INTERVAL, () -> find(name) == null));
+  }
+
+  private HamstringPipeline find(String name) {
+    return client.resources(HamstringPipeline.class).inNamespace("default").withName(name).get();
+  }
+
+  static boolean isReady(HamstringPipeline pipeline) {
+    return isPolled(pipeline)
+        && pipeline.getStatus().conditions.stream()
+            .anyMatch(
+                condition -> condition.type.equals("Ready") && condition.status.equals("True"));
+  }
+
+  private static boolean isPolled(HamstringPipeline pipeline) {
+    return Optional.ofNullable(pipeline.getStatus())
+        .map(status -> status.summary)
+        .map(summary -> summary.lag)
+        .isPresent();
+  }
+}

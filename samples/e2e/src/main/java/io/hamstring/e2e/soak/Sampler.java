@@ -1,0 +1,86 @@
+package io.hamstring.e2e.soak;
+
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.e2e.scale.ContainerProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Measures all that must level off. It fails if a container has ended. Not thread-safe. */
+final class Sampler {
+
+  private static final Pattern TOTAL_BYTES = Pattern.compile("(?m)^Total +\\d+ +(\\d+)");
+
+  private final List<WatchedPod> pods;
+  private final Resource<HamstringPipeline> pipeline;
+  private final Path folder;
+  private final Map<String, Trend> trends = new LinkedHashMap<>();
+
+  Sampler(List<WatchedPod> pods, Resource<HamstringPipeline> pipeline, Path folder) {
+    this.pods = pods;
+    this.pipeline = pipeline;
+    this.folder = folder;
+  }
+
+  void sample(int minute) throws IOException {
+    for (var watched : pods) {
+      var name = watched.name();
+      var status = watched.pod().getStatus();
+      var jvm = ContainerProcess.of(status.getContainerStatuses().get(0));
+      addProcess(name, jvm);
+      add(
+          name,
+          Quantity.LIVE_HEAP,
+          liveBytes(jvm, folder.resolve(name + "-" + minute + ".txt")) / 1024);
+      add(name, Quantity.METRIC_SERIES, watched.metricSeries());
+      status
+          .getInitContainerStatuses()
+          .forEach(sidecar -> addProcess("sidecar of " + name, ContainerProcess.of(sidecar)));
+    }
+    add("pipeline", Quantity.STATUS, Serialization.asJson(pipeline.get().getStatus()).length());
+    Files.write(folder.resolve("samples.tsv"), trends().stream().map(Sampler::row).toList());
+  }
+
+  List<Trend> trends() {
+    return List.copyOf(trends.values());
+  }
+
+  private void addProcess(String name, ContainerProcess process) {
+    add(name, Quantity.RESIDENT_MEMORY, process.status("VmRSS"));
+    add(name, Quantity.THREADS, process.status("Threads"));
+    add(name, Quantity.OPEN_FILES, process.openFiles());
+  }
+
+  private void add(String subject, Quantity quantity, long value) {
+    trends
+        .computeIfAbsent(
+            subject + quantity, first -> new Trend(subject, quantity, new ArrayList<>()))
+        .samples()
+        .add(value);
+  }
+
+  /** This collects the garbage. */
+  private static long liveBytes(ContainerProcess jvm, Path histogram) throws IOException {
+    jvm.diagnose(histogram, "GC.class_histogram");
+    var total = TOTAL_BYTES.matcher(Files.readString(histogram));
+    if (!total.find()) {
+      throw new IllegalStateException("jcmd has failed; see " + histogram);
+    }
+    return Long.parseLong(total.group(1));
+  }
+
+  private static String row(Trend trend) {
+    return Stream.concat(Stream.of(trend.subject(), trend.quantity()), trend.samples().stream())
+        .map(Object::toString)
+        .collect(Collectors.joining("\t"));
+  }
+}
