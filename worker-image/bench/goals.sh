@@ -1,5 +1,5 @@
 #!/bin/sh
-# Measures the ratios of the performance page in about 25 minutes.
+# Compares the ratios with their goals, in one run of about 25 minutes.
 # The arguments go to the first part, for example --report FOLDER.
 set -eu
 

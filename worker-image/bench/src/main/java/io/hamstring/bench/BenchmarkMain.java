@@ -38,7 +38,13 @@ import picocli.CommandLine.Spec;
  */
 @Command(
     name = "run.sh",
-    subcommands = {StateTakeoverMain.class, SqlMain.class, ListenerMain.class, AvroMain.class},
+    subcommands = {
+      StateTakeoverMain.class,
+      SqlMain.class,
+      ListenerMain.class,
+      AvroMain.class,
+      PoolMain.class
+    },
     sortOptions = false,
     usageHelpAutoWidth = true,
     showDefaultValues = true,

@@ -1,8 +1,11 @@
 package io.hamstring.bench;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.hamstring.bench.candidate.ClientSettings;
 import io.hamstring.bench.measure.Latency;
 import io.hamstring.bench.measure.Throughput;
@@ -82,8 +85,17 @@ record BenchmarkReport(
         .toList();
   }
 
-  private Rounds<Latency> latencyRuns() {
+  Rounds<Latency> latencyRuns() {
     return new Rounds<>(latencyRounds, Latency::candidate);
+  }
+
+  static BenchmarkReport readJson(Path file) throws IOException {
+    return JsonMapper.builder()
+        .enable(DeserializationFeature.READ_ENUMS_USING_TO_STRING)
+        .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+        .disable(MapperFeature.USE_GETTERS_AS_SETTERS)
+        .build()
+        .readValue(file.toFile(), BenchmarkReport.class);
   }
 
   void writeJson(Path file) throws IOException {
@@ -156,7 +168,7 @@ record BenchmarkReport(
         ratio.verdict());
   }
 
-  private static List<String> table(List<String> header, List<List<String>> rows) {
+  static List<String> table(List<String> header, List<List<String>> rows) {
     if (rows.isEmpty()) {
       return List.of();
     }

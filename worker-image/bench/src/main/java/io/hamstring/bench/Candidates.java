@@ -12,6 +12,7 @@ import io.hamstring.bench.candidate.StreamsCandidate.Step;
 import io.hamstring.bench.workload.Input;
 import io.hamstring.bench.workload.SlowService;
 import io.hamstring.bench.workload.Work;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -63,13 +64,14 @@ record Candidates(List<Candidate> standard, List<Candidate> optional) {
     };
   }
 
-  /** The candidate of another build that does the same as ours, if it can run in this JVM. */
-  static Optional<Candidate> baseline(Workload workload, OtherBuild build) {
+  /** The candidate of another build that does the same as ours, if there is one. */
+  static Optional<Candidate> baseline(Workload workload, OtherBuild build) throws IOException {
     return switch (workload) {
       case TRANSFORM, LARGE, LATENCY -> Optional.of(build.mapping(Work::transform));
       case STATEFUL -> Optional.of(build.counting());
       case SLOW -> Optional.of(build.parallel(SlowService.even()::call, SlowService.MAX_CALLS));
       case SKEWED -> Optional.of(build.parallel(SlowService.skewed()::call, SlowService.MAX_CALLS));
+      case SIDECAR -> Optional.of(build.sidecar());
       default -> Optional.empty();
     };
   }

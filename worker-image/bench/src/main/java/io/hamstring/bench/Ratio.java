@@ -24,7 +24,7 @@ record Ratio(String name, Estimate estimate, String reference, Goal goal) {
   /** A change may cost at most a tenth of the baseline's speed. */
   private static final double MIN_SHARE_OF_BASELINE = 0.9;
 
-  private static final double MAX_LATENCY_OF_BASELINE = 1.1;
+  private static final double MAX_COST_OF_BASELINE = 1.1;
 
   private static final double MAX_TRANSACTIONS_PER_SECOND = 11;
 
@@ -63,6 +63,7 @@ record Ratio(String name, Estimate estimate, String reference, Goal goal) {
             results.stream().flatMap(Ratio::ofThroughput),
             ofLatency(latencies),
             results.stream().map(Ratio::toBaseline),
+            results.stream().map(Ratio::cpuToBaseline),
             Stream.of(latencyToBaseline(latencies)))
         .flatMap(ratios -> ratios)
         .filter(ratio -> !Double.isNaN(ratio.estimate.median()))
@@ -77,20 +78,38 @@ record Ratio(String name, Estimate estimate, String reference, Goal goal) {
         Goal.atLeast(MIN_SHARE_OF_BASELINE));
   }
 
+  private static Ratio cpuToBaseline(WorkloadResult result) {
+    return ofCpu(
+        result.workload() + "-cpu/baseline", result, OtherBuild.NAME, MAX_COST_OF_BASELINE);
+  }
+
+  private static Ratio ofCpu(String name, WorkloadResult result, String other, double maximum) {
+    var estimate = result.statistics().ratio(result.ours(), other, Throughput::cpuMicros);
+    return new Ratio(name, estimate, other, Goal.atMost(maximum));
+  }
+
   private static Ratio latencyToBaseline(Rounds<Latency> runs) {
     return new Ratio(
         "latency/baseline",
         runs.ratio(LibraryCandidate.DEFAULT, OtherBuild.NAME, Latency::p50),
         OtherBuild.NAME,
-        Goal.atMost(MAX_LATENCY_OF_BASELINE));
+        Goal.atMost(MAX_COST_OF_BASELINE));
   }
 
   private static Stream<Ratio> ofThroughput(WorkloadResult result) {
     return switch (result.workload()) {
       case TRANSFORM, LARGE -> ofTransform(result);
       case MALFORMED -> ofMalformed(result);
-      case STATEFUL -> toStreams("stateful/streams", result, 1.2);
-      case SLOW -> toLimit("slow/limit", result, SlowService.even(), 0.85);
+      case STATEFUL -> ofCounts(result);
+      case SLOW ->
+          Stream.concat(
+              toLimit("slow/limit", result, SlowService.even(), 0.85),
+              toBest(
+                  "slow/parallel-consumer",
+                  result,
+                  LibraryCandidate.PARALLEL,
+                  "parallel-consumer",
+                  1));
       case SKEWED -> toLimit("skewed/limit", result, SlowService.skewed(), 0.7);
       case SIDECAR ->
           toBest("sidecar/limit", result, PythonSidecar.NAME, Benchmark.SIDECAR_LIMIT, 0.6);
@@ -98,6 +117,14 @@ record Ratio(String name, Estimate estimate, String reference, Goal goal) {
           toBest("sidecar/keys", result, PythonSidecar.FEW_KEYS, PythonSidecar.MANY_KEYS, 0.7);
       case LATENCY -> Stream.empty();
     };
+  }
+
+  /** The fastest Streams need not be the one with the least CPU time. */
+  private static Stream<Ratio> ofCounts(WorkloadResult result) {
+    return Stream.concat(
+        toStreams("stateful/streams", result, 1.3),
+        result.statistics().best(StreamsCandidate.PREFIX, run -> -run.cpuMicros()).stream()
+            .map(cheapest -> ofCpu("stateful-cpu/streams", result, cheapest, 0.6)));
   }
 
   private static Stream<Ratio> ofMalformed(WorkloadResult result) {

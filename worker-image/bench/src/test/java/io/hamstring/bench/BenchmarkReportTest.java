@@ -81,7 +81,7 @@ class BenchmarkReportTest {
     assertThat(report.lines())
         .contains(
             "| `default/streams` | 2.00 |  | streams1 | at least 1.5 | undecided |",
-            "| `stateful/streams` | 0.75 |  | streams2 | at least 1.2 | undecided |",
+            "| `stateful/streams` | 0.75 |  | streams2 | at least 1.3 | undecided |",
             "| `slow/limit` | 0.50 |  | 12,800 records/s | at least 0.85 | undecided |",
             "| `skewed/limit` | 0.78 |  | 10,323 records/s | at least 0.7 | undecided |",
             "| `latency/streams` | 0.50 |  | streams1 | at most 1.0 | undecided |",
@@ -118,6 +118,23 @@ class BenchmarkReportTest {
 
     assertThat(report(List.of(slow), List.of(latencies)).ratios())
         .contains(entry("slow/baseline", 0.8), entry("latency/baseline", 1.5));
+  }
+
+  @Test
+  void cpuTimeIsComparedWithTheCheapestStreams() {
+    var counts =
+        oneRound(
+            Workload.STATEFUL,
+            new Throughput("default", 300, 1, 1, 4, 1, 10),
+            new Throughput("baseline", 200, 1, 1, 5, 1, 10),
+            new Throughput("streams1", 100, 1, 1, 8, 1, 10),
+            new Throughput("streams2", 150, 1, 1, 10, 1, 10));
+
+    assertThat(report(List.of(counts), List.of()).ratios())
+        .contains(
+            entry("stateful/streams", 2.0),
+            entry("stateful-cpu/streams", 0.5),
+            entry("stateful-cpu/baseline", 0.8));
   }
 
   @Test

@@ -1,5 +1,7 @@
 package io.hamstring.bench.candidate;
 
+import io.hamstring.bench.support.WorkerJvm;
+import java.io.File;
 import java.io.IOException;
 import java.net.MalformedURLException;
 import java.net.URL;
@@ -21,6 +23,7 @@ public final class OtherBuild {
 
   private static final List<String> MODULES = List.of("contract", "stage-api", "recovery", "kafka");
 
+  private final Path checkout;
   private final ClassLoader loader;
 
   /**
@@ -29,6 +32,7 @@ public final class OtherBuild {
    * @throws IllegalStateException if the checkout is not compiled
    */
   public OtherBuild(Path checkout) throws MalformedURLException {
+    this.checkout = checkout.toAbsolutePath();
     var folders = new ArrayList<URL>();
     for (var module : MODULES) {
       var classes = checkout.resolve("worker-image").resolve(module).resolve("target/classes");
@@ -56,6 +60,20 @@ public final class OtherBuild {
   /** Like {@link LibraryCandidate#counting}. */
   public Candidate counting() {
     return create("counting", List.of());
+  }
+
+  /** Like {@link PythonSidecar}, with the worker and the {@code sidecar.py} of this checkout. */
+  public Candidate sidecar() throws IOException {
+    var built = checkout.resolve("worker-image/worker/target");
+    var libraries = built.resolve("worker-classpath.txt");
+    if (!Files.exists(libraries)) {
+      throw new IllegalStateException(
+          "--baseline: there is no %s; run ./mvnw -pl worker-image/worker -am process-test-classes in %s"
+              .formatted(libraries, checkout));
+    }
+    var classPath =
+        built.resolve("classes") + File.pathSeparator + Files.readString(libraries).strip();
+    return new PythonSidecar(NAME, false, checkout, WorkerJvm.DEFAULT_POD.withClassPath(classPath));
   }
 
   private Candidate create(String method, List<Class<?>> types, Object... arguments) {

@@ -17,7 +17,7 @@ import io.hamstring.support.Json;
 import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
-import java.net.URISyntaxException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -35,16 +35,16 @@ import org.apache.kafka.common.Uuid;
  * that {@code hamstring new} writes.
  *
  * @param counts whether it counts the records of each key in its state instead of transforming them
+ * @param checkout has the {@code sidecar.py}
  */
-public record PythonSidecar(String name, boolean counts) implements Candidate {
+public record PythonSidecar(String name, boolean counts, Path checkout, WorkerJvm jvm)
+    implements Candidate {
 
   public static final String NAME = "python";
   public static final String MANY_KEYS = "python-many-keys";
   public static final String FEW_KEYS = "python-few-keys";
 
-  /** From the folder of this module's classes. */
-  private static final String SERVER =
-      "../../../../operator/cli/src/package/templates/python/sidecar.py";
+  private static final String SERVER = "operator/cli/src/package/templates/python/sidecar.py";
 
   private static final String PYTHON = "python3";
   private static final String SCRIPT = "stages.py";
@@ -53,6 +53,16 @@ public record PythonSidecar(String name, boolean counts) implements Candidate {
 
   /** Python needs more time for each record of a smaller or a larger request. */
   private static final int FASTEST_REQUEST_SIZE = 200;
+
+  /** With the worker of this build. */
+  public PythonSidecar(String name, boolean counts) {
+    this(name, counts, thisCheckout(), WorkerJvm.DEFAULT_POD);
+  }
+
+  private static Path thisCheckout() {
+    var classes = PythonSidecar.class.getProtectionDomain().getCodeSource().getLocation();
+    return Path.of(URI.create(classes.toString())).resolve("../../../..");
+  }
 
   public static boolean isPythonInstalled() {
     return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
@@ -96,7 +106,11 @@ public record PythonSidecar(String name, boolean counts) implements Candidate {
     var seconds = String.valueOf(time.toMillis() / 1e3);
     var python =
         new ProcessBuilder(
-                PYTHON, script(folder).toString(), TRANSFORM, requests.toString(), seconds)
+                PYTHON,
+                script(folder, thisCheckout()).toString(),
+                TRANSFORM,
+                requests.toString(),
+                seconds)
             .redirectError(Redirect.INHERIT)
             .start();
     try (var out = python.inputReader()) {
@@ -135,26 +149,22 @@ public record PythonSidecar(String name, boolean counts) implements Candidate {
     return requests;
   }
 
-  private static Path script(Path folder) throws IOException {
+  private static Path script(Path folder, Path checkout) throws IOException {
     var script = folder.resolve(SCRIPT);
     try (var source = PythonSidecar.class.getResourceAsStream(SCRIPT)) {
       Files.copy(source, script, StandardCopyOption.REPLACE_EXISTING);
     }
-    try {
-      var classes = PythonSidecar.class.getProtectionDomain().getCodeSource().getLocation().toURI();
-      Files.copy(
-          Path.of(classes).resolve(SERVER),
-          folder.resolve("sidecar.py"),
-          StandardCopyOption.REPLACE_EXISTING);
-    } catch (URISyntaxException invalid) {
-      throw new IOException(invalid);
-    }
+    Files.copy(
+        checkout.resolve(SERVER),
+        folder.resolve("sidecar.py"),
+        StandardCopyOption.REPLACE_EXISTING);
     return script;
   }
 
   private ChildProcess startPython(Path folder, int port) throws IOException {
     var command =
-        new ProcessBuilder(PYTHON, script(folder).toString(), counts ? "count" : TRANSFORM)
+        new ProcessBuilder(
+                PYTHON, script(folder, checkout).toString(), counts ? "count" : TRANSFORM)
             .redirectError(Redirect.INHERIT);
     command.environment().put(WorkerPodConstants.SIDECAR_PORT_VARIABLE, String.valueOf(port));
     return ChildProcess.start(command);
@@ -183,7 +193,7 @@ public record PythonSidecar(String name, boolean counts) implements Candidate {
             Map.of("sidecar", Map.of("port", port, "state", counts)),
             List.of(new Output(task.outputTopic(), StageType.CUSTOM)));
     return WorkerProcess.start(
-        WorkerJvm.DEFAULT_POD,
+        jvm,
         task.folder().resolve("worker"),
         StageSettings.of(task.bootstrapServers(), stage, Audit.OFF),
         Map.of());

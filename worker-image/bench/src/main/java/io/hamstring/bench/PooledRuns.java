@@ -1,0 +1,156 @@
+package io.hamstring.bench;
+
+import io.hamstring.bench.candidate.LibraryCandidate;
+import io.hamstring.bench.candidate.PythonSidecar;
+import io.hamstring.bench.measure.Latency;
+import io.hamstring.bench.measure.Throughput;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.ToDoubleFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
+
+/**
+ * The tables of the performance page. Each figure is the median and the range of separate runs,
+ * because runs differ more from each other than the rounds of one run do.
+ */
+record PooledRuns(List<BenchmarkReport> runs) {
+
+  private record Rate(String label, Workload workload, String candidate) {}
+
+  private record Labelled(String name, String label) {}
+
+  private static final List<Rate> RATES =
+      List.of(
+          new Rate(
+              "Java: changes each byte of a record", Workload.TRANSFORM, LibraryCandidate.DEFAULT),
+          new Rate(
+              "Java: counts 100,000 keys in its state",
+              Workload.STATEFUL,
+              LibraryCandidate.DEFAULT),
+          new Rate(
+              "Java: calls of 20 ms, with `parallelRecords(256)`",
+              Workload.SLOW,
+              LibraryCandidate.PARALLEL),
+          new Rate("Python: changes each byte of a record", Workload.SIDECAR, PythonSidecar.NAME));
+
+  private static final List<Labelled> INTERVALS =
+      List.of(
+          new Labelled(LibraryCandidate.DEFAULT, "`100ms`, the default"),
+          new Labelled(LibraryCandidate.FAST + LibraryCandidate.DEFAULT, "`10ms`"));
+
+  private static final List<Labelled> RATIOS =
+      List.of(
+          new Labelled("default/streams", "rate of the transform, to that of Streams"),
+          new Labelled("default/limit", "the same, to a loop that only polls, sends and commits"),
+          new Labelled(
+              "stateful/streams",
+              "rate of the count, to Streams with a store in memory and a changelog"),
+          new Labelled(
+              "stateful-cpu/streams",
+              "its CPU time for each record, to that of Streams; lower is better"),
+          new Labelled(
+              "slow/limit", "rate of the slow calls, to the 12,800 that the service allows"),
+          new Labelled("slow/parallel-consumer", "the same, to that of parallel-consumer"),
+          new Labelled(
+              "sidecar/limit",
+              "rate of the transform in Python, to its code alone on JSON from memory"),
+          new Labelled(
+              "sidecar-cpu/baseline",
+              "CPU time of worker and Python, to that of the last release; lower is better"),
+          new Labelled(
+              "latency/streams", "p50 of the latency, to that of Streams; lower is better"),
+          new Labelled(
+              "transactions/streams",
+              "the transactions that this takes, to those of Streams; lower is better"),
+          new Labelled("10ms-latency/streams", "the latency if both commit every 10 ms"),
+          new Labelled("10ms-transactions/streams", "the transactions that this takes"));
+
+  /** Each table as Markdown, from its header to the end of its last row. */
+  List<String> tables() {
+    return List.of(
+        table(
+            List.of("stage", "records/s of one worker", "CPU µs for each record"),
+            RATES.stream().map(this::rateRow)),
+        table(
+            List.of("`groupCommit.interval`", "latency p50, ms", "p99, ms", "transactions/s"),
+            INTERVALS.stream().map(this::latencyRow)),
+        table(List.of("ratio", "meaning", "median (range)"), RATIOS.stream().map(this::ratioRow)));
+  }
+
+  /**
+   * The page with these tables in place of those that have the same headers.
+   *
+   * @throws IllegalArgumentException if it lacks one of them
+   */
+  String writtenInto(String page) {
+    var changed = page;
+    for (var table : tables()) {
+      var header = table.lines().findFirst().orElseThrow();
+      var old = Pattern.compile(Pattern.quote(header) + "(\\R\\|.*)*").matcher(changed);
+      if (!old.find()) {
+        throw new IllegalArgumentException("it lacks a table; add the line " + header);
+      }
+      changed = old.replaceFirst(Matcher.quoteReplacement(table));
+    }
+    return changed;
+  }
+
+  private List<String> rateRow(Rate rate) {
+    return List.of(
+        rate.label(),
+        pooled("%,.0f", medians(rate, Throughput::recordsPerSecond).map(PooledRuns::threeDigits)),
+        pooled("%.1f", medians(rate, Throughput::cpuMicros)));
+  }
+
+  private DoubleStream medians(Rate rate, ToDoubleFunction<Throughput> value) {
+    return runs.stream()
+        .flatMap(run -> run.workloads().stream())
+        .filter(result -> result.workload() == rate.workload())
+        .mapToDouble(result -> result.statistics().median(rate.candidate(), value));
+  }
+
+  private List<String> latencyRow(Labelled interval) {
+    var figures =
+        Stream.<ToDoubleFunction<Latency>>of(
+                Latency::p50, Latency::p99, Latency::transactionsPerSecond)
+            .map(
+                value ->
+                    runs.stream()
+                        .mapToDouble(run -> run.latencyRuns().median(interval.name(), value)))
+            .map(medians -> pooled("%.0f", medians));
+    return Stream.concat(Stream.of(interval.label()), figures).toList();
+  }
+
+  private List<String> ratioRow(Labelled ratio) {
+    var medians =
+        runs.stream().mapToDouble(run -> run.ratios().getOrDefault(ratio.name(), Double.NaN));
+    return List.of("`" + ratio.name() + "`", ratio.label(), pooled("%.2f", medians));
+  }
+
+  private static double threeDigits(double value) {
+    return Double.isNaN(value)
+        ? value
+        : BigDecimal.valueOf(value).round(new MathContext(3)).doubleValue();
+  }
+
+  private static String pooled(String format, DoubleStream ofEachRun) {
+    var sorted = ofEachRun.filter(Double::isFinite).sorted().toArray();
+    return sorted.length == 0
+        ? "not measured"
+        : String.format(
+            Locale.ROOT,
+            format + " (" + format + " to " + format + ")",
+            Estimate.of(DoubleStream.of(sorted)).median(),
+            sorted[0],
+            sorted[sorted.length - 1]);
+  }
+
+  private static String table(List<String> header, Stream<List<String>> rows) {
+    return String.join("\n", BenchmarkReport.table(header, rows.toList())).strip();
+  }
+}
