@@ -230,11 +230,12 @@ def answer(request: dict[str, Any], stage: Stage) -> dict[str, Any]:
     """Calls the stage for the records of a request, until one fails or the worker needs the answer."""
     limits = request.get("stopAfter", {"millis": math.inf, "bytes": math.inf})
     deadline = time.monotonic() + limits["millis"] / 1000
+    max_size = limits["bytes"]
     result = _Answer(request)
     has_topics = bool(request["outputTopics"])
     for number, item in enumerate(request["records"]):
         record = result.record_of(item)
-        if record is None or (number > 0 and (time.monotonic() > deadline or result.size > limits["bytes"])):
+        if record is None or (number > 0 and (time.monotonic() > deadline or result.size > max_size)):
             return {**result.fields, "stop": {"id": item["id"]}}
         key = record.key
         output = Output(record, has_topics)
@@ -274,11 +275,14 @@ class _Answer:
             state, lasts_until = self._changes[key]
             if item["timestamp"] >= lasts_until:
                 return None
+        elif "stateBase64" in item:
+            state = a2b_base64(item["stateBase64"])
         else:
-            state = a2b_base64(item["stateBase64"]) if "stateBase64" in item else _inline(item.get("state"))
+            state = _inline(item["state"]) if "state" in item else None
         headers = [_header_of(header) for header in item["headers"]] if item.get("headers") else []
         record = Record(
-            key, _decode(value), _decode(state), self._topic, item["timestamp"], item["uniqueId"], headers, item.get("typeName")
+            key, _decode(value), state and _decode(state), self._topic, item["timestamp"], item["uniqueId"], headers,
+            item.get("typeName"),
         )
         record._value_bytes = value
         record._state_bytes = state
@@ -438,8 +442,8 @@ _DATA_ERRORS = (ValueError, TypeError, LookupError, AttributeError, ArithmeticEr
 
 def _encode(value: Any) -> bytes | None:
     """The result is a copy, so the stage may change its objects after it has passed them."""
-    if value is None:
-        return None
+    if value is None or type(value) is bytes:
+        return value
     if isinstance(value, _BYTES):
         return bytes(value)
     try:
