@@ -16,7 +16,7 @@ released=target/released
 
 rm -rf $reports
 for number in 1 2 3; do
-  $run --workloads transform,stateful,latency,slow --warm-up-rounds 3 --rounds 5 --seconds 1 --report $reports/java-$number
+  $run --workloads transform,stateful,latency,slow --rounds 5 --seconds 1 --report $reports/java-$number
   $run --workloads sidecar --baseline $released --rounds 4 --report $reports/python-$number
 done
 $run pool --page operator/docs/performance.md $reports/*
