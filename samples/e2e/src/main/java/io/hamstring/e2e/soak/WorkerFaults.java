@@ -25,10 +25,12 @@ record WorkerFaults(WatchedPod worker, Admin admin, String bootstrapServers) {
   void cause(int number) {
     var before = worker.report();
     var group = Incarnation.consumerGroup(before.namespace(), before.pipeline(), before.stage());
-    switch (number % 3) {
-      case 0 -> removeFromGroup(group, before.instanceId());
-      case 1 -> join(admin.fenceProducers(List.of(before.transactionalId())).all());
-      default -> borrowPartitions(group, before.partitions().get(0).topic());
+    switch (number % 12) {
+      case 1, 5, 9 -> borrowPartitions(group, before.partitions().get(0).topic());
+      // After three of these in five minutes, a worker would suspect another with its ID, and
+      // pause.
+      case 2 -> join(admin.fenceProducers(List.of(before.transactionalId())).all());
+      default -> removeFromGroup(group, before.instanceId());
     }
     await(
         "a reaction",
