@@ -64,9 +64,10 @@ class PoolMainTest {
     assertThat(page).hasSameBinaryContentAs(MANUAL);
   }
 
-  private static String withoutFigures(Path page) throws IOException {
-    return Files.readString(page)
-        .replaceAll("not measured|[\\d.,]+ \\([\\d.,]+ to [\\d.,]+\\)", "");
+  private static List<String> withoutFigures(Path page) throws IOException {
+    return Files.readAllLines(page).stream()
+        .filter(line -> !line.matches("\\|---.*|.*(not measured|to [0-9.,]+\\)) \\|"))
+        .toList();
   }
 
   private int pool(Path page, Path... runs) {

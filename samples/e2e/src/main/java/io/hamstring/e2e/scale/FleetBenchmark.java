@@ -57,16 +57,24 @@ final class FleetBenchmark {
       double polls = ready.polls() - before.polls();
       out.printf(
           Locale.ROOT,
-          "%d pipelines: ready after %d s, %d healthy; CPU %.1f s, or %.1f s without %.0f polls of %.1f ms; %s%n",
+          "%d pipelines: ready after %d s, %d healthy; CPU %.1f s%s; %s%n",
           to,
           seconds,
           steady.healthy(),
           cpu,
-          cpu - polls * perPoll,
-          polls,
-          1000 * perPoll,
+          // The polls of a shared client cover all its pipelines, so they have no steady cost.
+          options.hasSharedAdmin ? "" : withoutPolls(cpu, polls, perPoll),
           operator.size());
     }
+  }
+
+  private static String withoutPolls(double cpu, double polls, double perPoll) {
+    return String.format(
+        Locale.ROOT,
+        ", or %.1f s without %.0f polls of %.1f ms",
+        cpu - polls * perPoll,
+        polls,
+        1000 * perPoll);
   }
 
   private Sample steadyAfter(Sample start) {
