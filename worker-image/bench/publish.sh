@@ -1,9 +1,10 @@
 #!/bin/sh
 # Measures three separate runs, in about 30 minutes, and writes their medians and ranges into the performance page.
 # Their number and length are fixed, and each one counts. The reports are in target/bench-runs. Needs python3 and a full clone.
+# It takes no arguments; for other measurements see run.sh --help.
 set -eu
 cd "$(dirname -- "$0")/../.."
-[ $# -eq 0 ] || { echo "publish.sh takes no arguments; for other measurements see run.sh --help" >&2 && exit 2; }
+[ $# -eq 0 ] || { sed -n 's/^# //p' worker-image/bench/publish.sh >&2 && exit 2; }
 command -v python3 >/dev/null || { echo "publish.sh: install python3" >&2 && exit 1; }
 
 run=worker-image/bench/run.sh

@@ -35,11 +35,17 @@ final class PoolMain implements Runnable {
 
   @Override
   public void run() {
-    var pooled = new PooledRuns(folders.stream().map(this::read).toList());
+    var pooled = new PooledRuns(folders.stream().distinct().map(this::read).toList());
     command.commandLine().getOut().println(String.join("\n\n", pooled.tables()));
     if (page != null) {
       try {
-        Files.writeString(page, pooled.writtenInto(Files.readString(page)));
+        var changed = pooled.writtenInto(Files.readString(page));
+        if (!pooled.hasAllFigures()) {
+          throw new ParameterException(
+              command.commandLine(),
+              "--page: these runs lack some figures of the page; publish.sh measures all");
+        }
+        Files.writeString(page, changed);
       } catch (IOException | IllegalArgumentException unusable) {
         throw new ParameterException(
             command.commandLine(), "--page: cannot change the page: " + unusable.getMessage());
@@ -49,8 +55,7 @@ final class PoolMain implements Runnable {
 
   private BenchmarkReport read(Path folder) {
     var problem =
-        folder
-            + " has no report.json of this version; name a folder that run.sh --report has written";
+        folder + " has no readable report.json; name a folder that run.sh --report has written";
     try {
       return Optional.ofNullable(BenchmarkReport.readJson(folder.resolve("report.json")))
           .filter(report -> report.workloads() != null && report.latencyRounds() != null)

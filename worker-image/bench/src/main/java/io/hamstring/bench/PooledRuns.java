@@ -20,6 +20,8 @@ import java.util.stream.Stream;
  */
 record PooledRuns(List<BenchmarkReport> runs) {
 
+  private static final String NOT_MEASURED = "not measured";
+
   private record Rate(String label, Workload workload, String candidate) {}
 
   private record Labelled(String name, String label) {}
@@ -100,6 +102,10 @@ record PooledRuns(List<BenchmarkReport> runs) {
     return changed;
   }
 
+  boolean hasAllFigures() {
+    return tables().stream().noneMatch(table -> table.contains(NOT_MEASURED));
+  }
+
   private List<String> rateRow(Rate rate) {
     return List.of(
         rate.label(),
@@ -141,7 +147,7 @@ record PooledRuns(List<BenchmarkReport> runs) {
   private static String pooled(String format, DoubleStream ofEachRun) {
     var sorted = ofEachRun.filter(Double::isFinite).sorted().toArray();
     return sorted.length == 0
-        ? "not measured"
+        ? NOT_MEASURED
         : String.format(
             Locale.ROOT,
             format + " (" + format + " to " + format + ")",

@@ -10,6 +10,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -31,7 +32,12 @@ class PoolMainTest {
   void thePageGetsTheMedianAndTheRangeOfAllRuns() throws IOException {
     var page = Files.copy(MANUAL, folder.resolve("page.md"));
 
-    assertThat(pool(page, run(172_400), run(128_000), run(150_049))).isZero();
+    var runs = new ArrayList<BenchmarkReport>();
+    for (var run : List.of(run(172_400), run(128_000), run(150_049))) {
+      runs.add(BenchmarkReport.readJson(run.resolve("report.json")));
+    }
+
+    Files.writeString(page, new PooledRuns(runs).writtenInto(Files.readString(page)));
 
     assertThat(Files.readString(page))
         .contains(
@@ -52,6 +58,16 @@ class PoolMainTest {
     assertThat(page).hasContent("notes");
   }
 
+  @Test
+  void runsOfSomeWorkloadsEraseNoFigures() throws IOException {
+    var page = Files.copy(MANUAL, folder.resolve("page.md"));
+
+    assertThat(pool(page, run(120_000))).isEqualTo(2);
+
+    assertThat(printed.toString()).contains("1.20 (1.20 to 1.20)", "lack some figures");
+    assertThat(page).hasSameBinaryContentAs(MANUAL);
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"", "{}", "null", "{\"size\": 1"})
   void aRunWithoutAReportIsNotLeftOut(String content) throws IOException {
@@ -60,7 +76,7 @@ class PoolMainTest {
 
     assertThat(pool(page, run(1), folder)).isEqualTo(2);
 
-    assertThat(printed.toString()).contains(folder + " has no report.json");
+    assertThat(printed.toString()).contains(folder + " has no readable report.json");
     assertThat(page).hasSameBinaryContentAs(MANUAL);
   }
 
