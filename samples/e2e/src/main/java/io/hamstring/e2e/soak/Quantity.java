@@ -4,8 +4,8 @@ package io.hamstring.e2e.soak;
 enum Quantity {
   LIVE_HEAP("live heap, KiB", 2 << 10),
   RESIDENT_MEMORY("resident memory, KiB", 16 << 10),
-  THREADS("threads", 5),
-  OPEN_FILES("open files", 5),
+  THREADS("threads", 3),
+  OPEN_FILES("open files", 3),
   METRIC_SERIES("metric series", 10),
   STATUS("status, bytes", 1 << 10);
 
