@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,9 @@ import java.util.stream.Stream;
 final class Sampler {
 
   private static final Pattern TOTAL_BYTES = Pattern.compile("(?m)^Total +\\d+ +(\\d+)");
+
+  /** The serial collector leaves some dead space, except in every fourth full collection. */
+  private static final int COLLECTIONS = 4;
 
   private final List<WatchedPod> pods;
   private final Resource<HamstringPipeline> pipeline;
@@ -70,12 +74,14 @@ final class Sampler {
 
   /** This collects the garbage. */
   private static long liveBytes(ContainerProcess jvm, Path histogram) throws IOException {
-    jvm.diagnose(histogram, "GC.class_histogram");
-    var total = TOTAL_BYTES.matcher(Files.readString(histogram));
-    if (!total.find()) {
-      throw new IllegalStateException("jcmd has failed; see " + histogram);
-    }
-    return Long.parseLong(total.group(1));
+    jvm.diagnose(
+        histogram, Collections.nCopies(COLLECTIONS, "GC.class_histogram").toArray(String[]::new));
+    return TOTAL_BYTES
+        .matcher(Files.readString(histogram))
+        .results()
+        .mapToLong(total -> Long.parseLong(total.group(1)))
+        .min()
+        .orElseThrow(() -> new IllegalStateException("jcmd has failed; see " + histogram));
   }
 
   private static String row(Trend trend) {
