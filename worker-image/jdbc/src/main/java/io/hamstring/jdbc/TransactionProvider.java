@@ -20,7 +20,7 @@ public interface TransactionProvider {
   /**
    * What a sink asks of its transactions.
    *
-   * @param isolation a constant of {@link Connection}; empty for that of the data source
+   * @param isolation a constant of {@link java.sql.Connection}; empty for that of the data source
    */
   record Options(boolean isPerRecord, OptionalInt isolation) {
     static final Options DEFAULT = new Options(false, OptionalInt.empty());
