@@ -133,7 +133,10 @@ final class FleetBenchmark {
     Waiting.until(
         "the fencing of " + worker.id(),
         Duration.ofMillis(10),
-        () -> hasLeftGroup(worker) && hasFencedProducer(worker));
+        () -> {
+          operator.requireRunning();
+          return hasLeftGroup(worker) && hasFencedProducer(worker);
+        });
     return since(began).toMillis();
   }
 

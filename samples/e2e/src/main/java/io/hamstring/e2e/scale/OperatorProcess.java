@@ -48,6 +48,12 @@ record OperatorProcess(ContainerProcess process) {
     return new OperatorProcess(ContainerProcess.of(container));
   }
 
+  void requireRunning() {
+    if (!process.handle().isAlive()) {
+      throw new IllegalStateException("the operator has ended; see target/fleet-benchmark.log");
+    }
+  }
+
   Sample sample() {
     try (var answer = METRICS.toURL().openStream()) {
       var lines = new String(answer.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
