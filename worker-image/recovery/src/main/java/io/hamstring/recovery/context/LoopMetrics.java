@@ -28,6 +28,9 @@ public final class LoopMetrics {
   private static final Duration MINUTE = Duration.ofMinutes(1);
   private static final int MAX_REASON_LENGTH = 300;
 
+  /** The loop also polls during a batch, so a longer gap means that the process was frozen. */
+  private final long freezeThreshold;
+
   private final LatencyPercentiles commitLatencies;
   private final LatencyPercentiles batchLatencies;
   private final LastMinuteMaximum pollIntervals = new LastMinuteMaximum();
@@ -47,6 +50,7 @@ public final class LoopMetrics {
   private long skipped;
   private long batchMax;
   private long lastPoll;
+  private long lastFreezeEnd;
   private LoopObserver observer = LoopObserver.NONE;
   private RebalanceReason nextRebalance = RebalanceReason.JOINED;
 
@@ -68,6 +72,7 @@ public final class LoopMetrics {
    *     long, so that slow stages always have some
    */
   public LoopMetrics(Duration maxPollInterval) {
+    freezeThreshold = maxPollInterval.dividedBy(2).toNanos();
     var twiceMaxPollInterval = maxPollInterval.multipliedBy(2);
     var maxAge = twiceMaxPollInterval.compareTo(MINUTE) < 0 ? MINUTE : twiceMaxPollInterval;
     commitLatencies = new LatencyPercentiles(maxAge);
@@ -94,6 +99,7 @@ public final class LoopMetrics {
   }
 
   public void recordPoll(long now) {
+    noteFreeze(now);
     if (lastPoll != 0) {
       observer.took(Latency.POLL_INTERVAL, now - lastPoll);
       pollIntervals.add(now - lastPoll, now);
@@ -101,13 +107,23 @@ public final class LoopMetrics {
     lastPoll = now;
   }
 
+  private void noteFreeze(long now) {
+    if (lastPoll != 0 && now - lastPoll > freezeThreshold) {
+      lastFreezeEnd = now;
+    }
+  }
+
   public void pollingStopped() {
     lastPoll = 0;
   }
 
+  /** The percentiles show the speed of the stage, so they leave out a batch that was frozen. */
   public void recordBatch(long duration, long now) {
     observer.took(Latency.BATCH, duration);
-    batchLatencies.add(duration, now);
+    noteFreeze(now);
+    if (lastFreezeEnd == 0 || now - lastFreezeEnd >= duration) {
+      batchLatencies.add(duration, now);
+    }
     batchMax = Math.max(batchMax, duration);
   }
 
