@@ -81,7 +81,7 @@ class RandomStageLifeTest {
     private boolean isRewindWaiting;
     private int replicasBeforeReplay;
     private Instant servedAt;
-    private Instant heldByOtherVersionAt = Instant.MIN;
+    private long oldWorkers;
 
     Run(Random random) {
       this.random = random;
@@ -310,6 +310,7 @@ class RandomStageLifeTest {
      */
     private void checkOutage() {
       var pods = stage.pods();
+      noteProgressTowardsRecords(pods);
       if (!stage.hasOperator
           || !stage.hasReports
           || !stage.hasKafka
@@ -333,18 +334,24 @@ class RandomStageLifeTest {
       var mayStart =
           pods.stream().anyMatch(pod -> pod.problem().isPresent())
               && pods.stream().anyMatch(SimulatedPod::isReady);
+      return lacksRoom || mayStart ? MAX_OUTAGE_WITHOUT_PODS : MAX_OUTAGE;
+    }
+
+    /**
+     * A bad version that replaces another one cannot fail before it gets the records. Until then,
+     * the time limit applies to each worker that it replaces.
+     */
+    private void noteProgressTowardsRecords(List<SimulatedPod> pods) {
+      long before = oldWorkers;
+      oldWorkers =
+          pods.stream()
+              .filter(pod -> pod.isRunning() && !pod.version().equals(stage.plan.version()))
+              .count();
       if (stage.traffic == Traffic.OUT_OF_REACH
-          && pods.stream()
-                  .filter(SimulatedPod::isRunning)
-                  .map(SimulatedPod::version)
-                  .distinct()
-                  .count()
-              > 1) {
-        heldByOtherVersionAt = stage.now;
+          && stage.plan.memory().state() == VersionState.ON_TRIAL
+          && oldWorkers < before) {
+        servedAt = stage.now;
       }
-      // A bad version that replaces another one cannot fail before it gets the records.
-      var limit = MAX_OUTAGE.multipliedBy(heldByOtherVersionAt.isAfter(servedAt) ? 2 : 1);
-      return lacksRoom || mayStart ? MAX_OUTAGE_WITHOUT_PODS : limit;
     }
 
     private void checkEnd() {
