@@ -42,10 +42,11 @@ final class RolloutMessages {
     if (situation.memory().state() == VersionState.ROLLED_BACK) {
       return ofReturn(situation);
     }
+    long readyProven = live.readyPodsOf(situation.memory().proven());
     var hasOldWorkers = live.podsOtherThan(situation.wanted()).anyMatch(StagePod::isReady);
     if (situation.memory().state() == VersionState.FAILED
         && situation.obstacle().isPresent()
-        && (situation.lacksProvenWorkers() || situation.isProvenBroken() || !hasOldWorkers)) {
+        && (situation.lacksProvenWorkers() || readyProven < situation.replicas())) {
       return "%s, and the last proven version cannot return, because %s"
           .formatted(
               hasOldWorkers ? "only some old workers are left" : "the records wait",

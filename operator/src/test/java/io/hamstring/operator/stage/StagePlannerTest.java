@@ -91,6 +91,17 @@ class StagePlannerTest {
   }
 
   @Test
+  void messageSaysThatAnOldWorkerNoLongerWorksWithAnOverwrittenSecret() {
+    stage.changeSecret();
+    assertThat(stage.run(30).plan.message()).contains("the old workers continue");
+
+    stage.deployment.pods.remove(0);
+
+    assertThat(stage.run(60).plan.message())
+        .contains("only some old workers are left", "the values of its Secrets have changed");
+  }
+
+  @Test
   void versionAtAnotherAddressDoesNotReturn() {
     stage.traffic = Traffic.NONE;
     stage.changeAddress(Behaviour.THROWING);
