@@ -158,14 +158,29 @@ record Situation(
 
   /** Workers that have committed nothing lately do not keep the proven version waiting for room. */
   boolean hasReturnWaitedForRoom() {
-    var isIdle =
-        live.podsOtherThan(memory.proven())
-            .noneMatch(pod -> pod.mayHaveCommittedSince(now.minus(limits.broken())));
+    var isIdle = areUnprovenWorkersIdle();
     return returnsBesideWorkers()
         && returnProblems()
             .anyMatch(
                 problem ->
                     problem.kind() == StartProblem.Kind.NO_ROOM && (isIdle || isOverdue(problem)));
+  }
+
+  /**
+   * Whether the proven version waits for the room of pods that do no work. Stopping one is not
+   * enough: if the stage has more replicas than room, Kubernetes picks one that never ran.
+   */
+  boolean isRoomHeldByIdlePods() {
+    return target().equals(memory.proven())
+        && isReplacingFor(memory.proven())
+        && returnProblems().anyMatch(problem -> problem.kind() == StartProblem.Kind.NO_ROOM)
+        && live.podsOtherThan(memory.proven()).noneMatch(StagePod::isReady)
+        && areUnprovenWorkersIdle();
+  }
+
+  private boolean areUnprovenWorkersIdle() {
+    return live.podsOtherThan(memory.proven())
+        .noneMatch(pod -> pod.mayHaveCommittedSince(now.minus(limits.broken())));
   }
 
   /** Whether Kubernetes has to replace pods to reach this version. */

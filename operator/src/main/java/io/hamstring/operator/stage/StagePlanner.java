@@ -159,7 +159,7 @@ public final class StagePlanner {
       return Strategy.REPLACE_ALL;
     }
     if (situation.stopsFirst()) {
-      return Strategy.STOP_FIRST;
+      return situation.isRoomHeldByIdlePods() ? Strategy.REPLACE_ALL : Strategy.STOP_FIRST;
     }
     return isReturning ? Strategy.START_ALL : Strategy.START_FIRST;
   }

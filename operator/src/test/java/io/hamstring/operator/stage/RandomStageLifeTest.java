@@ -103,7 +103,18 @@ class RandomStageLifeTest {
       }
       mendCluster();
       run(SECONDS_TO_SETTLE);
+      followAdviceToTryAgain();
       checkEnd();
+    }
+
+    /** A version that has needed the place of a working pod waits for the user. */
+    private void followAdviceToTryAgain() {
+      var behaviour = Behaviour.of(stage.version);
+      if (behaviour.works() && stage.plan.message().contains(PipelineAnnotations.RESTART)) {
+        assertThat(stage.readyPodsOf(stage.plan.memory().proven())).isEqualTo(2);
+        stage.edit(behaviour);
+        run(SECONDS_TO_SETTLE);
+      }
     }
 
     private <T> T any(List<T> values) {
@@ -316,6 +327,8 @@ class RandomStageLifeTest {
           || !stage.hasKafka
           || stage.traffic == Traffic.NONE
           || wantedPods(stage.plan) == 0
+          // No version works with a wrong Secret, so an earlier turn would not help.
+          || stage.isSecretWrong && stage.plan.rollout() == StagePhase.QUEUED
           || pods.stream().anyMatch(SimulatedPod::works)
           || stage.plan.message().contains("continue where they can")
               && pods.stream().anyMatch(SimulatedPod::commitsPartly)
@@ -334,7 +347,15 @@ class RandomStageLifeTest {
       var mayStart =
           pods.stream().anyMatch(pod -> pod.problem().isPresent())
               && pods.stream().anyMatch(SimulatedPod::isReady);
-      return lacksRoom || mayStart ? MAX_OUTAGE_WITHOUT_PODS : MAX_OUTAGE;
+      var beforeProblem =
+          pods.stream()
+              .map(SimulatedPod::timeBeforeProblem)
+              .max(Duration::compareTo)
+              .orElse(Duration.ZERO);
+      if (mayStart) {
+        return MAX_OUTAGE_WITHOUT_PODS.plus(beforeProblem);
+      }
+      return lacksRoom ? MAX_OUTAGE_WITHOUT_PODS : MAX_OUTAGE;
     }
 
     /**

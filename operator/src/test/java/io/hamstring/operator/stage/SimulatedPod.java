@@ -183,6 +183,11 @@ final class SimulatedPod implements DeploymentModel.Pod {
         : Optional.empty();
   }
 
+  /** The wait for an image begins only when the pod has a node. */
+  Duration timeBeforeProblem() {
+    return problem().map(one -> Duration.between(createdAt, one.since())).orElse(Duration.ZERO);
+  }
+
   StagePod observe(boolean hasState, boolean isReachable) {
     var report =
         Optional.of(this).filter(pod -> isRunning && isReachable).map(pod -> report(hasState));

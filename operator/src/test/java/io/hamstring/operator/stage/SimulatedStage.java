@@ -76,7 +76,7 @@ final class SimulatedStage {
   // The Secret, and by version how often it had changed when the version was made.
   private final Map<String, Integer> secretChangesAt = new HashMap<>();
   private int secretChanges;
-  private boolean isSecretWrong;
+  boolean isSecretWrong;
   private boolean podsReadWrongSecret;
   private Behaviour edited;
 

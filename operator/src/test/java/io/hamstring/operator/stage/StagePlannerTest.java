@@ -78,6 +78,30 @@ class StagePlannerTest {
   }
 
   @Test
+  void provenVersionReturnsUnderAQuotaBelowTheReplicas() {
+    rollOutWithoutTraffic(Behaviour.HANGING);
+    stage.quota = 3;
+    stage.replicas = OptionalInt.of(5);
+
+    stage.traffic = Traffic.ALL_PARTITIONS;
+
+    assertThat(stage.run(200).readyPodsOf(good)).isEqualTo(3);
+  }
+
+  @Test
+  void undoReplacesFailedWorkersUnderAQuotaBelowTheReplicas() {
+    stage.traffic = Traffic.NONE;
+    stage.changeOutputs(Behaviour.THROWING);
+    stage.run(200).traffic = Traffic.ALL_PARTITIONS;
+    stage.quota = 3;
+    stage.replicas = OptionalInt.of(5);
+
+    stage.run(60).revertTo(good);
+
+    assertThat(stage.run(60).readyPodsOf(good)).isEqualTo(3);
+  }
+
+  @Test
   void oldWorkerThatStartsWithAnOverwrittenSecretIsOnTrial() {
     stage.changeSecret();
     stage.run(30).deployment.pods.remove(0);
