@@ -17,13 +17,17 @@ import io.hamstring.contract.settings.WorkerSettings.OnPoison;
 import io.hamstring.contract.settings.WorkerSettings.RecordLimits;
 import io.hamstring.contract.settings.WorkerSettings.Stage;
 import io.hamstring.contract.settings.WorkerSettings.Timeouts;
+import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.MemoryBudget;
+import io.hamstring.recovery.partition.OffsetMetadata;
 import io.hamstring.recovery.simulation.SimulatedKafka;
+import io.hamstring.stage.Partition;
 import io.hamstring.stage.StageProcessor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiPredicate;
 
 /** Runs the workers of a stage on a simulated cluster with random failures. */
 final class SimulatedStage {
@@ -206,6 +210,23 @@ final class SimulatedStage {
   void deployNewVersion() {
     version++;
     workers.forEach(worker -> worker.version = "v" + version);
+  }
+
+  /**
+   * The next owner cannot tell a crash from a kill or a lost membership during an attempt. Faults
+   * are so frequent here that they would use all attempts of a good record.
+   */
+  void spareGoodRecords(int partitions, BiPredicate<Partition, Long> isGood) {
+    for (int number = 0; number < partitions; number++) {
+      var partition = new Partition(SimulatedKafka.TOPIC, number);
+      var metadata = kafka.offset(partition).map(CommittedOffset::metadata).orElse("");
+      if (metadata.contains("failed=" + (MAX_ATTEMPTS - 1))) {
+        long record = OffsetMetadata.parse(metadata).crashMark().recordOffset();
+        if (isGood.test(partition, record)) {
+          deployNewVersion();
+        }
+      }
+    }
   }
 
   private void checkMemory() {

@@ -13,7 +13,6 @@ import io.hamstring.recovery.client.MemoryBudget;
 import io.hamstring.recovery.client.Position;
 import io.hamstring.recovery.loop.PathCounts.CorePath;
 import io.hamstring.recovery.partition.Intake;
-import io.hamstring.recovery.partition.OffsetMetadata;
 import io.hamstring.recovery.partition.PartitionPhase;
 import io.hamstring.recovery.partition.TestPartitions;
 import io.hamstring.recovery.simulation.RebalanceProtocol;
@@ -232,7 +231,9 @@ public final class StageSimulation implements SimulatedStage.Programs {
     var random = kafka.random();
     service.disturb();
     denyWrites(random);
-    spareGoodRecords();
+    stage.spareGoodRecords(
+        PARTITIONS,
+        (partition, offset) -> input.plant(partition, offset) != SimulatedInput.Plant.CRASHES);
     if (random.nextInt(200) == 0) {
       var worker = stage.workers().get(random.nextInt(stage.workers().size()));
       worker.isOnTrial = false;
@@ -241,23 +242,6 @@ public final class StageSimulation implements SimulatedStage.Programs {
     if (workload.isStateless() && random.nextInt(STEPS_WITH_FAULTS) == 0) {
       stage.restartAround(
           () -> rewind(new Partition(SimulatedKafka.TOPIC, random.nextInt(PARTITIONS))));
-    }
-  }
-
-  /**
-   * The next owner cannot tell a crash from a kill or a lost membership during an attempt. Faults
-   * are so frequent here that they would use all attempts of a good record.
-   */
-  private void spareGoodRecords() {
-    for (int number = 0; number < PARTITIONS; number++) {
-      var partition = new Partition(SimulatedKafka.TOPIC, number);
-      var metadata = kafka.offset(partition).map(CommittedOffset::metadata).orElse("");
-      if (metadata.contains("failed=" + (SimulatedStage.MAX_ATTEMPTS - 1))) {
-        long record = OffsetMetadata.parse(metadata).crashMark().recordOffset();
-        if (input.plant(partition, record) != SimulatedInput.Plant.CRASHES) {
-          stage.deployNewVersion();
-        }
-      }
     }
   }
 

@@ -60,6 +60,7 @@ public final class StateSimulation {
                 values.size() * (step + 1) / STEPS_WITH_FAULTS));
       }
       stage.step();
+      stage.spareGoodRecords(input.size(), (partition, offset) -> true);
     }
     stage.stopFaults();
     stage.runUntilNoLag(200_000);
