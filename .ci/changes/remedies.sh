@@ -18,6 +18,11 @@ apply_counter() {
     template: {volumes: [{name: stages, configMap: {name: stages}}], volumeMounts: [{name: stages, mountPath: /opt/hamstring/jars}]}"
 }
 
+# apply_tight REPLICAS [FIELDS]: the priority class selects its pods for a quota.
+apply_tight() {
+  apply_pipeline tight 4 "replicas: $1, onPoison: {deadLetterTopic: tight-dead}, template: {priorityClassName: tight}${2:+, $2}"
+}
+
 create_remedy() {
   case $1 in
     crash-loop) apply_remedy "$1" 'standby: 1' ;;
@@ -32,6 +37,10 @@ create_remedy() {
       jar --create --file "$work/stages.jar" -C samples/e2e/target/classes io/hamstring/e2e/drill/CountingStage.class
       kubectl create configmap stages --from-file="$work/stages.jar" >/dev/null
       apply_counter old
+      ;;
+    tight)
+      kubectl create priorityclass tight --value=0 >/dev/null
+      apply_tight 1
       ;;
     return)
       # The operator may not read this Secret.
@@ -159,6 +168,31 @@ case_return() {
   set_secret mounted any
   catches_up "$1"
   wait_until 30 has_message "$1" Stalled 'has brought the last proven version back'
+}
+
+# The new version commits a few records and then fails in all partitions. The quota has room for one of three replicas.
+case_tight() {
+  local pod sent failing
+  pod=$(pods_of "$1")
+  touch "$work/control/$1.paused"
+  sleep 3
+  sent=$(count "$1" sent)
+  failing=$(sidecar "\"r($(seq -s '|' $((sent + 10)) $((sent + 29))))\\.")
+  apply_tight 1 "$failing"
+  wait_until 180 has_only_new_pod "$1" "$pod"
+  kubectl apply -f - >/dev/null <<YAML
+---
+{apiVersion: v1, kind: ResourceQuota, metadata: {name: tight}, spec: {hard: {pods: 1},
+  scopeSelector: {matchExpressions: [{scopeName: PriorityClass, operator: In, values: [tight]}]}}}
+YAML
+  kubectl wait resourcequota/tight --for='jsonpath={.status.used.pods}=1' --timeout=1m >/dev/null
+  apply_tight 3 "$failing"
+  rm "$work/control/$1.paused"
+  wait_until 90 has_message "$1" Stalled 'exceeded quota'
+  say "$1: $(condition "$1" Stalled message)"
+  # Two minutes without a commit, and then the ReplicaSet's next attempt to create a pod.
+  wait_until 360 has_message "$1" Stalled 'has brought the last proven version back'
+  catches_up "$1"
 }
 
 remedy_case() {
