@@ -168,11 +168,13 @@ record Situation(
 
   /**
    * Whether the proven version waits for the room of pods that do no work. Stopping one is not
-   * enough: if the stage has more replicas than room, Kubernetes picks one that never ran.
+   * enough: if the stage has more replicas than room, Kubernetes picks one that never ran. Without
+   * Kafka, good workers look idle too.
    */
   boolean isRoomHeldByIdlePods() {
     return target().equals(memory.proven())
-        && isReplacingFor(memory.proven())
+        && live.isKafkaReachable()
+        && live.podsOtherThan(memory.proven()).findAny().isPresent()
         && returnProblems().anyMatch(problem -> problem.kind() == StartProblem.Kind.NO_ROOM)
         && live.podsOtherThan(memory.proven()).noneMatch(StagePod::isReady)
         && areUnprovenWorkersIdle();

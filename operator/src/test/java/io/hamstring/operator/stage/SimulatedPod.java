@@ -205,7 +205,7 @@ final class SimulatedPod implements DeploymentModel.Pod {
         StageObservations.Report.of(name, 1)
             .recordsIn(behaviour == Behaviour.THROWING ? 0 : Math.min(1, secondsWithRecords));
     if (behaviour != Behaviour.HANGING) {
-      builder.lastCommitAt(now);
+      builder.lastCommitAt(now.minusSeconds(secondsWithoutKafka));
     }
     if (hasState) {
       builder.state(null, null);

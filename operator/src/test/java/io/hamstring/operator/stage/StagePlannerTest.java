@@ -102,6 +102,20 @@ class StagePlannerTest {
   }
 
   @Test
+  void outageOfKafkaStopsNoOldWorkerWhileANewOneWaitsForRoom() {
+    stage.annotations.put(PipelineAnnotations.STOP_FIRST, "*");
+    stage.edit(Behaviour.GOOD);
+    stage.run(15).waitForNode = Duration.ofHours(1);
+    assertThat(stage.run(60).plan.memory().proven()).isEqualTo(stage.version);
+    assertThat(stage.readyPodsOf(good)).isEqualTo(1);
+
+    stage.hasKafka = false;
+    stage.run(200).hasKafka = true;
+
+    assertThat(stage.run(30).readyPodsOf(good)).as("after the outage").isEqualTo(1);
+  }
+
+  @Test
   void oldWorkerThatStartsWithAnOverwrittenSecretIsOnTrial() {
     stage.changeSecret();
     stage.run(30).deployment.pods.remove(0);
