@@ -189,11 +189,7 @@ class HamstringPipelineReconcilerTest {
   void changedFieldsAreRestoredAndForeignFieldsKept() {
     create(SPEC);
 
-    api.client
-        .apps()
-        .deployments()
-        .inNamespace(MockApiServer.NAMESPACE)
-        .withName(child())
+    api.unlockedDeployment(child())
         .edit(
             deployment -> {
               deployment.getSpec().setReplicas(9);
@@ -275,11 +271,7 @@ class HamstringPipelineReconcilerTest {
   @Test
   void valuesNormalizedByTheServerAreNoDifference() {
     create(SPEC);
-    api.client
-        .apps()
-        .deployments()
-        .inNamespace(MockApiServer.NAMESPACE)
-        .withName(child())
+    api.unlockedDeployment(child())
         .edit(
             deployment -> {
               var resources =

@@ -5,8 +5,10 @@ import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.DeploymentStatus;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStatusBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.NonDeletingOperation;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.server.mock.KubernetesMockServer;
@@ -159,6 +161,15 @@ final class MockApiServer implements AutoCloseable {
     return client.apps().deployments().inNamespace(NAMESPACE).withName(name).get();
   }
 
+  /** A Deployment to edit without a resource version, because the operator writes it too. */
+  NonDeletingOperation<Deployment> unlockedDeployment(String name) {
+    return client.resource(deployment(name)).unlock();
+  }
+
+  void setStatus(String deployment, DeploymentStatus status) {
+    unlockedDeployment(deployment).editStatus(live -> live.edit().withStatus(status).build());
+  }
+
   /** The ConfigMaps with configurations of a Deployment's workers. */
   List<ConfigMap> configsOf(String deployment) {
     return client.configMaps().inNamespace(NAMESPACE).list().getItems().stream()
@@ -169,14 +180,14 @@ final class MockApiServer implements AutoCloseable {
   /** Sets all replicas to ready, like the Deployment controller. */
   void rollOut(String name, int ready) {
     var deployment = deployment(name);
-    deployment.setStatus(
+    setStatus(
+        name,
         new DeploymentStatusBuilder()
             .withObservedGeneration(deployment.getMetadata().getGeneration())
             .withReplicas(deployment.getSpec().getReplicas())
             .withUpdatedReplicas(deployment.getSpec().getReplicas())
             .withReadyReplicas(ready)
             .build());
-    client.resource(deployment).updateStatus();
   }
 
   /** Creates a running worker pod that answers on a loopback port. */

@@ -333,9 +333,7 @@ class SafeRolloutTest {
   void renamedStageKeepsTheNumberOfWorkersThatOthersHaveSet() {
     var spec = SPEC.formatted(1, 1).replace("replicas: 1", "group: " + name);
     runOldWorkers(1, spec);
-    var scaled = api.deployment(stage);
-    scaled.getSpec().setReplicas(6);
-    api.client.resource(scaled).update();
+    api.client.resource(api.deployment(stage)).scale(6);
     eventually(() -> assertThat(api.workers(name)).isEqualTo("1/6"));
 
     apply(spec.replace("name: a", "name: b"));
@@ -353,8 +351,7 @@ class SafeRolloutTest {
     var scaled = api.deployment(stage);
     assertThat(scaled.getSpec().getReplicas()).isEqualTo(2);
 
-    scaled.getSpec().setReplicas(1);
-    api.client.resource(scaled).update();
+    api.client.resource(scaled).scale(1);
 
     eventually(
         () ->
@@ -430,10 +427,12 @@ class SafeRolloutTest {
     apply(1, 2);
     var wanted = template();
 
-    var undone = api.deployment(stage);
-    undone.getSpec().setTemplate(old.getSpec().getTemplate());
-    undone.getMetadata().setAnnotations(old.getMetadata().getAnnotations());
-    api.client.resource(undone).update();
+    api.unlockedDeployment(stage)
+        .accept(
+            undone -> {
+              undone.getSpec().setTemplate(old.getSpec().getTemplate());
+              undone.getMetadata().setAnnotations(old.getMetadata().getAnnotations());
+            });
 
     eventually(
         () ->
@@ -650,9 +649,7 @@ class SafeRolloutTest {
           .withLastTransitionTime("2026-01-01T00:00:00Z")
           .endCondition();
     }
-    deployment.setStatus(status.build());
-    deployment.getMetadata().setResourceVersion(null);
-    api.client.resource(deployment).updateStatus();
+    api.setStatus(stage, status.build());
   }
 
   private String template() {

@@ -190,6 +190,7 @@ class LocalKubeletTest {
         .apps()
         .deployments()
         .withName("workers")
+        .unlock()
         .edit(
             live ->
                 new DeploymentBuilder(live)
@@ -223,6 +224,7 @@ class LocalKubeletTest {
         .apps()
         .deployments()
         .withName("workers")
+        .unlock()
         .edit(
             live ->
                 new DeploymentBuilder(live)

@@ -91,6 +91,7 @@ public final class InstantDeployments implements ResourceEventHandler<Deployment
         .deployments()
         .inNamespace(deployment.getMetadata().getNamespace())
         .withName(deployment.getMetadata().getName())
+        .unlock()
         .editStatus(
             live ->
                 new DeploymentBuilder(live)
