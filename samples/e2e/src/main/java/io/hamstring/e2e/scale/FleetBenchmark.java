@@ -98,6 +98,13 @@ final class FleetBenchmark {
         (last.cpuSeconds() - first.cpuSeconds()) / seconds,
         seconds * clients() / (last.polls() - first.polls()),
         operator.size());
+    if (!isHealthy(last)) {
+      throw new IllegalStateException("not all pipelines are healthy, although nothing changes");
+    }
+  }
+
+  private boolean isHealthy(Sample sample) {
+    return sample.healthy() == options.pipelines;
   }
 
   private int clients() {
@@ -117,6 +124,8 @@ final class FleetBenchmark {
             sample -> sample.polls() >= ready.polls() + 2 * clients());
     out.printf(
         "restart: ready after %d s, %d healthy; %s%n", seconds, polled.healthy(), operator.size());
+    await("healthy pipelines after the restart", this::isHealthy);
+    out.printf("restart: all healthy after at most %d s%n", since(began).toSeconds());
   }
 
   private Sample await(String what, Predicate<Sample> condition) {
