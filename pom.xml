@@ -66,16 +66,16 @@
     <google-java-format.version>1.28.0</google-java-format.version>
     <guava.version>33.7.2-jre</guava.version>
     <helm-java.version>0.0.21</helm-java.version>
-    <jackson.version>2.21.4</jackson.version>
+    <jackson.version>2.21.10</jackson.version>
     <josdk.version>5.2.3</josdk.version>
     <junit.version>6.1.3</junit.version>
     <kafka.version>4.4.0</kafka.version>
     <logback.version>1.5.38</logback.version>
-    <micrometer.version>1.16.8</micrometer.version>
+    <micrometer.version>1.16.10</micrometer.version>
     <onnxruntime.version>1.23.2</onnxruntime.version>
     <opentelemetry-agent.version>2.34.0</opentelemetry-agent.version>
     <picocli.version>4.7.7</picocli.version>
-    <slf4j.version>2.0.17</slf4j.version>
+    <slf4j.version>2.0.20</slf4j.version>
   </properties>
 
   <dependencyManagement>
@@ -123,6 +123,17 @@
         <artifactId>kafka-clients</artifactId>
         <version>${kafka.version}</version>
       </dependency>
+      <!-- Later patch releases of two codecs than kafka-clients asks for. -->
+      <dependency>
+        <groupId>at.yawk.lz4</groupId>
+        <artifactId>lz4-java</artifactId>
+        <version>1.11.4</version>
+      </dependency>
+      <dependency>
+        <groupId>org.xerial.snappy</groupId>
+        <artifactId>snappy-java</artifactId>
+        <version>1.1.10.12</version>
+      </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-api</artifactId>
@@ -157,7 +168,7 @@
       <dependency>
         <groupId>org.postgresql</groupId>
         <artifactId>postgresql</artifactId>
-        <version>42.7.13</version>
+        <version>42.7.15</version>
       </dependency>
       <!-- A second SQL dialect, for the tests that need only a JDK. -->
       <dependency>
@@ -185,7 +196,8 @@
       <dependency>
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcprov-jdk18on</artifactId>
-        <version>${bouncycastle.version}</version>
+        <!-- Only the provider has patch releases. -->
+        <version>${bouncycastle.version}.2</version>
       </dependency>
       <dependency>
         <groupId>org.bouncycastle</groupId>
