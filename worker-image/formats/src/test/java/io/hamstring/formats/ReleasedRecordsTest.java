@@ -63,6 +63,23 @@ class ReleasedRecordsTest {
     }
   }
 
+  static List<String> recordsOfTheSecondMapping() throws IOException {
+    return Files.readAllLines(Path.of("src/test/resources/released/e1d08bc8/records.jsonl"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("recordsOfTheSecondMapping")
+  void secondMappingWritesAndReadsAsReleased(String line) throws Exception {
+    var released = Json.line(line).orElseThrow();
+    int id = stage.add(released.get("type").asText(), released.get("schema").toString());
+    var bytes = framed(id, released.get("written").asText());
+    var sent = released.get("sent").asText();
+    boolean isKey = released.get("part").asText().equals("KEY");
+
+    assertThat(isKey ? stage.writeKey(V2, id, sent) : stage.write(V2, id, sent)).isEqualTo(bytes);
+    assertThat(read(V2, isKey, bytes)).isEqualTo(released.get("read").asText());
+  }
+
   private String read(Mapping mapping, boolean isKey, byte[] bytes) throws Exception {
     return isKey
         ? stage.read(mapping, new Input(bytes, null)).keyText()

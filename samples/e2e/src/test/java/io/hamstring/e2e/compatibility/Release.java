@@ -21,7 +21,8 @@ public enum Release {
   SECOND("cd58f0ac"),
   THIRD("b779c243"),
   FOURTH("755dffd0"),
-  FIFTH("3aeccc53");
+  FIFTH("3aeccc53"),
+  SIXTH("e1d08bc8");
 
   private final Path folder;
 

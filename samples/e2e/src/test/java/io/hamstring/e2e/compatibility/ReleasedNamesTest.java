@@ -27,7 +27,8 @@ class ReleasedNamesTest {
 
   private static final Path ROOT = Path.of("../..");
   private static final List<JsonNode> NAMES =
-      Stream.of(Release.SECOND, Release.THIRD, Release.FOURTH, Release.FIFTH)
+      Stream.of(Release.values())
+          .filter(release -> release != Release.FIRST)
           .map(release -> release.tree("names.yaml"))
           .toList();
   private static final List<Path> FILES = filesBelow(ROOT.toFile()).toList();

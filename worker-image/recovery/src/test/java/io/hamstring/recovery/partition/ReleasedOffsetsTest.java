@@ -11,7 +11,12 @@ import org.junit.jupiter.params.provider.CsvFileSource;
 class ReleasedOffsetsTest {
 
   @ParameterizedTest(name = "{0}")
-  @CsvFileSource(resources = {"/released/755dffd0/offsets.csv", "/released/3aeccc53/offsets.csv"})
+  @CsvFileSource(
+      resources = {
+        "/released/755dffd0/offsets.csv",
+        "/released/3aeccc53/offsets.csv",
+        "/released/e1d08bc8/offsets.csv"
+      })
   void noKeyIsLost(String situation, long offset, String metadata) {
     var parsed = OffsetMetadata.parse(metadata);
     var state = FoundState.of(new CommittedOffset(Position.at(offset), metadata));

@@ -39,7 +39,14 @@ class ReleasedPythonProjectTest {
   @TempDir private Path folder;
 
   @ParameterizedTest(name = "{0}, sidecar.py is renewed: {1}")
-  @CsvSource({"755dffd0, false", "755dffd0, true", "3aeccc53, false", "3aeccc53, true"})
+  @CsvSource({
+    "755dffd0, false",
+    "755dffd0, true",
+    "3aeccc53, false",
+    "3aeccc53, true",
+    "e1d08bc8, false",
+    "e1d08bc8, true"
+  })
   void itsStageContinuesWithItsState(String release, boolean isRenewed) throws Exception {
     var released = Path.of("src/test/resources/released", release, "python-project");
     var script = Files.readString(released.resolve("order_totals.py"));
