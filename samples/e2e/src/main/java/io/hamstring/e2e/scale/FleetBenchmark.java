@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 
 /** Grows a fleet, restarts the operator and kills workers, and reports what each step costs. */
@@ -15,11 +16,13 @@ final class FleetBenchmark {
 
   private static final Duration SCRAPE_INTERVAL = Duration.ofSeconds(5);
   private static final Duration STEADY_TIME = Duration.ofSeconds(10);
+  private static final int EDITS = 100;
 
   private final FleetOptions options;
   private final SimulatedFleet fleet;
   private final Admin admin;
   private final PrintStream out;
+  private final FleetLimits limits;
   private OperatorProcess operator;
 
   FleetBenchmark(FleetOptions options, SimulatedFleet fleet, Admin admin, PrintStream out) {
@@ -27,6 +30,7 @@ final class FleetBenchmark {
     this.fleet = fleet;
     this.admin = admin;
     this.out = out;
+    limits = new FleetLimits(out);
   }
 
   void run() throws IOException {
@@ -34,6 +38,10 @@ final class FleetBenchmark {
     out.println("no pipelines: " + operator.size());
     grow();
     hold();
+    // Each login has two Kafka clients. A thread for each request would be far above the limit.
+    limits.check("started threads", operator.startedThreads(), 1_000 + 2 * clients());
+    limits.check(
+        "heap after a collection, MiB", operator.liveHeapMebibytes(), 64 + options.pipelines);
     if (options.profile != null) {
       operator.writeProfile(options.profile);
     }
@@ -41,6 +49,17 @@ final class FleetBenchmark {
     var millis = fleet.servers().mortal().stream().map(this::millisUntilFenced).toList();
     out.println("from a closed connection to the fenced worker, ms: " + millis);
     out.println("at the end: " + operator.size());
+    limits.check(
+        "from an edit to its Deployment, slowest, ms",
+        IntStream.range(0, EDITS).mapToLong(this::millisUntilApplied).max().orElseThrow(),
+        5_000);
+    limits.requireAllMet();
+  }
+
+  private long millisUntilApplied(int edit) {
+    long began = System.nanoTime();
+    fleet.scale(edit % options.pipelines, 2 + edit / options.pipelines);
+    return since(began).toMillis();
   }
 
   private void grow() {
@@ -98,6 +117,7 @@ final class FleetBenchmark {
         (last.cpuSeconds() - first.cpuSeconds()) / seconds,
         seconds * clients() / (last.polls() - first.polls()),
         operator.size());
+    limits.check("one poll, s", last.secondsPerPollSince(first), 10);
     if (!isHealthy(last)) {
       throw new IllegalStateException("not all pipelines are healthy, although nothing changes");
     }

@@ -8,6 +8,7 @@ import io.hamstring.broker.BrokerProcess;
 import io.hamstring.broker.BrokerSecurity;
 import io.hamstring.operator.KubernetesClientFactory;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -49,7 +50,8 @@ public final class FleetMain implements Callable<Integer> {
     try (var broker = BrokerProcess.start(brokerOptions().with(security));
         var admin = Admin.create(Map.of("bootstrap.servers", broker.internalServers()));
         var client = KubernetesClientFactory.create(config);
-        var servers = new WorkerServers()) {
+        // The cluster has a network of its own.
+        var servers = new WorkerServers(new InetSocketAddress(8080))) {
       // Real workers would have made Kafka create its internal topics.
       admin.fenceProducers(List.of("first")).all().get();
       admin.listConsumerGroupOffsets("first").all().get();

@@ -5,9 +5,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * One start of the operator's container, as the node sees it. Reading it fails once it has ended.
@@ -24,7 +26,11 @@ record OperatorProcess(ContainerProcess process) {
    * @param ready the pipelines that are ready
    * @param healthy those that have no problem
    */
-  record Sample(double cpuSeconds, double polls, int ready, int healthy) {
+  record Sample(double cpuSeconds, double polls, double pollSeconds, int ready, int healthy) {
+
+    double secondsPerPollSince(Sample earlier) {
+      return (pollSeconds - earlier.pollSeconds) / (polls - earlier.polls);
+    }
 
     double cpuPerPollSince(Sample earlier) {
       return (cpuSeconds - earlier.cpuSeconds) / (polls - earlier.polls);
@@ -60,6 +66,7 @@ record OperatorProcess(ContainerProcess process) {
       return new Sample(
           process.cpuSecondsWithoutCompiler(),
           sum(lines, "hamstring_cluster_poll_seconds_count", ""),
+          sum(lines, "hamstring_cluster_poll_seconds_sum", ""),
           pipelinesWith(lines, "Ready"),
           pipelinesWith(lines, "Healthy"));
     } catch (IOException ended) {
@@ -96,5 +103,30 @@ record OperatorProcess(ContainerProcess process) {
   /** This collects the garbage. The native memory needs {@code -XX:NativeMemoryTracking}. */
   void writeProfile(Path target) throws IOException {
     process.diagnose(target, "VM.native_memory", "GC.class_histogram", "GC.heap_info");
+  }
+
+  /** The JVM numbers its threads, and starts one for the first diagnostic command. */
+  long startedThreads() throws IOException {
+    return largestNumber("Thread.print", "\" #(\\d+) ");
+  }
+
+  /** This collects the garbage. */
+  long liveHeapMebibytes() throws IOException {
+    return largestNumber("GC.class_histogram", "(?m)^Total +\\d+ +(\\d+)") / (1024 * 1024);
+  }
+
+  private long largestNumber(String command, String pattern) throws IOException {
+    var output = Files.createTempFile("operator", ".txt");
+    try {
+      process.diagnose(output, command);
+      return Pattern.compile(pattern)
+          .matcher(Files.readString(output))
+          .results()
+          .mapToLong(found -> Long.parseLong(found.group(1)))
+          .max()
+          .orElseThrow(() -> new IOException("jcmd " + command + " printed no figure"));
+    } finally {
+      Files.delete(output);
+    }
   }
 }

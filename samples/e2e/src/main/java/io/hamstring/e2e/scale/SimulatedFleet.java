@@ -33,6 +33,29 @@ record SimulatedFleet(
     IntStream.range(from, to).parallel().forEach(this::startWorkers);
   }
 
+  /** Edits the replicas of a pipeline's first stage, and waits until its Deployment has them. */
+  void scale(int number, int replicas) {
+    var name = FleetSpecs.nameOf(number);
+    client
+        .resources(HamstringPipeline.class)
+        .inNamespace(FleetSpecs.NAMESPACE)
+        .withName(name)
+        .patch(
+            PatchContext.of(PatchType.JSON),
+            "[{\"op\":\"replace\",\"path\":\"/spec/stages/0/replicas\",\"value\":%d}]"
+                .formatted(replicas));
+    var deployment =
+        client
+            .apps()
+            .deployments()
+            .inNamespace(FleetSpecs.NAMESPACE)
+            .withName(KubernetesNames.of(name, FleetSpecs.STAGES.get(0)));
+    Waiting.until(
+        "the edit of " + name,
+        Duration.ofMillis(20),
+        () -> deployment.get().getSpec().getReplicas() == replicas);
+  }
+
   private void startWorkers(int number) {
     var pipeline =
         client
@@ -62,7 +85,7 @@ record SimulatedFleet(
         stage.topics.get(0),
         new InetSocketAddress(
             "127.%d.%d.%d".formatted(1 + number / 256, number % 256, position),
-            WorkerServers.SHARED_PORT + (isMortal ? 1 : 0)));
+            servers.sharedPort() + (isMortal ? 1 : 0)));
   }
 
   private void startPod(SimulatedWorker worker) {

@@ -13,22 +13,23 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Answers the operator for the simulated workers, each of which has its own loopback address. */
 final class WorkerServers implements AutoCloseable {
 
-  /** One server answers for all workers with this port. Any other worker gets its own. */
-  static final int SHARED_PORT = 8080;
-
   private static final ObjectMapper JSON = Mappers.acrossReleases().build();
 
   private final Map<InetSocketAddress, byte[]> reports = new ConcurrentHashMap<>();
   private final Map<SimulatedWorker, HttpServer> mortal = new ConcurrentHashMap<>();
   private final HttpServer shared;
 
-  WorkerServers() throws IOException {
+  /** One server answers for all workers with the port of this address. Any other gets its own. */
+  WorkerServers(InetSocketAddress sharedAddress) throws IOException {
     // The operator keeps two connections to each worker.
     System.setProperty("sun.net.httpserver.maxIdleConnections", "100000");
     System.setProperty("sun.net.httpserver.idleInterval", "3600");
     System.setProperty("sun.net.httpserver.nodelay", "true");
-    // The cluster has a network of its own.
-    shared = listen(new InetSocketAddress(SHARED_PORT));
+    shared = listen(sharedAddress);
+  }
+
+  int sharedPort() {
+    return shared.getAddress().getPort();
   }
 
   private HttpServer listen(InetSocketAddress address) throws IOException {
@@ -50,7 +51,7 @@ final class WorkerServers implements AutoCloseable {
   void add(SimulatedWorker worker) {
     try {
       reports.put(worker.address(), JSON.writeValueAsBytes(worker.report()));
-      if (worker.address().getPort() != SHARED_PORT) {
+      if (worker.address().getPort() != sharedPort()) {
         mortal.put(worker, listen(worker.address()));
       }
     } catch (IOException failed) {

@@ -1,10 +1,12 @@
 package io.hamstring.e2e.scale;
 
-import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
+import io.hamstring.contract.names.Incarnation;
+import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
@@ -15,20 +17,18 @@ import java.util.concurrent.Executors;
 public final class InstantDeployments implements ResourceEventHandler<Deployment>, AutoCloseable {
 
   private final KubernetesClient client;
-  private final int reportPort;
+  private final WorkerServers servers;
   private final ExecutorService threads = Executors.newFixedThreadPool(8);
 
-  /**
-   * @param reportPort port of the {@link ReportServer} that answers for all workers
-   */
-  public InstantDeployments(KubernetesClient client, int reportPort) {
+  public InstantDeployments(KubernetesClient client) throws IOException {
     this.client = client;
-    this.reportPort = reportPort;
+    servers = new WorkerServers(new InetSocketAddress("127.0.0.1", 0));
   }
 
   @Override
   public void close() {
     threads.shutdownNow();
+    servers.close();
   }
 
   @Override
@@ -53,32 +53,18 @@ public final class InstantDeployments implements ResourceEventHandler<Deployment
   }
 
   private void createPod(Deployment deployment) {
-    var template = deployment.getSpec().getTemplate();
-    var pod =
-        new PodBuilder()
-            .withNewMetadata()
-            .withName(deployment.getMetadata().getName() + "-0")
-            .withNamespace(deployment.getMetadata().getNamespace())
-            .withLabels(template.getMetadata().getLabels())
-            .withAnnotations(template.getMetadata().getAnnotations())
-            .endMetadata()
-            .withSpec(template.getSpec())
-            .editSpec()
-            .editMatchingContainer(container -> container.getName().equals("worker"))
-            .editFirstPort()
-            .withContainerPort(reportPort)
-            .endPort()
-            .endContainer()
-            .endSpec()
-            .withNewStatus()
-            .withPhase("Running")
-            .withPodIP("127.0.0.1")
-            .addNewCondition()
-            .withType("Ready")
-            .withStatus("True")
-            .endCondition()
-            .endStatus()
-            .build();
+    var id =
+        new Incarnation(
+            deployment.getMetadata().getNamespace(),
+            "p",
+            "s",
+            deployment.getMetadata().getName() + "-0",
+            1);
+    var worker =
+        new SimulatedWorker(
+            id, "group", "in", new InetSocketAddress("127.0.0.1", servers.sharedPort()));
+    servers.add(worker);
+    var pod = worker.podFrom(deployment.getSpec().getTemplate());
     var created = client.resource(pod).create();
     pod.getMetadata().setResourceVersion(created.getMetadata().getResourceVersion());
     client.resource(pod).updateStatus();

@@ -9,7 +9,6 @@ import io.hamstring.broker.BrokerOptions;
 import io.hamstring.broker.BrokerProcess;
 import io.hamstring.cli.apiserver.LocalApiServer;
 import io.hamstring.e2e.scale.InstantDeployments;
-import io.hamstring.e2e.scale.ReportServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -53,7 +52,6 @@ class IdleOperatorTest {
   @TempDir private Path folder;
 
   private BrokerProcess broker;
-  private ReportServer reports;
   private LocalApiServer api;
   private KubernetesClient userClient;
   private InstantDeployments deployments;
@@ -63,13 +61,12 @@ class IdleOperatorTest {
   @BeforeEach
   void start() throws Exception {
     broker = BrokerProcess.start(BrokerOptions.forTests(folder.resolve("broker")));
-    reports = new ReportServer();
     api = LocalApiServer.start();
     try (var definition = IdleOperatorTest.class.getResourceAsStream(CRD_RESOURCE)) {
       api.createCrd(definition);
     }
     userClient = api.client();
-    deployments = new InstantDeployments(userClient, reports.port());
+    deployments = new InstantDeployments(userClient);
     userClient.apps().deployments().inNamespace("default").inform(deployments);
     userClient.resource(pipeline()).create();
     proxy = new FaultyHttpProxy(URI.create(api.url()).getPort());
@@ -84,7 +81,6 @@ class IdleOperatorTest {
     deployments.close();
     userClient.close();
     api.close();
-    reports.close();
     broker.close();
   }
 
