@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.informers.impl.cache.Reflector;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.broker.TcpRelay;
 import io.hamstring.cli.apiserver.LocalApiServer;
 import io.hamstring.operator.HamstringOperator;
 import io.hamstring.operator.KubernetesClientFactory;
@@ -38,7 +39,7 @@ class DeadConnectionsTest {
 
   private static LocalApiServer api;
   private static KubernetesClient userClient;
-  private static FaultyHttpProxy proxy;
+  private static TcpRelay proxy;
   private static KubernetesClient operatorClient;
   private static HamstringOperator operator;
 
@@ -50,7 +51,7 @@ class DeadConnectionsTest {
     }
     userClient = api.client();
     var url = URI.create(api.url());
-    proxy = new FaultyHttpProxy(url.getPort());
+    proxy = new TcpRelay().forwardTo(url.getAuthority());
     operatorClient =
         KubernetesClientFactory.create(
             new ConfigBuilder(api.config())

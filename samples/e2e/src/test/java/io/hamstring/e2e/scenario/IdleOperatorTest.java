@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.broker.BrokerOptions;
 import io.hamstring.broker.BrokerProcess;
+import io.hamstring.broker.TcpRelay;
 import io.hamstring.cli.apiserver.LocalApiServer;
 import io.hamstring.e2e.scale.InstantDeployments;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,11 +53,12 @@ class IdleOperatorTest {
 
   @TempDir private Path folder;
 
+  private final List<String> writes = new CopyOnWriteArrayList<>();
   private BrokerProcess broker;
   private LocalApiServer api;
   private KubernetesClient userClient;
   private InstantDeployments deployments;
-  private FaultyHttpProxy proxy;
+  private TcpRelay proxy;
   private Process operator;
 
   @BeforeEach
@@ -69,7 +72,13 @@ class IdleOperatorTest {
     deployments = new InstantDeployments(userClient);
     userClient.apps().deployments().inNamespace("default").inform(deployments);
     userClient.resource(pipeline()).create();
-    proxy = new FaultyHttpProxy(URI.create(api.url()).getPort());
+    proxy = new TcpRelay().forwardTo(URI.create(api.url()).getAuthority());
+    proxy.onClientData(
+        data ->
+            data.lines()
+                .limit(1)
+                .filter(line -> line.matches("(POST|PUT|PATCH|DELETE) .* HTTP/1.1"))
+                .forEach(writes::add));
   }
 
   @AfterEach
@@ -146,7 +155,7 @@ class IdleOperatorTest {
   }
 
   private List<String> writesBesidesTheLease() {
-    return proxy.writes().stream().filter(line -> !line.contains("/leases")).toList();
+    return writes.stream().filter(line -> !line.contains("/leases")).toList();
   }
 
   @Test
@@ -176,7 +185,7 @@ class IdleOperatorTest {
         .atMost(Duration.ofMinutes(4))
         .during(QUIET_TIME)
         .until(() -> writesBesidesTheLease().equals(before.getAndSet(writesBesidesTheLease())));
-    var leases = proxy.writes().size();
+    var leases = List.copyOf(writes).size();
     var settled = System.nanoTime();
     await()
         .atMost(IDLE_TIME.plusMinutes(1))
@@ -186,7 +195,7 @@ class IdleOperatorTest {
 
     System.out.printf("ready after %.1f s%n", ready.toMillis() / 1000.0);
     assertThat(writesBesidesTheLease()).isEqualTo(before.get());
-    assertThat(proxy.writes()).as("the Lease is renewed").hasSizeGreaterThan(leases);
+    assertThat(List.copyOf(writes)).as("the Lease is renewed").hasSizeGreaterThan(leases);
     assertThat(get(port, "/metrics"))
         .contains("hamstring_operator_unwatched_namespace{namespace=\"*\"} 0.0");
     assertThat(Files.readAllLines(LOG_FILE))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.hamstring.broker.BrokerOptions;
+import io.hamstring.broker.TcpRelay;
 import io.hamstring.contract.records.SourceRecordIds;
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
 import io.hamstring.contract.settings.WorkerSettings.Timeouts;
@@ -50,7 +51,7 @@ class BrokerOutageTest {
   @EnumSource
   void aWorkerReconnectsToBrokersWithNewAddresses(GroupProtocol protocol) throws Exception {
     var options = BrokerOptions.forTests(folder.resolve("broker"));
-    try (var name = TcpRelay.open();
+    try (var name = new TcpRelay();
         var before = TestKafka.start(options)) {
       name.forwardTo(before.broker().bootstrapServers());
       var in = before.createTopic(2);

@@ -1,0 +1,132 @@
+package io.hamstring.broker;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+/** Forwards a loopback port to another one. A test can move, close or silence its connections. */
+public final class TcpRelay implements AutoCloseable {
+
+  private final ServerSocket listener;
+  private final Set<Socket> open = ConcurrentHashMap.newKeySet();
+  private final Set<Socket> silenced = ConcurrentHashMap.newKeySet();
+  private volatile Consumer<String> clientData = data -> {};
+  private volatile int target;
+  private volatile boolean isCutOff;
+
+  /** Opens a relay without a target. */
+  public TcpRelay() {
+    try {
+      listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    } catch (IOException noPort) {
+      throw new UncheckedIOException(noPort);
+    }
+    daemon(this::accept);
+  }
+
+  public int port() {
+    return listener.getLocalPort();
+  }
+
+  public String address() {
+    return "127.0.0.1:" + port();
+  }
+
+  /** Closes the connections, and forwards new ones to an address such as {@code 127.0.0.1:9092}. */
+  public TcpRelay forwardTo(String address) {
+    target = Integer.parseInt(address.substring(address.indexOf(':') + 1));
+    closeConnections();
+    return this;
+  }
+
+  /** Passes each read from a client to the observer, with one character for each byte. */
+  public void onClientData(Consumer<String> observer) {
+    clientData = observer;
+  }
+
+  /** Closes all existing connections; new ones work. */
+  public void closeConnections() {
+    open.forEach(TcpRelay::end);
+  }
+
+  /** Keeps all existing connections open but drops their data; new ones work. */
+  public void dropData() {
+    silenced.addAll(open);
+  }
+
+  /** The same for new connections too, as if the network were cut. */
+  public void dropDataOfAllConnections() {
+    isCutOff = true;
+  }
+
+  @Override
+  public void close() {
+    end(listener);
+    closeConnections();
+  }
+
+  private void accept() {
+    try {
+      while (true) {
+        var client = listener.accept();
+        open.add(client);
+        daemon(() -> connect(client));
+      }
+    } catch (IOException closed) {
+      closeConnections();
+    }
+  }
+
+  private void connect(Socket client) {
+    var server = new Socket();
+    open.add(server);
+    try (client;
+        server) {
+      server.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), target));
+      daemon(() -> forward(server, client, data -> {}));
+      forward(client, server, clientData);
+    } catch (IOException expected) {
+      // The target does not listen, so the client sees its connection close.
+    } finally {
+      open.removeAll(Set.of(client, server));
+    }
+  }
+
+  private void forward(Socket from, Socket to, Consumer<String> observer) {
+    var buffer = new byte[16_384];
+    try (from;
+        to) {
+      int length;
+      while ((length = from.getInputStream().read(buffer)) >= 0) {
+        observer.accept(new String(buffer, 0, length, StandardCharsets.ISO_8859_1));
+        if (!isCutOff && !silenced.contains(from)) {
+          to.getOutputStream().write(buffer, 0, length);
+        }
+      }
+    } catch (IOException expected) {
+      // One side has closed the connection, so both are closed now.
+    }
+  }
+
+  private static void end(Closeable socket) {
+    try {
+      socket.close();
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
+  }
+
+  private static void daemon(Runnable work) {
+    var thread = new Thread(work, "relay");
+    thread.setDaemon(true);
+    thread.start();
+  }
+}
