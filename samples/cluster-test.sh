@@ -6,7 +6,7 @@ usage() {
   cat <<'END'
 Usage: samples/cluster-test.sh [OPTION]...
 
-Tests the whole product on the cluster of the current KUBECONFIG. It installs the operator with the commands of README.md,
+Tests the whole product on the cluster of the current KUBECONFIG. It installs the operator with the commands of the quick start,
 runs two pipelines and the commands of operator/docs/operations.md, kills a worker, deletes a pod, restarts the operator,
 upgrades the release, rolls it back and removes it. Records arrive all the time. At the end, the test checks that no record is
 missing or duplicated. This takes about 10 minutes.
@@ -178,7 +178,7 @@ trap end EXIT
 trap 'exit 130' INT TERM
 trap 'echo "cluster-test.sh: line $LINENO failed: $BASH_COMMAND" >&4' ERR
 
-# --- The commands of README.md -------------------------------------------------------------------------------------------
+# --- The commands of the quick start -------------------------------------------------------------------------------------
 
 # shell_blocks PAGE SECTIONS FILE: writes the shell blocks of these sections to FILE1, FILE2 and so on.
 shell_blocks() {
@@ -189,12 +189,12 @@ shell_blocks() {
     copy { print substr($0, indent) > (file copy) }' "$root/$1"
 }
 
-shell_blocks README.md '^## Quick start on a cluster$' "$work/step-"
+shell_blocks operator/docs/quick-start.md '^## Steps$' "$work/step-"
 number=0
 for command in mvnw 'helm install' samples/kafka.yaml 'kubectl wait' 'send detections' 'show alerts'; do
   number=$((number + 1))
   grep -q "$command" "$work/step-$number" 2>/dev/null ||
-    refuse "step $number of the quick start in README.md has no '$command'; this script has to follow the new steps"
+    refuse "step $number of operator/docs/quick-start.md has no '$command'; this script has to follow the new steps"
 done
 
 # They run in a copy of the files that they name. Its pipelines are changed as a user would change them: for another Kafka, for
@@ -431,10 +431,10 @@ source "$root/samples/cluster-test/release-upgrade.sh"
 
 if $build; then
   echo "Building the images and pushing them to $registry ..."
-  readme_step 1 "$root" || give_up "the images are built and pushed (README.md, step 1)"
+  readme_step 1 "$root" || give_up "the images are built and pushed (quick start, step 1)"
 fi
 
-# The commands of README.md use the current namespace, so the test needs a KUBECONFIG of its own.
+# The commands of the quick start use the current namespace, so the test needs a KUBECONFIG of its own.
 (umask 077 && kubectl config view --raw --minify --flatten >"$work/kubeconfig")
 export KUBECONFIG=$work/kubeconfig
 kubectl config set-context --current --namespace="$namespace" >>"$log"
@@ -448,8 +448,8 @@ for space in "$operator_namespace" "$namespace"; do
 done
 
 began=$SECONDS
-readme_step 2 "$work" || give_up "the operator is installed (README.md, step 2)"
-check_time "the operator is installed and ready (README.md, step 2)" $((SECONDS - began)) 120
+readme_step 2 "$work" || give_up "the operator is installed (quick start, step 2)"
+check_time "the operator is installed and ready (quick start, step 2)" $((SECONDS - began)) 120
 check "helm test" helm test hamstring --namespace "$operator_namespace"
 [ -n "$previous" ] || check "the CRD can be applied again" apply_crd
 check "the status page answers" status_page_answers
@@ -457,17 +457,17 @@ steady=$(operator_state)
 
 began=$SECONDS
 if [ -z "$bootstrap" ]; then
-  readme_step 3 "$work" || give_up "a Kafka broker runs (README.md, step 3)"
+  readme_step 3 "$work" || give_up "a Kafka broker runs (quick start, step 3)"
 else
   run_program check '' check "--bootstrap=$bootstrap"
   finish_program check 60 >>"$log" 2>&1 || give_up "$bootstrap answers, and has no topics that the test would use"
 fi
-readme_step 4 "$work" || give_up "the smallest pipeline is Ready (README.md, step 4)"
+readme_step 4 "$work" || give_up "the smallest pipeline is Ready (quick start, step 4)"
 check_time "the smallest pipeline is Ready, with its Kafka (steps 3 and 4)" $((SECONDS - began)) 180
 if [ -z "$bootstrap" ]; then
-  readme_step 5 "$work" || give_up "sample records are sent (README.md, step 5)"
-  readme_step 6 "$work" || give_up "their results are shown (README.md, step 6)"
-  check "each sample record has one result (README.md, steps 5 and 6)" test "$(grep -c '"sample-[123]"' "$log")" = 3
+  readme_step 5 "$work" || give_up "sample records are sent (quick start, step 5)"
+  readme_step 6 "$work" || give_up "their results are shown (quick start, step 6)"
+  check "each sample record has one result (quick start, steps 5 and 6)" test "$(grep -c '"sample-[123]"' "$log")" = 3
 fi
 
 if takes_part operations; then

@@ -24,6 +24,6 @@ class ReadmeTest {
     assertThat(specResolution.problems()).isEmpty();
     assertThat(specResolution.warnings()).isEmpty();
     assertThat(specResolution.pipeline())
-        .hasValueSatisfying(pipeline -> assertThat(pipeline.stages()).hasSize(7));
+        .hasValueSatisfying(pipeline -> assertThat(pipeline.stages()).hasSize(1));
   }
 }

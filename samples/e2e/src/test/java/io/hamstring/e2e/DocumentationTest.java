@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.hamstring.cli.runtime.LocalRunMain;
 import io.hamstring.contract.BuildInfo;
+import io.hamstring.e2e.compatibility.Release;
 import io.hamstring.e2e.drill.DrillMain;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,6 +62,19 @@ class DocumentationTest {
   }
 
   @Test
+  void releasedLinksStillWork() throws IOException {
+    for (var page : Release.SIXTH.tree("links.yaml").properties()) {
+      var anchors = anchors(ROOT.resolve(page.getKey()));
+      page.getValue()
+          .valueStream()
+          .map(JsonNode::asText)
+          .filter(anchor -> !anchors.contains(anchor))
+          .forEach(anchor -> problems.add(page.getKey() + " needs <a id=\"" + anchor + "\"></a>"));
+    }
+    assertThat(problems).isEmpty();
+  }
+
+  @Test
   void diagramsAreWellFormed() throws IOException {
     for (var page : pages()) {
       for (var block : blocks(page, "mermaid")) {
@@ -102,7 +116,7 @@ class DocumentationTest {
   void clusterCommandsAreTestedInACluster() throws IOException {
     var tested =
         new TreeSet<>(clusterCommands(Files.readString(ROOT.resolve("samples/cluster-test.sh"))));
-    for (var page : List.of("README.md", "operator/docs/operations.md")) {
+    for (var page : List.of("operator/docs/quick-start.md", "operator/docs/operations.md")) {
       commands(ROOT.resolve(page)).forEach(command -> tested.addAll(clusterCommands(command)));
     }
     for (var page : pages()) {
@@ -236,7 +250,7 @@ class DocumentationTest {
     return BLOCK.matcher(Files.readString(page)).replaceAll("");
   }
 
-  /** The anchors that GitHub creates for the headings of a page. */
+  /** The anchors that GitHub creates for the headings of a page, and those that it sets. */
   private static List<String> anchors(Path page) throws IOException {
     var anchors = new ArrayList<String>();
     for (var heading : findAll(HEADING, withoutBlocks(page))) {
@@ -245,6 +259,8 @@ class DocumentationTest {
       var repeated = anchors.stream().filter(anchor::equals).count();
       anchors.add(repeated == 0 ? anchor : anchor + "-" + repeated);
     }
+    findAll(Pattern.compile("<a id=\"([^\"]+)\">"), withoutBlocks(page))
+        .forEach(explicit -> anchors.add(explicit.group(1)));
     return anchors;
   }
 

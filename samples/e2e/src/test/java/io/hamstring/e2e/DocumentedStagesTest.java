@@ -24,16 +24,34 @@ class DocumentedStagesTest {
   @TempDir private Path folder;
 
   @Test
-  void stageOfTheReadmeCountsTheAlertsOfEachClient() throws Exception {
+  void stageOfTheReadmeCountsTheOrdersOfEachCustomer() throws Exception {
     var page = Files.readString(Path.of("../../README.md"));
-    var stage = StageTestDriver.withState(compileFirstExample(page, "AlertCounter"));
+    var stage = StageTestDriver.withState(compileFirstExample(page, "OrderCounter"));
 
-    stage.process(List.of(stage.record("192.0.2.1", "{}")));
+    stage.process(List.of(stage.record("ada", "{}")));
     stage.restart();
-    var result =
-        stage.process(List.of(stage.record("192.0.2.2", "{}"), stage.record("192.0.2.1", "{}")));
+    var result = stage.process(List.of(stage.record("bob", "{}"), stage.record("ada", "{}")));
 
     assertThat(result.outputs()).map(output -> output.text()).containsExactly("1", "2");
+  }
+
+  @Test
+  void duplicatesAreDroppedAcrossARestartUntilTheirIdExpires() throws Exception {
+    var page = Files.readString(Path.of("../../operator/docs/state.md"));
+    var section = page.substring(page.indexOf("## Deduplication"));
+    var stage = StageTestDriver.withState(compileFirstExample(section, "Deduplicate"));
+    var noon = Instant.parse("2026-03-01T12:00:00Z");
+
+    stage.process(List.of(stage.record("a", "first", noon)));
+    stage.restart();
+    var result =
+        stage.process(
+            List.of(
+                stage.record("a", "again", noon.plusSeconds(3_599)),
+                stage.record("b", "other", noon.plusSeconds(3_599)),
+                stage.record("a", "later", noon.plusSeconds(3_601))));
+
+    assertThat(result.outputs()).map(output -> output.text()).containsExactly("other", "later");
   }
 
   @Test

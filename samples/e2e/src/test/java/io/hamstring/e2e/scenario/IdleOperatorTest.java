@@ -185,7 +185,7 @@ class IdleOperatorTest {
         .atMost(Duration.ofMinutes(4))
         .during(QUIET_TIME)
         .until(() -> writesBesidesTheLease().equals(before.getAndSet(writesBesidesTheLease())));
-    var leases = List.copyOf(writes).size();
+    var leases = writes.size();
     var settled = System.nanoTime();
     await()
         .atMost(IDLE_TIME.plusMinutes(1))
@@ -195,7 +195,7 @@ class IdleOperatorTest {
 
     System.out.printf("ready after %.1f s%n", ready.toMillis() / 1000.0);
     assertThat(writesBesidesTheLease()).isEqualTo(before.get());
-    assertThat(List.copyOf(writes)).as("the Lease is renewed").hasSizeGreaterThan(leases);
+    assertThat(writes).as("the Lease is renewed").hasSizeGreaterThan(leases);
     assertThat(get(port, "/metrics"))
         .contains("hamstring_operator_unwatched_namespace{namespace=\"*\"} 0.0");
     assertThat(Files.readAllLines(LOG_FILE))
