@@ -259,7 +259,7 @@ class WorkerConnectionsTest {
     assertThat(connections.isAnotherReachable()).isFalse();
   }
 
-  /** Prints what idle connections cost. operator/docs/performance.md has the command. */
+  /** Prints what idle connections cost. worker-image/bench/README.md has the command. */
   @Test
   @Tag("nightly")
   void costOfIdleConnections() throws IOException {
