@@ -1397,6 +1397,11 @@ spec:
                           maximum: 1000
                           minimum: 1
                           type: integer
+                        maxConsecutive:
+                          description: "How many records in a row a partition may give up, as dead letters or with then: skip. The next failing record blocks the partition, so that one mistake cannot drain a topic. Without it, there is no limit."
+                          maximum: 1000000000
+                          minimum: 1
+                          type: integer
                         maxRetryDelay:
                           default: 5s
                           description: Delay at which retryDelay stops doubling.

@@ -308,6 +308,14 @@ public class StageSpec extends ApiObject {
     public Boolean rejectDataErrors;
 
     @JsonPropertyDescription(
+        "How many records in a row a partition may give up, as dead letters or with then: skip. "
+            + "The next failing record blocks the partition, so that one mistake cannot drain a "
+            + "topic. Without it, there is no limit.")
+    @Min(1)
+    @Max(1_000_000_000)
+    public Integer maxConsecutive;
+
+    @JsonPropertyDescription(
         "Topic for records that the stage rejects, or gives up after maxAttempts and "
             + "outageTolerance. The stage then continues with the "
             + "next record. The operator creates the topic.")

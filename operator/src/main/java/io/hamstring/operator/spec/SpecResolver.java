@@ -269,7 +269,8 @@ public final class SpecResolver {
         poison.deadLetterTopic,
         OnPoison.Then.valueOf(poison.then.name()),
         new OnPoison.Retry(delay, maxDelay, parse(poison.outageTolerance)),
-        poison.rejectDataErrors);
+        poison.rejectDataErrors,
+        Objects.requireNonNullElse(poison.maxConsecutive, 0));
   }
 
   /** Null if the stage writes no monitoring rows. */

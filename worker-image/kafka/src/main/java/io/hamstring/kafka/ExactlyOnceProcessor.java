@@ -205,6 +205,20 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
     }
 
     /**
+     * How many records in a row a partition may send to the dead-letter topic. The next failing
+     * record blocks the partition, so that one mistake cannot drain a topic. By default there is no
+     * limit.
+     */
+    public Builder maxConsecutive(int records) {
+      if (records < 1) {
+        throw new IllegalArgumentException(
+            "maxConsecutive(...) needs at least 1; leave it out for no limit");
+      }
+      onPoison = onPoison.withMaxConsecutive(records);
+      return this;
+    }
+
+    /**
      * How often a record that throws is tried, and the delay, which doubles up to {@code maxDelay}.
      * The defaults are 3, 100 ms and 5 s.
      */

@@ -361,9 +361,15 @@ public record WorkerSettings(
    * @param deadLetterTopic topic for such records, or null
    * @param then what happens without a dead-letter topic
    * @param rejectDataErrors whether a parse error, a null pointer or the like rejects its record
+   * @param maxConsecutive how many records in a row a partition may give up; 0 for no limit
    */
   public record OnPoison(
-      int maxAttempts, String deadLetterTopic, Then then, Retry retry, boolean rejectDataErrors) {
+      int maxAttempts,
+      String deadLetterTopic,
+      Then then,
+      Retry retry,
+      boolean rejectDataErrors,
+      int maxConsecutive) {
 
     public static final OnPoison DEFAULT = new OnPoison(3, null, Then.STOP);
 
@@ -372,19 +378,23 @@ public record WorkerSettings(
     }
 
     public OnPoison(int maxAttempts, String deadLetterTopic, Then then, Retry retry) {
-      this(maxAttempts, deadLetterTopic, then, retry, false);
+      this(maxAttempts, deadLetterTopic, then, retry, false, 0);
     }
 
     public OnPoison withDeadLetterTopic(String topic) {
-      return new OnPoison(maxAttempts, topic, then, retry, rejectDataErrors);
+      return new OnPoison(maxAttempts, topic, then, retry, rejectDataErrors, maxConsecutive);
     }
 
     public OnPoison withRetries(int attempts, Retry times) {
-      return new OnPoison(attempts, deadLetterTopic, then, times, rejectDataErrors);
+      return new OnPoison(attempts, deadLetterTopic, then, times, rejectDataErrors, maxConsecutive);
     }
 
     public OnPoison rejectingDataErrors() {
-      return new OnPoison(maxAttempts, deadLetterTopic, then, retry, true);
+      return new OnPoison(maxAttempts, deadLetterTopic, then, retry, true, maxConsecutive);
+    }
+
+    public OnPoison withMaxConsecutive(int records) {
+      return new OnPoison(maxAttempts, deadLetterTopic, then, retry, rejectDataErrors, records);
     }
 
     /**

@@ -98,7 +98,9 @@ final class RandomSettings {
             new OnPoison.Retry(
                 Duration.ofMillis(random.nextInt(1, 1000)),
                 Duration.ofSeconds(random.nextInt(1, 60)),
-                Duration.ofMinutes(random.nextInt(3)))),
+                Duration.ofMinutes(random.nextInt(3))),
+            random.nextBoolean(),
+            random.nextInt(3) * 100),
         mapOf(this::userValue),
         random.nextBoolean(),
         new WorkerSettings.RecordLimits(random.nextInt(3) * 512, random.nextInt(3) * 1_000),

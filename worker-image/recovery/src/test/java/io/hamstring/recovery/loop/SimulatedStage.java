@@ -162,7 +162,8 @@ final class SimulatedStage {
                     programs.rejectsDataErrors()
                         ? OnPoison.Retry.DEFAULT.outageTolerance()
                         : TOLERANCE),
-                programs.rejectsDataErrors()),
+                programs.rejectsDataErrors(),
+                0),
             Map.of(),
             setup.startsAsStandby(),
             setup.recordLimits(),

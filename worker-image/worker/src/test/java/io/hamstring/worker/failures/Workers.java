@@ -152,7 +152,8 @@ record Workers(
             topics.deadLetters(),
             OnPoison.DEFAULT.then(),
             new OnPoison.Retry(retry.delay(), retry.maxDelay(), settings.tolerance()),
-            settings.rejectsDataErrors());
+            settings.rejectsDataErrors(),
+            0);
     var outputs = List.of(new Output(topics.output(), StageType.CUSTOM));
     var times = Timeouts.DEFAULT;
     return new WorkerSettings(
