@@ -6,6 +6,7 @@ import io.hamstring.operator.spec.ReplicaPolicy.Autoscaled;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * Computes the number of workers of a stage: {@code (arrivalRate + lag / targetDrain) /
@@ -87,12 +88,16 @@ public record Autoscaler(Duration patience) {
 
   private ScalingDecision decideTowards(
       Autoscaled bounds, int wanted, StageLoad load, ScalingDecision state, Instant now) {
-    var figures = figures(bounds, load, state, wanted);
+    var remedy = remedy(bounds, load, state.workerRate(), wanted);
+    var figures =
+        figures(bounds, load, state, wanted)
+            + remedy.map(text -> "; that is not enough, and " + text).orElse("");
     if (wanted > state.replicas()) {
       return state.scaledTo(wanted, ScalingReason.GREW, figures, now);
     }
     if (wanted == state.replicas()) {
-      return state.fewerNeeded(null, 0).unchanged(ScalingReason.FITS, figures, now);
+      var reason = remedy.isPresent() ? ScalingReason.AT_MAXIMUM : ScalingReason.FITS;
+      return state.fewerNeeded(null, 0).unchanged(reason, figures, now);
     }
     var since = state.fewerNeededSince() == null ? now : state.fewerNeededSince();
     var most =
@@ -102,19 +107,39 @@ public record Autoscaler(Duration patience) {
         : state.fewerNeeded(since, most).unchanged(ScalingReason.WAITS, figures, now);
   }
 
-  /** The smallest number of workers that can process the load. */
+  /** The smallest number of workers that can process the load, or else the most it may have. */
   private static int wanted(Autoscaled bounds, StageLoad load, double rate) {
     if (load.partitions() == 0) {
       return bounds.min();
     }
+    var each = Math.max(1, partitionsPerWorker(bounds, load, rate));
+    return bounds.clamped(dividedUp(load.partitions(), each));
+  }
+
+  /** How many whole partitions one worker can keep up with; 0 if one is too much. */
+  private static int partitionsPerWorker(Autoscaled bounds, StageLoad load, double rate) {
     var perSecond =
         load.arrivalRate().getAsDouble()
             + load.lag().value() / Math.max(1, bounds.targetDrain().toMillis() / 1000.0);
-    var share = perSecond == 0 ? load.partitions() : rate * load.partitions() / perSecond;
-    var each = (int) Math.max(1, Math.min(load.partitions(), Math.floor(share)));
-    var even = (load.partitions() + each - 1) / each;
-    // Leave out workers that do not lower the largest number of partitions per worker.
-    return bounds.clamped(withoutIdleWorkers(load.partitions(), bounds.clamped(even)));
+    return perSecond <= rate ? load.partitions() : (int) (rate * load.partitions() / perSecond);
+  }
+
+  /** What helps if the load is too high for this number of workers; empty if it fits. */
+  private static Optional<String> remedy(
+      Autoscaled bounds, StageLoad load, Double rate, int workers) {
+    int busiest = dividedUp(load.partitions(), workers);
+    if (rate == null || busiest <= partitionsPerWorker(bounds, load, rate)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        busiest == 1
+            ? "each partition has its own worker: speed up the stage, or add partitions"
+            : "the busiest worker has %s partitions: raise autoscaling.maxReplicas to at least %s"
+                .formatted(busiest, dividedUp(load.partitions(), busiest - 1)));
+  }
+
+  private static int dividedUp(int dividend, int divisor) {
+    return (dividend + divisor - 1) / divisor;
   }
 
   /** The smallest number of workers with the same largest number of partitions per worker. */
@@ -122,8 +147,7 @@ public record Autoscaler(Duration patience) {
     if (partitions == 0 || workers <= 0) {
       return Math.max(0, workers);
     }
-    var each = (partitions + workers - 1) / workers;
-    return (partitions + each - 1) / each;
+    return dividedUp(partitions, dividedUp(partitions, workers));
   }
 
   private static String figures(

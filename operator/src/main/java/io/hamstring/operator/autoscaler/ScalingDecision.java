@@ -3,6 +3,8 @@ package io.hamstring.operator.autoscaler;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
+import com.fasterxml.jackson.databind.util.StdConverter;
 import java.time.Instant;
 
 /**
@@ -21,7 +23,8 @@ import java.time.Instant;
 @JsonIgnoreProperties({"message", "unsettledSince"})
 public record ScalingDecision(
     int replicas,
-    @JsonProperty(required = true) ScalingReason reason,
+    @JsonProperty(required = true) @JsonSerialize(converter = StoredReason.class)
+        ScalingReason reason,
     String message,
     @JsonProperty(required = true) Instant at,
     Double workerRate,
@@ -74,6 +77,14 @@ public record ScalingDecision(
     return new ScalingDecision(to, newReason, newMessage, now, workerRate, null, 0, null);
   }
 
+  /** After a rollback, version 0.1.0 would discard the whole memory for a reason that it lacks. */
+  static final class StoredReason extends StdConverter<ScalingReason, ScalingReason> {
+    @Override
+    public ScalingReason convert(ScalingReason reason) {
+      return reason == ScalingReason.AT_MAXIMUM ? ScalingReason.FITS : reason;
+    }
+  }
+
   /**
    * Why the autoscaler chose the number of workers. The texts are part of the status and stay
    * stable.
@@ -82,6 +93,8 @@ public record ScalingDecision(
     /** No poll result yet; the number of workers stays the same. */
     NOTHING_SEEN("NotObservedYet"),
     FITS("LoadFits"),
+    /** The stage has all workers that it may have, and the load needs more. */
+    AT_MAXIMUM("MaximumReached"),
     GREW("LoadIncreased"),
     /** Fewer workers were enough for long enough. */
     SHRANK("LoadDecreased"),

@@ -4,6 +4,7 @@ import static io.hamstring.operator.telemetry.StageObservations.T0;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.operator.autoscaler.ScalingDecision.ScalingReason;
+import io.hamstring.operator.spec.Mappers;
 import io.hamstring.operator.spec.ReplicaPolicy.Autoscaled;
 import io.hamstring.operator.telemetry.MaybeUnknownLong;
 import java.time.Duration;
@@ -56,12 +57,10 @@ class AutoscalerTest {
           1, 9, 12, 410,     0, 100, 6
           # never more than there are partitions, or than the spec allows, or fewer
           1, 9, 6, 9999,     0, 100, 6
-          1, 5, 6, 9999,     0, 100, 3
+          1, 5, 6, 9999,     0, 100, 5
+          1, 4, 6,  310,     0, 100, 4
           4, 9, 6, 9999, 99999, 100, 6
           2, 9, 6,    0,     0, 100, 2
-          1, 1, 6, 9999,     0, 100, 1
-          # one partition keeps one worker busy at most
-          1, 9, 1, 9999,     0, 100, 1
           """)
   void numberOfWorkersFollowsTheLoad(
       int min, int max, int partitions, double arriving, long lag, double rate, int expected) {
@@ -69,6 +68,30 @@ class AutoscalerTest {
 
     assertThat(state.replicas()).isEqualTo(expected);
     assertThat(state.reason()).isEqualTo(expected == min ? ScalingReason.FITS : ScalingReason.GREW);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "4,  6, 4, raise autoscaling.maxReplicas to at least 6",
+    "5,  6, 5, raise autoscaling.maxReplicas to at least 6",
+    "1,  6, 1, raise autoscaling.maxReplicas to at least 2",
+    "4, 12, 4, raise autoscaling.maxReplicas to at least 6",
+    "9,  6, 6, each partition has its own worker",
+    "9,  1, 1, each partition has its own worker"
+  })
+  void overloadedStageKeepsItsMaximumAndNamesWhatHelps(
+      int max, int partitions, int workers, String remedy) {
+    var state = with(1, 100.0);
+    for (int second = 0; second <= 600; second += 300) {
+      state = next(bounds(1, max), load(partitions, 9999, 25_600), state, second);
+    }
+
+    assertThat(state.replicas()).isEqualTo(workers);
+    assertThat(state.reason().id()).isEqualTo("MaximumReached");
+    assertThat(state.message()).contains(remedy);
+    assertThat(Mappers.acrossReleases().build().valueToTree(state).path("reason").asText())
+        .as("the stored reason, which version 0.1.0 must know")
+        .isEqualTo("FITS");
   }
 
   @Test
