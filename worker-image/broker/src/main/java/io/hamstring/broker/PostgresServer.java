@@ -19,7 +19,7 @@ import java.util.TreeMap;
  * A PostgreSQL server (the Debian package) on a free loopback port. Its data is in a temporary
  * folder until it is closed. PostgreSQL refuses to run as root, so root runs it as {@code nobody}.
  */
-public final class PostgresServer extends ServerProcess {
+public final class PostgresServer extends DatabaseServer {
 
   /** The superuser. */
   public static final String USER = "postgres";
@@ -76,12 +76,22 @@ public final class PostgresServer extends ServerProcess {
         .with("ssl_key_file", folder.resolve("server.key").toString());
   }
 
-  /** The JDBC URL of a database; it does not change when the server restarts. */
+  @Override
   public String url(String database) {
     return "jdbc:postgresql://" + HOST + ":" + port + "/" + database;
   }
 
-  /** Runs statements as {@link #USER}. Returns one line per row, with | between the columns. */
+  @Override
+  public String user() {
+    return USER;
+  }
+
+  @Override
+  public void createDatabase(String name) {
+    query("postgres", "CREATE DATABASE " + name);
+  }
+
+  @Override
   public String query(String database, String sql) {
     return run(sql, "psql", "-XAtq", "-v", "ON_ERROR_STOP=1", "-d", database);
   }
@@ -172,13 +182,7 @@ public final class PostgresServer extends ServerProcess {
   @Override
   public void close() {
     kill();
-    try (var files = Files.walk(folder)) {
-      for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot delete " + folder, e);
-    }
+    delete(folder);
   }
 
   private String run(String input, String program, String... arguments) {
@@ -228,14 +232,6 @@ public final class PostgresServer extends ServerProcess {
   private static Path handOver(Path file) throws IOException {
     var users = file.getFileSystem().getUserPrincipalLookupService();
     return IS_ROOT ? Files.setOwner(file, users.lookupPrincipalByName(UNPRIVILEGED_USER)) : file;
-  }
-
-  static String read(Path file) {
-    try {
-      return Files.readString(file);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   private Path data() {
