@@ -60,12 +60,17 @@ final class RetentionInheritance {
     return failuresOf(topic)
         .allMatch(
             failure ->
-                AdminErrorClassifier.isMissingTopic(failure)
-                    || AdminErrorClassifier.isNotAuthorized(failure));
+                AdminErrorClassifier.isMissingTopic(failure) || refusalOf(failure).isPresent());
   }
 
-  boolean isDenied(RequiredTopic topic) {
-    return failuresOf(topic).anyMatch(AdminErrorClassifier::isNotAuthorized);
+  /** Why the topic cannot inherit a retention; empty if it can. */
+  Optional<String> refusalFor(RequiredTopic topic) {
+    return failuresOf(topic).flatMap(failure -> refusalOf(failure).stream()).findFirst();
+  }
+
+  private static Optional<String> refusalOf(Exception failure) {
+    return AdminErrorClassifier.refusalOf(
+        failure, "DescribeConfigs", "DescribeConfigs on the input topics");
   }
 
   private Stream<Exception> failuresOf(RequiredTopic topic) {

@@ -170,9 +170,9 @@ public record TopicProvisioner(Admin admin, Consumer<TopicWarning> warnings, Set
     if (replicas < topic.replicationFactor()) {
       warnings.accept(TopicWarning.fewerReplicas(topic, replicas));
     }
-    if (retention.isDenied(topic)) {
-      warnings.accept(TopicWarning.defaultRetention(topic));
-    }
+    retention
+        .refusalFor(topic)
+        .ifPresent(cause -> warnings.accept(TopicWarning.defaultRetention(topic, cause)));
   }
 
   private static void recordFailure(

@@ -38,12 +38,13 @@ public record TopicWarning(RequiredTopic topic, String reason, String text) {
             .formatted(partitions, topic.partitions()));
   }
 
-  static TopicWarning defaultRetention(RequiredTopic topic) {
+  static TopicWarning defaultRetention(RequiredTopic topic, String cause) {
     return new TopicWarning(
         topic,
         "RetentionNotInherited",
-        "created with the brokers' default retention, because the operator lacks"
-            + " DescribeConfigs on the input topics; if those keep records for longer,"
+        "created with the brokers' default retention, because "
+            + cause
+            + "; if the inputs keep records for longer,"
             + " raise retention.ms with kafka-configs.sh");
   }
 }

@@ -30,6 +30,7 @@ import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListTransactionsOptions;
 import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.TransactionListing;
 import org.apache.kafka.clients.admin.TransactionState;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.IsolationLevel;
@@ -150,13 +151,28 @@ public final class KafkaStageGroup implements StageGroup {
                 id -> requests.removeMember(stage.group(), id, "the stage is stopped for a replay"))
             .toList();
     removals.forEach(removal -> await("remove workers from group " + stage.group(), removal));
-    var ongoing = new ListTransactionsOptions().filterStates(List.of(TransactionState.ONGOING));
-    for (var transaction : await("list transactions", admin.listTransactions(ongoing).all())) {
+    for (var transaction : openTransactions()) {
       var id = transaction.transactionalId();
       if (Incarnation.ofTransactionalId(id).filter(this::isOfThisStage).isPresent()) {
         await("fence the transactional id " + id, requests.fenceProducer(id));
       }
     }
+  }
+
+  /** Where brokers cannot list them, they time out, and {@link #stableOffsets} waits for that. */
+  private Collection<TransactionListing> openTransactions() {
+    var ongoing = new ListTransactionsOptions().filterStates(List.of(TransactionState.ONGOING));
+    var listed =
+        admin
+            .listTransactions(ongoing)
+            .all()
+            .toCompletionStage()
+            .exceptionallyCompose(
+                failure ->
+                    AdminErrorClassifier.isUnsupported(failure)
+                        ? CompletableFuture.completedStage(List.of())
+                        : CompletableFuture.failedStage(failure));
+    return await("list transactions", listed.toCompletableFuture());
   }
 
   private Collection<MemberDescription> ownMembers() {
