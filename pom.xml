@@ -23,9 +23,11 @@
     <module>worker-image/deprecated-api</module>
     <module>worker-image/recovery</module>
     <module>worker-image/broker</module>
+    <module>worker-image/older-brokers/3.7</module>
     <module>worker-image/older-brokers/3.9</module>
     <module>worker-image/older-brokers/4.0</module>
     <module>worker-image/kafka</module>
+    <module>worker-image/aws-login</module>
     <module>worker-image/stage-support</module>
     <module>worker-image/dns-traffic</module>
     <module>worker-image/dns-stages</module>
@@ -58,6 +60,7 @@
     <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
+    <aws-sdk.version>2.59.7</aws-sdk.version>
     <bouncycastle.version>1.85</bouncycastle.version>
     <cel.version>0.14.0</cel.version>
     <fabric8.version>7.9.0</fabric8.version>
@@ -105,6 +108,13 @@
         <groupId>com.fasterxml.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
         <version>${jackson.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>bom</artifactId>
+        <version>${aws-sdk.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

@@ -31,7 +31,7 @@ command -v "$java" >/dev/null 2>&1 || fail "no Java found; install JDK 17 or new
 
 modules="$module crds operator operator/convert operator/cli worker-image/contract worker-image/stage-api worker-image/deprecated-api worker-image/recovery worker-image/broker worker-image/kafka
   worker-image/stage-support worker-image/dns-traffic worker-image/dns-stages worker-image/clickhouse-sink worker-image/jdbc
-  worker-image/formats worker-image/worker"
+  worker-image/aws-login worker-image/formats worker-image/worker"
 
 up_to_date() {
   [ -f "$stamp" ] && [ -f "$run_path" ] && [ -f "$worker_path" ] || return 1

@@ -116,11 +116,16 @@ utf8_locale() {
 
 # The paths are relative because the class path must be identical when the archive is created and when it is used.
 class_path() {
-  (cd "$app" && find classpath libs -name '*.jar' | LC_ALL=C sort | tr '\n' ':')
+  (cd "$app" && find classpath libs -name '*.jar' ! -exec grep -qF software/amazon/ {} \; -print | LC_ALL=C sort | tr '\n' ':')
+}
+
+# These follow the user's jars, so that a stage keeps its own version of AWS's SDK.
+aws_class_path() {
+  (cd "$app" && find libs -name '*.jar' -exec grep -qF software/amazon/ {} \; -print | LC_ALL=C sort | sed 's/^/:/' | tr -d '\n')
 }
 
 arguments() {
-  printf '%s\n' "-XX:Flags=jvm.flags" -cp "$(class_path)$jars/*" "$main" >"$app/java.args"
+  printf '%s\n' "-XX:Flags=jvm.flags" -cp "$(class_path)$jars/*$(aws_class_path)" "$main" >"$app/java.args"
   # Defaults, which JDK_JAVA_OPTIONS can override.
   printf '%s\n' MaxRAMPercentage=66 -UsePerfData +ExitOnOutOfMemoryError +ErrorFileToStderr >"$app/jvm.flags"
   # A third of the initial heap is the young generation, which would otherwise stay too small for records in flight.

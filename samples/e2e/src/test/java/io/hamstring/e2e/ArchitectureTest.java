@@ -29,6 +29,7 @@ class ArchitectureTest {
           .allow("contract")
           .allow("stage")
           .allow("recovery", "contract", "stage")
+          .allow("aws")
           .allow("broker")
           .allow("kafka", "contract", "recovery", "stage")
           .allow("support", "contract", "stage")

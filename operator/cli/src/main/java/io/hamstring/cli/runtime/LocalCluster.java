@@ -121,8 +121,8 @@ public final class LocalCluster implements AutoCloseable {
   /** Returns the command that runs a worker here, with {@code more} entries of the class path. */
   public static List<String> workerCommand(List<Path> more) throws IOException {
     var classPath = new StringJoiner(File.pathSeparator);
-    Installation.current().workerClassPath().forEach(path -> classPath.add(path.toString()));
-    more.forEach(path -> classPath.add(path.toString()));
+    WorkerClassPath.of(Installation.current().workerClassPath(), more)
+        .forEach(path -> classPath.add(path.toString()));
     return List.of(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
         "-Xms32m",
