@@ -38,8 +38,8 @@ final class ClusterCapabilities {
 
   private static final String OFFSETS_RETENTION = "offsets.retention.minutes";
 
-  /** The level of {@code 3.9-IV0}, the only metadata version of Kafka 3.9. */
-  private static final long METADATA_VERSION_3_9 = 21;
+  /** The level of {@code 3.7-IV4}, the highest metadata version of Kafka 3.7. */
+  private static final long METADATA_VERSION_3_7 = 19;
 
   /** The level of {@code 4.0-IV3}, the first metadata version of Kafka 4.0. */
   private static final long METADATA_VERSION_4_0 = 25;
@@ -119,8 +119,8 @@ final class ClusterCapabilities {
 
   /** Why the cluster does not meet the needs of a pipeline, and what to do; empty if it does. */
   String incompatibilityWith(GroupProtocol protocol, Duration transactionTimeout) {
-    if (isBelow(METADATA_VERSION, METADATA_VERSION_3_9)) {
-      return "the brokers are older than Kafka 3.9, the oldest version that the workers support; upgrade them";
+    if (isBelow(METADATA_VERSION, METADATA_VERSION_3_7)) {
+      return "the brokers are older than Kafka 3.7, the oldest version that the workers support; upgrade them";
     }
     if (protocol == GroupProtocol.CONSUMER && isBelow(METADATA_VERSION, METADATA_VERSION_4_0)) {
       return "groupProtocol consumer needs Kafka 4.0, and the brokers are older; upgrade them, or"

@@ -13,7 +13,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ClusterCapabilitiesTest {
 
-  /** Metadata version levels: 20 is Kafka 3.8, 21 is 3.9, 25 is 4.0; ? is unknown. */
+  /**
+   * Metadata version levels: 14 is Kafka 3.6, 19 is 3.7, 20 is 3.8, 21 is 3.9, 25 is 4.0; ? is
+   * unknown.
+   */
   @ParameterizedTest(name = "metadata {0}, group {1}, max {2}, {3}: {5}")
   @CsvSource(
       delimiter = '|',
@@ -24,7 +27,10 @@ class ClusterCapabilitiesTest {
           21 | ? | 900000 | CLASSIC  | 30  | ''
           25 | 0 | 900000 | CLASSIC  | 30  | ''
           ?  | ? | ?      | CONSUMER | 900 | ''
-          20 | ? | 900000 | CLASSIC  | 30  | older than Kafka 3.9
+          20 | ? | 900000 | CLASSIC  | 30  | ''
+          19 | ? | 900000 | CLASSIC  | 30  | ''
+          14 | ? | 900000 | CLASSIC  | 30  | older than Kafka 3.7
+          19 | ? | 900000 | CONSUMER | 30  | set spec.kafka.groupProtocol to classic
           21 | ? | 900000 | CONSUMER | 30  | groupProtocol consumer needs Kafka 4.0
           23 | 0 | 900000 | CONSUMER | 30  | groupProtocol consumer needs Kafka 4.0
           25 | 0 | 900000 | CONSUMER | 30  | feature group.version is off

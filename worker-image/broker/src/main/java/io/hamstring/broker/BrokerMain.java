@@ -80,6 +80,10 @@ final class BrokerMain {
 
   private static void format(Properties properties, String cluster, List<String> users)
       throws Exception {
+    if (release().startsWith("3.7.")) {
+      formatWithTool(properties, cluster, users);
+      return;
+    }
     var data = properties.getProperty("log.dirs");
     new Formatter()
         .setClusterId(cluster)
@@ -92,19 +96,46 @@ final class BrokerMain {
         .run();
   }
 
+  /** Kafka 3.7 has no formatter, but only a tool that ends its JVM. */
+  private static void formatWithTool(Properties properties, String cluster, List<String> users)
+      throws IOException, InterruptedException {
+    var settings = Path.of(properties.getProperty("log.dirs") + ".properties");
+    try (var out = Files.newOutputStream(settings)) {
+      properties.store(out, null);
+    }
+    var tool =
+        new ProcessBuilder(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-XX:TieredStopAtLevel=1",
+            "-cp",
+            System.getProperty("java.class.path"),
+            "kafka.tools.StorageTool",
+            "format",
+            "--config=" + settings,
+            "--cluster-id=" + cluster);
+    users.forEach(user -> tool.command().add("--add-scram=" + user));
+    if (tool.inheritIO().start().waitFor() != 0) {
+      throw new IOException("cannot format " + properties.getProperty("log.dirs"));
+    }
+  }
+
   /** Whether no other controller can detect that the broker died. */
   private static boolean isOnlyNode(Properties properties) {
     return !properties.getProperty("controller.quorum.voters").contains(",")
         && properties.getProperty("process.roles").contains("controller");
   }
 
-  /** A controller of Kafka 3.9 that runs alone does not end the previous session. */
+  /** A controller of Kafka 3 that runs alone does not end the previous session. */
   private static boolean canExpireAlone() throws IOException {
+    return !release().startsWith("3.");
+  }
+
+  private static String release() throws IOException {
     var release = new Properties();
     try (var in = KafkaRaftServer.class.getResourceAsStream("/kafka/kafka-version.properties")) {
       release.load(in);
     }
-    return !release.getProperty("version").startsWith("3.");
+    return release.getProperty("version");
   }
 
   /**

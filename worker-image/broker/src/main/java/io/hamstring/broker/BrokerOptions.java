@@ -70,7 +70,7 @@ public record BrokerOptions(
     return new BrokerOptions(folder, properties, jvmOptions, other, kafkaJars);
   }
 
-  /** A copy for another Kafka version, from 3.9, whose jars are all in this folder. */
+  /** A copy for another Kafka version, from 3.7, whose jars are all in this folder. */
   public BrokerOptions withKafka(Path jars) {
     return new BrokerOptions(folder, properties, jvmOptions, security, jars);
   }

@@ -60,7 +60,7 @@ record BrokerReleases(Admin admin, ClientProperties properties) {
         throw failed;
       }
     }
-    // Kafka 3.9 shows a broker that is away only as a replica without an address.
+    // Kafka 3 shows a broker that is away only as a replica without an address.
     var brokers = new HashSet<>(await(admin.describeCluster().nodes()));
     var topics = written.stream().map(Partition::topic).distinct().toList();
     for (var topic : await(admin.describeTopics(topics).allTopicNames()).values()) {

@@ -96,7 +96,7 @@ public final class TestKafka implements AutoCloseable {
 
   /** The group protocols of the release that is tested. */
   public static List<GroupProtocol> protocols() {
-    return "3.9".equals(System.getProperty(RELEASE))
+    return System.getProperty(RELEASE, "").startsWith("3.")
         ? List.of(GroupProtocol.CLASSIC)
         : List.of(GroupProtocol.values());
   }

@@ -436,7 +436,7 @@ public record WorkerSettings(
   public enum GroupProtocol {
     /** KIP-848; for brokers 4.0 and newer. */
     CONSUMER,
-    /** The classic protocol; for brokers 3.9 and newer. */
+    /** The classic protocol; for brokers 3.7 and newer. */
     CLASSIC;
 
     public String id() {

@@ -60,6 +60,7 @@ class FaultMatrixTest {
       for (int column = 0; column < CLIENTS.size(); column++) {
         cases.add(pair(fault, column, Release.KAFKA_4_4, row + column));
       }
+      cases.add(pair(fault, row + 3, Release.KAFKA_3_7, row + 3));
       cases.add(pair(fault, row, Release.KAFKA_3_9, row + 1));
       cases.add(pair(fault, row + 2, Release.KAFKA_4_0, row + 2));
     }
@@ -123,7 +124,7 @@ class FaultMatrixTest {
     return run(cases, Map.of());
   }
 
-  /** One release after another, because six brokers would starve the cases on two cores. */
+  /** One release after another, because all brokers would starve the cases on two cores. */
   private List<DynamicTest> run(List<MatrixCase> cases, Map<String, String> timeouts) {
     var results = new LinkedHashMap<MatrixCase, CompletableFuture<Void>>();
     cases.stream()

@@ -29,6 +29,7 @@ record MatrixCase(Fault fault, Client client, Release release, Setup setup) {
   }
 
   enum Release {
+    KAFKA_3_7("3.7"),
     KAFKA_3_9("3.9"),
     KAFKA_4_0("4.0"),
     KAFKA_4_4(null);

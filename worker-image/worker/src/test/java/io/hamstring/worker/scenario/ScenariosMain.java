@@ -45,7 +45,7 @@ public final class ScenariosMain implements Callable<Integer> {
   @Option(
       names = "--kafka",
       paramLabel = "RELEASE",
-      description = "Uses older brokers: 4.0, or 3.9 with the classic protocol only.")
+      description = "Uses older brokers: 4.0, or 3.9 or 3.7 with the classic protocol only.")
   void useOlderBrokers(String release) {
     System.setProperty(TestKafka.RELEASE, release);
   }
