@@ -495,8 +495,9 @@ spec:
                             pattern: "^/[^\\s,]+$"
                             type: string
                           type:
-                            description: "Mechanism: tls for a client certificate; plain, scram-sha-256 or scram-sha-512 for a user name and password; oauthbearer for an OAuth 2.0 access token."
+                            description: "Mechanism: tls for a client certificate; plain, scram-sha-256 or scram-sha-512 for a user name and password; oauthbearer for an OAuth 2.0 access token; aws-msk-iam for Amazon MSK with the IAM role of the pod's ServiceAccount."
                             enum:
+                            - aws-msk-iam
                             - oauthbearer
                             - plain
                             - scram-sha-256
@@ -515,7 +516,7 @@ spec:
                         - message: type tls needs certificateSecret and keySecret
                           rule: '!has(self.type) || self.type != ''tls'' || has(self.certificateSecret) && has(self.keySecret) || has(self.certificateAndKey)'
                         - message: types plain and scram need username and passwordSecret
-                          rule: "!has(self.type) || self.type in ['tls', 'oauthbearer'] || has(self.username) && has(self.passwordSecret)"
+                          rule: "!has(self.type) || !(self.type in ['plain', 'scram-sha-256', 'scram-sha-512']) || has(self.username) && has(self.passwordSecret)"
                         - message: "type oauthbearer needs either tokenFile, or tokenEndpointUrl with clientId and clientSecret"
                           rule: "!has(self.type) || self.type != 'oauthbearer' || (has(self.tokenFile) ? !has(self.tokenEndpointUrl) : has(self.tokenEndpointUrl) && has(self.clientId) && has(self.clientSecret))"
                     type: object
@@ -742,8 +743,9 @@ spec:
                         pattern: "^/[^\\s,]+$"
                         type: string
                       type:
-                        description: "Mechanism: tls for a client certificate; plain, scram-sha-256 or scram-sha-512 for a user name and password; oauthbearer for an OAuth 2.0 access token."
+                        description: "Mechanism: tls for a client certificate; plain, scram-sha-256 or scram-sha-512 for a user name and password; oauthbearer for an OAuth 2.0 access token; aws-msk-iam for Amazon MSK with the IAM role of the pod's ServiceAccount."
                         enum:
+                        - aws-msk-iam
                         - oauthbearer
                         - plain
                         - scram-sha-256
@@ -762,7 +764,7 @@ spec:
                     - message: type tls needs certificateSecret and keySecret
                       rule: '!has(self.type) || self.type != ''tls'' || has(self.certificateSecret) && has(self.keySecret) || has(self.certificateAndKey)'
                     - message: types plain and scram need username and passwordSecret
-                      rule: "!has(self.type) || self.type in ['tls', 'oauthbearer'] || has(self.username) && has(self.passwordSecret)"
+                      rule: "!has(self.type) || !(self.type in ['plain', 'scram-sha-256', 'scram-sha-512']) || has(self.username) && has(self.passwordSecret)"
                     - message: "type oauthbearer needs either tokenFile, or tokenEndpointUrl with clientId and clientSecret"
                       rule: "!has(self.type) || self.type != 'oauthbearer' || (has(self.tokenFile) ? !has(self.tokenEndpointUrl) : has(self.tokenEndpointUrl) && has(self.clientId) && has(self.clientSecret))"
                   autoOffsetReset:
@@ -785,7 +787,7 @@ spec:
                     type: object
                   groupProtocol:
                     default: consumer
-                    description: "Protocol of the consumer groups: consumer (KIP-848) needs brokers 4.0 or newer, classic works with brokers 3.9 or newer."
+                    description: "Protocol of the consumer groups: consumer (KIP-848) needs brokers 4.0 or newer, classic works with brokers 3.7 or newer."
                     enum:
                     - classic
                     - consumer

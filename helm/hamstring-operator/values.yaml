@@ -114,6 +114,9 @@ kafka:
   # Token files in the operator's pod, with the namespaces whose pipelines may use each, and the brokers that may receive it:
   # [{path: /run/kafka/token, namespaces: [security], bootstrapServers: ["kafka.shared.svc:9093"]}]
   tokenFiles: []
+  # The namespaces and brokers for which the operator may log in with its own IAM role. Other pipelines with aws-msk-iam are refused:
+  # [{namespaces: [security], bootstrapServers: ["boot-abc.c1.kafka-serverless.eu-west-1.amazonaws.com:9098"]}]
+  awsMskIam: []
 
 # The limit holds 500 pipelines of six stages with a Kafka user for each. The operator uses about 550Mi for the first hundred
 # and 220Mi for each further hundred, and 160m of CPU for each hundred. Raise the requests with your fleet, and keep the limit above.

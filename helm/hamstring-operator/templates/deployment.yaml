@@ -110,6 +110,10 @@ spec:
             - name: HAMSTRING_TOKEN_FILES
               value: {{ toJson . | quote }}
             {{- end }}
+            {{- with .Values.kafka.awsMskIam }}
+            - name: HAMSTRING_AWS_MSK_IAM
+              value: {{ toJson . | quote }}
+            {{- end }}
             {{- if (.Values.worker.restrictions).enabled }}
             - name: HAMSTRING_WORKER_RESTRICTIONS
               value: {{ toJson .Values.worker.restrictions | quote }}

@@ -17,8 +17,8 @@ import java.util.Map;
     message = "type tls needs certificateSecret and keySecret")
 @ValidationRule(
     value =
-        "!has(self.type) || self.type in ['tls', 'oauthbearer'] || has(self.username) &&"
-            + " has(self.passwordSecret)",
+        "!has(self.type) || !(self.type in ['plain', 'scram-sha-256', 'scram-sha-512']) ||"
+            + " has(self.username) && has(self.passwordSecret)",
     message = "types plain and scram need username and passwordSecret")
 @ValidationRule(
     value =
@@ -32,7 +32,8 @@ public class AuthenticationSpec extends ApiObject {
 
   @JsonPropertyDescription(
       "Mechanism: tls for a client certificate; plain, scram-sha-256 or scram-sha-512 for a "
-          + "user name and password; oauthbearer for an OAuth 2.0 access token.")
+          + "user name and password; oauthbearer for an OAuth 2.0 access token; aws-msk-iam for "
+          + "Amazon MSK with the IAM role of the pod's ServiceAccount.")
   @Required
   public AuthenticationType type;
 
@@ -134,6 +135,8 @@ public class AuthenticationSpec extends ApiObject {
     @JsonProperty("scram-sha-512")
     SCRAM_SHA_512,
     @JsonProperty("oauthbearer")
-    OAUTHBEARER
+    OAUTHBEARER,
+    @JsonProperty("aws-msk-iam")
+    AWS_MSK_IAM
   }
 }

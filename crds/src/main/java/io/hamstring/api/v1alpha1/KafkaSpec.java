@@ -34,7 +34,7 @@ public class KafkaSpec extends ApiObject {
 
   @JsonPropertyDescription(
       "Protocol of the consumer groups: consumer (KIP-848) needs brokers 4.0 or newer, "
-          + "classic works with brokers 3.9 or newer.")
+          + "classic works with brokers 3.7 or newer.")
   @Default("consumer")
   public GroupProtocol groupProtocol;
 

@@ -1,16 +1,13 @@
 package io.hamstring.operator.spec;
 
-import io.hamstring.api.v1alpha1.AuthenticationSpec;
 import io.hamstring.api.v1alpha1.KafkaSpec;
 import io.hamstring.api.v1alpha1.KafkaSpec.TlsSpec;
 import io.hamstring.contract.settings.KafkaSecurity;
 import io.hamstring.contract.settings.KafkaSecurity.ClientCredentials;
-import io.hamstring.contract.settings.KafkaSecurity.Mechanism;
-import io.hamstring.contract.settings.KafkaSecurity.TokenSource;
 import io.hamstring.contract.settings.KafkaSecurity.Transport;
-import io.hamstring.operator.spec.SecretKeyReference.Content;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -48,11 +45,9 @@ public record KafkaAccess(
   }
 
   static KafkaAccess of(KafkaSpec kafka, Map<String, String> consumerConfig) {
-    var workers = credentials(kafka.tls, kafka.authentication, "spec.kafka.authentication");
-    var operator =
-        kafka.admin == null || kafka.admin.authentication == null
-            ? workers
-            : credentials(kafka.tls, kafka.admin.authentication, "spec.kafka.admin.authentication");
+    var login = KafkaLogin.ofWorkers(kafka);
+    var workers = credentials(kafka.tls, login);
+    var operator = credentials(kafka.tls, KafkaLogin.ofAdmin(kafka).or(() -> login));
     var inherited = new TreeMap<>(consumerConfig);
     inherited.keySet().retainAll(INHERITED);
     return new KafkaAccess(
@@ -63,8 +58,7 @@ public record KafkaAccess(
     return new KafkaAccess(workers, operator, client, rack);
   }
 
-  private static Credentials credentials(
-      TlsSpec tls, AuthenticationSpec authentication, String field) {
+  private static Credentials credentials(TlsSpec tls, Optional<KafkaLogin> login) {
     var files = new SecretFiles();
     var trusted =
         tls == null
@@ -75,45 +69,7 @@ public record KafkaAccess(
         new KafkaSecurity(
             tls == null ? Transport.PLAINTEXT : Transport.TLS,
             trusted,
-            authentication == null ? ClientCredentials.NONE : login(authentication, field, files)),
+            login.map(given -> given.credentials(files)).orElse(ClientCredentials.NONE)),
         files.byName());
-  }
-
-  private static ClientCredentials login(AuthenticationSpec spec, String field, SecretFiles files) {
-    Map<String, String> extensions = spec.extensions == null ? Map.of() : spec.extensions;
-    return switch (spec.type) {
-      case TLS ->
-          ClientCredentials.certificate(
-              files.add(
-                  "client.crt",
-                  spec.certificateSecret,
-                  field + ".certificateSecret",
-                  Content.CERTIFICATES),
-              files.add("client.key", spec.keySecret, field + ".keySecret", Content.PRIVATE_KEY));
-      case OAUTHBEARER ->
-          spec.tokenFile != null
-              ? ClientCredentials.tokenFile(spec.tokenFile, extensions)
-              : ClientCredentials.tokens(
-                  spec.clientId,
-                  files.add(
-                      "client-secret",
-                      spec.clientSecret,
-                      field + ".clientSecret",
-                      Content.PASSWORD),
-                  new TokenSource(
-                      spec.tokenEndpointUrl,
-                      spec.scope,
-                      files.addCertificates(
-                          "token-endpoint",
-                          spec.tokenEndpointTrustedCertificates,
-                          field + ".tokenEndpointTrustedCertificates"),
-                      extensions));
-      default ->
-          ClientCredentials.password(
-              Mechanism.valueOf(spec.type.name()),
-              spec.username,
-              files.add(
-                  "password", spec.passwordSecret, field + ".passwordSecret", Content.PASSWORD));
-    };
   }
 }

@@ -1,6 +1,8 @@
 package io.hamstring.operator.spec;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.hamstring.contract.settings.KafkaSecurity.Mechanism;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -8,9 +10,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The limits that the operator's administrator sets for all pipelines. */
-public record PipelinePolicy(List<TokenFileBinding> tokenFiles, PodRestrictions pods) {
+public record PipelinePolicy(
+    List<TokenFileBinding> tokenFiles, List<IdentityScope> awsMskIam, PodRestrictions pods) {
 
-  public static final PipelinePolicy NONE = new PipelinePolicy(List.of(), PodRestrictions.NONE);
+  public static final PipelinePolicy NONE =
+      new PipelinePolicy(List.of(), List.of(), PodRestrictions.NONE);
 
   /** The system property with the URLs from which Kafka clients may get access tokens. */
   public static final String ALLOWED_URLS_PROPERTY =
@@ -18,6 +22,7 @@ public record PipelinePolicy(List<TokenFileBinding> tokenFiles, PodRestrictions 
 
   public PipelinePolicy {
     tokenFiles = List.copyOf(tokenFiles);
+    awsMskIam = List.copyOf(awsMskIam);
   }
 
   /**
@@ -30,8 +35,20 @@ public record PipelinePolicy(List<TokenFileBinding> tokenFiles, PodRestrictions 
         read(variables, "HAMSTRING_TOKEN_FILES", TokenFileBinding[].class)
             .map(Arrays::asList)
             .orElse(List.of()),
+        read(variables, "HAMSTRING_AWS_MSK_IAM", IdentityScope[].class)
+            .map(Arrays::asList)
+            .orElse(List.of()),
         read(variables, "HAMSTRING_WORKER_RESTRICTIONS", PodRestrictions.class)
             .orElse(PodRestrictions.NONE));
+  }
+
+  /** The policy of an operator whose chart has these values. */
+  public static PipelinePolicy ofValues(JsonNode chart) {
+    return of(
+        Map.of(
+            "HAMSTRING_TOKEN_FILES", chart.at("/kafka/tokenFiles").toString(),
+            "HAMSTRING_AWS_MSK_IAM", chart.at("/kafka/awsMskIam").toString(),
+            "HAMSTRING_WORKER_RESTRICTIONS", chart.at("/worker/restrictions").toString()));
   }
 
   private static <T> Optional<T> read(Map<String, String> variables, String name, Class<T> type) {
@@ -56,7 +73,14 @@ public record PipelinePolicy(List<TokenFileBinding> tokenFiles, PodRestrictions 
     }
     var pipeline = resolution.pipeline().get();
     var problems = new ProblemCollector();
-    if (!allowsKafkaAccess(pipeline)) {
+    if (!allowsAwsIdentity(pipeline)) {
+      problems.add(
+          "spec.kafka",
+          "uses aws-msk-iam, but the operator may not use its AWS identity for the namespace '%s' and these brokers"
+              .formatted(pipeline.namespace()),
+          "ask the administrator to add them to the chart's value kafka.awsMskIam");
+    }
+    if (!allowsTokenFile(pipeline)) {
       problems.add(
           "spec.kafka",
           "has a tokenFile that the operator may not use for this namespace and these brokers",
@@ -71,6 +95,16 @@ public record PipelinePolicy(List<TokenFileBinding> tokenFiles, PodRestrictions 
 
   /** Whether the operator may send the credentials that the pipeline names to its brokers. */
   public boolean allowsKafkaAccess(Pipeline pipeline) {
+    return allowsAwsIdentity(pipeline) && allowsTokenFile(pipeline);
+  }
+
+  private boolean allowsAwsIdentity(Pipeline pipeline) {
+    return pipeline.access().operator().security().credentials().mechanism()
+            != Mechanism.AWS_MSK_IAM
+        || awsMskIam.stream().anyMatch(scope -> scope.allows(pipeline));
+  }
+
+  private boolean allowsTokenFile(Pipeline pipeline) {
     var tokens = pipeline.access().operator().security().credentials().tokens();
     if (tokens == null) {
       return true;

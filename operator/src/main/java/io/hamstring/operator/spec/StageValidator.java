@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.hamstring.api.v1alpha1.AuthenticationSpec.AuthenticationType;
 import io.hamstring.api.v1alpha1.HamstringPipelineSpec;
 import io.hamstring.contract.DurationFormat;
 import io.hamstring.contract.StageType;
@@ -47,7 +46,7 @@ record StageValidator(StageGraph graph, ProblemCollector problems) {
     var check = new StageValidator(graph, problems);
     check.settingsWithoutEffect(spec);
     new UnusedKafkaFields(problems).warn(spec.kafka);
-    new SaslExtensionValidator(problems).check(spec.kafka);
+    KafkaLogin.check(spec.kafka, problems);
     graph.nodes().forEach(check::inputs);
     graph.nodes().forEach(check::outputs);
     graph.nodes().forEach(check::parallelRecords);
@@ -62,14 +61,6 @@ record StageValidator(StageGraph graph, ProblemCollector problems) {
   }
 
   private void settingsWithoutEffect(HamstringPipelineSpec spec) {
-    var authentication = spec.kafka.authentication;
-    if (spec.kafka.tls == null
-        && authentication != null
-        && authentication.type == AuthenticationType.PLAIN) {
-      problems.warn(
-          "spec.kafka.authentication",
-          "sends the password unencrypted, because spec.kafka.tls is missing");
-    }
     if (spec.monitoring != null && spec.monitoring.clickhouse == null) {
       problems.warn("spec.monitoring.clickhouse", "is missing, so no monitoring rows are written");
     }

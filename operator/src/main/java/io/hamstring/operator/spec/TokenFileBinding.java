@@ -1,7 +1,6 @@
 package io.hamstring.operator.spec;
 
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Says which pipelines may use a token file in the operator's pod.
@@ -16,22 +15,12 @@ public record TokenFileBinding(
       throw new IllegalArgumentException(
           "each token file needs an absolute path, namespaces and bootstrapServers");
     }
-    namespaces = List.copyOf(namespaces);
-    bootstrapServers = List.copyOf(bootstrapServers);
-    for (var server : bootstrapServers) {
-      int colon = server.lastIndexOf(':');
-      // A short name means a Service in the pipeline's namespace, which its owner can redirect.
-      if (colon < 1 || HostNames.isShort(server.substring(0, colon))) {
-        throw new IllegalArgumentException(
-            "'" + server + "' needs a full host name and a port, such as kafka.shared.svc:9093");
-      }
-    }
+    var checked = new IdentityScope(namespaces, bootstrapServers);
+    namespaces = checked.namespaces();
+    bootstrapServers = checked.bootstrapServers();
   }
 
   boolean allows(Pipeline pipeline) {
-    return namespaces.contains(pipeline.namespace())
-        && Stream.of(pipeline.kafka().bootstrapServers().split(","))
-            .map(String::strip)
-            .allMatch(server -> bootstrapServers.stream().anyMatch(server::equalsIgnoreCase));
+    return new IdentityScope(namespaces, bootstrapServers).allows(pipeline);
   }
 }

@@ -22,6 +22,11 @@ class PipelinePolicyTest {
                 "bootstrapServers": ["a.shared.svc:9093", "b.shared.svc:9093"]},
                {"path": "/run/token", "namespaces": ["mail"], "bootstrapServers": ["c.example:9093"]}]
               """,
+              "HAMSTRING_AWS_MSK_IAM",
+              """
+              [{"namespaces": ["security"], "bootstrapServers": ["a.example:9098", "b.example:9098"]},
+               {"namespaces": ["mail"], "bootstrapServers": ["c.example:9098"]}]
+              """,
               "HAMSTRING_WORKER_RESTRICTIONS",
               """
               {"enabled": true, "allowedImages": ["team/*", "tool:1"],
@@ -55,6 +60,32 @@ class PipelinePolicyTest {
 
       assertThat(checked.pipeline().isPresent()).isEqualTo(isAllowed);
       assertThat(checked.problems()).allMatch(problem -> problem.contains("kafka.tokenFiles"));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          security | B.example:9098, a.example:9098 | true
+          mail     | c.example:9098                 | true
+          mail     | a.example:9098                 | false
+          security | a.example:9099                 | false
+          security | a.example:9098,any.example:1   | false
+          security | a.shared.svc:9093              | false
+          """)
+  void operatorUsesItsAwsIdentityOnlyWhereItIsListed(
+      String namespace, String brokers, boolean isAllowed) {
+    var login = "authentication: {type: aws-msk-iam}";
+    for (var section : List.of(login, "admin: {" + login + "}")) {
+      var spec = TestSpecs.GOOD.replace("'kafka:9092'", "'" + brokers + "', tls: {}, " + section);
+      var valid =
+          SpecResolver.resolve(TestSpecs.tree(spec), new PipelineIdentity(namespace, "p", ""));
+
+      assertThat(POLICY.check(valid).pipeline().isPresent()).isEqualTo(isAllowed);
+      assertThat(PipelinePolicy.NONE.check(valid).message()).contains("kafka.awsMskIam", namespace);
+      assertThat(POLICY.allowsKafkaAccess(valid.pipeline().orElseThrow())).isEqualTo(isAllowed);
     }
   }
 

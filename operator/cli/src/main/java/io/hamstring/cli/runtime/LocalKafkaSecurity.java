@@ -1,5 +1,6 @@
 package io.hamstring.cli.runtime;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.hamstring.broker.BrokerCertificates;
 import io.hamstring.broker.BrokerSecurity;
 import io.hamstring.broker.BrokerSecurity.Sasl;
@@ -24,6 +25,20 @@ final class LocalKafkaSecurity {
   private static final String CERTIFICATE_USER = "local-run";
 
   private LocalKafkaSecurity() {}
+
+  /** The local run has only passwords and certificates. */
+  static void requireSupportedLogins(Path file, JsonNode pipeline) throws IOException {
+    for (var field : List.of("spec.kafka.authentication", "spec.kafka.admin.authentication")) {
+      var type = pipeline.at("/" + field.replace('.', '/') + "/type").asText();
+      for (var mechanism : Mechanism.values()) {
+        if (mechanism.id().equals(type) && mechanism.isSasl() && !mechanism.usesPassword()) {
+          throw new IOException(
+              "%s uses %s, which the local run does not support. Remove %s to run it here"
+                  .formatted(file, type, field));
+        }
+      }
+    }
+  }
 
   /**
    * Creates certificates and passwords for the credentials of a pipeline.

@@ -75,7 +75,7 @@ public record PipelineFile(Path path, YamlDocument document, List<ConfigObject> 
   List<String> check() throws IOException {
     // References are not checked here, because the run supplies some of the Secrets.
     var findings =
-        new PipelineChecker(PipelinePolicy.NONE).check(path.toString(), document, List.of());
+        new PipelineChecker(PipelinePolicy.NONE::check).check(path.toString(), document, List.of());
     var problems = new ArrayList<>(findings.problems());
     configObjects.forEach(object -> problems.addAll(object.problems(path.toString())));
     if (!problems.isEmpty()) {
@@ -227,12 +227,7 @@ public record PipelineFile(Path path, YamlDocument document, List<ConfigObject> 
     if (name().isEmpty() || !object().path("spec").isObject()) {
       throw new IOException(path + " needs metadata.name and spec");
     }
-    if (object().at("/spec/kafka/authentication/type").asText().equals("oauthbearer")) {
-      throw new IOException(
-          path
-              + " uses OAuth, which the local run does not support."
-              + " Remove spec.kafka.authentication to run it here");
-    }
+    LocalKafkaSecurity.requireSupportedLogins(path, object());
     return this;
   }
 }

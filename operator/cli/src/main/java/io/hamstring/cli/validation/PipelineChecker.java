@@ -8,7 +8,6 @@ import io.hamstring.cli.apiserver.ResourceValidator;
 import io.hamstring.contract.PrintableText;
 import io.hamstring.operator.spec.ExclusiveResources;
 import io.hamstring.operator.spec.Pipeline;
-import io.hamstring.operator.spec.PipelinePolicy;
 import io.hamstring.operator.spec.SecretContent;
 import io.hamstring.operator.spec.SecretKeyReference.Source;
 import io.hamstring.operator.spec.SecretResolver;
@@ -23,6 +22,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /**
  * Checks pipelines as the API server and the operator will, except for what only a cluster knows,
@@ -35,7 +35,7 @@ public final class PipelineChecker {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final ResourceValidator crd;
-  private final PipelinePolicy policy;
+  private final UnaryOperator<SpecResolution> policy;
 
   /** Which pipeline uses a consumer group, topic or Deployment that only one may use. */
   private final Map<String, String> owners = new HashMap<>();
@@ -43,7 +43,8 @@ public final class PipelineChecker {
   /** What is wrong with a pipeline. Each text begins with the file and the line. */
   public record Findings(List<String> problems, List<String> warnings) {}
 
-  public PipelineChecker(PipelinePolicy policy) throws IOException {
+  /** The policy applies the limits of the operator's chart, as far as they are known. */
+  public PipelineChecker(UnaryOperator<SpecResolution> policy) throws IOException {
     try (var definition = openCrd()) {
       crd = new ResourceValidator(definition);
     }
@@ -87,7 +88,7 @@ public final class PipelineChecker {
   private SpecResolution resolve(JsonNode written) {
     var resource = written.<ObjectNode>deepCopy().retain("metadata", "spec");
     resource.withObject("/metadata").retain("name", "namespace", "annotations");
-    return policy.check(SpecResolver.resolve(JSON.convertValue(resource, HamstringPipeline.class)));
+    return policy.apply(SpecResolver.resolve(JSON.convertValue(resource, HamstringPipeline.class)));
   }
 
   /** Finds the name of another stage among a stage's input topics, unless a stage writes it. */

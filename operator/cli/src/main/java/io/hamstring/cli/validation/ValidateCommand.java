@@ -3,6 +3,7 @@ package io.hamstring.cli.validation;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hamstring.contract.PrintableText;
 import io.hamstring.operator.spec.PipelinePolicy;
+import io.hamstring.operator.spec.SpecResolution;
 import io.hamstring.operator.yaml.YamlDocument;
 import io.hamstring.operator.yaml.YamlReader;
 import java.io.IOException;
@@ -11,9 +12,9 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
@@ -59,8 +60,8 @@ public final class ValidateCommand implements Callable<Integer> {
       names = "--values",
       paramLabel = "FILE",
       description =
-          "The values of the operator's chart. Their worker.restrictions and kafka.tokenFiles are"
-              + " checked too.")
+          "The values of the operator's chart. Their limits on pods and on the operator's logins"
+              + " are checked too.")
   private String values;
 
   @Option(
@@ -166,16 +167,17 @@ public final class ValidateCommand implements Callable<Integer> {
     return "-".equals(file) ? "standard input" : file;
   }
 
-  /** Passes the values to the policy as the chart does. */
-  private PipelinePolicy policy() {
-    var variables = new HashMap<String, String>();
+  /** Without values, nothing is known of what the operator may do. */
+  private UnaryOperator<SpecResolution> policy() {
+    if (values == null) {
+      return UnaryOperator.identity();
+    }
     try {
-      for (var document : values == null ? List.<YamlDocument>of() : read(values)) {
-        var chart = document.content();
-        variables.put("HAMSTRING_TOKEN_FILES", chart.at("/kafka/tokenFiles").toString());
-        variables.put("HAMSTRING_WORKER_RESTRICTIONS", chart.at("/worker/restrictions").toString());
+      var policy = PipelinePolicy.NONE;
+      for (var document : read(values)) {
+        policy = PipelinePolicy.ofValues(document.content());
       }
-      return PipelinePolicy.of(variables);
+      return policy::check;
     } catch (IOException | IllegalArgumentException invalid) {
       throw new ParameterException(command.commandLine(), "--values: " + invalid.getMessage());
     }

@@ -64,7 +64,11 @@ class PipelineFileTest {
     assertRejected(file(PIPELINE + "---\n" + PIPELINE), "contains 2 objects");
     assertRejected(file("kind: [\n"), "is not valid YAML");
     assertRejected(file("kind: HamstringPipeline\nspec: {}\n"), "needs metadata.name and spec");
-    assertRejected(Path.of("../../samples/shared-kafka-pipeline.yaml"), "uses OAuth");
+    assertRejected(Path.of("../../samples/shared-kafka-pipeline.yaml"), "uses oauthbearer");
+    assertRejected(
+        file(
+            "{kind: HamstringPipeline, metadata: {name: a}, spec: {kafka: {authentication: {type: aws-msk-iam}}}}"),
+        "uses aws-msk-iam, which the local run does not support");
   }
 
   private static void assertRejected(Path path, String reason) {

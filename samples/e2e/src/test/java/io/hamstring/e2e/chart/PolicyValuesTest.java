@@ -3,6 +3,7 @@ package io.hamstring.e2e.chart;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hamstring.operator.spec.IdentityScope;
 import io.hamstring.operator.spec.PipelinePolicy;
 import io.hamstring.operator.spec.PodRestrictions;
 import io.hamstring.operator.spec.TokenFileBinding;
@@ -18,6 +19,7 @@ class PolicyValuesTest {
       kafka:
         allowedTokenUrls: ["file:///run/unbound"]
         tokenFiles: [{path: /run/token, namespaces: [a], bootstrapServers: ["kafka.b.svc:9093"]}]
+        awsMskIam: [{namespaces: [c], bootstrapServers: ["msk.example:9098"]}]
       worker: {restrictions: {enabled: true, allowedImages: [team/*]}}
       """;
 
@@ -29,6 +31,8 @@ class PolicyValuesTest {
     assertThat(policy.tokenFiles())
         .containsExactly(
             new TokenFileBinding("/run/token", List.of("a"), List.of("kafka.b.svc:9093")));
+    assertThat(policy.awsMskIam())
+        .containsExactly(new IdentityScope(List.of("c"), List.of("msk.example:9098")));
     assertThat(policy.pods()).isEqualTo(new PodRestrictions(true, List.of("team/*"), List.of()));
     assertThat(variables.get("JDK_JAVA_OPTIONS"))
         .contains(
@@ -58,6 +62,9 @@ class PolicyValuesTest {
   @Test
   void bindingWithoutBrokersIsRefused() {
     assertThatThrownBy(() -> Chart.render("kafka: {tokenFiles: [{path: /a, namespaces: [a]}]}"))
+        .hasMessageContaining("bootstrapServers");
+    assertThatThrownBy(
+            () -> Chart.render("kafka: {awsMskIam: [{namespaces: [a], bootstrapServers: []}]}"))
         .hasMessageContaining("bootstrapServers");
   }
 }

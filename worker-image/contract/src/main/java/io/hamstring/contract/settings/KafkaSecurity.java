@@ -77,7 +77,9 @@ public record KafkaSecurity(
     SCRAM_SHA_256,
     SCRAM_SHA_512,
     /** With an OAuth 2.0 access token. */
-    OAUTHBEARER;
+    OAUTHBEARER,
+    /** With a request that is signed with the AWS credentials of the process. */
+    AWS_MSK_IAM;
 
     public String id() {
       return name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -85,6 +87,10 @@ public record KafkaSecurity(
 
     public boolean isSasl() {
       return this != NONE && this != TLS;
+    }
+
+    public boolean usesPassword() {
+      return this == PLAIN || this == SCRAM_SHA_256 || this == SCRAM_SHA_512;
     }
   }
 
@@ -105,8 +111,12 @@ public record KafkaSecurity(
       String keyFile,
       TokenSource tokens) {
 
-    public static final ClientCredentials NONE =
-        new ClientCredentials(Mechanism.NONE, null, null, null, null, null);
+    public static final ClientCredentials NONE = of(Mechanism.NONE);
+
+    /** For a mechanism that needs no settings. */
+    public static ClientCredentials of(Mechanism mechanism) {
+      return new ClientCredentials(mechanism, null, null, null, null, null);
+    }
 
     public static ClientCredentials password(
         Mechanism mechanism, String username, String passwordFile) {
@@ -188,6 +198,10 @@ public record KafkaSecurity(
       settings.put("sasl.oauthbearer.jwt.validator.class", CLIENT_JWT_VALIDATOR);
       settings.put("sasl.oauthbearer.token.endpoint.url", credentials.tokens.url);
     }
+    if (credentials.mechanism == Mechanism.AWS_MSK_IAM) {
+      settings.put("sasl.mechanism", "AWS_MSK_IAM");
+      settings.put("sasl.client.callback.handler.class", "io.hamstring.aws.PodCredentialsHandler");
+    }
     return settings;
   }
 
@@ -236,6 +250,7 @@ public record KafkaSecurity(
     return switch (credentials.mechanism) {
       case PLAIN -> "org.apache.kafka.common.security.plain.PlainLoginModule";
       case OAUTHBEARER -> OAUTHBEARER + "LoginModule";
+      case AWS_MSK_IAM -> "software.amazon.msk.auth.iam.IAMLoginModule";
       default -> "org.apache.kafka.common.security.scram.ScramLoginModule";
     };
   }
@@ -308,9 +323,9 @@ public record KafkaSecurity(
               security.texts("token_trusted_certificate_files"),
               security.section("token_extensions").asTexts()));
     }
-    return mechanism.isSasl()
+    return mechanism.usesPassword()
         ? ClientCredentials.password(
             mechanism, security.requiredText("username"), security.requiredText("password_file"))
-        : ClientCredentials.NONE;
+        : ClientCredentials.of(mechanism);
   }
 }

@@ -70,11 +70,11 @@ final class RandomSettings {
     var clientCredentials =
         mechanism == Mechanism.OAUTHBEARER
             ? tokens()
-            : mechanism.isSasl()
+            : mechanism.usesPassword()
                 ? ClientCredentials.password(mechanism, name(), name())
                 : mechanism == Mechanism.TLS && transport == Transport.TLS
                     ? ClientCredentials.certificate(name(), name())
-                    : ClientCredentials.NONE;
+                    : ClientCredentials.of(mechanism.isSasl() ? mechanism : Mechanism.NONE);
     return new KafkaSecurity(
         transport,
         transport == Transport.TLS ? listOf(0, this::name) : List.of(),
