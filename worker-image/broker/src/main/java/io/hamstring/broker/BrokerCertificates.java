@@ -53,6 +53,11 @@ public final class BrokerCertificates {
     return signed("localhost", "san=ip:127.0.0.1,dns:localhost,dns:kafka");
   }
 
+  /** The certificate of a broker with another host name; created at the first call. */
+  public Identity server(String host) {
+    return signed(host, "san=dns:" + host);
+  }
+
   /** The certificate of the client with user name {@code name}; created at the first call. */
   public Identity client(String name) {
     return signed(name, "eku=clientAuth");
