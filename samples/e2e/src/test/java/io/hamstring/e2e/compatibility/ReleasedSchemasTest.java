@@ -28,6 +28,8 @@ class ReleasedSchemasTest {
           ".spec.fencing.lostNodes has another default: true",
           "rule (has(self.name) || has(self.secretName)) && (has(self.key) || has(self.password))",
           "rule (has(self.name) || has(self.secretName)) && (has(self.key) || has(self.certificate))",
+          "rule !has(self.type) || !(self.type in ['plain', 'scram-sha-256', 'scram-sha-512'])"
+              + " || has(self.username) && has(self.passwordSecret)",
           "rule !has(self.oldestFirst) || !self.oldestFirst || !has(self.parallelRecords)",
           "rule !has(self.type) || self.type != 'tls' || has(self.certificateSecret)"
               + " && has(self.keySecret) || has(self.certificateAndKey)");
