@@ -1281,9 +1281,9 @@ spec:
                           type: integer
                         minReplicas:
                           default: 1
-                          description: Minimum number of workers.
+                          description: "Minimum number of workers. With 0, the stage sleeps after five minutes without records, and the next record wakes it."
                           maximum: 1000
-                          minimum: 1
+                          minimum: 0
                           type: integer
                         targetDrain:
                           default: 60s

@@ -343,9 +343,11 @@ public class StageSpec extends ApiObject {
       message = "minReplicas must not be greater than maxReplicas")
   public static class AutoscalingSpec extends ApiObject {
 
-    @JsonPropertyDescription("Minimum number of workers.")
+    @JsonPropertyDescription(
+        "Minimum number of workers. With 0, the stage sleeps after five minutes without "
+            + "records, and the next record wakes it.")
     @Default("1")
-    @Min(1)
+    @Min(0)
     @Max(1000)
     public Integer minReplicas;
 

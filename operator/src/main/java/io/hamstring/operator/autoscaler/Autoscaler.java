@@ -78,7 +78,7 @@ public record Autoscaler(Duration patience) {
     return load.lag().value() <= 2 * load.arrivalRate().getAsDouble()
         ? decideTowards(
             bounds,
-            Math.max(bounds.min(), withoutIdleWorkers(load.partitions(), state.replicas() - 1)),
+            bounds.clamped(withoutIdleWorkers(load.partitions(), state.replicas() - 1)),
             load,
             state,
             now)
@@ -110,7 +110,7 @@ public record Autoscaler(Duration patience) {
   /** The smallest number of workers that can process the load, or else the most it may have. */
   private static int wanted(Autoscaled bounds, StageLoad load, double rate) {
     if (load.partitions() == 0) {
-      return bounds.min();
+      return bounds.clamped(0);
     }
     var each = Math.max(1, partitionsPerWorker(bounds, load, rate));
     return bounds.clamped(dividedUp(load.partitions(), each));

@@ -1,5 +1,6 @@
 package io.hamstring.operator.autoscaler;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -17,10 +18,12 @@ import java.time.Instant;
  *     null
  * @param fewerNeededSince since when fewer workers would be enough, or null
  * @param mostNeededSince the highest number of workers needed since then
- * @param unsettledSince since when workers start, stop or recover, or null
+ * @param unsettledSince since when workers start, stop or recover, or since when the lag of a
+ *     sleeping stage is unknown; or null
+ * @param idle null unless the stage may sleep, is awake and has nothing to do
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
-@JsonIgnoreProperties({"message", "unsettledSince"})
+@JsonIgnoreProperties({"message", "unsettledSince", "idle"})
 public record ScalingDecision(
     int replicas,
     @JsonProperty(required = true) @JsonSerialize(converter = StoredReason.class)
@@ -30,9 +33,14 @@ public record ScalingDecision(
     Double workerRate,
     Instant fewerNeededSince,
     int mostNeededSince,
-    Instant unsettledSince) {
+    Instant unsettledSince,
+    Idle idle) {
+
+  /** Since when all records are committed, and where the logs have ended since then. */
+  public record Idle(Instant since, long logEndSum) {}
 
   public ScalingDecision {
+    reason = replicas == 0 ? ScalingReason.SLEEPING : reason;
     message = message == null ? "this is the decision from before the operator restarted" : message;
   }
 
@@ -46,7 +54,41 @@ public record ScalingDecision(
         null,
         null,
         0,
+        null,
         null);
+  }
+
+  /** Whether the autoscaler asks for no workers. */
+  @JsonIgnore
+  public boolean isAsleep() {
+    return replicas == 0;
+  }
+
+  /** Whether the stage sleeps, or has just woken and waits for its worker. */
+  public boolean sleepsOrWakes() {
+    return isAsleep() || reason == ScalingReason.WAKING;
+  }
+
+  /** An edit wakes the stage, and its idle time begins again. */
+  public ScalingDecision afterEdit(Instant now) {
+    return isAsleep() ? woken("the spec has changed", now) : with(null);
+  }
+
+  ScalingDecision woken(String cause, Instant now) {
+    return scaledTo(1, ScalingReason.WAKING, "the stage wakes, because " + cause, now);
+  }
+
+  ScalingDecision with(Idle newIdle) {
+    return new ScalingDecision(
+        replicas,
+        reason,
+        message,
+        at,
+        workerRate,
+        fewerNeededSince,
+        mostNeededSince,
+        unsettledSince,
+        newIdle);
   }
 
   ScalingDecision unchanged(ScalingReason newReason, String newMessage, Instant now) {
@@ -58,30 +100,42 @@ public record ScalingDecision(
         workerRate,
         fewerNeededSince,
         mostNeededSince,
-        unsettledSince);
+        unsettledSince,
+        idle);
   }
 
   /** The same decision with other measurements. */
   ScalingDecision withMeasurements(Double newWorkerRate, Instant since) {
     return new ScalingDecision(
-        replicas, reason, message, at, newWorkerRate, fewerNeededSince, mostNeededSince, since);
+        replicas,
+        reason,
+        message,
+        at,
+        newWorkerRate,
+        fewerNeededSince,
+        mostNeededSince,
+        since,
+        idle);
   }
 
   /** Fewer workers are enough since {@code since}; null if all are needed. */
   ScalingDecision fewerNeeded(Instant since, int most) {
     return new ScalingDecision(
-        replicas, reason, message, at, workerRate, since, most, unsettledSince);
+        replicas, reason, message, at, workerRate, since, most, unsettledSince, idle);
   }
 
   ScalingDecision scaledTo(int to, ScalingReason newReason, String newMessage, Instant now) {
-    return new ScalingDecision(to, newReason, newMessage, now, workerRate, null, 0, null);
+    return new ScalingDecision(to, newReason, newMessage, now, workerRate, null, 0, null, idle);
   }
 
   /** After a rollback, version 0.1.0 would discard the whole memory for a reason that it lacks. */
   static final class StoredReason extends StdConverter<ScalingReason, ScalingReason> {
     @Override
     public ScalingReason convert(ScalingReason reason) {
-      return reason == ScalingReason.AT_MAXIMUM ? ScalingReason.FITS : reason;
+      return switch (reason) {
+        case AT_MAXIMUM, SLEEPING, WAKING -> ScalingReason.FITS;
+        default -> reason;
+      };
     }
   }
 
@@ -100,6 +154,8 @@ public record ScalingDecision(
     SHRANK("LoadDecreased"),
     /** Fewer workers are enough, but not for long enough yet. */
     WAITS("ScaleDownDelayed"),
+    SLEEPING("Sleeping"),
+    WAKING("Waking"),
     MEASURING("Measuring"),
     LAG_UNKNOWN("LagUnknown"),
     UNSETTLED("WorkersChanging"),

@@ -3,6 +3,7 @@ package io.hamstring.operator.autoscaler;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.spec.ReplicaPolicy;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +34,13 @@ public record ScalingPlan(Map<String, ScalingDecision> scaling) {
     var all = new HashMap<>(others.scaling);
     all.putAll(scaling);
     all.keySet().retainAll(others.scaling.keySet());
+    return new ScalingPlan(all);
+  }
+
+  /** The same plan with all stages awake. */
+  public ScalingPlan afterEdit(Instant now) {
+    var all = new HashMap<>(scaling);
+    all.replaceAll((stage, decision) -> decision.afterEdit(now));
     return new ScalingPlan(all);
   }
 

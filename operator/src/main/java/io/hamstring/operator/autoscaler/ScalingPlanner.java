@@ -2,6 +2,7 @@ package io.hamstring.operator.autoscaler;
 
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.ReplicaPolicy.Autoscaled;
+import io.hamstring.operator.telemetry.ObservationWindow;
 import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.telemetry.StageWorkerStatus;
 import io.hamstring.operator.telemetry.TelemetryConfig;
@@ -37,9 +38,11 @@ public record ScalingPlanner(TelemetryStore telemetryStore, TelemetryConfig tele
     for (int i = 0; i < workers.size(); i++) {
       var stage = pipeline.stages().get(i);
       if (stage.replicaPolicy() instanceof Autoscaled bounds) {
-        scaling.put(
-            stage.name(),
-            stored.apply(stage.name()).orElse(unchanged(workers.get(i), bounds, now)));
+        var counted = workers.get(i);
+        // The status can be older than the Deployment, or come from a backup.
+        var decision =
+            stored.apply(stage.name()).filter(one -> !one.isAsleep() || counted.wanted() == 0);
+        scaling.put(stage.name(), decision.orElse(unchanged(counted, bounds, now)));
       }
     }
     return scaling;
@@ -51,41 +54,56 @@ public record ScalingPlanner(TelemetryStore telemetryStore, TelemetryConfig tele
   }
 
   public Map<String, ScalingDecision> nextDecisions(
-      Pipeline pipeline, ScalingPlan before, List<StageWorkerStatus> workers, Instant now) {
-    var maxReportAge = telemetryConfig.thresholds(pipeline).maxReportAge();
+      Pipeline pipeline,
+      ScalingPlan before,
+      List<StageWorkerStatus> workers,
+      Function<String, WorkerNeed> needs,
+      Instant now) {
     var timeScale = telemetryConfig.timeScale();
+    var autoscaler = new Autoscaler(timeScale.scaled(SCALE_DOWN_DELAY));
     var scaling = new HashMap<String, ScalingDecision>();
 
     for (int i = 0; i < workers.size(); i++) {
       var stage = pipeline.stages().get(i);
       var counted = workers.get(i);
-      var window = telemetryStore.of(PipelineKey.of(pipeline).stage(stage.name()));
+      var key = PipelineKey.of(pipeline).stage(stage.name());
+      var window = telemetryStore.of(key);
       if (stage.replicaPolicy() instanceof Autoscaled bounds) {
+        var maySleep = bounds.maySleep() && !pipeline.suspend();
         var decision =
-            before.scalingOf(stage.name()).orElseGet(() -> unchanged(counted, bounds, now));
-        if (window.isPresent() && !pipeline.suspend()) {
-          var load =
-              StageLoad.of(
-                  window.get(),
-                  counted.wantedActive(),
-                  timeScale.scaled(LOAD_WINDOW),
-                  maxReportAge,
-                  now);
-          if (!counted.isComplete()) {
-            load =
-                load.withUnstableReason(
-                    counted.ready()
-                        + " of "
-                        + counted.wanted()
-                        + " workers are ready and up to date");
-          }
+            before
+                .scalingOf(stage.name())
+                .filter(one -> maySleep || !one.sleepsOrWakes())
+                .orElseGet(() -> unchanged(counted, bounds, now));
+        if (maySleep) {
+          var latest = window.map(ObservationWindow::latest);
+          var need = needs.apply(stage.name());
           decision =
-              new Autoscaler(timeScale.scaled(SCALE_DOWN_DELAY))
-                  .decide(bounds, load, decision, now);
+              new SleepRule(key, latest, counted.ready() > 0, need, timeScale, now)
+                  .decide(decision);
+        }
+        if (window.isPresent() && !pipeline.suspend() && !decision.sleepsOrWakes()) {
+          decision =
+              autoscaler.decide(bounds, load(pipeline, window.get(), counted, now), decision, now);
         }
         scaling.put(stage.name(), decision);
       }
     }
     return scaling;
+  }
+
+  private StageLoad load(
+      Pipeline pipeline, ObservationWindow window, StageWorkerStatus counted, Instant now) {
+    var load =
+        StageLoad.of(
+            window,
+            counted.wantedActive(),
+            telemetryConfig.timeScale().scaled(LOAD_WINDOW),
+            telemetryConfig.thresholds(pipeline).maxReportAge(),
+            now);
+    return counted.isComplete()
+        ? load
+        : load.withUnstableReason(
+            counted.ready() + " of " + counted.wanted() + " workers are ready and up to date");
   }
 }

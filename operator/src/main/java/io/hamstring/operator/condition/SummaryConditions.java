@@ -128,9 +128,7 @@ record SummaryConditions(
     if (!draining.isEmpty()) {
       return ObservedCondition.of(TRUE, DRAINING, draining);
     }
-    var changing =
-        describe(
-            workers -> isRolledOut ? workers.phase() != StagePhase.RUNNING : !workers.isComplete());
+    var changing = describe(workers -> isRolledOut ? !workers.isSettled() : !workers.isComplete());
     if (changing.isEmpty()) {
       return ObservedCondition.of(FALSE, "Settled", "all workers have the current spec");
     }
@@ -214,9 +212,20 @@ record SummaryConditions(
         TRUE,
         "AllStagesReady",
         incomplete.isEmpty()
-            ? "all stages have their workers and process their input"
+            ? describeCompleteStages()
             : "all stages process their input; some workers are missing or outdated: "
                 + incomplete);
+  }
+
+  private String describeCompleteStages() {
+    var asleep =
+        look.workers().stream()
+            .filter(StageWorkerStatus::isAsleep)
+            .map(StageWorkerStatus::stage)
+            .toList();
+    return asleep.isEmpty()
+        ? "all stages have their workers and process their input"
+        : "all stages are ready; these sleep until records arrive: " + String.join(", ", asleep);
   }
 
   private Optional<ObservedCondition> notReadyBecauseOfSymptom(String stage, String workers) {

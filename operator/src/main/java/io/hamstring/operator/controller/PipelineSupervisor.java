@@ -2,6 +2,7 @@ package io.hamstring.operator.controller;
 
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.operator.autoscaler.ScalingPlan;
+import io.hamstring.operator.autoscaler.WorkerNeed;
 import io.hamstring.operator.replay.Replay;
 import io.hamstring.operator.resources.AppliedSpec;
 import io.hamstring.operator.runtime.ErrorBoundary;
@@ -115,6 +116,9 @@ public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoC
       if (!isClosed) {
         var pipeline = outcome.runningPipeline();
         var scaling = pipeline == null ? ScalingPlan.NONE : scalingOf(resource, pipeline);
+        if (parts.planner().hasPlannedEdit()) {
+          scaling = scaling.afterEdit(clock.instant());
+        }
         state =
             evaluator.afterReconcile(
                 state, resource, outcome, parts.planner().plans(), scaling, clock.instant());
@@ -156,11 +160,28 @@ public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoC
     var scaling =
         before
             .pipeline()
-            .map(running -> parts.scaler().next(running, before.scalingPlan()))
+            .map(
+                running ->
+                    parts
+                        .scaler()
+                        .next(running, before.scalingPlan(), stage -> needOf(stage, before)))
             .orElse(before.scalingPlan());
     state = evaluator.afterPoll(before, parts.planner().plans(), scaling, clock.instant());
     services.updateStatus(this);
     return hasNewPlan || !state.scalingPlan().hasSameEffectAs(before.scalingPlan());
+  }
+
+  private WorkerNeed needOf(String stage, PipelineState known) {
+    var plan = parts.planner().plans().get(stage);
+    if (plan == null
+        || !plan.allowsSleep()
+        || parts.replays().isActiveIn(stage)
+        || parts.drain().isActive()) {
+      return WorkerNeed.START;
+    }
+    return known.outcome().isApplied() && !known.conditions().activeSymptoms().containsKey(stage)
+        ? WorkerNeed.NONE
+        : WorkerNeed.KEEP;
   }
 
   private boolean hasDrained() {

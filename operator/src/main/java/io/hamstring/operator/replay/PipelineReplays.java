@@ -66,6 +66,13 @@ public final class PipelineReplays {
     return unfinishedOf(stage, stored).map(Replay::demand).orElse(ReplayDemand.NONE);
   }
 
+  /** Whether a request of this stage waits or runs. A finished dry run does neither. */
+  public boolean isActiveIn(String stage) {
+    return unfinishedOf(stage, latest)
+        .filter(one -> one.phase() != Replay.Phase.DRY_RUN)
+        .isPresent();
+  }
+
   private static Optional<Replay> unfinishedOf(String stage, List<Replay> replays) {
     return replays.stream()
         .filter(one -> one.stage().equals(stage) && !one.phase().isFinal())

@@ -9,6 +9,16 @@ public sealed interface ReplicaPolicy {
   /** The number of active workers; empty if the operator does not set it. */
   OptionalInt wanted();
 
+  /** Whether the stage may give up its workers while no records wait. */
+  default boolean maySleep() {
+    return false;
+  }
+
+  /** Whether the autoscaler asks for that now. {@link #wanted} applies if the planner refuses. */
+  default boolean asksForSleep() {
+    return false;
+  }
+
   record Fixed(int replicas) implements ReplicaPolicy {
     @Override
     public OptionalInt wanted() {
@@ -17,26 +27,37 @@ public sealed interface ReplicaPolicy {
   }
 
   /**
-   * The operator scales by load. Until its first decision it uses the minimum.
+   * The operator scales by load. Until its first decision it uses the minimum, or one worker.
    *
    * @param targetDrain time in which the current lag should be processed
    * @param dryRun whether decisions are only shown in the status
-   * @param decided the latest decision of the autoscaler, within the limits
+   * @param decided the latest decision of the autoscaler; 0 asks for sleep
    */
   record Autoscaled(int min, int max, Duration targetDrain, boolean dryRun, OptionalInt decided)
       implements ReplicaPolicy {
 
     public Autoscaled decided(int replicas) {
-      return new Autoscaled(min, max, targetDrain, dryRun, OptionalInt.of(clamped(replicas)));
+      return new Autoscaled(min, max, targetDrain, dryRun, OptionalInt.of(replicas));
     }
 
+    /** The nearest number that a stage may have while it is awake. */
     public int clamped(int replicas) {
-      return Math.max(min, Math.min(max, replicas));
+      return Math.max(Math.max(1, min), Math.min(max, replicas));
+    }
+
+    @Override
+    public boolean maySleep() {
+      return min == 0 && !dryRun;
+    }
+
+    @Override
+    public boolean asksForSleep() {
+      return maySleep() && decided.equals(OptionalInt.of(0));
     }
 
     @Override
     public OptionalInt wanted() {
-      return dryRun ? OptionalInt.empty() : OptionalInt.of(decided.orElse(min));
+      return dryRun ? OptionalInt.empty() : OptionalInt.of(clamped(decided.orElse(min)));
     }
   }
 

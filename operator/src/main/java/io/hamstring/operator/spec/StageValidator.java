@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.hamstring.api.v1alpha1.HamstringPipelineSpec;
+import io.hamstring.api.v1alpha1.KafkaSpec;
 import io.hamstring.contract.DurationFormat;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.names.MonitoringTopics;
@@ -50,6 +51,7 @@ record StageValidator(StageGraph graph, ProblemCollector problems) {
     graph.nodes().forEach(check::inputs);
     graph.nodes().forEach(check::outputs);
     graph.nodes().forEach(check::parallelRecords);
+    graph.nodes().forEach(node -> check.sleep(node, spec.kafka));
     graph.nodes().forEach(check::className);
     graph.nodes().forEach(check::configSize);
     graph.nodes().stream()
@@ -135,6 +137,26 @@ record StageValidator(StageGraph graph, ProblemCollector problems) {
       }
     } catch (JsonProcessingException unwritable) {
       problems.add(node.path() + ".config", unwritable.getOriginalMessage(), "simplify it");
+    }
+  }
+
+  private void sleep(Node node, KafkaSpec kafka) {
+    var scaling = node.spec().autoscaling;
+    if (scaling == null || scaling.minReplicas > 0) {
+      return;
+    }
+    var path = node.path() + ".autoscaling.minReplicas";
+    if (node.spec().standby > 0) {
+      problems.add(
+          path,
+          "is 0, but a stage with standby workers cannot sleep",
+          "set it to 1, or remove standby");
+    }
+    if (kafka.autoOffsetReset == KafkaSpec.AutoOffsetReset.LATEST) {
+      problems.add(
+          path,
+          "is 0, but with autoOffsetReset latest, a sleeping stage that loses its offsets would skip records",
+          "set it to 1, or set spec.kafka.autoOffsetReset to earliest");
     }
   }
 

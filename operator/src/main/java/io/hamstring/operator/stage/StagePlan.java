@@ -35,12 +35,28 @@ public record StagePlan(
     return phase == StagePhase.ROLLOUT_HALTED;
   }
 
+  /** Whether the stage sleeps, or has only one version, which has been ready and has not failed. */
+  public boolean allowsSleep() {
+    return switch (phase) {
+      case SLEEPING -> true;
+      case RUNNING -> memory.state() == VersionState.PROVEN;
+      case ON_TRIAL -> memory.trial().hasStarted();
+      default -> false;
+    };
+  }
+
+  /** The same without workers. The trial and the fallback stay. */
+  StagePlan asleep(Replicas none) {
+    return new StagePlan(
+        StagePhase.SLEEPING, "", rollout, version, none, strategy, 0, memory, forWorkers);
+  }
+
   /** Why a rewind or a replay of dead letters has to wait; empty if it need not. */
   public Optional<String> unfinishedRollout() {
     return switch (rollout) {
       case QUEUED, ROLLING_OUT, ROLLOUT_HALTED -> Optional.of("the rollout is in progress");
       case ROLLOUT_FAILED -> Optional.of("the rollout has failed");
-      case RUNNING, ON_TRIAL, STOPPED_FOR_REPLAY, SUSPENDED, DRAINING -> Optional.empty();
+      case RUNNING, ON_TRIAL, SLEEPING, STOPPED_FOR_REPLAY, SUSPENDED, DRAINING -> Optional.empty();
     };
   }
 

@@ -56,7 +56,16 @@ public final class StagePlanner {
     var replicas = ReplicaPlanner.plan(request, live);
     var memory = stored.orElseGet(() -> MemoryUpdate.initial(request, live));
     var start = new Situation(request, live, memory, replicas.count(), hasTurn, limits, now);
-    return new StagePlanner(VersionTransitions.settle(start)).planWith(replicas);
+    var awake = new StagePlanner(VersionTransitions.settle(start)).planWith(replicas);
+    return sleeps(request, live, awake) ? awake.asleep(ReplicaPlanner.stop(request, live)) : awake;
+  }
+
+  /** If an upgrade or a Secret changes the version of a sleeping stage, its trial waits. */
+  private static boolean sleeps(StageRequest request, LiveStage live, StagePlan awake) {
+    var isAsleep = live.deployment().isPresent() && live.replicas() == 0;
+    return request.asksForSleep()
+        && request.source() != StageRequest.Source.EDIT
+        && (awake.allowsSleep() || isAsleep && awake.phase() == StagePhase.ON_TRIAL);
   }
 
   private StagePlan planWith(Replicas replicas) {

@@ -11,6 +11,7 @@ import java.util.OptionalInt;
  * @param version hash of the pod template
  * @param replicas number of pods; empty if somebody else sets it
  * @param standby how many of the pods are standby workers
+ * @param asksForSleep whether the autoscaler needs none of the replicas now
  * @param stoppedFor why a replay needs the stage without workers
  */
 public record StageRequest(
@@ -19,6 +20,7 @@ public record StageRequest(
     Wiring wiring,
     OptionalInt replicas,
     int standby,
+    boolean asksForSleep,
     boolean isSuspended,
     Optional<String> stoppedFor,
     PipelineAnnotations annotations,

@@ -21,9 +21,11 @@ import io.hamstring.operator.symptom.SymptomEvaluator;
 import io.hamstring.operator.symptom.SymptomEvaluator.MonitoredStage;
 import io.hamstring.operator.symptom.SymptomType;
 import io.hamstring.operator.telemetry.MaybeUnknownLong;
+import io.hamstring.operator.telemetry.ObservationWindow;
 import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.telemetry.StagePhase;
 import io.hamstring.operator.telemetry.StageWorkerStatus;
+import io.hamstring.operator.telemetry.SymptomThresholds;
 import io.hamstring.operator.telemetry.TelemetryConfig;
 import io.hamstring.operator.telemetry.TelemetryStore;
 import java.time.Instant;
@@ -69,7 +71,7 @@ public final class StateEvaluator {
     }
     var running = outcome.runningPipeline();
     var written = written(resource, before, now);
-    var workers = workersOf(running);
+    var workers = workersOf(running, plans, scaling);
     // Until now, there may have been no stages to observe.
     var isFirstObservation = before == null || before.pipeline().isEmpty() && running != null;
     var names = workers.stream().map(StageWorkerStatus::stage).toList();
@@ -105,19 +107,22 @@ public final class StateEvaluator {
   public PipelineState afterPoll(
       PipelineState before, Map<String, StagePlan> plans, ScalingPlan scaling, Instant now) {
     var pipeline = before.outcome().runningPipeline();
-    var workers = workersOf(pipeline);
+    var workers = workersOf(pipeline, plans, scaling);
     if (pipeline != null) {
       var key = PipelineKey.of(pipeline);
       workers.stream()
-          .filter(stage -> stage.wanted() == 0)
+          .filter(StageWorkerStatus::isStopped)
           .forEach(stage -> telemetryStore.markWithoutWorkers(key.stage(stage.stage())));
     }
     return observe(
         before.outcome(), workers, plans, scaling, before.conditions(), before.written(), now);
   }
 
-  private List<StageWorkerStatus> workersOf(Pipeline pipeline) {
-    return pipeline == null ? List.of() : workerPodCache.statusOf(pipeline);
+  private List<StageWorkerStatus> workersOf(
+      Pipeline pipeline, Map<String, StagePlan> plans, ScalingPlan scaling) {
+    return pipeline == null
+        ? List.of()
+        : SleepingWorkers.in(pipeline, workerPodCache.statusOf(pipeline), plans, scaling);
   }
 
   private PipelineState observe(
@@ -169,7 +174,7 @@ public final class StateEvaluator {
       case ROLLOUT_HALTED -> workers.withRolloutHalted(plan.message());
       case STOPPED_FOR_REPLAY -> workers.withReplay(plan.message());
       case RUNNING, QUEUED, ROLLING_OUT, ON_TRIAL -> workers.withRolloutWaiting(plan.message());
-      case SUSPENDED, DRAINING -> workers;
+      case SUSPENDED, SLEEPING, DRAINING -> workers;
     };
   }
 
@@ -181,8 +186,7 @@ public final class StateEvaluator {
     }
     var hasNoWorkers =
         workers.stream()
-            .allMatch(
-                stage -> stage.wanted() == 0 && stage.phase() != StagePhase.STOPPED_FOR_REPLAY);
+            .allMatch(stage -> stage.isStopped() && stage.phase() != StagePhase.STOPPED_FOR_REPLAY);
     if (pipeline.suspend() || hasNoWorkers && phases.contains(StagePhase.SUSPENDED)) {
       return Activity.SUSPENDED;
     }
@@ -208,6 +212,20 @@ public final class StateEvaluator {
     return symptoms;
   }
 
+  private static Map<SymptomType, ObservedCondition> evaluate(
+      StageWorkerStatus workers,
+      MonitoredStage stage,
+      ObservationWindow window,
+      SymptomThresholds thresholds,
+      Instant now) {
+    if (workers.isStopped()) {
+      return SymptomEvaluator.evaluateWithoutWorkers(stage, window, thresholds, now);
+    }
+    return workers.isAsleep()
+        ? SymptomEvaluator.evaluateAsleep(stage, window, thresholds, now)
+        : SymptomEvaluator.evaluate(stage, window, thresholds, now);
+  }
+
   /** If a rule fails, the symptoms of the stage are unknown. */
   private Map<SymptomType, ObservedCondition> symptoms(
       Pipeline pipeline, PipelineStage stage, StageWorkerStatus workers, Instant now) {
@@ -221,20 +239,14 @@ public final class StateEvaluator {
             stage.type() == StageType.SQL,
             StagePace.of(stage.settings()));
     var thresholds = telemetryConfig.thresholds(pipeline);
-    var hasWorkers = workers.wanted() > 0;
     var evaluated =
         telemetryStore
             .of(key.stage(stage.name()))
             .flatMap(
                 window ->
                     ErrorBoundary.attempt(
-                        key,
-                        () ->
-                            hasWorkers
-                                ? SymptomEvaluator.evaluate(monitored, window, thresholds, now)
-                                : SymptomEvaluator.evaluateWithoutWorkers(
-                                    monitored, window, thresholds, now)));
-    if (!hasWorkers) {
+                        key, () -> evaluate(workers, monitored, window, thresholds, now)));
+    if (workers.isStopped()) {
       return evaluated.orElseGet(SymptomEvaluator::notObservedWithoutWorkers);
     }
     var symptoms = evaluated.orElseGet(() -> SymptomEvaluator.notObserved(stage.name()));

@@ -55,6 +55,16 @@ public final class SymptomEvaluator {
     return conditions;
   }
 
+  /** A sleeping stage keeps each rule. What only a worker can notice cannot happen to it. */
+  public static Map<SymptomType, ObservedCondition> evaluateAsleep(
+      MonitoredStage stage, ObservationWindow window, SymptomThresholds thresholds, Instant now) {
+    var conditions = evaluate(stage, window, thresholds, now);
+    conditions.replaceAll((type, seen) -> seen.reason().equals(NO_WORKERS) ? type.healthy() : seen);
+    OffsetRules.deletedWhileStopped(new StageEvidence(stage, window, thresholds, now))
+        .ifPresent(loss -> conditions.put(SymptomType.DATA_LOSS, loss));
+    return conditions;
+  }
+
   /** The symptoms that a stage can have although it should have no workers. */
   public static Map<SymptomType, ObservedCondition> evaluateWithoutWorkers(
       MonitoredStage stage, ObservationWindow window, SymptomThresholds thresholds, Instant now) {

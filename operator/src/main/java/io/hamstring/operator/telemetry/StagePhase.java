@@ -17,6 +17,8 @@ public enum StagePhase {
   /** The workers are stopped, so that the operator can move their offsets. */
   STOPPED_FOR_REPLAY,
   SUSPENDED,
+  /** It has no workers until records arrive. For its conditions, that includes the time to wake. */
+  SLEEPING,
   /** It was removed from the spec, and runs until no record waits for it. */
   DRAINING
 }

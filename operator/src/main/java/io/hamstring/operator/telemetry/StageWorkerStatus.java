@@ -86,12 +86,28 @@ public record StageWorkerStatus(
   public boolean isWorking() {
     return wanted == 0 && phase != StagePhase.STOPPED_FOR_REPLAY
         || phase == StagePhase.DRAINING
+        || phase == StagePhase.SLEEPING
         || ready >= 1 && wantedActive() - ready <= Math.max(1, wantedActive() / 4);
   }
 
   /** Whether all workers are ready and have the current template. */
   public boolean isComplete() {
-    return phase == StagePhase.DRAINING || phase == StagePhase.RUNNING && ready >= wanted;
+    return phase == StagePhase.DRAINING || isSettled() && ready >= wanted;
+  }
+
+  /** Whether nothing changes the stage, except that it may fall asleep or wake. */
+  public boolean isSettled() {
+    return phase == StagePhase.RUNNING || phase == StagePhase.SLEEPING;
+  }
+
+  /** Whether it has no workers because no records wait. */
+  public boolean isAsleep() {
+    return wanted == 0 && phase == StagePhase.SLEEPING;
+  }
+
+  /** Whether it gets no workers even if records wait. */
+  public boolean isStopped() {
+    return wanted == 0 && !isAsleep();
   }
 
   /** For example {@code name: 1/2 workers ready (reason)}. */

@@ -32,7 +32,7 @@ class AutoscalerTest {
   }
 
   private static ScalingDecision with(int workers, Double rate) {
-    return new ScalingDecision(workers, ScalingReason.FITS, "", T0, rate, null, 0, null);
+    return new ScalingDecision(workers, ScalingReason.FITS, "", T0, rate, null, 0, null, null);
   }
 
   private static ScalingDecision next(
@@ -108,6 +108,17 @@ class AutoscalerTest {
     state = next(bounds, load(6, 50, 0), state, 300);
     assertThat(state.replicas()).as("the most that was needed meanwhile").isEqualTo(2);
     assertThat(state.reason()).isEqualTo(ScalingReason.SHRANK);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"6, 100", "6,", "0, 100", "0,"})
+  void loadNeverLeadsToZeroWorkers(int partitions, Double rate) {
+    var state = with(2, rate);
+    for (int second = 0; second <= 3600; second += 300) {
+      state = next(bounds(0, 6), load(partitions, 0, 0), state, second);
+    }
+
+    assertThat(state.replicas()).isEqualTo(1);
   }
 
   @Test

@@ -1,11 +1,17 @@
 package io.hamstring.operator.stage;
 
 import io.hamstring.contract.report.RolloutState;
+import io.hamstring.operator.autoscaler.ScalingDecision;
+import io.hamstring.operator.autoscaler.SleepRule;
+import io.hamstring.operator.autoscaler.WorkerNeed;
 import io.hamstring.operator.spec.PipelineAnnotations;
 import io.hamstring.operator.stage.SimulatedPod.Behaviour;
 import io.hamstring.operator.stage.StageRequest.Source;
 import io.hamstring.operator.telemetry.LiveStage;
+import io.hamstring.operator.telemetry.PipelineKey;
+import io.hamstring.operator.telemetry.StageObservations;
 import io.hamstring.operator.telemetry.StartProblem;
+import io.hamstring.operator.telemetry.TimeScale;
 import io.hamstring.operator.telemetry.Wiring;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,6 +44,7 @@ final class SimulatedStage {
   String version;
   OptionalInt replicas;
   int standby;
+  boolean maySleep;
   boolean isSuspended;
   boolean isStoppedForReplay;
   Source source = Source.EDIT;
@@ -56,12 +63,13 @@ final class SimulatedStage {
 
   int quota = Integer.MAX_VALUE;
   Duration waitForNode = Duration.ZERO;
-  Instant now = Instant.parse("2026-01-01T00:00:00Z");
+  Instant now = StageObservations.T0;
 
   // What the operator has written.
   DeploymentModel<SimulatedPod> deployment;
   DeploymentModel<SimulatedPod> predecessor;
   StagePlan plan;
+  ScalingDecision scaling = ScalingDecision.of(1, now);
   private StageMemory memory;
   private String predecessorsVersion;
   private OptionalInt predecessorsReplicas;
@@ -72,6 +80,8 @@ final class SimulatedStage {
   private final Map<SimulatedPod, Instant> createdAt = new HashMap<>();
   private Wiring wiring = new Wiring(Set.of("kafka"), "group", Set.of("in"), Set.of("out"));
   private Instant refusedSince;
+  private long committed;
+  private long logEnd;
 
   // The Secret, and by version how often it had changed when the version was made.
   private final Map<String, Integer> secretChangesAt = new HashMap<>();
@@ -161,12 +171,14 @@ final class SimulatedStage {
   void step() {
     now = now.plusSeconds(STEP_SECONDS);
     var pods = pods();
+    // Records that have woken a stage stay until a worker commits them.
+    var load = maySleep && traffic == Traffic.NONE && hasLag() ? Traffic.ALL_PARTITIONS : traffic;
     for (var pod : pods) {
       var isOnlyVersion =
           pods.stream()
               .allMatch(other -> other.version().equals(pod.version()) || !other.isRunning());
       var hasRecords =
-          switch (traffic) {
+          switch (load) {
             case NONE -> false;
             case ALL_PARTITIONS -> true;
             case ONE_PARTITION ->
@@ -183,15 +195,51 @@ final class SimulatedStage {
     }
     // The operator notices a change of the Secret before a pod has started.
     podsReadWrongSecret = isSecretWrong;
+    moveOffsets();
     if (hasOperator) {
-      plan = plan(Optional.ofNullable(memory));
-      write();
+      runOperator();
     }
     Stream.concat(Stream.ofNullable(predecessor), Stream.ofNullable(deployment))
         .forEach(DeploymentModel::reconcile);
     var isRefused =
         Stream.of(predecessor, deployment).anyMatch(model -> model != null && model.lacksPods());
     refusedSince = !isRefused ? null : refusedSince == null ? now : refusedSince;
+  }
+
+  private void runOperator() {
+    scaling = maySleep && plan != null ? decideSleep() : scaling;
+    plan = plan(Optional.ofNullable(memory));
+    write();
+    if (maySleep && source == Source.EDIT) {
+      scaling = scaling.afterEdit(now);
+      source = Source.SAME_SPEC;
+    }
+  }
+
+  boolean hasLag() {
+    return committed < logEnd;
+  }
+
+  private void moveOffsets() {
+    if (hasKafka && traffic != Traffic.NONE) {
+      logEnd++;
+    }
+    if (hasKafka && pods().stream().anyMatch(pod -> pod.isRunning() && pod.works())) {
+      committed = logEnd;
+    }
+  }
+
+  private ScalingDecision decideSleep() {
+    var poll = StageObservations.at(Duration.between(StageObservations.T0, now).toSeconds());
+    var seen = hasKafka ? poll.partition(0, committed, logEnd) : poll.unreachable();
+    return new SleepRule(
+            new PipelineKey("namespace", "pipeline").stage("work"),
+            Optional.of(seen.build()),
+            pods().stream().anyMatch(SimulatedPod::isReady),
+            plan.allowsSleep() ? WorkerNeed.NONE : WorkerNeed.START,
+            TimeScale.REAL_TIME,
+            now)
+        .decide(scaling);
   }
 
   StagePlan plan(Optional<StageMemory> stored) {
@@ -202,6 +250,7 @@ final class SimulatedStage {
             wiring,
             replicas,
             standby,
+            scaling.isAsleep(),
             isSuspended,
             Optional.of("a replay").filter(any -> isStoppedForReplay),
             PipelineAnnotations.of(annotations),

@@ -3,6 +3,7 @@ package io.hamstring.operator.autoscaler.runtime;
 import io.hamstring.operator.autoscaler.ScalingDecision;
 import io.hamstring.operator.autoscaler.ScalingPlan;
 import io.hamstring.operator.autoscaler.ScalingPlanner;
+import io.hamstring.operator.autoscaler.WorkerNeed;
 import io.hamstring.operator.resources.WorkerPodCache;
 import io.hamstring.operator.spec.Pipeline;
 import java.time.Clock;
@@ -29,8 +30,9 @@ public record PipelineScaler(ScalingPlanner planner, WorkerPodCache pods, Clock 
   }
 
   /** The plan with the load of the latest poll. */
-  public ScalingPlan next(Pipeline pipeline, ScalingPlan before) {
+  public ScalingPlan next(
+      Pipeline pipeline, ScalingPlan before, Function<String, WorkerNeed> needs) {
     return new ScalingPlan(
-        planner.nextDecisions(pipeline, before, pods.statusOf(pipeline), clock.instant()));
+        planner.nextDecisions(pipeline, before, pods.statusOf(pipeline), needs, clock.instant()));
   }
 }

@@ -241,6 +241,12 @@ public final class DrainPlanner {
     usedDrops = used;
   }
 
+  /** Whether a stage still reads a topic that the spec no longer gives it. */
+  public boolean isActive() {
+    var drain = currentDrain.get();
+    return drain != null && !drain.isDone();
+  }
+
   /** Whether these topics are known to be empty. If not, the next polls check them. */
   private boolean isDrained(Set<FormerTopic> former) {
     var drain = currentDrain.get();

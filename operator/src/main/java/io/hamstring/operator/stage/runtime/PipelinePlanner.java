@@ -150,6 +150,12 @@ public final class PipelinePlanner {
         && isDue;
   }
 
+  /** Whether the latest reconciliation was that of an edit. */
+  public boolean hasPlannedEdit() {
+    return latest.get().reconciled().values().stream()
+        .anyMatch(last -> last.inputs().source() == Source.EDIT);
+  }
+
   /** Whether a proven version lacks a Secret or ConfigMap. No event reports when that changes. */
   public boolean lacksObject() {
     return latest.get().reconciled().values().stream()
@@ -189,6 +195,7 @@ public final class PipelinePlanner {
             Wiring.of(stage.settings()),
             stage.wantedPods(),
             stage.standby(),
+            stage.replicaPolicy().asksForSleep(),
             inputs.pipeline().suspend(),
             demandOf(stage).stoppedFor(),
             inputs.annotations(),

@@ -1,0 +1,141 @@
+package io.hamstring.operator.autoscaler;
+
+import io.hamstring.contract.DurationFormat;
+import io.hamstring.operator.autoscaler.ScalingDecision.Idle;
+import io.hamstring.operator.autoscaler.ScalingDecision.ScalingReason;
+import io.hamstring.operator.telemetry.Partition;
+import io.hamstring.operator.telemetry.PartitionOffsets;
+import io.hamstring.operator.telemetry.StageKey;
+import io.hamstring.operator.telemetry.StageObservation;
+import io.hamstring.operator.telemetry.TimeScale;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.zip.CRC32;
+
+/**
+ * Decides when a stage with {@code minReplicas: 0} asks to sleep, and when it wakes. It sleeps only
+ * while each committed offset is known to be the end of its log. Workers also commit the offsets of
+ * transaction markers and of empty partitions, so the comparison is exact.
+ *
+ * @param latest empty until the stage has been polled
+ */
+public record SleepRule(
+    StageKey stage,
+    Optional<StageObservation> latest,
+    boolean hasReadyWorker,
+    WorkerNeed need,
+    TimeScale timeScale,
+    Instant now) {
+
+  private static final Duration IDLE_TIME = Duration.ofMinutes(5);
+  private static final Duration MAX_UNKNOWN_LAG = Duration.ofMinutes(1);
+  private static final Duration MAX_SLEEP = Duration.ofDays(1);
+
+  /** After this time, a stage that wakes is like any other one that lacks its worker. */
+  private static final Duration MAX_WAKE_TIME = Duration.ofMinutes(1);
+
+  /** The next decision. Unless the stage then sleeps or wakes, the load decides afterwards. */
+  public ScalingDecision decide(ScalingDecision before) {
+    if (before.isAsleep()) {
+      return whileAsleep(before);
+    }
+    if (before.reason() == ScalingReason.WAKING) {
+      return hasReadyWorker || hasLasted(before.at(), MAX_WAKE_TIME, now)
+          ? before.unchanged(ScalingReason.MEASURING, "the stage no longer sleeps", now)
+          : before;
+    }
+    if (!hasReadyWorker || !knowsAllOffsets() || reasonToRun().isPresent()) {
+      return before.with(null);
+    }
+    var seen = latest.orElseThrow();
+    // A worker can finish a record between two polls, so the ends must not move either.
+    long ends = seen.partitions().values().stream().mapToLong(one -> one.logEnd().value()).sum();
+    var idle = before.idle();
+    if (idle == null || idle.logEndSum() != ends) {
+      return before.with(new Idle(seen.at(), ends));
+    }
+    return need == WorkerNeed.NONE && hasLasted(idle.since(), IDLE_TIME, seen.at())
+        ? before.scaledTo(0, ScalingReason.SLEEPING, sleepMessage(now), now).with(null)
+        : before;
+  }
+
+  private ScalingDecision whileAsleep(ScalingDecision before) {
+    var reason = reasonToRun();
+    if (reason.isPresent()) {
+      return before.woken(reason.get(), now);
+    }
+    var unknownSince =
+        knowsAllOffsets() ? null : Objects.requireNonNullElse(before.unsettledSince(), now);
+    if (unknownSince != null && hasLasted(unknownSince, MAX_UNKNOWN_LAG, now)) {
+      var time = DurationFormat.format(timeScale.scaled(MAX_UNKNOWN_LAG));
+      return before.woken("its lag has been unknown for " + time, now);
+    }
+    if (!now.isBefore(endOfSleep(before.at()))) {
+      return before.woken("Kafka deletes offsets that no worker commits again", now);
+    }
+    return before
+        .withMeasurements(before.workerRate(), unknownSince)
+        .unchanged(ScalingReason.SLEEPING, sleepMessage(before.at()), now);
+  }
+
+  private Optional<String> reasonToRun() {
+    if (need == WorkerNeed.START) {
+      return Optional.of("a rollout, a replay or a drain needs a worker");
+    }
+    return latest.stream()
+        .flatMap(seen -> seen.partitions().entrySet().stream())
+        .flatMap(one -> reasonIn(one.getKey(), one.getValue()).stream())
+        .findFirst();
+  }
+
+  private static Optional<String> reasonIn(Partition partition, PartitionOffsets offsets) {
+    if (!isKnown(offsets) || offsets.committed().equals(offsets.logEnd())) {
+      return Optional.empty();
+    }
+    long committed = offsets.committed().value();
+    if (committed < 0) {
+      return Optional.of(partition + " has no committed offset");
+    }
+    return Optional.of(
+        committed < offsets.logEnd().value()
+            ? "records wait in " + partition
+            : "its offset is beyond the end of " + partition);
+  }
+
+  private boolean knowsAllOffsets() {
+    return latest
+        .filter(seen -> seen.lag().isComplete())
+        .filter(seen -> seen.partitions().values().stream().allMatch(SleepRule::isKnown))
+        .isPresent();
+  }
+
+  private static boolean isKnown(PartitionOffsets offsets) {
+    return offsets.committed().isKnown() && offsets.logEnd().isKnown();
+  }
+
+  /** The stage's name shortens the time by up to a quarter, so that a fleet wakes gradually. */
+  private Instant endOfSleep(Instant since) {
+    var longest =
+        latest
+            .map(seen -> seen.retention().offsets())
+            .map(retention -> retention.dividedBy(4))
+            .filter(quarter -> quarter.compareTo(MAX_SLEEP) < 0)
+            .orElse(MAX_SLEEP);
+    var hash = new CRC32();
+    hash.update(stage.toString().getBytes(StandardCharsets.UTF_8));
+    return since.plus(longest).minusMillis(hash.getValue() % (longest.toMillis() / 4 + 1));
+  }
+
+  private String sleepMessage(Instant since) {
+    return "the stage sleeps until a record arrives, or until %s to keep its offsets"
+        .formatted(endOfSleep(since).truncatedTo(ChronoUnit.SECONDS));
+  }
+
+  private boolean hasLasted(Instant since, Duration time, Instant until) {
+    return !until.isBefore(since.plus(timeScale.scaled(time)));
+  }
+}

@@ -1,0 +1,117 @@
+package io.hamstring.e2e.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.hamstring.operator.telemetry.TimeScale;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A stage with state sleeps and wakes with real workers. Its five idle minutes last 15 seconds. */
+@Tag("nightly")
+class SleepScenarioTest {
+
+  private static final Duration LONGER_THAN_THE_WAIT_FOR_LAG = Duration.ofSeconds(6);
+
+  private ScenarioPipeline pipeline;
+
+  @Test
+  void stageSleepsAndWakesWithItsState(@TempDir Path folder) throws Exception {
+    try (var scenario = ScenarioCluster.start(folder, new TimeScale(20))) {
+      pipeline = scenario.pipeline("idle");
+      pipeline.createTopic(pipeline.input());
+      commitOneRecordAndAbortOne();
+      pipeline.create(
+          "fencing: {enabled: true}",
+          "stage: {replicas: null, autoscaling: {minReplicas: 0, maxReplicas: 2}}",
+          "stage: {processor: {className: %s}}".formatted(FragileCounter.class.getName()));
+      awaitSleep();
+
+      long generation = pipeline.deployment().getMetadata().getGeneration();
+      scenario.cluster().stopOperator();
+      scenario.cluster().startOperator();
+      await()
+          .during(LONGER_THAN_THE_WAIT_FOR_LAG)
+          .atMost(Duration.ofMinutes(1))
+          .untilAsserted(this::assertSleepsWithoutProblems);
+      assertThat(pipeline.deployment().getMetadata().getGeneration()).isEqualTo(generation);
+
+      pipeline.send(0, Stream.of("second"));
+      awaitAssertion(() -> assertThat(pipeline.outputs()).containsExactly("1", "2"));
+      awaitSleep();
+
+      pipeline.edit("stage: {batch: {size: 7}}");
+      awaitWorker();
+      awaitSleep();
+      assertThat(pipeline.pipeline().getStatus().stages.get(0).versionState).isEqualTo("OnTrial");
+
+      scenario
+          .admin()
+          .createPartitions(Map.of(pipeline.input(), NewPartitions.increaseTo(3)))
+          .all()
+          .get();
+      awaitWorker();
+      pipeline.send(0, Stream.of("third"));
+      awaitAssertion(() -> assertThat(pipeline.outputs()).containsExactly("1", "2", "3"));
+    }
+  }
+
+  /** One partition then ends with markers and an aborted record, and the other one is empty. */
+  private void commitOneRecordAndAbortOne() {
+    Map<String, Object> settings =
+        Map.of(
+            "bootstrap.servers",
+            pipeline.cluster().bootstrapServers(),
+            "transactional.id",
+            "source");
+    try (var producer =
+        new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+      producer.initTransactions();
+      producer.beginTransaction();
+      producer.send(new ProducerRecord<>(pipeline.input(), 0, null, "first"));
+      producer.commitTransaction();
+      producer.beginTransaction();
+      producer.send(new ProducerRecord<>(pipeline.input(), 0, null, "aborted"));
+      producer.flush();
+      producer.abortTransaction();
+    }
+  }
+
+  private void awaitWorker() {
+    awaitAssertion(() -> assertThat(pipeline.podNames()).hasSize(1));
+  }
+
+  private void awaitSleep() {
+    awaitAssertion(this::assertSleepsWithoutProblems);
+  }
+
+  private void assertSleepsWithoutProblems() {
+    var status = pipeline.pipeline().getStatus();
+    assertThat(status).isNotNull();
+    assertThat(status.conditions)
+        .extracting(one -> one.type + "=" + one.status + ": " + one.message)
+        .contains(
+            "Ready=True: all stages are ready; these sleep until records arrive: work",
+            "Healthy=True: no problem is known",
+            "Progressing=False: all workers have the current spec");
+    assertThat(status.stages.get(0).scaling.reason).isEqualTo("Sleeping");
+    assertThat(pipeline.podNames()).isEmpty();
+  }
+
+  private static void awaitAssertion(ThrowingRunnable assertion) {
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .pollInterval(Duration.ofMillis(500))
+        .untilAsserted(assertion);
+  }
+}
