@@ -1,5 +1,6 @@
 package io.hamstring.kafka;
 
+import io.hamstring.contract.DurationFormat;
 import io.hamstring.contract.report.OffsetJump;
 import io.hamstring.recovery.context.WorkerEvent;
 import io.hamstring.stage.Partition;
@@ -66,6 +67,14 @@ public final class RecoveryLogger implements Consumer<WorkerEvent> {
               failed.omitted() == 0
                   ? ""
                   : " (" + failed.omitted() + " earlier failures were not logged)");
+    } else if (event instanceof WorkerEvent.CallCancelled cancelled) {
+      LOG.warn(
+          "a call with {} record(s) from offset {} of {} is cancelled after {}; check what the stage"
+              + " waits for, or raise timeouts.maxPollInterval (in the library, max.poll.interval.ms)",
+          cancelled.records(),
+          cancelled.offset(),
+          cancelled.partition(),
+          DurationFormat.format(cancelled.deadline()));
     } else if (event instanceof WorkerEvent.RoleChanged taken) {
       LOG.atLevel(Level.INFO).addKeyValue("role", taken.role()).log("role changed");
     } else if (event instanceof WorkerEvent.RecoveryEnded ended) {

@@ -8,8 +8,9 @@ import java.util.List;
  * @param records at least one, in order
  * @param topicId ID of the topic, or empty if it is not known; a recreated topic has another ID
  * @param position what the group had committed when the batch was taken
- * @param mayReject whether the worker now passes a rejected record; otherwise such a record blocks
- *     its partition, as without a dead-letter topic or in a version on trial
+ * @param mayReject whether the worker now passes each rejected record; otherwise one may block its
+ *     partition, as without a dead-letter topic, in a version on trial, or if the batch could
+ *     exceed {@code onPoison.maxConsecutive}
  */
 public record Batch(
     Partition partition,

@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.hamstring.api.v1alpha1.ReplayStatus;
+import io.hamstring.broker.CommittedRecords;
 import io.hamstring.operator.telemetry.TimeScale;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -26,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ChangeScenariosTest {
 
   private static final String ONE_PARTITION = "kafka: {topics: {partitions: 1}}";
+  private static final String MALFORMED = "big:no-number-";
   private static final String COUNTER =
       "stage: {processor: {className: io.hamstring.e2e.scenario.FragileCounter}}";
 
@@ -106,6 +111,96 @@ class ChangeScenariosTest {
     assertThat(pipeline.outputs()).containsExactly("a", "poison:1", "poison:2");
     assertThat(replay(pipeline, "nothing-left", "action: deadLetters").records).isZero();
     pipeline.delete();
+  }
+
+  @Test
+  void limitKeepsTheRecordsOfARenamedFieldForTheCorrectedVersion() {
+    var pipeline = start("renamed", "kafka: {topics: {partitions: 3}}", limit("renamed", 100));
+    var lost = new ArrayList<String>();
+    var kept = new ArrayList<String>();
+    for (int partition = 0; partition < 3; partition++) {
+      var records = numbered("poison:" + partition + "-", 1_000);
+      pipeline.send(partition, records.stream());
+      lost.addAll(records.subList(0, 100));
+      kept.addAll(records.subList(100, records.size()));
+    }
+    pipeline.awaitCondition(
+        "PoisonRecords",
+        "True",
+        "PartitionBlocked",
+        "onPoison.maxConsecutive",
+        "IllegalArgumentException",
+        "corrected version");
+
+    pipeline.edit("stage: {config: {cured: true}}");
+
+    eventually(() -> assertThat(pipeline.outputs()).hasSameSizeAs(kept));
+    awaitVersionState(pipeline, "Proven");
+    assertThat(pipeline.outputs()).containsExactlyInAnyOrderElementsOf(kept);
+    assertThat(deadLetters(pipeline)).containsExactlyInAnyOrderElementsOf(lost);
+    pipeline.delete();
+  }
+
+  @Test
+  void limitIsPassedByASkipDuringATrial() {
+    var pipeline = blockedOnTrial("passed", numbered(MALFORMED, 3));
+
+    replay(pipeline, "one", "action: skip, offsets: [{topic: passed-in, partition: 0, offset: 2}]");
+
+    eventually(() -> assertThat(pipeline.outputs()).containsExactly("poison"));
+    awaitVersionState(pipeline, "Proven");
+    assertThat(deadLetters(pipeline)).isEqualTo(numbered(MALFORMED, 2));
+    pipeline.delete();
+  }
+
+  /** The series is longer than what a trial may give up behind any other blocking record. */
+  @Test
+  void limitIsRaisedDuringATrial() {
+    var bad = numbered(MALFORMED, 900);
+    var pipeline = blockedOnTrial("raised", bad);
+
+    pipeline.edit(limit("raised", 1_000));
+
+    eventually(() -> assertThat(pipeline.outputs()).containsExactly("poison"));
+    awaitVersionState(pipeline, "Proven");
+    assertThat(deadLetters(pipeline)).isEqualTo(bad);
+    pipeline.delete();
+  }
+
+  /** Both versions reject the bad records. Only the new one can process the record behind them. */
+  private static ScenarioPipeline blockedOnTrial(String name, List<String> bad) {
+    var pipeline = start(name, limit(name, 2));
+    var old = pipeline.podNames();
+    pipeline.send(0, Stream.concat(bad.stream(), Stream.of("poison")));
+    pipeline.awaitCondition("PoisonRecords", "True", "PartitionBlocked");
+    pipeline.edit("stage: {config: {cured: true}}");
+    eventually(() -> assertThat(pipeline.podNames()).doesNotContainAnyElementsOf(old));
+    pipeline.awaitCondition("PoisonRecords", "True", "PartitionBlocked", "onPoison.maxConsecutive");
+    awaitVersionState(pipeline, "OnTrial");
+    return pipeline;
+  }
+
+  private static String limit(String name, int records) {
+    return "stage: {onPoison: {deadLetterTopic: %s-dead, rejectDataErrors: true, maxConsecutive: %s}}"
+        .formatted(name, records);
+  }
+
+  private static List<String> numbered(String prefix, int count) {
+    return IntStream.range(0, count).mapToObj(number -> prefix + number).toList();
+  }
+
+  private static List<String> deadLetters(ScenarioPipeline pipeline) {
+    return CommittedRecords.of(pipeline.cluster().bootstrapServers(), pipeline.name() + "-dead")
+        .stream()
+        .map(record -> new String(record.value(), StandardCharsets.UTF_8))
+        .toList();
+  }
+
+  private static void awaitVersionState(ScenarioPipeline pipeline, String state) {
+    eventually(
+        () ->
+            assertThat(pipeline.pipeline().getStatus().stages.get(0).versionState)
+                .isEqualTo(state));
   }
 
   @Test

@@ -58,7 +58,9 @@ record BatchOffsets(AssignedPartitions partitions) {
     var earlier = transaction.offsets().get(partition.partition);
     boolean storesDeliveries = partitions.settings.storesDeliveries();
     if (earlier != null
-        && (storesDeliveries || transaction.hasPoisonRecordOf(partition.partition))) {
+        && (storesDeliveries
+            || metadata.consecutive() > 0
+            || transaction.hasPoisonRecordOf(partition.partition))) {
       metadata = metadata.continuing(OffsetMetadata.parse(earlier.metadata()));
     }
     if (storesDeliveries) {
@@ -71,6 +73,10 @@ record BatchOffsets(AssignedPartitions partitions) {
     if (batch.hasPoisonRecord()) {
       metadata = metadata.afterPoison(inFlight.lastOffset());
     }
+    metadata =
+        metadata.withConsecutive(
+            partition.series.countAfter(
+                metadata.consecutive(), inFlight.batch(), batch.failures()));
     var state = batch.result().state();
     var stateBefore =
         transaction.hasBatchOf(partition.partition)

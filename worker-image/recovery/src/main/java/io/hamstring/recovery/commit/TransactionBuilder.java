@@ -143,7 +143,7 @@ public final class TransactionBuilder {
 
   private static ProcessedBatch accept(PartitionState partition, ProcessedBatch finished) {
     var batch = finished.withChangesSince(partition.checkpoint.latestState());
-    partition.batchFinished(batch.inFlight(), batch.result().state(), batch.hasPoisonRecord());
+    partition.batchFinished(batch.inFlight(), batch.result().state(), batch.failures());
     return batch;
   }
 

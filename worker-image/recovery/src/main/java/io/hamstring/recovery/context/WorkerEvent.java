@@ -6,6 +6,7 @@ import io.hamstring.contract.report.WorkerReport.RecoveryReport;
 import io.hamstring.contract.report.WorkerRole;
 import io.hamstring.recovery.plan.OngoingRecovery;
 import io.hamstring.stage.Partition;
+import java.time.Duration;
 
 /** An event that the worker logs. */
 public sealed interface WorkerEvent {
@@ -26,6 +27,10 @@ public sealed interface WorkerEvent {
       String reason,
       Throwable thrown,
       long omitted)
+      implements WorkerEvent {}
+
+  /** A call with records from {@code offset} on is interrupted, because its time is over. */
+  record CallCancelled(Partition partition, long offset, int records, Duration deadline)
       implements WorkerEvent {}
 
   record OffsetJumped(OffsetJump jump) implements WorkerEvent {}

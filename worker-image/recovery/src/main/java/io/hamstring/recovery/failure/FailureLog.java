@@ -2,6 +2,8 @@ package io.hamstring.recovery.failure;
 
 import io.hamstring.recovery.context.LoopContext;
 import io.hamstring.recovery.context.WorkerEvent;
+import io.hamstring.recovery.partition.Call;
+import io.hamstring.recovery.partition.PartitionState;
 import io.hamstring.recovery.partition.RecordFailure;
 import java.time.Duration;
 import java.util.HashSet;
@@ -31,7 +33,24 @@ public final class FailureLog {
     this.periodEndsAt = context.nanos();
   }
 
+  /** The first report of a block is never left out, although it often follows many failures. */
+  void logBlock(PartitionState partition, RecordFailure failure) {
+    log(failure, "blocks its partition", !partition.isBlockedAt(failure.record()));
+  }
+
+  /** Each one is logged, because a thread has at most one in the time of the deadline. */
+  void logCancellation(Call call, Duration deadline) {
+    var first = call.firstRecord();
+    events.accept(
+        new WorkerEvent.CallCancelled(
+            first.partition(), first.offset(), call.records.size(), deadline));
+  }
+
   public void log(RecordFailure failure, String reaction) {
+    log(failure, reaction, false);
+  }
+
+  private void log(RecordFailure failure, String reaction, boolean isImportant) {
     if (context.nanos() - periodEndsAt >= 0) {
       periodEndsAt = context.nanos() + PERIOD.toNanos();
       logged = 0;
@@ -40,7 +59,7 @@ public final class FailureLog {
         failure.thrown() != null
             && kinds.size() < MAX_KINDS
             && kinds.add(FailureCause.signature(failure.thrown()));
-    if (logged >= MAX_PER_PERIOD && !isNew) {
+    if (logged >= MAX_PER_PERIOD && !isNew && !isImportant) {
       omitted++;
       return;
     }

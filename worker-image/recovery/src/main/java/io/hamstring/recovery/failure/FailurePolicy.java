@@ -92,6 +92,11 @@ public final class FailurePolicy {
     evidence.callStarted(call);
   }
 
+  /** Reports a call at its interruption, because it may never return. */
+  public void callCancelled(Call call, Duration deadline) {
+    log.logCancellation(call, deadline);
+  }
+
   /** Adds a call that has returned to the partition's history, and says what follows it. */
   public Next callEnded(PartitionState partition, Call call, CallOutcome outcome) {
     evidence.callEnded(partition, call, outcome);

@@ -9,7 +9,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Explains why a record is tried beyond its attempts, and what a user can do. */
+/**
+ * Explains why a record is tried beyond its attempts or blocks at the limit, and what a user can
+ * do.
+ */
 final class FailureReport {
 
   private static final Pattern JDK = Pattern.compile("(java|javax|jdk|sun|com\\.sun)\\..*");
@@ -48,6 +51,17 @@ final class FailureReport {
             failure.reason(),
             locationOf(thrown).map(line -> " at " + line).orElse(""),
             remedy);
+  }
+
+  /** The operator recognizes this text by the name of the setting at its start. */
+  static String atLimit(RecordFailure failure, int limit) {
+    return ("onPoison.maxConsecutive (%s) records in a row were given up, and this one fails too:"
+            + " %.300s%.120s. Deploy a corrected version. If the records are bad, raise the limit"
+            + " or skip this record")
+        .formatted(
+            limit,
+            failure.reason(),
+            locationOf(failure.thrown()).map(line -> " at " + line).orElse(""));
   }
 
   /**

@@ -88,7 +88,27 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
   public boolean canGiveUp(PartitionState partition) {
     return (onPoison.deadLetterTopic() != null || onPoison.then() == OnPoison.Then.SKIP)
         && partition.checkpoint.unprovenSuccessor().isEmpty()
-        && context.mayGiveUpRecords(partition.partition);
+        && partition.series.hasRoomFor(1)
+        && trialAllows(partition, true);
+  }
+
+  /**
+   * A trial that may give up the record at which the proven version has reached its limit needs the
+   * rest of that series too, or a higher limit could never prove itself.
+   */
+  private boolean trialAllows(PartitionState partition, boolean isUnbroken) {
+    return context.mayGiveUpRecords(partition.partition)
+        || (isUnbroken && partition.series.extendsEarlierSeries());
+  }
+
+  /**
+   * Whether none of the next records could block the partition. A stage with its own offsets cannot
+   * take back what it has written behind one.
+   */
+  public boolean canGiveUpAnyOf(PartitionState partition, int records) {
+    return canGiveUp(partition)
+        && partition.series.hasRoomFor(records)
+        && trialAllows(partition, records == 1);
   }
 
   /** Whether nothing is known that would keep the partition at its next rejected record. */
@@ -115,20 +135,19 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
    */
   public void rejected(
       PartitionState partitionState, InFlightBatch batch, Result<?> result, boolean isQuick) {
-    if (batch.batch().size() > 1 && !canGiveUp(partitionState)) {
+    var failures =
+        result.rejectedRecords().stream()
+            .map(one -> new RecordFailure(one.record(), one.reason(), one.cause(), 1))
+            .toList();
+    boolean passes =
+        canGiveUp(partitionState)
+            && partitionState.series.allows(batch.batch(), failures)
+            && trialAllows(partitionState, failures.size() == batch.batch().size());
+    if (batch.batch().size() > 1 && !passes) {
       partitionState.passSingly();
       return;
     }
-    giveUp(
-        partitionState,
-        batch,
-        result,
-        result.rejectedRecords().stream()
-            .map(
-                rejected ->
-                    new RecordFailure(rejected.record(), rejected.reason(), rejected.cause(), 1))
-            .toList(),
-        isQuick);
+    giveUp(partitionState, batch, result, failures, isQuick);
   }
 
   private void giveUp(
@@ -153,7 +172,13 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
   }
 
   private void block(PartitionState partitionState, RecordFailure failure) {
-    log.log(failure, "blocks its partition");
+    var reason =
+        partitionState.series.hasRoomFor(1)
+            ? failure.reason()
+            : FailureReport.atLimit(failure, onPoison.maxConsecutive());
+    log.logBlock(
+        partitionState,
+        new RecordFailure(failure.record(), reason, failure.thrown(), failure.attempts()));
     long offset = failure.record().offset();
     var wait =
         partitionState
@@ -166,9 +191,7 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
             .map(
                 detail -> PartitionWait.of(WaitCause.UNPROVEN_STATE, offset, detail, context.now()))
             .orElseGet(
-                () ->
-                    new PartitionWait(
-                        WaitReason.POISON_RECORD, offset, failure.reason(), context.now()));
+                () -> new PartitionWait(WaitReason.POISON_RECORD, offset, reason, context.now()));
     partitionState.block(wait, context.nanos());
   }
 

@@ -94,7 +94,7 @@ final class LaneExecutor implements RunningBatches {
 
   /** Asks slow calls to stop, and interrupts those whose time is over. */
   void enforceLimits(long now) {
-    running.enforceLimits(now);
+    running.enforceLimits(now, policy::callCancelled);
   }
 
   /** Passes on results that have waited for earlier records. */
@@ -152,7 +152,9 @@ final class LaneExecutor implements RunningBatches {
   }
 
   private void start(PartitionState partition, Call call, long now) {
-    var batch = partition.startCall(call, poisonRecords.canGiveUp(partition), now);
+    var batch =
+        partition.startCall(
+            call, poisonRecords.canGiveUpAnyOf(partition, call.records.size()), now);
     rateLimit.started(call.records.size());
     var name = partition.partition;
     var state = stateManager.stateForBatch(partition);

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
 
 /**
  * The calls that run on processing threads, and their time limits. A call is interrupted only when
@@ -53,7 +54,7 @@ final class RunningCalls {
     return outcome.failedWith(timeout.initCause(outcome.failure()));
   }
 
-  void enforceLimits(long now) {
+  void enforceLimits(long now, BiConsumer<Call, Duration> onCancel) {
     for (var running : calls.entrySet()) {
       long age = now - running.getKey().startedAt();
       if (age < stopAfterNanos) {
@@ -61,6 +62,7 @@ final class RunningCalls {
       }
       running.getKey().askToStop();
       if (age >= deadline.toNanos() && running.getValue() != null) {
+        onCancel.accept(running.getKey(), deadline);
         running.setValue(null).run();
       }
     }

@@ -58,7 +58,7 @@ record StageCaller(
   /**
    * Processes at least one record, and more until one fails or a limit is reached.
    *
-   * @param passesRejections whether rejected records are certain to be given up, so that they need
+   * @param passesRejections whether rejected records are expected to be given up, so that they need
    *     not end the call
    */
   CallOutcome call(

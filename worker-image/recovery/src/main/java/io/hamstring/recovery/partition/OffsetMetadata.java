@@ -20,6 +20,8 @@ import java.util.Map;
  *     record
  * @param requests the keys that the operator writes for {@code spec.replays}, or empty; they keep a
  *     request from running twice
+ * @param consecutive how many records in a row were given up before the offset; 0 without {@code
+ *     onPoison.maxConsecutive}
  */
 public record OffsetMetadata(
     String clusterId,
@@ -28,7 +30,8 @@ public record OffsetMetadata(
     CrashMark crashMark,
     long lookBackFrom,
     String requests,
-    Deliveries deliveries) {
+    Deliveries deliveries,
+    int consecutive) {
 
   public static final OffsetMetadata NONE = new OffsetMetadata("", "", 0, CrashMark.NONE, 0);
 
@@ -39,7 +42,8 @@ public record OffsetMetadata(
       int initialPartitionCount,
       CrashMark crashMark,
       long lookBackFrom) {
-    this(clusterId, topicId, initialPartitionCount, crashMark, lookBackFrom, "", Deliveries.NONE);
+    this(
+        clusterId, topicId, initialPartitionCount, crashMark, lookBackFrom, "", Deliveries.NONE, 0);
   }
 
   public static OffsetMetadata parse(String metadata) {
@@ -57,7 +61,8 @@ public record OffsetMetadata(
         crashMark(values),
         number(values.get("from"), 18),
         ReplayMetadata.requestsIn(metadata),
-        new Deliveries(firstOffset(values.get("first")), number(values.get("delivered"), 18)));
+        new Deliveries(firstOffset(values.get("first")), number(values.get("delivered"), 18)),
+        (int) Math.min(Integer.MAX_VALUE, number(values.get("consecutive"), 10)));
   }
 
   private static long firstOffset(String text) {
@@ -104,6 +109,7 @@ public record OffsetMetadata(
       append(text, "first", deliveries.first() < 0 ? "unknown" : Long.toString(deliveries.first()));
     }
     append(text, "delivered", deliveries.end() == 0 ? "" : Long.toString(deliveries.end()));
+    append(text, "consecutive", consecutive == 0 ? "" : Integer.toString(consecutive));
     return requests.isEmpty() ? text.toString() : (text + " " + requests).strip();
   }
 
@@ -131,7 +137,26 @@ public record OffsetMetadata(
 
   public OffsetMetadata with(Deliveries later) {
     return new OffsetMetadata(
-        clusterId, topicId, initialPartitionCount, crashMark, lookBackFrom, requests, later);
+        clusterId,
+        topicId,
+        initialPartitionCount,
+        crashMark,
+        lookBackFrom,
+        requests,
+        later,
+        consecutive);
+  }
+
+  public OffsetMetadata withConsecutive(int count) {
+    return new OffsetMetadata(
+        clusterId,
+        topicId,
+        initialPartitionCount,
+        crashMark,
+        lookBackFrom,
+        requests,
+        deliveries,
+        count);
   }
 
   private static void append(StringBuilder text, String key, String value) {
@@ -157,7 +182,14 @@ public record OffsetMetadata(
 
   OffsetMetadata with(CrashMark mark) {
     return new OffsetMetadata(
-        clusterId, topicId, initialPartitionCount, mark, lookBackFrom, requests, deliveries);
+        clusterId,
+        topicId,
+        initialPartitionCount,
+        mark,
+        lookBackFrom,
+        requests,
+        deliveries,
+        consecutive);
   }
 
   /** With the poison records and the deliveries of an earlier offset that is not committed. */
@@ -169,18 +201,26 @@ public record OffsetMetadata(
         crashMark,
         earlier.lookBackFrom,
         requests,
-        earlier.deliveries);
+        earlier.deliveries,
+        earlier.consecutive);
   }
 
   /** The record at {@code offset} is a poison record. */
   public OffsetMetadata afterPoison(long offset) {
     return new OffsetMetadata(
-        clusterId, topicId, initialPartitionCount, crashMark, offset + 1, requests, deliveries);
+        clusterId,
+        topicId,
+        initialPartitionCount,
+        crashMark,
+        offset + 1,
+        requests,
+        deliveries,
+        consecutive);
   }
 
   OffsetMetadata withTopic(String cluster, String topic, int partitionCount) {
     return new OffsetMetadata(
-        cluster, topic, partitionCount, crashMark, lookBackFrom, requests, deliveries);
+        cluster, topic, partitionCount, crashMark, lookBackFrom, requests, deliveries, consecutive);
   }
 
   /**
@@ -190,7 +230,7 @@ public record OffsetMetadata(
   OffsetMetadata inTopic(String cluster, String topic, int partitionCount) {
     int count = initialPartitionCount > 0 ? initialPartitionCount : partitionCount;
     return (isOfAnotherCluster(cluster)
-            ? new OffsetMetadata("", "", 0, CrashMark.NONE, 0, requests, Deliveries.NONE)
+            ? new OffsetMetadata("", "", 0, CrashMark.NONE, 0, requests, Deliveries.NONE, 0)
             : this)
         .withTopic(cluster, topic.isEmpty() ? topicId : topic, count);
   }

@@ -50,6 +50,9 @@ final class OrderedOutcomes {
         now);
     if (queue.size() < queued) {
       lanes.removeFirst(calls.size());
+    } else if (!partition.series.hasRoomFor(1) && partition.isBlockedAt(first.firstRecord())) {
+      // The rejections behind it have the same cause, and must not outlast its repair.
+      partition.dropCalls();
     } else if (calls.size() == 1) {
       lanes.repeatFirst(now);
     }

@@ -5,7 +5,9 @@ import io.hamstring.contract.settings.BatchSettings;
 import io.hamstring.contract.settings.BatchSettings.BatchLimits;
 import io.hamstring.contract.settings.BatchSettings.GroupCommit;
 import io.hamstring.contract.settings.WorkerSettings;
+import io.hamstring.contract.settings.WorkerSettings.OnPoison;
 import io.hamstring.stage.OffsetStoringProcessor;
+import io.hamstring.stage.Partition;
 import io.hamstring.stage.StageProcessor;
 import java.time.Duration;
 
@@ -33,7 +35,8 @@ public record PartitionSettings(
     boolean oldestFirst,
     boolean storesDeliveries,
     boolean hasLookBack,
-    int threads) {
+    int threads,
+    OnPoison onPoison) {
 
   /** Chooses them from the worker's settings and what the stage requires. */
   public static PartitionSettings of(
@@ -61,7 +64,13 @@ public record PartitionSettings(
         !hasKeyLanes && (stage.oldestFirst() || stage.type() == StageType.LOGSERVER),
         processor instanceof OffsetStoringProcessor,
         processor.lookBack() > 0,
-        hasKeyLanes ? stage.recordLimits().parallelRecords() : stage.concurrency());
+        hasKeyLanes ? stage.recordLimits().parallelRecords() : stage.concurrency(),
+        stage.onPoison());
+  }
+
+  /** The limit of a partition, or 0. Dead letters that are processed again may all fail again. */
+  int maxConsecutive(Partition partition) {
+    return partition.topic().equals(onPoison.deadLetterTopic()) ? 0 : onPoison.maxConsecutive();
   }
 
   /** Whether batches may grow beyond their size. */

@@ -29,6 +29,7 @@ public final class PartitionState {
   final FetchRetry fetchRetry = new FetchRetry();
   public final StateCheckpoint checkpoint;
   public final PositionCommits commits;
+  public final GivenUpSeries series;
   final Lanes lanes;
   final CallAdmission admission;
 
@@ -73,6 +74,11 @@ public final class PartitionState {
     this.load = new PartitionLoad(queue, lanes, uncommitted, settings.hasKeyLanes());
     this.admission = new CallAdmission(this, settings, lifecycle, callSize);
     this.commits = new PositionCommits(this, settings.group(), crashTracker);
+    this.series =
+        new GivenUpSeries(
+            settings.maxConsecutive(partition),
+            () -> crashTracker.stored().consecutive(),
+            uncommitted);
   }
 
   /** An immutable view for the report of the worker. */
@@ -284,6 +290,11 @@ public final class PartitionState {
     passSingly();
   }
 
+  public boolean isBlockedAt(InputRecord record) {
+    var wait = lifecycle.reason(WaitSource.RECORD);
+    return wait != null && wait.offset() == record.offset();
+  }
+
   /** Keeps the time of an earlier wait for the same reason. */
   private void waitFor(WaitSource source, PartitionWait reason) {
     var known = lifecycle.reason(source);
@@ -440,14 +451,14 @@ public final class PartitionState {
   // Calls and batches
 
   /** Starts the call that {@link CallScheduler} has chosen, and returns what the stage gets. */
-  public Batch startCall(Call call, boolean canGiveUp, long now) {
+  public Batch startCall(Call call, boolean mayReject, long now) {
     if (phase() == PartitionPhase.DRAINING || !isActive()) {
       throw new IllegalStateException(partition + " cannot start a call while it is " + phase());
     }
     lanes.started(call, waitsForService(), now);
     queue.restartWait();
     var committed = commits.inputPosition();
-    return new Batch(partition, call.records, committed.topicId(), committed, canGiveUp);
+    return new Batch(partition, call.records, committed.topicId(), committed, mayReject);
   }
 
   /** Returns whether the outcome of the call is still of use. */
@@ -524,8 +535,8 @@ public final class PartitionState {
   /**
    * Takes the records of a {@link #firstBatch} from the queue, because their result is accepted.
    */
-  public void batchFinished(InFlightBatch finished, Object nextState, boolean hasPoisonRecord) {
-    if (hasPoisonRecord) {
+  public void batchFinished(InFlightBatch finished, Object nextState, List<RecordFailure> givenUp) {
+    if (!givenUp.isEmpty()) {
       failures.awaitEachCommit(false);
     }
     queue.removeFirst(finished.batch().size());
@@ -535,6 +546,7 @@ public final class PartitionState {
       checkpoint.commit(nextState);
       endReplayIfDone();
     } else {
+      series.batchFinished(finished.batch(), givenUp);
       uncommitted.add(finished);
     }
   }

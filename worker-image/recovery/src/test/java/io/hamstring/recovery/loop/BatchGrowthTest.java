@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hamstring.contract.settings.BatchSettings;
 import io.hamstring.contract.settings.BatchSettings.BatchLimits;
 import io.hamstring.contract.settings.BatchSettings.GroupCommit;
+import io.hamstring.contract.settings.WorkerSettings.OnPoison;
 import io.hamstring.recovery.partition.PartitionSettings;
 import io.hamstring.recovery.simulation.SimulatedRecord;
 import io.hamstring.stage.Batch;
@@ -117,7 +118,8 @@ class BatchGrowthTest {
             false,
             false,
             false,
-            1);
+            1,
+            OnPoison.DEFAULT);
     var caller = new StageCaller(null, null, settings, false, null, () -> false);
 
     assertThat(caller.batchSize(records, 0, Long.MAX_VALUE)).isEqualTo(100);

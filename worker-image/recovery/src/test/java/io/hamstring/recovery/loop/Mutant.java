@@ -176,8 +176,11 @@ enum Mutant {
   A_WRAPPED_OUTAGE_COUNTS_AGAINST_THE_RECORD(
       new Edit("failure/FailureCause", "MAX_CAUSES = 20;", "MAX_CAUSES = 1;")),
   A_VERSION_ON_TRIAL_GIVES_UP_RECORDS(
-      new Edit(
-          "failure/PoisonRecordHandler", "&& context.mayGiveUpRecords(partition.partition);", ";")),
+      new Edit("failure/PoisonRecordHandler", "&& trialAllows(partition, true);", ";")),
+  A_BATCH_CROSSES_THE_LIMIT(
+      new Edit("partition/GivenUpSeries", ".highest() <= limit;", ".highest() >= 0;")),
+  A_COMMIT_FORGETS_THE_COUNT(
+      new Edit("partition/GivenUpSeries", "? committed.getAsInt() :", "? 0 :")),
   A_WAIT_FOR_A_SERVICE_IS_NOT_REPORTED(
       new Edit("loop/ProcessorOutage", "      report(reason);\n", "")),
   THERE_IS_NO_TOLERANCE(

@@ -26,6 +26,7 @@ public final class PathCounts {
     CALL_IS_INTERRUPTED,
     SLOW_CALL_IS_ASKED_TO_STOP,
     TRIAL_BLOCKS_A_RECORD,
+    LIMIT_BLOCKS_A_RECORD,
     STANDBY,
     REWIND
   }

@@ -41,6 +41,7 @@ final class SimulatedInput {
   private record Entry(InputRecord record, Plant plant, String output) {}
 
   private final SimulatedKafka kafka;
+  private final boolean hasBurst;
   private final List<List<Entry>> partitions = new ArrayList<>();
   private int written;
 
@@ -49,8 +50,10 @@ final class SimulatedInput {
       Workload workload,
       int partitionCount,
       StageSimulation.Traits traits,
+      boolean hasBurst,
       Random random) {
     this.kafka = kafka;
+    this.hasBurst = hasBurst;
     for (int number = 0; number < partitionCount; number++) {
       partitions.add(
           create(
@@ -62,7 +65,7 @@ final class SimulatedInput {
     }
   }
 
-  private static <S> List<Entry> create(
+  private <S> List<Entry> create(
       Partition partition,
       Workload workload,
       StageProcessor<S> processor,
@@ -82,11 +85,17 @@ final class SimulatedInput {
         var output = result.outputs().isEmpty() ? null : result.outputs().get(0).text();
         boolean mayBeBad = output != null && offset % traits.rarity() == 0;
         var plant = mayBeBad ? plantAt(partition.number(), offset / traits.rarity()) : null;
+        plant = plant == null && isInBurst(record) ? Plant.THROWS : plant;
         entries.add(new Entry(record, plant, output));
         state = plant == null ? result.state() : state;
       }
     }
     return entries;
+  }
+
+  /** The burst lies around an output that Kafka refuses. */
+  private boolean isInBurst(InputRecord record) {
+    return hasBurst && record.partition().number() == 3 && Math.abs(record.offset() - 48) <= 4;
   }
 
   /** Null if the stage throws or rejects the record. */

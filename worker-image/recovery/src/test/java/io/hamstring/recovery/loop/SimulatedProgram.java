@@ -252,7 +252,9 @@ final class SimulatedProgram<S> implements StageProcessor<S> {
             .find(record.partition())
             .filter(partition -> TestPartitions.hasFailedAlone(partition, record))
             .isPresent();
-    var known = hasFailedAlone && !worker.isOnTrial ? proofs.get(record.id()) : null;
+    boolean mayBlock =
+        worker.isOnTrial || simulation.limit.isReached(worker, record.partition(), record.offset());
+    var known = hasFailedAlone && !mayBlock ? proofs.get(record.id()) : null;
     int times = known == null ? 0 : known.times() + (known.successes() < successes ? 1 : 0);
     proofs.put(record.id(), new Proof(times, successes));
     if (times > 2 * SimulatedStage.MAX_ATTEMPTS) {

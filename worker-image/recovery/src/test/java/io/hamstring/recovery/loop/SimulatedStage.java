@@ -93,6 +93,11 @@ final class SimulatedStage {
       return false;
     }
 
+    /** The limit of the next worker; 0 for none. */
+    default int maxConsecutive() {
+      return 0;
+    }
+
     /** That worker has started. */
     default void started(SimulatedWorker worker) {}
   }
@@ -163,7 +168,7 @@ final class SimulatedStage {
                         ? OnPoison.Retry.DEFAULT.outageTolerance()
                         : TOLERANCE),
                 programs.rejectsDataErrors(),
-                0),
+                programs.maxConsecutive()),
             Map.of(),
             setup.startsAsStandby(),
             setup.recordLimits(),

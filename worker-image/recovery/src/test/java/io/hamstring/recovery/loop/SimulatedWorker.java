@@ -64,6 +64,7 @@ final class SimulatedWorker implements LoopContext {
   final List<RecoveryReport> endedRecoveries = new ArrayList<>();
 
   final List<WorkerEvent.RecordFailed> loggedFailures = new ArrayList<>();
+  final List<WorkerEvent.CallCancelled> loggedCancellations = new ArrayList<>();
 
   final List<String> loggedStateProblems = new ArrayList<>();
 
@@ -284,6 +285,8 @@ final class SimulatedWorker implements LoopContext {
       endedRecoveries.add(recovery.report());
     } else if (event instanceof WorkerEvent.RecordFailed failure) {
       loggedFailures.add(failure);
+    } else if (event instanceof WorkerEvent.CallCancelled cancelled) {
+      loggedCancellations.add(cancelled);
     } else if (event instanceof WorkerEvent.StateProblem problem) {
       loggedStateProblems.add(problem.detail());
     } else if (event instanceof WorkerEvent.RoleChanged change) {

@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
  *       first part at each commit.
  *   <li>A lane has one call at a time, in order. {@link SimulatedProgram} checks that at each call.
  *   <li>No good record is given up, and none at all by a version on trial.
+ *   <li>No series of dead letters exceeds the limit, and each offset has the right count.
  *   <li>When the faults are mended, work continues without help.
  *   <li>What waits is reported with its true cause, and nothing else is.
  * </ol>
@@ -46,6 +47,7 @@ final class SimulationRules {
       require(
           plant != null,
           () -> "the good record " + record.id() + " was given up: " + reasonOf(output));
+      require(simulation.limit.allowsDeadLetter(record), () -> record.id() + " exceeds the limit");
       simulation.paths.count(plant);
     } else {
       var expected = simulation.input.expectedOutput(record);
@@ -61,6 +63,16 @@ final class SimulationRules {
         .filter(header -> header.name().endsWith("message"))
         .map(header -> new String(header.value(), StandardCharsets.UTF_8))
         .collect(Collectors.joining());
+  }
+
+  void checkCounts(int partitions) {
+    for (int number = 0; number < partitions; number++) {
+      var partition = new Partition(SimulatedKafka.TOPIC, number);
+      var offset = simulation.kafka.offset(partition).orElse(null);
+      require(
+          offset == null || simulation.limit.hasRightCount(partition, offset),
+          () -> partition + " has committed a wrong count: " + offset);
+    }
   }
 
   void checkWorker(SimulatedWorker worker, SimulatedProgram<?> program) {
@@ -97,7 +109,9 @@ final class SimulationRules {
     return switch (wait.reason()) {
       // Blocking needs no proof, so it also happens in a plain outage.
       case POISON_RECORD ->
-          wereOnTrial.contains(worker)
+          (SimulatedLimit.isCauseOf(wait)
+                  ? simulation.limit.isReached(worker, partition, wait.offset())
+                  : wereOnTrial.contains(worker))
               && (simulation.input.plant(partition, wait.offset()) != null
                   || hasFailed(partition, wait));
       case DEAD_LETTER_TOPIC, UNSTABLE_OFFSET -> true;

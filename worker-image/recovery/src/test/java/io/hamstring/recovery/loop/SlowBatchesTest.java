@@ -82,6 +82,9 @@ class SlowBatchesTest {
     scenario.runUntilNoLag();
 
     assertThat(processor.batchSizes.subList(0, 5)).containsExactly(1, 2, 4, 2, 1);
+    assertThat(worker.loggedCancellations)
+        .extracting(call -> call.records() + " from " + call.offset())
+        .containsExactly("4 from 3", "2 from 3", "1 from 3");
     assertThat(scenario.outputs()).hasSize(10);
     assertThat(worker.processingLoop.report().rebalances().lost()).isZero();
     assertThat(worker.processingLoop.hasAbandonedBatch()).isFalse();

@@ -56,6 +56,7 @@ public final class StageSimulation implements SimulatedStage.Programs {
   final SimulatedInput input;
   final SimulatedStage stage;
   final SimulatedService service;
+  final SimulatedLimit limit;
   final PathCounts paths = new PathCounts();
 
   private final Workload workload;
@@ -125,6 +126,7 @@ public final class StageSimulation implements SimulatedStage.Programs {
     var random = new Random(new SplittableRandom(seed).nextLong() + protocol.ordinal());
     workload = WORKLOADS.get((int) (seed % WORKLOADS.size())).apply(random);
     rejectsDataErrors = seed % 3 == 1;
+    limit = new SimulatedLimit(this, rejectsDataErrors);
     traits = Traits.of(random, workload.isStateless() && seed % WORKLOADS.size() > 0);
     kafka =
         SimulatedKafka.checked(
@@ -133,7 +135,7 @@ public final class StageSimulation implements SimulatedStage.Programs {
         ChangelogTopics.name("group", SimulatedKafka.TOPIC), PARTITIONS, Integer.MAX_VALUE);
     kafka.loseAbortMarkers(8, new Random(seed));
     kafka.maxFetchRecords(traits.growsBatches() ? 400 : traits.hasBacklog() ? 100 : 20);
-    input = new SimulatedInput(kafka, workload, PARTITIONS, traits, random);
+    input = new SimulatedInput(kafka, workload, PARTITIONS, traits, limit.current() > 0, random);
     service = new SimulatedService(this);
     rules = new SimulationRules(this, workload);
     kafka.rejectOutputs(input::isTooLarge);
@@ -266,6 +268,7 @@ public final class StageSimulation implements SimulatedStage.Programs {
               offset,
               Instant.ofEpochMilli(kafka.now() / 1_000_000));
       kafka.rewind(partition, new CommittedOffset(Position.at(offset), metadata));
+      limit.resetAt(partition, offset);
       paths.count(CorePath.REWIND);
     }
   }
@@ -276,6 +279,7 @@ public final class StageSimulation implements SimulatedStage.Programs {
       rules.checkWorker(worker, programs.get(worker));
       countPaths(worker);
     }
+    rules.checkCounts(PARTITIONS);
     workload.check(this);
   }
 
@@ -301,9 +305,14 @@ public final class StageSimulation implements SimulatedStage.Programs {
       paths.countIf(
           partition.failures().separatesDeadLetterAt(0), CorePath.DEAD_LETTERS_ARE_REFUSED);
       var wait = partition.report().waiting();
-      paths.countIf(
-          wait != null && wait.cause() == null && wait.reason() == WaitReason.POISON_RECORD,
-          CorePath.TRIAL_BLOCKS_A_RECORD);
+      if (SimulatedLimit.isCauseOf(wait)) {
+        paths.count(CorePath.LIMIT_BLOCKS_A_RECORD);
+        limit.blocks(worker);
+      } else {
+        paths.countIf(
+            wait != null && wait.cause() == null && wait.reason() == WaitReason.POISON_RECORD,
+            CorePath.TRIAL_BLOCKS_A_RECORD);
+      }
     }
   }
 
@@ -323,6 +332,11 @@ public final class StageSimulation implements SimulatedStage.Programs {
   }
 
   @Override
+  public int maxConsecutive() {
+    return limit.current();
+  }
+
+  @Override
   public StateDecision onStateMismatch() {
     return workload.onStateMismatch();
   }
@@ -330,6 +344,7 @@ public final class StageSimulation implements SimulatedStage.Programs {
   @Override
   public void started(SimulatedWorker worker) {
     nextProgram.runsIn(worker);
+    limit.started(worker);
     programs.put(worker, nextProgram);
     if (hasFaults && kafka.random().nextInt(5) == 0) {
       worker.isOnTrial = true;

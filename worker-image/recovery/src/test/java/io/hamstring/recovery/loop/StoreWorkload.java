@@ -142,6 +142,9 @@ final class StoreWorkload implements Workload {
       simulation.paths.countIf(hasSmallMemory, Path.LARGE_HISTORY_IN_SMALL_MEMORY);
     } else if (kafka.random().nextInt(300) == 0 && needsDecisionIfDamaged(kafka, partition)) {
       simulation.stage.restartAround(() -> mismatch = PlantedMismatch.in(kafka, partition));
+      if (kafka.offset(partition).orElseThrow().metadata().isEmpty()) {
+        simulation.limit.resetAt(partition, kafka.committed(partition));
+      }
     }
   }
 

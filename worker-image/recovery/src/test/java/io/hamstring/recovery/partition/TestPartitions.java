@@ -1,6 +1,7 @@
 package io.hamstring.recovery.partition;
 
 import io.hamstring.contract.records.WorkerVersion;
+import io.hamstring.contract.settings.WorkerSettings.OnPoison;
 import io.hamstring.recovery.client.Position;
 import io.hamstring.stage.InputRecord;
 import java.time.Duration;
@@ -25,7 +26,8 @@ public final class TestPartitions {
             oldestFirst,
             false,
             false,
-            1);
+            1,
+            OnPoison.DEFAULT);
     return new AssignedPartitions(
         settings,
         () -> null,
@@ -80,7 +82,7 @@ public final class TestPartitions {
   static InFlightBatch finish(AssignedPartitions partitions, CallScheduler.Turn turn) {
     var partition = partitions.callReturned(turn.partition().partition, turn.call()).orElseThrow();
     var batch = partition.firstBatch(turn.call(), turn.call().records.size(), 0);
-    partition.batchFinished(batch, null, false);
+    partition.batchFinished(batch, null, List.of());
     partition.dropCalls();
     return batch;
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.WorkerProblem;
+import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.worker.failures.FailureCases.Case;
 import io.hamstring.worker.failures.Service.Ending;
 import io.hamstring.worker.failures.Workers.Worker;
@@ -52,6 +53,7 @@ final class EverydayFailures {
             EverydayFailures::deniedDeadLettersStopOnlyTheirPartition),
         malformed(partitions),
         tryLater(partitions),
+        limit("parallel limit" + suffix, settings.parallel()),
         new Case(
             "report" + suffix,
             settings,
@@ -82,6 +84,45 @@ final class EverydayFailures {
         DEFAULT.withPartitions(partitions).rejectingDataErrors(),
         WITH_EXCEPTIONS,
         EverydayFailures::aBusyServiceCostsNoRecord);
+  }
+
+  static Case limit(String name, RunSettings settings) {
+    return new Case(
+        name,
+        settings.rejectingDataErrors().limitedTo(5),
+        EverydayFailures::aSeriesBlocksUntilTheStageIsMended);
+  }
+
+  /** The first series just fits. Good records follow the second one in the same batch. */
+  private static void aSeriesBlocksUntilTheStageIsMended(StageRun run) throws Exception {
+    IntPredicate isGivenUp = record -> record >= 64 && record < 75 && record != 69;
+    boolean throwsErrors = WITH_EXCEPTIONS.test(run.kind());
+    ends(
+        run,
+        isGivenUp.or(record -> record == 75 || record == 76),
+        throwsErrors ? Ending.MALFORMED : Ending.REJECTED);
+    run.write(0, 100, record -> "key" + record % 7);
+    var first = run.startWorker();
+    run.awaitBlocked(0, 75);
+    run.awaitCommitted(0, 75);
+    first.stop().close();
+
+    var second = run.startWorker();
+
+    run.await("the block of the next owner", () -> blockOf(second).isPresent());
+    assertThat(blockOf(second).orElseThrow())
+        .contains(
+            "onPoison.maxConsecutive", throwsErrors ? parseError(run) : "the service says no");
+    run.assertResults(isGivenUp.negate().and(record -> record < 75), isGivenUp);
+    run.service().ends(call -> Ending.OK);
+    run.assertEndsWith(isGivenUp);
+  }
+
+  private static Optional<String> blockOf(Worker worker) {
+    return worker.report().get().partitions().stream()
+        .filter(partition -> partition.waitsFor(WaitReason.POISON_RECORD))
+        .map(partition -> partition.waiting().detail())
+        .findFirst();
   }
 
   /** One in a hundred, a burst, and the last one. */

@@ -44,6 +44,7 @@ final class FailureCases {
           // A record that ends a JVM needs a process of its own, which the scenarios have.
           new Case("crash", DEFAULT, StageKind::hasSidecar, FailureCases::aCrashNamesItsRecord),
           new Case("undecided", SHORT_TOLERANCE, FailureCases::anUndecidedRecordWaits),
+          EverydayFailures.limit("limit", DEFAULT),
           new Case("handover", SHORT_HANDOVER, FailureCases::aHandoverRepeatsNoCall),
           new Case("slow records", SHORT_TIMEOUT, FailureCases::slowRecordsAreAllProcessed),
           new Case("parallel scale-out", DEFAULT.parallel(), FailureCases::aScaleOutRepeatsNoCall),

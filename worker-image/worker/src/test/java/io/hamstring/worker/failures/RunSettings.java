@@ -10,6 +10,7 @@ import java.time.Duration;
  *
  * @param callTimeout the setting {@code timeout} of a sidecar and of {@code sql}
  * @param parallelRecords 0 for none
+ * @param maxConsecutive 0 for no limit
  */
 record RunSettings(
     Duration tolerance,
@@ -18,7 +19,8 @@ record RunSettings(
     int parallelRecords,
     int partitions,
     boolean rejectsDataErrors,
-    GroupCommit groupCommit) {
+    GroupCommit groupCommit,
+    int maxConsecutive) {
 
   /** A case has less time than this tolerance, so it fails if a record waits for it. */
   static final RunSettings DEFAULT =
@@ -38,12 +40,19 @@ record RunSettings(
       new RunSettings(DEFAULT.tolerance, Duration.ofSeconds(10), Duration.ofSeconds(16));
 
   private RunSettings(Duration tolerance, Duration callTimeout, Duration maxPollInterval) {
-    this(tolerance, callTimeout, maxPollInterval, 0, 2, false, GroupCommit.DEFAULT);
+    this(tolerance, callTimeout, maxPollInterval, 0, 2, false, GroupCommit.DEFAULT, 0);
   }
 
   RunSettings parallel() {
     return new RunSettings(
-        tolerance, callTimeout, maxPollInterval, 16, partitions, rejectsDataErrors, groupCommit);
+        tolerance,
+        callTimeout,
+        maxPollInterval,
+        16,
+        partitions,
+        rejectsDataErrors,
+        groupCommit,
+        maxConsecutive);
   }
 
   RunSettings withPartitions(int count) {
@@ -54,12 +63,20 @@ record RunSettings(
         parallelRecords,
         count,
         rejectsDataErrors,
-        groupCommit);
+        groupCommit,
+        maxConsecutive);
   }
 
   RunSettings rejectingDataErrors() {
     return new RunSettings(
-        tolerance, callTimeout, maxPollInterval, parallelRecords, partitions, true, groupCommit);
+        tolerance,
+        callTimeout,
+        maxPollInterval,
+        parallelRecords,
+        partitions,
+        true,
+        groupCommit,
+        maxConsecutive);
   }
 
   /** Lets a transaction have several batches, also on a busy machine. */
@@ -72,7 +89,20 @@ record RunSettings(
         parallelRecords,
         partitions,
         rejectsDataErrors,
-        rarely);
+        rarely,
+        maxConsecutive);
+  }
+
+  RunSettings limitedTo(int records) {
+    return new RunSettings(
+        tolerance,
+        callTimeout,
+        maxPollInterval,
+        parallelRecords,
+        partitions,
+        rejectsDataErrors,
+        groupCommit,
+        records);
   }
 
   boolean isParallel() {

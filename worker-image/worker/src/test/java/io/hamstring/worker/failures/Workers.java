@@ -87,6 +87,9 @@ record Workers(
     if (settings.rejectsDataErrors()) {
       builder.rejectDataErrors();
     }
+    if (settings.maxConsecutive() > 0) {
+      builder.maxConsecutive(settings.maxConsecutive());
+    }
     var processor =
         count()
             ? builder.startWithState(new JavaStages.Count())
@@ -153,7 +156,7 @@ record Workers(
             OnPoison.DEFAULT.then(),
             new OnPoison.Retry(retry.delay(), retry.maxDelay(), settings.tolerance()),
             settings.rejectsDataErrors(),
-            0);
+            settings.maxConsecutive());
     var outputs = List.of(new Output(topics.output(), StageType.CUSTOM));
     var times = Timeouts.DEFAULT;
     return new WorkerSettings(
