@@ -122,7 +122,7 @@ record ClientProperties(
     return text.matches("\\d{1,10}") ? Long.parseLong(text) : 0;
   }
 
-  /** The properties of a consumer without a group that reads one whole partition at a time. */
+  /** The properties of a consumer without a group that reads whole partitions. */
   Map<String, Object> changelogConsumer() {
     var properties = new LinkedHashMap<String, Object>();
     disableMetricReporters(properties);
@@ -135,7 +135,7 @@ record ClientProperties(
     properties.put("isolation.level", "read_committed");
     properties.put("auto.offset.reset", "none");
     properties.put("allow.auto.create.topics", false);
-    // The next partition waits until the last fetch of the previous one has ended.
+    // A partition that joins a restore waits until the running fetch has ended.
     properties.put("fetch.max.wait.ms", 10);
     properties.put("retry.backoff.ms", 10);
     properties.put("max.poll.records", 2_000);
@@ -163,6 +163,7 @@ record ClientProperties(
     properties.put("buffer.memory", memoryBudget.producer());
     properties.put("send.buffer.bytes", SIZED_BY_SYSTEM);
     // A new transaction retries after this time while the previous one is still being completed.
+    // CoordinatorBackOff lengthens it in a longer wait.
     properties.put("retry.backoff.ms", 2);
     disableMetricReporters(properties);
     properties.putAll(worker.kafka().producerConfig());

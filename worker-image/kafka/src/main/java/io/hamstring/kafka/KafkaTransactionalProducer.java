@@ -1,6 +1,7 @@
 package io.hamstring.kafka;
 
 import io.hamstring.contract.FailureKind;
+import io.hamstring.kafka.internals.CoordinatorBackOff;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.GroupMembership;
 import io.hamstring.recovery.client.KafkaCallException;
@@ -46,6 +47,7 @@ final class KafkaTransactionalProducer implements ProducerClient {
   private final Runnable closeMetrics;
 
   private final CommitRetry commitRetry;
+  private final CoordinatorBackOff coordinatorBackOff;
   private final Consumer<Set<Partition>> inputCheck;
   private final UnaryOperator<OutputRecord> routing;
   private final WriteProblems writeProblems;
@@ -78,6 +80,7 @@ final class KafkaTransactionalProducer implements ProducerClient {
     this.authorizationHints = authorizationHints;
     this.closeMetrics = closeMetrics;
     this.commitRetry = commitRetry;
+    this.coordinatorBackOff = new CoordinatorBackOff(producer);
     this.retries = commitRetry.newWindow();
     this.inputCheck = inputCheck;
     this.routing = routing;
@@ -194,6 +197,7 @@ final class KafkaTransactionalProducer implements ProducerClient {
   }
 
   private void call(KafkaOperation operation, Runnable request) {
+    coordinatorBackOff.reset();
     try {
       request.run();
     } catch (RuntimeException failure) {

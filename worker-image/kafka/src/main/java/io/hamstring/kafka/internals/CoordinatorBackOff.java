@@ -1,0 +1,83 @@
+package io.hamstring.kafka.internals;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.kafka.clients.producer.Producer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets the pauses grow between the requests that a producer repeats to its coordinators. The client
+ * always sleeps for {@code retry.backoff.ms} there. That must be short, because most transactions
+ * have to wait for the previous one, but then it floods a coordinator that is loading.
+ *
+ * <p>Kafka has no setting for this, so this class wraps the private clock on which the producer's
+ * network thread sleeps. If that fails, the pauses stay constant. Thread-safe.
+ */
+public final class CoordinatorBackOff {
+
+  private static final Logger LOG = LoggerFactory.getLogger(CoordinatorBackOff.class);
+
+  /** A pause is this part of all earlier ones, which limits how much longer a wait can get. */
+  private static final int PART_OF_WAIT = 8;
+
+  /** The client's default back-off. */
+  private static final long MAX_MILLIS = 100;
+
+  private static final AtomicBoolean HAS_WARNED = new AtomicBoolean();
+
+  private final AtomicLong waitedMillis = new AtomicLong();
+
+  /** Takes effect for all later calls of the producer. */
+  public CoordinatorBackOff(Producer<?, ?> producer) {
+    try {
+      var sender = field(producer, "sender").get(producer);
+      var time = field(sender, "time");
+      var clock = time.get(sender);
+      var type = time.getType();
+      InvocationHandler handler = (proxy, method, arguments) -> call(clock, method, arguments);
+      time.set(
+          sender, Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+    } catch (ReflectiveOperationException | RuntimeException unsupported) {
+      if (HAS_WARNED.compareAndSet(false, true)) {
+        LOG.warn(
+            "this Kafka client repeats requests to a busy coordinator without a growing pause;"
+                + " raise the producer's retry.backoff.ms if the brokers get too many: {}",
+            unsupported.toString());
+      }
+    }
+  }
+
+  /** Begins with short pauses again. */
+  public void reset() {
+    waitedMillis.set(0);
+  }
+
+  /** The next pause in milliseconds. It is never shorter than the configured one. */
+  long nextPause(long configured) {
+    long pause = Math.max(configured, Math.min(waitedMillis.get() / PART_OF_WAIT, MAX_MILLIS));
+    waitedMillis.addAndGet(pause);
+    return pause;
+  }
+
+  private Object call(Object clock, Method method, Object[] arguments) throws Throwable {
+    try {
+      return method.getName().equals("sleep") && arguments[0] instanceof Long configured
+          ? method.invoke(clock, nextPause(configured))
+          : method.invoke(clock, arguments);
+    } catch (InvocationTargetException failed) {
+      throw failed.getCause();
+    }
+  }
+
+  private static Field field(Object owner, String name) throws NoSuchFieldException {
+    var field = owner.getClass().getDeclaredField(name);
+    field.setAccessible(true);
+    return field;
+  }
+}
