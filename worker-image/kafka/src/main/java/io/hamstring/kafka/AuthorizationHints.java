@@ -4,6 +4,7 @@ import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.names.Incarnation;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.recovery.client.KafkaCallException;
+import io.hamstring.recovery.client.LoginRefusedException;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.errors.AuthenticationException;
@@ -33,12 +34,15 @@ record AuthorizationHints(String user, String group, String transactionalIdPrefi
   KafkaCallException toFailedCall(KafkaOperation operation, Throwable failure) {
     var classified = KafkaErrorClassifier.toFailedCall(operation, failure);
     boolean isNew = classified.getCause() == failure;
-    return classified.kind() == FailureKind.NOT_AUTHORIZED && isNew
-        ? new KafkaCallException(
-            classified.kind(),
-            classified.getMessage() + hint(operation, failure).map(text -> "; " + text).orElse(""),
-            failure)
-        : classified;
+    if (classified.kind() != FailureKind.NOT_AUTHORIZED || !isNew) {
+      return classified;
+    }
+    var detail =
+        classified.getMessage() + hint(operation, failure).map(text -> "; " + text).orElse("");
+    return KafkaErrorClassifier.causeChain(failure).stream()
+            .anyMatch(AuthenticationException.class::isInstance)
+        ? new LoginRefusedException(detail, failure)
+        : new KafkaCallException(classified.kind(), detail, failure);
   }
 
   /** The failure of a worker that is not allowed to write to {@code topics}. */

@@ -5,6 +5,7 @@ import io.hamstring.contract.report.OffsetJump;
 import io.hamstring.contract.report.WorkerReport.RecoveryReport;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.recovery.client.KafkaCallException;
+import io.hamstring.recovery.client.LoginRefusedException;
 import io.hamstring.recovery.plan.OngoingRecovery;
 import io.hamstring.recovery.plan.OpenClients;
 import io.hamstring.recovery.plan.RecoveryCore;
@@ -86,16 +87,20 @@ public final class RecoveryTracker {
   }
 
   public void fail(KafkaCallException failure) {
-    fail(failure.kind(), failure.getMessage());
+    fail(failed(failure));
   }
 
   public void fail(FailureKind kind, String detail) {
+    fail(failed(kind, detail));
+  }
+
+  private void fail(RecoveryEvent.Failed failure) {
     loopRuns();
-    if (kind == FailureKind.PRODUCER_LOST && wasFrozen) {
+    if (failure.kind() == FailureKind.PRODUCER_LOST && wasFrozen) {
       wasFrozen = false;
-      handle(new RecoveryEvent.TransactionTimedOut(failed(kind, detail)));
+      handle(new RecoveryEvent.TransactionTimedOut(failure));
     } else {
-      handle(failed(kind, detail));
+      handle(failure);
     }
   }
 
@@ -118,7 +123,16 @@ public final class RecoveryTracker {
   }
 
   public RecoveryEvent.Failed failed(FailureKind kind, String detail) {
-    return new RecoveryEvent.Failed(kind, detail, context.moment(), context.random());
+    return new RecoveryEvent.Failed(kind, false, detail, context.moment(), context.random());
+  }
+
+  public RecoveryEvent.Failed failed(KafkaCallException failure) {
+    return new RecoveryEvent.Failed(
+        failure.kind(),
+        failure instanceof LoginRefusedException,
+        failure.getMessage(),
+        context.moment(),
+        context.random());
   }
 
   public void partitionsAssigned() {

@@ -105,8 +105,7 @@ public final class RecoveryRunner {
       recoveryTracker.handle(
           stepFailure == null
               ? new RecoveryEvent.StepCompleted(context.moment())
-              : new RecoveryEvent.StepFailed(
-                  recoveryTracker.failed(stepFailure.kind(), stepFailure.getMessage())));
+              : new RecoveryEvent.StepFailed(recoveryTracker.failed(stepFailure)));
     }
   }
 

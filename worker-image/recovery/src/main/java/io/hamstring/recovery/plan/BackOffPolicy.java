@@ -21,20 +21,38 @@ public record BackOffPolicy(Duration first, Duration max, Duration slowFirst, Du
 
   private static final double JITTER = 0.25;
 
+  private enum Pace {
+    AT_ONCE,
+    FIRST_AT_ONCE,
+    ORDINARY,
+    SLOW
+  }
+
   /**
    * @param attempt number of consecutive attempts, from 1
    * @param random from 0 (inclusive) to 1
    */
   public Duration delay(FailureKind kind, int attempt, double random) {
-    return switch (kind) {
-      case STALE_BATCH, OFFSETS_LOST, COMMIT_REFUSED, RECORD_REJECTED -> Duration.ZERO;
-      // Opening a new client usually solves it; wait only if it did not.
-      case MEMBERSHIP_LOST, ASSIGNOR_REFUSED, PRODUCER_LOST, TOPIC_RECREATED ->
+    return switch (paceOf(kind)) {
+      case AT_ONCE -> Duration.ZERO;
+      case FIRST_AT_ONCE ->
           attempt == 1 ? Duration.ZERO : exponential(first, max, attempt - 1, random);
-      case TRANSPORT_LOST, COMMIT_IN_DOUBT, PROCESSOR_UNAVAILABLE ->
-          exponential(first, max, attempt, random);
-      case INSTANCE_FENCED, NOT_AUTHORIZED, MISCONFIGURED, TOPIC_MISSING ->
-          exponential(slowFirst, slowMax, attempt, random);
+      case ORDINARY -> exponential(first, max, attempt, random);
+      case SLOW -> exponential(slowFirst, slowMax, attempt, random);
+    };
+  }
+
+  static boolean isSlow(FailureKind kind) {
+    return paceOf(kind) == Pace.SLOW;
+  }
+
+  private static Pace paceOf(FailureKind kind) {
+    return switch (kind) {
+      case STALE_BATCH, OFFSETS_LOST, COMMIT_REFUSED, RECORD_REJECTED -> Pace.AT_ONCE;
+      // Opening a new client usually solves it; wait only if it did not.
+      case MEMBERSHIP_LOST, ASSIGNOR_REFUSED, PRODUCER_LOST, TOPIC_RECREATED -> Pace.FIRST_AT_ONCE;
+      case TRANSPORT_LOST, COMMIT_IN_DOUBT, PROCESSOR_UNAVAILABLE -> Pace.ORDINARY;
+      case INSTANCE_FENCED, NOT_AUTHORIZED, MISCONFIGURED, TOPIC_MISSING -> Pace.SLOW;
     };
   }
 

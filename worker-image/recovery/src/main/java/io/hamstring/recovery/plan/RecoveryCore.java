@@ -52,7 +52,7 @@ public record RecoveryCore(BackOffPolicy backOff) {
     private OngoingRecovery recovery;
     private OngoingRecovery awaitingPartitions;
     private int attempts;
-
+    private int slowAttempts;
     private Moment stableSince;
     private List<Moment> lostProducers;
     private boolean joinsGroup;
@@ -64,7 +64,7 @@ public record RecoveryCore(BackOffPolicy backOff) {
       recovery = state.recovery();
       awaitingPartitions = state.awaitingPartitions();
       attempts = state.attempts();
-
+      slowAttempts = state.slowAttempts();
       stableSince = state.stableSince();
       lostProducers = state.lostProducers();
       joinsGroup = state.joinsGroup();
@@ -77,6 +77,7 @@ public record RecoveryCore(BackOffPolicy backOff) {
               recovery,
               awaitingPartitions,
               attempts,
+              slowAttempts,
               stableSince,
               lostProducers,
               joinsGroup);
@@ -236,7 +237,11 @@ public record RecoveryCore(BackOffPolicy backOff) {
       if (kind == FailureKind.PRODUCER_LOST && mayShareId && losesManyProducers(now)) {
         cause = FailureKind.INSTANCE_FENCED;
       }
-      var delay = backOff.delay(cause, attempt, failure.random());
+      var delay =
+          nextDelay(
+              failure.isRefusedLogin() ? FailureKind.TRANSPORT_LOST : cause,
+              attempt,
+              failure.random());
       var steps = RecoveryStep.after(kind, openClients, delay, joinsGroup);
       var unfinished = recovery == null ? awaitingPartitions : recovery;
       var since = steps.isEmpty() || unfinished == null ? now : unfinished.since();
@@ -249,6 +254,14 @@ public record RecoveryCore(BackOffPolicy backOff) {
       } else {
         begin(plan);
       }
+    }
+
+    /** The many quick attempts of an outage do not lengthen a slow delay that follows it. */
+    private Duration nextDelay(FailureKind kind, int attempt, double random) {
+      if (attempt == 1) {
+        slowAttempts = 0;
+      }
+      return backOff.delay(kind, BackOffPolicy.isSlow(kind) ? ++slowAttempts : attempt, random);
     }
 
     private boolean losesManyProducers(Moment now) {

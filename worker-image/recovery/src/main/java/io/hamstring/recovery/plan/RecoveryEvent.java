@@ -19,7 +19,7 @@ public sealed interface RecoveryEvent {
   /**
    * @param random from 0 to 1, varies the delay
    */
-  record Failed(FailureKind kind, String detail, Moment now, double random)
+  record Failed(FailureKind kind, boolean isRefusedLogin, String detail, Moment now, double random)
       implements RecoveryEvent {}
 
   /**

@@ -7,6 +7,8 @@ import io.hamstring.contract.report.WorkerReport.RecoveryReport;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class RecoveryCoreTest {
 
@@ -368,6 +370,39 @@ class RecoveryCoreTest {
         .collect(java.util.stream.Collectors.joining(" "));
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"INSTANCE_FENCED", "NOT_AUTHORIZED", "MISCONFIGURED", "TOPIC_MISSING"})
+  void attemptsOfAnOutageDoNotLengthenTheSlowDelay(FailureKind kind) {
+    longOutage();
+
+    stepFails(kind);
+    assertThat(state.recovery().delay()).hasSeconds(30);
+    stepFails(FailureKind.TRANSPORT_LOST);
+    stepFails(kind);
+    assertThat(state.recovery().delay()).hasSeconds(60);
+  }
+
+  @Test
+  void aRefusedLoginWaitsLikeAnOutage() {
+    longOutage();
+
+    on(
+        new RecoveryEvent.StepFailed(
+            new RecoveryEvent.Failed(
+                FailureKind.NOT_AUTHORIZED, true, "too many connects", now, 0.5)));
+
+    assertThat(state.recovery().cause()).isEqualTo(FailureKind.NOT_AUTHORIZED);
+    assertThat(delay()).hasSeconds(10);
+  }
+
+  private void longOutage() {
+    on(new RecoveryEvent.Started(now));
+    for (int attempt = 0; attempt < 8; attempt++) {
+      stepFails(FailureKind.TRANSPORT_LOST);
+      done();
+    }
+  }
+
   private void running() {
     on(new RecoveryEvent.Started(now));
     done();
@@ -393,7 +428,7 @@ class RecoveryCoreTest {
   }
 
   private RecoveryEvent.Failed failure(FailureKind kind) {
-    return new RecoveryEvent.Failed(kind, "detail", now, 0.5);
+    return new RecoveryEvent.Failed(kind, false, "detail", now, 0.5);
   }
 
   private String step() {
