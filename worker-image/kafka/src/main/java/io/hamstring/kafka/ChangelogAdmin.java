@@ -6,6 +6,7 @@ import io.hamstring.contract.names.ChangelogTopics;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.recovery.client.ChangelogReader;
 import io.hamstring.recovery.client.KafkaCallException;
+import io.hamstring.recovery.client.OffsetSnapshot;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
 import java.util.HashMap;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Future;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterConfigsOptions;
@@ -20,6 +22,7 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.ListOffsetsResult;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -189,10 +192,32 @@ final class ChangelogAdmin {
     throw refusal;
   }
 
-  long highWatermark(TopicPartition partition) {
+  /** The number of partitions of a topic; 0 if it does not exist. */
+  int partitionCount(String topic) {
+    return describe(topic).map(found -> found.partitions().size()).orElse(0);
+  }
+
+  /** Asks for the first offsets and the high watermarks. Each leader responds in its own time. */
+  Map<TopicPartition, Future<OffsetSnapshot.Range>> ranges(Set<TopicPartition> partitions) {
+    var starts = listOffsets(partitions, OffsetSpec.earliest());
+    var ends = listOffsets(partitions, OffsetSpec.latest());
+    var ranges = new HashMap<TopicPartition, Future<OffsetSnapshot.Range>>();
+    for (var partition : partitions) {
+      var start = starts.partitionResult(partition).toCompletionStage();
+      var end = ends.partitionResult(partition).toCompletionStage();
+      var range =
+          start.thenCombine(
+              end, (first, last) -> new OffsetSnapshot.Range(first.offset(), last.offset()));
+      ranges.put(partition, range.toCompletableFuture());
+    }
+    return ranges;
+  }
+
+  private ListOffsetsResult listOffsets(Set<TopicPartition> partitions, OffsetSpec offset) {
     var options = new ListOffsetsOptions(IsolationLevel.READ_UNCOMMITTED).timeoutMs(TIMEOUT_MILLIS);
-    var answer = admin.listOffsets(Map.of(partition, OffsetSpec.latest()), options);
-    return KafkaOffsetReader.await(answer.partitionResult(partition)).offset();
+    var requests = new HashMap<TopicPartition, OffsetSpec>();
+    partitions.forEach(partition -> requests.put(partition, offset));
+    return admin.listOffsets(requests, options);
   }
 
   void close() {

@@ -3,21 +3,21 @@ package io.hamstring.kafka;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.recovery.client.ChangelogReader;
 import io.hamstring.recovery.client.KafkaCallException;
-import io.hamstring.recovery.partition.ChangelogUpdate;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,10 +29,6 @@ import org.slf4j.LoggerFactory;
 final class KafkaChangelogReader implements ChangelogReader {
 
   private static final Logger LOG = LoggerFactory.getLogger(KafkaChangelogReader.class);
-  private static final Duration POLL = Duration.ofMillis(10);
-
-  /** One call reads for this long. */
-  private static final Duration TURN = Duration.ofSeconds(5);
 
   private final Supplier<ChangelogAdmin> newAdmin;
   private final Supplier<Map<String, Object>> consumerProperties;
@@ -66,90 +62,63 @@ final class KafkaChangelogReader implements ChangelogReader {
   }
 
   @Override
-  public Topic check(Partition changelog) {
-    return withClients(
-        clients -> {
-          try {
-            return clients.admin.check(changelog, createsTopics);
-          } catch (KafkaCallException refused) {
-            if (!createsTopics || refused.kind() != FailureKind.TOPIC_MISSING) {
-              throw refused;
-            }
-            clients.admin.provide(changelog.topic());
-            return clients.admin.check(changelog, createsTopics);
-          }
-        });
+  public Map<Partition, Check> check(Set<Partition> changelogs) {
+    var results = new HashMap<Partition, Check>();
+    for (var ofTopic :
+        changelogs.stream().collect(Collectors.groupingBy(Partition::topic)).values()) {
+      try {
+        results.putAll(withClients(clients -> checkTopic(clients.admin, ofTopic)));
+      } catch (KafkaCallException failure) {
+        ofTopic.forEach(changelog -> results.put(changelog, new Failure(failure)));
+      }
+    }
+    return results;
+  }
+
+  /** The result for the last partition holds for all, unless the topic has only some of them. */
+  private Map<Partition, Check> checkTopic(ChangelogAdmin admin, List<Partition> changelogs) {
+    var last = Collections.max(changelogs);
+    var results = new HashMap<Partition, Check>();
+    try {
+      var topic = checkOrCreate(admin, last);
+      changelogs.forEach(changelog -> results.put(changelog, topic));
+    } catch (KafkaCallException refused) {
+      changelogs.forEach(changelog -> results.put(changelog, new Failure(refused)));
+      int count =
+          refused.kind() == FailureKind.TOPIC_MISSING ? admin.partitionCount(last.topic()) : 0;
+      var existing = changelogs.stream().filter(changelog -> changelog.number() < count).toList();
+      if (!existing.isEmpty()) {
+        var topic = admin.check(Collections.max(existing), createsTopics);
+        existing.forEach(changelog -> results.put(changelog, topic));
+      }
+    }
+    return results;
+  }
+
+  private Topic checkOrCreate(ChangelogAdmin admin, Partition changelog) {
+    try {
+      return admin.check(changelog, createsTopics);
+    } catch (KafkaCallException refused) {
+      if (!createsTopics || refused.kind() != FailureKind.TOPIC_MISSING) {
+        throw refused;
+      }
+      admin.provide(changelog.topic());
+      return admin.check(changelog, createsTopics);
+    }
   }
 
   @Override
-  public Progress read(Partition changelog, long from, Predicate<Entry> receiver) {
-    return withClients(
-        clients -> {
-          var partition = KafkaTypeConverter.toKafka(changelog);
-          long end = clients.admin.highWatermark(partition);
-          if (from >= end) {
-            return new Progress(from, end, false);
-          }
-          moveTo(clients.consumer, partition, from);
-          long position = readUntil(clients.consumer, partition, end, receiver);
-          if (position >= end) {
-            clients.consumer.unsubscribe();
-          }
-          return new Progress(position, end, isThrottled(clients.consumer));
-        });
-  }
-
-  /** A consumer that is there already keeps the fetch that is under way. */
-  private static void moveTo(
-      KafkaConsumer<byte[], byte[]> consumer, TopicPartition partition, long offset) {
-    boolean isAssigned = consumer.assignment().contains(partition);
-    consumer.assign(List.of(partition));
-    if (offset == 0) {
-      consumer.seekToBeginning(List.of(partition));
-    } else if (!isAssigned || consumer.position(partition, TURN) != offset) {
-      consumer.seek(partition, offset);
+  public Map<Partition, Read> read(Map<Partition, Cursor> cursors, BooleanSupplier othersWait) {
+    var results =
+        withClients(
+            clients ->
+                new ChangelogFetch(clients.consumer, cursors)
+                    .run(clients.admin, () -> closed || othersWait.getAsBoolean()));
+    if (results.values().stream().anyMatch(Failure.class::isInstance)) {
+      // New clients read the credentials again, and know no former leader.
+      closeIdleClients();
     }
-  }
-
-  /** Returns the position at which it has stopped. */
-  private long readUntil(
-      KafkaConsumer<byte[], byte[]> consumer,
-      TopicPartition partition,
-      long end,
-      Predicate<Entry> receiver) {
-    long endOfTurn = System.nanoTime() + TURN.toNanos();
-    long position = consumer.position(partition, TURN);
-    while (position < end && !closed && System.nanoTime() - endOfTurn < 0) {
-      try {
-        for (var record : consumer.poll(POLL)) {
-          if (record.key() != null && !receiver.test(entryOf(record))) {
-            return record.offset();
-          }
-        }
-      } catch (OffsetOutOfRangeException deleted) {
-        // The checksum shows whether something is missing.
-        consumer.seekToBeginning(List.of(partition));
-      }
-      position = consumer.position(partition, TURN);
-    }
-    return position;
-  }
-
-  private static boolean isThrottled(KafkaConsumer<byte[], byte[]> consumer) {
-    return consumer.metrics().values().stream()
-        .filter(metric -> metric.metricName().name().equals("fetch-throttle-time-max"))
-        .anyMatch(metric -> metric.metricValue() instanceof Double millis && millis > 0);
-  }
-
-  private static Entry entryOf(ConsumerRecord<byte[], byte[]> record) {
-    return ChangelogUpdate.entry(
-        record.offset(),
-        record.key(),
-        record.value(),
-        name -> {
-          var header = record.headers().lastHeader(name);
-          return header == null ? null : header.value();
-        });
+    return results;
   }
 
   private <T> T withClients(Function<Clients, T> action) {
@@ -184,7 +153,7 @@ final class KafkaChangelogReader implements ChangelogReader {
   }
 
   /** Such a failure, even a wrong password, does not prove that the changelog cannot be used. */
-  private static KafkaCallException unanswered(Throwable failure) {
+  static KafkaCallException unanswered(Throwable failure) {
     return new KafkaCallException(FailureKind.TRANSPORT_LOST, failure.getMessage(), failure);
   }
 

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.hamstring.contract.names.ChangelogTopics;
 import io.hamstring.contract.records.StateDecision;
 import io.hamstring.contract.report.StateReport;
+import io.hamstring.recovery.client.ChangelogReader;
 import io.hamstring.stage.Partition;
 import io.hamstring.stage.StateSnapshot;
 import java.io.IOException;
@@ -230,7 +231,8 @@ class ChangelogTest {
             () -> servers,
             false);
     try {
-      reader.read(new Partition(changelog(), 0), 0, entry -> changes.add(entry.change()));
+      var cursor = new ChangelogReader.Cursor(0, entry -> changes.add(entry.change()));
+      reader.read(Map.of(new Partition(changelog(), 0), cursor), () -> false);
     } finally {
       reader.close();
     }

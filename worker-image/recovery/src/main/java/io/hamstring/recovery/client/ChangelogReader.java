@@ -2,6 +2,9 @@ package io.hamstring.recovery.client;
 
 import io.hamstring.stage.Partition;
 import io.hamstring.stage.StateSnapshot;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -10,13 +13,22 @@ import java.util.function.Predicate;
  */
 public interface ChangelogReader {
 
+  /** The result of checking one partition. */
+  sealed interface Check {}
+
+  /** The result of reading one partition. */
+  sealed interface Read {}
+
+  /** A failure that need not concern the other partitions of the call. */
+  record Failure(KafkaCallException cause) implements Check, Read {}
+
   /**
    * A changelog topic that the worker may use.
    *
    * @param maxRecordBytes the size of the largest record that the worker can write to it
    * @param settingsProblem how its settings can damage the state and what to do, or null
    */
-  record Topic(String id, int maxRecordBytes, String settingsProblem) {}
+  record Topic(String id, int maxRecordBytes, String settingsProblem) implements Check {}
 
   /**
    * A committed record of a changelog.
@@ -26,36 +38,47 @@ public interface ChangelogReader {
   record Entry(long offset, StateSnapshot.Change change, byte[] inputTag) {}
 
   /**
+   * Where the read of a partition begins.
+   *
+   * @param receiver gets the committed records until it returns false
+   */
+  record Cursor(long from, Predicate<Entry> receiver) {}
+
+  /**
    * How far a call has read.
    *
    * @param position where the next call continues
-   * @param end the high watermark
-   * @param isThrottled whether the brokers delay the reader because of a quota
    */
-  record Progress(long position, long end, boolean isThrottled) {
+  record Progress(long position, Stop stop) implements Read {}
 
-    public boolean isComplete() {
-      return position >= end;
-    }
+  /** Why a call has read no further. */
+  enum Stop {
+    /** It has reached the high watermark. */
+    END,
+    /** The receiver has refused a record, or the call has ended early for other partitions. */
+    EARLY,
+    TIME_OVER,
+    /** The time is over, and the brokers delay the reader because of a quota. */
+    THROTTLED
   }
 
   /**
-   * Checks that the worker may read and write a partition of a changelog.
-   *
-   * @throws KafkaCallException {@code TOPIC_MISSING} or {@code NOT_AUTHORIZED} with the remedy if
-   *     it may not; another kind if the brokers do not answer
+   * Checks that the worker may read and write partitions of changelogs. A failure has the kind
+   * {@code TOPIC_MISSING} or {@code NOT_AUTHORIZED} and the remedy if it may not, and another kind
+   * if the brokers do not answer.
    */
-  Topic check(Partition changelog);
+  Map<Partition, Check> check(Set<Partition> changelogs);
 
   /**
-   * Passes the committed records from an offset on to {@code receiver}, until that returns false.
-   * It reads up to the high watermark, because an open transaction can hide committed records
-   * behind it. It returns after a few seconds at the latest, so that other partitions can get their
-   * turn.
+   * Reads partitions with shared requests, up to the high watermarks that they have during this
+   * call, because an open transaction can hide committed records behind it. It returns after a few
+   * seconds at the latest, and soon after the first partition has ended, so that this one waits for
+   * no other.
    *
-   * @throws KafkaCallException if the brokers cannot be asked
+   * @param othersWait whether it should also return soon because more partitions are to be read
+   * @throws KafkaCallException after a failure that names no partition
    */
-  Progress read(Partition changelog, long from, Predicate<Entry> receiver);
+  Map<Partition, Read> read(Map<Partition, Cursor> cursors, BooleanSupplier othersWait);
 
   /** Releases all resources. Safe to call from any thread. */
   void close();

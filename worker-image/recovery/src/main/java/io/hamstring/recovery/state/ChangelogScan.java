@@ -1,13 +1,14 @@
 package io.hamstring.recovery.state;
 
 import io.hamstring.recovery.client.ChangelogReader;
+import io.hamstring.recovery.client.KafkaCallException;
 import io.hamstring.stage.Partition;
 import io.hamstring.stage.StateSnapshot;
+import java.util.Optional;
 
 /**
- * Checks a changelog and reads its content in turns of a few seconds. It keeps its position from
- * one turn to the next, also after a failure. The turns run on the thread for restores, one at a
- * time.
+ * The content of one changelog, while it is read in several {@link RestoreTurn}s. It keeps its
+ * position from one turn to the next, also after a failure.
  *
  * <p>It reads up to the high watermark, because an open transaction can hide committed changes. If
  * the memory is full, it continues with half of the keys, and reads again for the others; for this
@@ -20,7 +21,7 @@ final class ChangelogScan {
 
   final Request request;
 
-  private String topicId;
+  private ChangelogReader.Topic topic;
   private LatestChanges latest;
   private long position;
   private byte[] inputTag;
@@ -45,7 +46,15 @@ final class ChangelogScan {
   record Finished(ChangelogReader.Topic topic, StateSnapshot content, byte[] inputTag)
       implements Outcome {}
 
-  /** It needs another turn. */
+  /** It needs another turn, and nothing is known to be wrong with it. */
+  record Postponed() implements Outcome {}
+
+  /** It has to begin again alone, because the turn's memory was full or a shared request failed. */
+  record Separated() implements Outcome {}
+
+  record Failed(KafkaCallException cause) implements Outcome {}
+
+  /** A whole turn was not enough. */
   record Unfinished(long position, boolean hasAdvanced, boolean isThrottled) implements Outcome {}
 
   /** The content does not fit; its size is an estimate. */
@@ -55,45 +64,44 @@ final class ChangelogScan {
     this.request = request;
   }
 
-  /** The memory that it uses. Must not be called during a turn. */
+  /** The memory that it uses. Only the turn may call this while it runs. */
   long bytes() {
     return latest == null ? 0 : latest.bytes();
   }
 
-  /** Runs one turn. */
-  Outcome advance(ChangelogReader reader, LatestChanges.Room room) {
-    var topic = reader.check(request.changelog);
-    if (topic.id().equals(request.knownId)) {
-      return new Finished(topic, null, null);
-    }
-    if (!topic.id().equals(topicId)) {
-      topicId = topic.id();
+  long position() {
+    return position;
+  }
+
+  /** Begins a turn. A recreated topic is read from its beginning. */
+  void continueIn(ChangelogReader.Topic checked, LatestChanges.Room room) {
+    if (topic == null || !topic.id().equals(checked.id())) {
       latest = new LatestChanges();
       position = 0;
       inputTag = null;
     }
+    topic = checked;
     latest.limitTo(room);
-    return read(reader, topic);
   }
 
-  private Outcome read(ChangelogReader reader, ChangelogReader.Topic topic) {
-    boolean hasAdvanced = false;
-    do {
-      long from = position;
-      var progress = reader.read(request.changelog, from, this::add);
-      hasAdvanced |= progress.position() > from;
-      if (!progress.isComplete() && !latest.isFull()) {
-        position = progress.position();
-        return new Unfinished(position, hasAdvanced, progress.isThrottled());
-      }
-      position = 0;
-    } while (latest.needsAnotherPass());
-    return latest.fit()
-        ? new Finished(topic, latest.content(), inputTag)
-        : new TooLarge(latest.estimatedBytes());
+  /** Ends a turn. Empty if the turn has ended in the middle of the changelog. */
+  Optional<Outcome> stopAt(ChangelogReader.Progress progress) {
+    if (progress.stop() != ChangelogReader.Stop.END && !latest.isFull()) {
+      position = progress.position();
+      return Optional.empty();
+    }
+    position = 0;
+    if (latest.needsAnotherPass()) {
+      return Optional.of(new Postponed());
+    }
+    return Optional.of(
+        latest.fit()
+            ? new Finished(topic, latest.content(), inputTag)
+            : new TooLarge(latest.estimatedBytes()));
   }
 
-  private boolean add(ChangelogReader.Entry entry) {
+  /** Takes the next record. Returns false if the content cannot fit. */
+  boolean add(ChangelogReader.Entry entry) {
     position = entry.offset() + 1;
     inputTag = entry.inputTag();
     var change = entry.change();

@@ -51,6 +51,7 @@ final class PartitionChangelog {
   /** Its memory at the end of its last turn. */
   private long scanBytes;
 
+  private boolean readsAlone;
   private String topicId;
   private long nextRequestAt;
   private Duration retryDelay = FIRST_RETRY_DELAY;
@@ -118,15 +119,35 @@ final class PartitionChangelog {
     return packed + scanBytes;
   }
 
+  /** Whether it shares no turn with other partitions, until it has been read. */
+  boolean readsAlone() {
+    return readsAlone;
+  }
+
+  void turnEnded(ChangelogScan.Outcome outcome, long now) {
+    scanBytes = scan.bytes();
+    if (outcome instanceof ChangelogScan.Finished finished) {
+      readsAlone = false;
+      received(finished, now);
+    } else if (outcome instanceof ChangelogScan.Unfinished unfinished) {
+      unfinished(unfinished, now);
+    } else if (outcome instanceof ChangelogScan.Failed failed) {
+      failed(failed.cause(), now);
+    } else if (outcome instanceof ChangelogScan.Separated
+        || outcome instanceof ChangelogScan.TooLarge) {
+      readsAlone = true;
+      endScan();
+    }
+  }
+
   /** Frees the memory of a read that is over. */
-  void endScan() {
+  private void endScan() {
     scan = null;
     scanBytes = 0;
   }
 
   /** A read that advances keeps its turn, because a quota delays all partitions alike. */
-  void unfinished(ChangelogScan.Unfinished turn, long now) {
-    scanBytes = scan.bytes();
+  private void unfinished(ChangelogScan.Unfinished turn, long now) {
     if (turn.isThrottled()) {
       waitsForRead(
           WaitCause.STATE_RESTORE,
@@ -148,7 +169,7 @@ final class PartitionChangelog {
     }
   }
 
-  void received(ChangelogScan.Finished response, long now) {
+  private void received(ChangelogScan.Finished response, long now) {
     var request = scan.request;
     endScan();
     checked = response.topic();
@@ -187,7 +208,7 @@ final class PartitionChangelog {
     return mismatch;
   }
 
-  void failed(KafkaCallException failure, long now) {
+  private void failed(KafkaCallException failure, long now) {
     retryLater(now);
     if (failure.kind() == FailureKind.TOPIC_MISSING
         || failure.kind() == FailureKind.NOT_AUTHORIZED) {
@@ -199,7 +220,6 @@ final class PartitionChangelog {
       endScan();
       refused(failure.getMessage(), !mayBeCreated);
     } else {
-      scanBytes = scan.bytes();
       waitsForRead(
           WaitCause.STATE_CHANGELOG,
           "cannot read the changelog " + topic + ": " + failure.getMessage());

@@ -17,7 +17,10 @@ import io.hamstring.stage.Partition;
 import io.hamstring.stage.StageProcessor;
 import io.hamstring.stage.StateSnapshot;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -25,8 +28,7 @@ import java.util.function.Consumer;
 
 /**
  * Restores the state of assigned partitions and keeps all stores within their memory. Changelogs
- * are read one at a time on another thread, while the other partitions continue. Used by the loop
- * thread only.
+ * are read on another thread, while the other partitions continue. Used by the loop thread only.
  */
 public final class StateManager {
 
@@ -35,9 +37,6 @@ public final class StateManager {
 
   /** The size of a changelog is only estimated, and entries of a full store may have expired. */
   private static final Duration MEMORY_RETRY_DELAY = Duration.ofMinutes(1);
-
-  /** A restore may use this part of the budget in addition, for entries that it deletes again. */
-  private static final int SPARE_PART_OF_RESTORE = 8;
 
   private final WorkerSettings.Stage stage;
   private final int lookBack;
@@ -51,7 +50,11 @@ public final class StateManager {
   private final Map<Partition, Assigned> assigned = new TreeMap<>();
   private final Map<Partition, KeptState> kept = new TreeMap<>();
   private long knownEpoch;
-  private boolean reading;
+
+  /** The turn that is running, or null. */
+  private RestoreTurn turn;
+
+  private boolean isTurnShared;
 
   /** Creates the manager without connecting to Kafka. */
   public StateManager(
@@ -180,12 +183,7 @@ public final class StateManager {
     }
     if (reader != null) {
       freeMemory();
-    }
-    if (reader != null && !reading) {
-      assigned.values().stream()
-          .filter(one -> one.mayRead(now))
-          .min(Comparator.comparingLong(one -> one.changelog.nextRequestAt() - now))
-          .ifPresent(this::readChangelog);
+      continueReading(now);
     }
   }
 
@@ -209,53 +207,71 @@ public final class StateManager {
     return MemoryShortage.of(context.memoryBudget().state(), usedBytes(), awaited);
   }
 
-  private void readChangelog(Assigned one) {
-    one.restorer.beforeRead();
-    if (!one.wasRequested && hasStoreOfUser() && one.partition.checkpoint.isAddedPartition()) {
-      reporter.partitionAdded(one.partition.partition);
+  /** The partition that has waited longest is next, with all that can share its turn. */
+  private void continueReading(long now) {
+    var due = assigned.values().stream().filter(one -> one.mayRead(now)).toList();
+    if (turn == null && !due.isEmpty()) {
+      var first =
+          Collections.min(
+              due, Comparator.comparingLong(one -> one.changelog.nextRequestAt() - now));
+      isTurnShared = !first.changelog.readsAlone();
+      startTurn(
+          isTurnShared
+              ? due.stream().filter(one -> !one.changelog.readsAlone()).toList()
+              : List.of(first));
+    } else if (isTurnShared && due.stream().anyMatch(one -> !one.wasRequested)) {
+      turn.giveWay();
     }
-    one.wasRequested = true;
-    reading = true;
-    var scan = one.changelog.scan();
-    long budget = context.memoryBudget().state();
-    long free = Math.max(0, budget - usedBytes() + one.changelog.heldBytes());
-    var room =
-        new LatestChanges.Room(
-            scan.request.needsValues() ? free : budget,
-            budget / SPARE_PART_OF_RESTORE,
+  }
+
+  private void startTurn(List<Assigned> members) {
+    var scans = new LinkedHashMap<Assigned, ChangelogScan>();
+    for (var one : members) {
+      one.restorer.beforeRead();
+      if (!one.wasRequested && hasStoreOfUser() && one.partition.checkpoint.isAddedPartition()) {
+        reporter.partitionAdded(one.partition.partition);
+      }
+      one.wasRequested = true;
+      scans.put(one, one.changelog.scan());
+    }
+    var started =
+        new RestoreTurn(
+            List.copyOf(scans.values()),
+            context.memoryBudget().state(),
+            usedBytes(),
             kept.isEmpty());
+    turn = started;
     context.restore(
-        () -> scan.advance(reader, room),
-        (outcome, failure) -> {
-          reading = false;
-          if (!isCurrent(one)) {
-            return;
-          }
-          if (failure == null) {
-            turnEnded(one, outcome, free);
-          } else {
-            one.changelog.failed(failure, context.nanos());
-          }
-          one.updateWait();
+        () -> started.run(reader),
+        (outcomes, failure) -> {
+          turn = null;
+          scans.keySet().removeIf(one -> !isCurrent(one));
+          scans.forEach(
+              (one, scan) ->
+                  turnEnded(
+                      one,
+                      failure == null
+                          ? outcomes.get(scan.request.changelog())
+                          : new ChangelogScan.Failed(failure),
+                      started.freeBytes()));
         });
   }
 
   private void turnEnded(Assigned one, ChangelogScan.Outcome outcome, long freeBytes) {
-    if (outcome instanceof ChangelogScan.TooLarge tooLarge) {
-      one.changelog.endScan();
-      waitForMemory(one, freeBytes, tooLarge.neededBytes());
-      return;
+    boolean isFinished = outcome instanceof ChangelogScan.Finished;
+    if (one.restorer.needsSource() && (isFinished || outcome instanceof ChangelogScan.Unfinished)) {
+      one.neededBytes = 0;
     }
-    one.neededBytes = one.restorer.needsSource() ? 0 : one.neededBytes;
-    if (outcome instanceof ChangelogScan.Unfinished unfinished) {
-      one.changelog.unfinished(unfinished, context.nanos());
-    } else if (outcome instanceof ChangelogScan.Finished finished) {
-      one.changelog.received(finished, context.nanos());
+    one.changelog.turnEnded(outcome, context.nanos());
+    if (outcome instanceof ChangelogScan.TooLarge tooLarge) {
+      waitForMemory(one, freeBytes, tooLarge.neededBytes());
+    } else if (isFinished) {
       reporter.changelogSettings(
           assigned.values().stream()
               .flatMap(each -> each.changelog.settingsProblem().stream())
               .findFirst());
     }
+    one.updateWait();
   }
 
   /** The state for the partition's next batch. A store may grow by a share of the free memory. */

@@ -313,6 +313,43 @@ class StateRestoreTest extends StateScenario {
     assertThat(processIn(1 - shrunkPartition, List.of("-0"))).containsExactly("849");
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1, 1000})
+  void oneOfTwoStoresIsRestoredIfOnlyOneFits(int recordsPerTurn) {
+    start(0);
+    addSecondPartition();
+    var values = List.of("a", "+3000", "+3000", "+3000", "+3000");
+    processIn(0, values);
+    processIn(1, values);
+    stop();
+    scenario.kafka.changelogRecordsPerTurn(recordsPerTurn);
+    restartWithHeap(80_000);
+    scenario.write(0, "a");
+    scenario.write(1, "a");
+
+    awaitWait(1, WaitCause.STATE_MEMORY);
+    assertThat(scenario.outputs()).containsExactly("a=1", "a=1", "a=2");
+    assertThat(report().bytes()).isBetween(1L, report().limit());
+
+    restartWithHeap(800_000);
+    assertThat(process()).containsExactly("a=2");
+  }
+
+  @Test
+  void longChangelogDoesNotDelayAShortOne() {
+    start(0);
+    addSecondPartition();
+    processIn(0, numbered("key", 300));
+    processIn(1, List.of("b"));
+    stop();
+    scenario.kafka.changelogRecordsPerTurn(1);
+    scenario.write(0, "key299");
+    scenario.write(1, "b");
+    restart();
+
+    assertThat(process()).containsExactly("b=2", "key299=2");
+  }
+
   private static List<String> numbered(String prefix, int count) {
     return IntStream.range(0, count).mapToObj(number -> prefix + number).toList();
   }

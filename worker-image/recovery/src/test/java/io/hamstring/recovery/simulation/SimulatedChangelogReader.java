@@ -8,6 +8,10 @@ import io.hamstring.stage.OutputRecord;
 import io.hamstring.stage.Partition;
 import io.hamstring.stage.RecordHeader;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /** Reads the committed records of a changelog. */
@@ -17,21 +21,37 @@ record SimulatedChangelogReader(SimulatedClientFactory client) implements Change
   private static final int MAX_REQUEST_BYTES = 1 << 20;
 
   @Override
-  public Topic check(Partition changelog) {
+  public Map<Partition, Check> check(Set<Partition> changelogs) {
     client.call();
+    var results = new TreeMap<Partition, Check>();
+    changelogs.forEach(changelog -> results.put(changelog, check(changelog)));
+    return results;
+  }
+
+  private Check check(Partition changelog) {
     if (!client.kafka.topics.partitions(List.of(changelog.topic())).contains(changelog)) {
-      throw new KafkaCallException(FailureKind.TOPIC_MISSING, "create " + changelog, null);
+      return new Failure(
+          new KafkaCallException(FailureKind.TOPIC_MISSING, "create " + changelog, null));
     }
     var id = client.kafka.topics.id(changelog.topic()).orElseThrow();
     return new Topic(id, MAX_REQUEST_BYTES, null);
   }
 
   @Override
-  public Progress read(Partition changelog, long from, Predicate<Entry> receiver) {
+  public Map<Partition, Read> read(Map<Partition, Cursor> cursors, BooleanSupplier othersWait) {
     client.call();
+    var results = new TreeMap<Partition, Read>();
+    cursors.forEach(
+        (changelog, cursor) ->
+            results.put(changelog, read(changelog, cursor.from(), cursor.receiver())));
+    return results;
+  }
+
+  private Read read(Partition changelog, long from, Predicate<Entry> receiver) {
     var kafka = client.kafka;
     if (kafka.hasHangingTransaction(changelog)) {
-      throw new KafkaCallException(FailureKind.TRANSPORT_LOST, changelog + " is blocked", null);
+      return new Failure(
+          new KafkaCallException(FailureKind.TRANSPORT_LOST, changelog + " is blocked", null));
     }
     kafka.changelogReads++;
     var records = kafka.changelog(changelog);
@@ -41,8 +61,11 @@ record SimulatedChangelogReader(SimulatedClientFactory client) implements Change
       position++;
     }
     kafka.changelogRecordsRead += position - from;
-    boolean isThrottled = end < records.size() && kafka.changelogRecordsPerTurn > 0;
-    return new Progress(position, records.size(), isThrottled);
+    if (position >= records.size()) {
+      return new Progress(position, Stop.END);
+    }
+    var atLimit = kafka.changelogRecordsPerTurn > 0 ? Stop.THROTTLED : Stop.TIME_OVER;
+    return new Progress(position, position < end ? Stop.EARLY : atLimit);
   }
 
   private static Entry entryOf(long offset, OutputRecord record) {

@@ -1,0 +1,149 @@
+package io.hamstring.recovery.state;
+
+import io.hamstring.recovery.client.ChangelogReader;
+import io.hamstring.recovery.client.ChangelogReader.Cursor;
+import io.hamstring.recovery.client.ChangelogReader.Progress;
+import io.hamstring.recovery.client.ChangelogReader.Stop;
+import io.hamstring.recovery.client.KafkaCallException;
+import io.hamstring.recovery.state.ChangelogScan.Outcome;
+import io.hamstring.stage.Partition;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Checks and reads changelogs with shared requests, for a few seconds at most. Turns run on the
+ * thread for restores, one at a time.
+ *
+ * <p>The scans share the free memory. If it is not enough, those that are unfinished begin again,
+ * one after another, so that as many stores as possible are restored.
+ */
+final class RestoreTurn {
+
+  /**
+   * A single scan may use this part of the budget in addition, for entries that it deletes again.
+   */
+  private static final int SPARE_PART = 8;
+
+  private final Map<Partition, ChangelogScan> scans = new TreeMap<>();
+  private final Map<Partition, Cursor> cursors = new TreeMap<>();
+  private final Map<Partition, Outcome> outcomes = new TreeMap<>();
+  private final long budget;
+  private final long freeBytes;
+  private final boolean dropsExpired;
+
+  private long usedBytes;
+  private volatile boolean othersWait;
+
+  /**
+   * @param budget the worker's memory for state
+   * @param usedByWorker how much of it is in use, also by these scans
+   * @param dropsExpired whether expired entries may make room
+   */
+  RestoreTurn(List<ChangelogScan> due, long budget, long usedByWorker, boolean dropsExpired) {
+    due.forEach(scan -> scans.put(scan.request.changelog(), scan));
+    this.budget = budget;
+    this.freeBytes = Math.max(0, budget - usedByWorker + bytesOfScans());
+    this.dropsExpired = dropsExpired;
+  }
+
+  /** The memory for all its scans. */
+  long freeBytes() {
+    return freeBytes;
+  }
+
+  /** Ends the turn soon, so that more partitions can join the next one. For any thread. */
+  void giveWay() {
+    othersWait = true;
+  }
+
+  /** Returns the outcome for each changelog. */
+  Map<Partition, Outcome> run(ChangelogReader reader) {
+    reader.check(scans.keySet()).forEach(this::checked);
+    usedBytes = bytesOfScans();
+    if (outcomes.values().stream().anyMatch(ChangelogScan.Finished.class::isInstance)) {
+      // Partitions whose state was kept wait for no read.
+      endReads(new ChangelogScan.Postponed());
+    } else if (!cursors.isEmpty()) {
+      read(reader);
+    }
+    return outcomes;
+  }
+
+  private long bytesOfScans() {
+    return scans.values().stream().mapToLong(ChangelogScan::bytes).sum();
+  }
+
+  private void checked(Partition changelog, ChangelogReader.Check check) {
+    var scan = scans.get(changelog);
+    if (!(check instanceof ChangelogReader.Topic topic)) {
+      outcomes.put(changelog, new ChangelogScan.Failed(((ChangelogReader.Failure) check).cause()));
+    } else if (topic.id().equals(scan.request.knownId())) {
+      outcomes.put(changelog, new ChangelogScan.Finished(topic, null, null));
+    } else {
+      long room = scan.request.needsValues() ? freeBytes : budget;
+      scan.continueIn(topic, new LatestChanges.Room(room, budget / SPARE_PART, dropsExpired));
+      cursors.put(changelog, new Cursor(scan.position(), entry -> add(scan, entry)));
+    }
+  }
+
+  private void read(ChangelogReader reader) {
+    try {
+      var results = reader.read(cursors, () -> othersWait);
+      boolean hasAnyAdvanced =
+          results.entrySet().stream().anyMatch(one -> hasAdvanced(one.getKey(), one.getValue()));
+      results.forEach(
+          (changelog, result) ->
+              outcomes.put(changelog, outcomeOf(changelog, result, hasAnyAdvanced)));
+    } catch (KafkaCallException failure) {
+      // It may be the fault of one partition, such as a corrupt batch.
+      endReads(
+          cursors.size() > 1 ? new ChangelogScan.Separated() : new ChangelogScan.Failed(failure));
+    }
+  }
+
+  private void endReads(Outcome outcome) {
+    cursors.keySet().forEach(changelog -> outcomes.put(changelog, outcome));
+  }
+
+  private boolean add(ChangelogScan scan, ChangelogReader.Entry entry) {
+    if (isCrowded()) {
+      return false;
+    }
+    long before = scan.bytes();
+    boolean mayFit = scan.add(entry);
+    usedBytes += scan.bytes() - before;
+    return mayFit && !isCrowded();
+  }
+
+  private boolean isCrowded() {
+    return scans.size() > 1 && usedBytes > freeBytes;
+  }
+
+  private boolean hasAdvanced(Partition changelog, ChangelogReader.Read result) {
+    return result instanceof Progress progress
+        && progress.position() > cursors.get(changelog).from();
+  }
+
+  private Outcome outcomeOf(
+      Partition changelog, ChangelogReader.Read result, boolean hasAnyAdvanced) {
+    if (!(result instanceof Progress progress)) {
+      return new ChangelogScan.Failed(((ChangelogReader.Failure) result).cause());
+    }
+    if (isCrowded() && progress.stop() != Stop.END) {
+      return new ChangelogScan.Separated();
+    }
+    boolean hasAdvanced = hasAdvanced(changelog, progress);
+    boolean isThrottled = progress.stop() == Stop.THROTTLED;
+    // A partition that got nothing may only have found no room in the responses.
+    boolean isCauseKnown =
+        isThrottled || (progress.stop() == Stop.TIME_OVER && (hasAdvanced || !hasAnyAdvanced));
+    return scans
+        .get(changelog)
+        .stopAt(progress)
+        .orElse(
+            isCauseKnown
+                ? new ChangelogScan.Unfinished(progress.position(), hasAdvanced, isThrottled)
+                : new ChangelogScan.Postponed());
+  }
+}
