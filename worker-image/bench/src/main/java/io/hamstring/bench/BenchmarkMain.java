@@ -40,6 +40,7 @@ import picocli.CommandLine.Spec;
     name = "run.sh",
     subcommands = {
       StateTakeoverMain.class,
+      RestoreMain.class,
       SqlMain.class,
       ListenerMain.class,
       AvroMain.class,

@@ -50,6 +50,14 @@ public final class BrokerRelay implements AutoCloseable {
     byte[] send(byte[] request) throws IOException;
   }
 
+  /** Makes each request take this much longer. */
+  public static Interceptor slowNetwork(Duration roundTrip) {
+    return (request, broker) -> {
+      Thread.sleep(roundTrip.toMillis());
+      return broker.send(request);
+    };
+  }
+
   /** Makes each SASL login take this much longer. */
   public static Interceptor slowLogin(Supplier<Duration> delay) {
     return (request, broker) -> {
