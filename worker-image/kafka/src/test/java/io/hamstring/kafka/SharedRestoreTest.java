@@ -65,7 +65,10 @@ class SharedRestoreTest {
   @Test
   @Tag("nightly")
   void openTransactionDelaysOnlyItsPartition(TestKafka shared) throws IOException {
-    countOnce(shared, shared.createTopic(2), 2);
+    var topic = shared.createTopic(2);
+    // A compacted topic would refuse the transaction's record, which has no key.
+    shared.createTopicNamed(changelogOf(topic), 2);
+    countOnce(shared, topic, 2);
 
     try (var open = kafka.beginTransaction(changelogOf(input), 0, "of a dead worker")) {
       assertOnlyFirstPartitionWaits(open::abortTransaction);
