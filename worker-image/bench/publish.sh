@@ -1,5 +1,5 @@
 #!/bin/sh
-# Measures three separate runs, in about 30 minutes, and writes their medians and ranges into the performance page.
+# Measures three separate runs, in about 35 minutes, and writes their medians and ranges into the performance page.
 # Their number and length are fixed, and each one counts. The reports are in target/bench-runs. Needs python3 and a full clone.
 # It takes no arguments; for other measurements see run.sh --help.
 set -eu
@@ -17,7 +17,7 @@ released=target/released
 
 rm -rf $reports
 for number in 1 2 3; do
-  $run --workloads transform,stateful,latency,slow --rounds 5 --seconds 1 --report $reports/java-$number
+  $run --workloads transform,stateful,orders,latency,slow --rounds 5 --seconds 1 --report $reports/java-$number
   $run --workloads sidecar --baseline $released --rounds 4 --report $reports/python-$number
 done
 $run pool --page operator/docs/performance.md $reports/*

@@ -11,6 +11,7 @@ import io.hamstring.bench.support.BenchBroker;
 import io.hamstring.bench.workload.CountCheck;
 import io.hamstring.bench.workload.Input;
 import io.hamstring.bench.workload.MalformedCheck;
+import io.hamstring.bench.workload.OrderCheck;
 import io.hamstring.bench.workload.OutputCheck;
 import io.hamstring.bench.workload.SlowService;
 import io.hamstring.bench.workload.TransformCheck;
@@ -45,6 +46,7 @@ record Benchmark(BenchBroker broker, Path folder, int size, PrintStream out) {
   private static final double MOST_BYTES_PER_SECOND = 500_000_000;
   private static final double MOST_RECORDS_PER_SECOND = 1_500_000;
   private static final double MOST_COUNTS_PER_SECOND = 800_000;
+  private static final double MOST_ORDERS_PER_SECOND = 200_000;
   private static final double MOST_SIDECAR_RECORDS_PER_SECOND = 200_000;
   private static final double MOST_SIDECAR_COUNTS_PER_SECOND = 120_000;
 
@@ -110,6 +112,7 @@ record Benchmark(BenchBroker broker, Path folder, int size, PrintStream out) {
       case TRANSFORM, MALFORMED, LATENCY, SIDECAR -> new Input(size, 0);
       case LARGE -> new Input(LARGE_SIZE, 0);
       case STATEFUL, KEYS -> new Input(size, COUNTED_KEYS);
+      case ORDERS -> Input.ofOrders(COUNTED_KEYS);
       case SLOW, SKEWED -> new Input(size, KEYS_OF_CALLS);
     };
   }
@@ -118,6 +121,7 @@ record Benchmark(BenchBroker broker, Path folder, int size, PrintStream out) {
     return switch (workload) {
       case STATEFUL -> MOST_COUNTS_PER_SECOND;
       case SLOW, SKEWED -> MOST_CALLS_PER_SECOND;
+      case ORDERS -> MOST_ORDERS_PER_SECOND;
       case SIDECAR -> MOST_SIDECAR_RECORDS_PER_SECOND;
       case KEYS -> MOST_SIDECAR_COUNTS_PER_SECOND;
       default -> MOST_RECORDS_PER_SECOND;
@@ -127,6 +131,9 @@ record Benchmark(BenchBroker broker, Path folder, int size, PrintStream out) {
   private static OutputCheck newCheck(Workload workload, Candidate candidate, Input input) {
     if (candidate.name().equals(LibraryCandidate.MALFORMED)) {
       return new MalformedCheck(new TransformCheck(input));
+    }
+    if (workload == Workload.ORDERS) {
+      return new OrderCheck(input);
     }
     return workload == Workload.STATEFUL || workload == Workload.KEYS
         ? new CountCheck(input)

@@ -213,7 +213,12 @@ public final class BenchmarkMain implements Callable<Integer> {
     }
     return smoke
         ? EnumSet.complementOf(
-            EnumSet.of(Workload.LARGE, Workload.MALFORMED, Workload.SIDECAR, Workload.KEYS))
+            EnumSet.of(
+                Workload.LARGE,
+                Workload.ORDERS,
+                Workload.MALFORMED,
+                Workload.SIDECAR,
+                Workload.KEYS))
         : EnumSet.allOf(Workload.class);
   }
 
@@ -262,7 +267,7 @@ public final class BenchmarkMain implements Callable<Integer> {
     }
     return switch (workload) {
       case TRANSFORM -> List.of("default", "streams1", PlainLoop.SERIAL_100);
-      case LARGE, STATEFUL, LATENCY -> List.of("default", "streams1");
+      case LARGE, STATEFUL, ORDERS, LATENCY -> List.of("default", "streams1");
       case SKEWED -> List.of("parallel");
       case MALFORMED, SLOW, SIDECAR, KEYS -> List.of();
     };

@@ -10,6 +10,7 @@ import io.hamstring.bench.candidate.PythonSidecar;
 import io.hamstring.bench.candidate.StreamsCandidate;
 import io.hamstring.bench.candidate.StreamsCandidate.Step;
 import io.hamstring.bench.workload.Input;
+import io.hamstring.bench.workload.Orders;
 import io.hamstring.bench.workload.SlowService;
 import io.hamstring.bench.workload.Work;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -50,7 +52,8 @@ record Candidates(List<Candidate> standard, List<Candidate> optional) {
                       LibraryCandidate.CLEAN, value -> Work.parseAndTransform(value, false))),
               List.of());
       case LATENCY -> withBothIntervals(clients);
-      case STATEFUL -> counting(clients);
+      case STATEFUL -> counting((value, count) -> count, clients);
+      case ORDERS -> counting(Orders::withCount, clients);
       case SLOW -> calling(SlowService.even(), clients);
       case SKEWED -> calling(SlowService.skewed(), clients);
       case SIDECAR ->
@@ -123,11 +126,13 @@ record Candidates(List<Candidate> standard, List<Candidate> optional) {
     return new Candidates(all().filter(runs).toList(), all().filter(runs.negate()).toList());
   }
 
-  private static Candidates counting(ClientSettings clients) {
-    var standard = new ArrayList<>(List.of(LibraryCandidate.counting()));
-    standard.addAll(streams("", COMMIT_INTERVAL, StreamsCandidate.counting(false), clients));
+  private static Candidates counting(BinaryOperator<byte[]> result, ClientSettings clients) {
+    var standard = new ArrayList<>(List.of(LibraryCandidate.counting(result)));
+    standard.addAll(
+        streams("", COMMIT_INTERVAL, StreamsCandidate.counting(false, result), clients));
     return new Candidates(
-        standard, streams("-cached", COMMIT_INTERVAL, StreamsCandidate.counting(true), clients));
+        standard,
+        streams("-cached", COMMIT_INTERVAL, StreamsCandidate.counting(true, result), clients));
   }
 
   private static Candidates calling(SlowService service, ClientSettings clients) {

@@ -35,6 +35,10 @@ record PooledRuns(List<BenchmarkReport> runs) {
               Workload.STATEFUL,
               LibraryCandidate.DEFAULT),
           new Rate(
+              "Java: parses and writes 1 kB of JSON, with skewed keys and state",
+              Workload.ORDERS,
+              LibraryCandidate.DEFAULT),
+          new Rate(
               "Java: calls of 20 ms, with `parallelRecords(256)`",
               Workload.SLOW,
               LibraryCandidate.PARALLEL),
@@ -55,6 +59,7 @@ record PooledRuns(List<BenchmarkReport> runs) {
           new Labelled(
               "stateful-cpu/streams",
               "its CPU time for each record, to that of Streams; lower is better"),
+          new Labelled("orders/streams", "rate with 1 kB of JSON and state, to that of Streams"),
           new Labelled(
               "slow/limit", "rate of the slow calls, to the 12,800 that the service allows"),
           new Labelled("slow/parallel-consumer", "the same, to that of parallel-consumer"),

@@ -101,6 +101,7 @@ record Ratio(String name, Estimate estimate, String reference, Goal goal) {
       case TRANSFORM, LARGE -> ofTransform(result);
       case MALFORMED -> ofMalformed(result);
       case STATEFUL -> ofCounts(result);
+      case ORDERS -> toStreams("orders/streams", result, 1);
       case SLOW ->
           Stream.concat(
               toLimit("slow/limit", result, SlowService.even(), 0.85),

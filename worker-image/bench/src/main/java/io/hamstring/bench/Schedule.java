@@ -31,7 +31,7 @@ record Schedule(WarmUp.Length warmUpRounds, int rounds, Duration warmUp, Duratio
     int fewer = (rounds + 1) / 2;
     return switch (workload) {
       case TRANSFORM, MALFORMED, LARGE -> new Schedule(steady, rounds, FIRST_COMMITS, window);
-      case STATEFUL, LATENCY -> new Schedule(steady, rounds, STEADY_STATE, window);
+      case STATEFUL, ORDERS, LATENCY -> new Schedule(steady, rounds, STEADY_STATE, window);
       case SLOW, SKEWED -> new Schedule(steady, fewer, STEADY_STATE, window.multipliedBy(2));
       case KEYS ->
           new Schedule(WarmUp.Length.exactly(0), fewer, NEW_JVMS_OF_EQUALS, window.multipliedBy(2));

@@ -8,6 +8,7 @@ enum Workload {
   LARGE("transform"),
   MALFORMED("transform, 1 % malformed"),
   STATEFUL("count per key"),
+  ORDERS("JSON with skewed keys and state"),
   LATENCY("end to end"),
   SLOW("calls of 20 ms"),
   SKEWED("calls of 20 ms, 1 % of 500 ms"),

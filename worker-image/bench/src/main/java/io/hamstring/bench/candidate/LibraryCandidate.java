@@ -10,6 +10,7 @@ import io.hamstring.stage.Result;
 import io.hamstring.stage.StageProcessor;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
 
 /** The recovery core, through the public API of the library, with a pod's group protocol. */
@@ -59,6 +60,11 @@ public record LibraryCandidate(String name, Starter starter) implements Candidat
 
   /** Counts the records of each key in the state store, with default settings. */
   public static Candidate counting() {
+    return counting((value, count) -> count);
+  }
+
+  /** The same, with an output that is made from the record's value and the count. */
+  public static Candidate counting(BinaryOperator<byte[]> result) {
     return new LibraryCandidate(
         DEFAULT,
         (builder, task) ->
@@ -66,7 +72,7 @@ public record LibraryCandidate(String name, Starter starter) implements Candidat
                 (record, store, output) -> {
                   var count = Work.increment(store.get(record.key()));
                   store.put(record.key(), count);
-                  output.send(record.key(), count);
+                  output.send(record.key(), result.apply(record.value(), count));
                 }));
   }
 

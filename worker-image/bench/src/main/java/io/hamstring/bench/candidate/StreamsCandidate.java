@@ -3,6 +3,7 @@ package io.hamstring.bench.candidate;
 import io.hamstring.bench.workload.Work;
 import java.time.Duration;
 import java.util.Properties;
+import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.utils.Bytes;
@@ -36,17 +37,19 @@ public record StreamsCandidate(
   }
 
   /**
-   * Counts the records of each key in an in-memory store with a changelog, and writes each count.
+   * Counts the records of each key in an in-memory store with a changelog, and writes a result for
+   * each.
    *
    * @param cached whether a cache combines the changelog records of a key until the commit
+   * @param result makes the output from the record's value and the count
    */
-  public static Step counting(boolean cached) {
+  public static Step counting(boolean cached, BinaryOperator<byte[]> result) {
     return (builder, input) -> {
       var store =
           Stores.keyValueStoreBuilder(
               Stores.inMemoryKeyValueStore(STORE), Serdes.Bytes(), Serdes.ByteArray());
       builder.addStateStore(cached ? store.withCachingEnabled() : store);
-      return input.processValues(Counter::new, STORE);
+      return input.processValues(() -> new Counter(result), STORE);
     };
   }
 
@@ -97,8 +100,13 @@ public record StreamsCandidate(
 
   private static final class Counter implements FixedKeyProcessor<byte[], byte[], byte[]> {
 
+    private final BinaryOperator<byte[]> result;
     private FixedKeyProcessorContext<byte[], byte[]> context;
     private KeyValueStore<Bytes, byte[]> store;
+
+    Counter(BinaryOperator<byte[]> result) {
+      this.result = result;
+    }
 
     @Override
     public void init(FixedKeyProcessorContext<byte[], byte[]> given) {
@@ -111,7 +119,7 @@ public record StreamsCandidate(
       var key = Bytes.wrap(record.key());
       var count = Work.increment(store.get(key));
       store.put(key, count);
-      context.forward(record.withValue(count));
+      context.forward(record.withValue(result.apply(record.value(), count)));
     }
   }
 }

@@ -13,8 +13,10 @@ import org.apache.kafka.clients.producer.ProducerRecord;
  *
  * @param valueSize in bytes
  * @param keys number of different keys, which appear in random order; 0 for records without a key
+ * @param hasOrders whether the values are {@link Orders}, and some keys are far more frequent than
+ *     others
  */
-public record Input(int valueSize, int keys) {
+public record Input(int valueSize, int keys, boolean hasOrders) {
 
   public static final int PARTITIONS = 6;
 
@@ -23,6 +25,14 @@ public record Input(int valueSize, int keys) {
 
   /** Real keys often begin alike, which makes them harder to tell apart. */
   private static final String KEY_PREFIX = "customer-";
+
+  public Input(int valueSize, int keys) {
+    this(valueSize, keys, false);
+  }
+
+  public static Input ofOrders(int customers) {
+    return new Input(Orders.SIZE, customers, true);
+  }
 
   /** Where a record is in the input topic. */
   public record Position(int partition, int offset) {
@@ -60,7 +70,12 @@ public record Input(int valueSize, int keys) {
   /** Each key belongs to one partition. */
   int keyNumber(Position position) {
     int keysOfPartition = (keys - position.partition() + PARTITIONS - 1) / PARTITIONS;
-    int index = new SplittableRandom(position.number()).nextInt(keysOfPartition);
+    var random = new SplittableRandom(position.number());
+    // Orders follow Zipf's law: the frequency of a key falls in proportion to its rank.
+    int index =
+        hasOrders
+            ? (int) Math.pow(keysOfPartition + 1, random.nextDouble()) - 1
+            : random.nextInt(keysOfPartition);
     return index * PARTITIONS + position.partition();
   }
 
@@ -69,6 +84,9 @@ public record Input(int valueSize, int keys) {
   }
 
   byte[] value(Position position) {
+    if (hasOrders) {
+      return Orders.order(position.number());
+    }
     var value = new byte[valueSize];
     Arrays.fill(value, (byte) position.number());
     return ByteBuffer.wrap(value).putInt(position.partition()).putInt(position.offset()).array();

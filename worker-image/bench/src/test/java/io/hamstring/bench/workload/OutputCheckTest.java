@@ -26,6 +26,25 @@ class OutputCheckTest {
   }
 
   @Test
+  void ordersNeedTheirContentAndTheirCount() {
+    var orders = Input.ofOrders(12);
+    var key = orders.key(Position.of(0));
+    var order = orders.value(Position.of(0));
+    var one = Work.increment(null);
+    var second = Orders.withCount(order, Work.increment(one));
+    var check = new OrderCheck(orders);
+
+    check.accept(key, Orders.withCount(order, one));
+    check.requireComplete(new int[] {1, 0, 0, 0, 0, 0}, false);
+
+    assertThatThrownBy(() -> check.accept(key, second)).hasMessageContaining("is duplicated");
+    assertThatThrownBy(() -> new OrderCheck(orders).accept(key, second))
+        .hasMessageContaining("count 2 instead of 1");
+    assertThatThrownBy(() -> new OrderCheck(orders).accept(key, order))
+        .hasMessageContaining("wrong key or value");
+  }
+
+  @Test
   void aLostRecordIsFound() {
     processed.remove(new Position(2, 9));
 
