@@ -11,6 +11,7 @@ import io.hamstring.cli.view.RunPage;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -47,20 +48,37 @@ public final class DrillMain implements Callable<Integer> {
         report.resume();
       }
     }
+    boolean isPassed = true;
     for (var report : reports) {
-      System.out.println("report: " + report.pageFile());
-      var missing =
-          IntStream.rangeClosed(1, options.runs)
-              .filter(number -> !report.contains(name(number)))
-              .boxed()
-              .toList();
-      if (!missing.isEmpty() && hasTimeLeft()) {
-        runInNewCluster(report, missing);
-      }
-      report.summary().forEach(System.out::println);
+      complete(report);
+      isPassed &= report.isPassed() && (options.maxRatio == null || meetsRatio(report));
     }
-    return (reports.stream().allMatch(DrillReport::isPassed) ? ExitStatus.OK : ExitStatus.FAILED)
-        .code();
+    return (isPassed ? ExitStatus.OK : ExitStatus.FAILED).code();
+  }
+
+  private void complete(DrillReport report) throws RunFailedException, InterruptedException {
+    System.out.println("report: " + report.pageFile());
+    var missing =
+        IntStream.rangeClosed(1, report.options().runs)
+            .filter(number -> !report.contains(name(number)))
+            .boxed()
+            .toList();
+    if (!missing.isEmpty() && hasTimeLeft()) {
+      runInNewCluster(report, missing);
+    }
+    report.summary().forEach(System.out::println);
+  }
+
+  private boolean meetsRatio(DrillReport fenced) throws RunFailedException, InterruptedException {
+    var unfenced = new DrillReport(fenced.options().withoutFencing());
+    complete(unfenced);
+    double ratio = fenced.worstTakeoverSeconds() / unfenced.worstTakeoverSeconds();
+    System.out.printf(
+        Locale.ROOT,
+        "worst takeover / takeover without fencing: %.3f (limit %s)%n",
+        ratio,
+        options.maxRatio);
+    return unfenced.isPassed() && ratio <= options.maxRatio;
   }
 
   private void runInNewCluster(DrillReport report, List<Integer> numbers)

@@ -43,6 +43,10 @@ final class DrillOptions {
   @Option(names = "--takeover-bound", converter = DurationConverter.class)
   Duration maxTakeover;
 
+  /** Longest permitted takeover as a share of that without fencing, or null. */
+  @Option(names = "--takeover-ratio")
+  Double maxRatio;
+
   /** How long after its death the worker's container starts again, or null. */
   @Option(names = "--return-after", converter = DurationConverter.class)
   Duration returnAfter;
@@ -83,12 +87,31 @@ final class DrillOptions {
     copy.seed = seed;
     copy.kubeletDelay = kubeletDelay;
     copy.maxTakeover = maxTakeover;
+    copy.maxRatio = maxRatio;
     copy.returnAfter = returnAfter;
     copy.report = report;
     return copy;
   }
 
+  /**
+   * The drill that {@link #maxRatio} compares with. One run is enough, because timeouts decide it.
+   */
+  DrillOptions withoutFencing() {
+    var copy = with(protocol, fault, Fencing.OFF);
+    copy.runs = 1;
+    copy.report = report.resolve("fencing-off");
+    return copy;
+  }
+
   void validate() throws RunFailedException {
+    if (maxRatio != null) {
+      check(
+          maxRatio > 0 && maxRatio <= 1,
+          "--takeover-ratio must be above 0 and at most 1, was " + maxRatio);
+      check(
+          fencing == Fencing.ON && (fault == Fault.SIGKILL || fault == Fault.SIGSTOP),
+          "--takeover-ratio needs --fencing on, and --mode sigkill or sigstop");
+    }
     check(runs >= 1, "--runs must be at least 1, was " + runs);
     check(rate >= 100 && rate <= 500, "--rate must be from 100 to 500, was " + rate);
     check(standby >= 0 && standby <= 3, "--standby must be from 0 to 3, was " + standby);

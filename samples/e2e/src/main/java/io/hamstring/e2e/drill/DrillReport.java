@@ -75,6 +75,13 @@ final class DrillReport {
     return results.values().stream().allMatch(result -> result.isPassed(options));
   }
 
+  /** Not a number if there is no run, or one without a takeover, so that it meets no limit. */
+  double worstTakeoverSeconds() {
+    var worst =
+        results.isEmpty() ? null : DrillSummary.of(results.values()).takeoverSeconds().worst();
+    return worst == null ? Double.NaN : worst;
+  }
+
   List<String> summary() {
     return results.isEmpty() ? List.of() : DrillSummary.of(results.values()).lines();
   }

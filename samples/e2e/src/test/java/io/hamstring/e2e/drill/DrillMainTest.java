@@ -72,6 +72,9 @@ class DrillMainTest {
         "--rate 1000",
         "--takeover-bound soon",
         "--return-after 5s --mode restart",
+        "--takeover-ratio 0",
+        "--takeover-ratio 0.1 --fencing off",
+        "--takeover-ratio 0.1 --mode restart",
         "--unknown"
       })
   void invalidOptionsAreUsageErrors(String arguments) {
