@@ -134,13 +134,24 @@ public final class HamstringOperator implements AutoCloseable {
               // waits for itself.
               .withExitOnStopLeading(false)
               .withLeaderCallbacks(
-                  new LeaderCallbacks(() -> isLeader = true, this::onLeaseLost, leader -> {}))
+                  new LeaderCallbacks(() -> isLeader = true, this::onLeaseLost, this::onNewLeader))
               .build());
     }
   }
 
   private boolean isElected() {
     return !settings.leaseHolder().isEmpty();
+  }
+
+  private void onNewLeader(String leader) {
+    if (leader != null && !leader.isEmpty() && !leader.equals(settings.leaseHolder())) {
+      LOG.atInfo()
+          .addKeyValue("lease", settings.namespace() + "/" + LEASE)
+          .addKeyValue("leader", leader)
+          .log(
+              "another pod holds the Lease, so this operator manages no pipelines; if that pod"
+                  + " belongs to another Helm release, install each release in its own namespace");
+    }
   }
 
   private void onLeaseLost() {

@@ -131,6 +131,12 @@ class LeaderChangeTest {
     create();
     awaitReplicas(1);
     startOperator("two");
+    awaitAssertion(
+        () ->
+            assertThat(folder.resolve("two.log"))
+                .content()
+                .contains("default/hamstring-operator", "each release in its own namespace"));
+    assertThat(folder.resolve("one.log")).content().doesNotContain("another pod holds");
 
     one.destroy();
 
