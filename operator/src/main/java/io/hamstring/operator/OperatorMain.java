@@ -50,9 +50,10 @@ public final class OperatorMain {
     // Without this, the JDK's HTTP server delays each answer of the webhook by 40 ms.
     System.setProperty("sun.net.httpserver.nodelay", "true");
     // Without a common pool of two threads, its HTTP client starts a new thread for each answer.
-    if (Runtime.getRuntime().availableProcessors() <= 2) {
-      System.getProperties().putIfAbsent(COMMON_POOL_SIZE, "2");
-    }
+    // More threads would make its memory depend on the node.
+    System.getProperties().putIfAbsent(COMMON_POOL_SIZE, "2");
+    // The connection to each worker keeps such buffers, whose default size is 16 KiB.
+    System.getProperties().putIfAbsent("jdk.httpclient.bufsize", "2048");
   }
 
   private static int command(String... arguments) throws InterruptedException {

@@ -161,6 +161,31 @@ class ImageTest {
     assertThat(result.output()).containsPattern("InitialHeapSize += 16[0-9]{7} ");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "JAVA_TOOL_OPTIONS, -XX:+UseG1GC, 2, 4",
+    "JAVA_TOOL_OPTIONS, -XX:CICompilerCount=6 -XX:+UseParallelGC, 6, 4",
+    "JDK_JAVA_OPTIONS, -XX:TieredStopAtLevel=1 -XX:ParallelGCThreads=9, 2, 9"
+  })
+  void onlyUsersRaiseTheThreadsOfTheJvm(
+      String variable, String options, int compilers, int collectors) throws Exception {
+    var onLargeNode =
+        "--env=%s=-XX:ActiveProcessorCount=64 -XX:+PrintFlagsFinal %s".formatted(variable, options);
+
+    var result = podman.run(List.of(onLargeNode), image, "--version");
+
+    assertThat(result.exitCode()).as(result.output()).isZero();
+    assertThat(result.output())
+        .containsPattern(" CICompilerCount += " + compilers + " ")
+        .containsPattern(" ParallelGCThreads += " + collectors + " ");
+  }
+
+  @Test
+  void arenasOfTheCLibraryAreLimited() throws Exception {
+    assertThat(podman.podman("inspect", "-f", "{{.Config.Env}}", image).output())
+        .contains("MALLOC_ARENA_MAX=2");
+  }
+
   @Test
   @Tag("nightly")
   void classArchiveIsUsed() throws Exception {

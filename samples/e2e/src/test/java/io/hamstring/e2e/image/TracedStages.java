@@ -13,8 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
-import java.util.jar.JarEntry;
-import java.util.jar.JarOutputStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -43,13 +41,7 @@ final class TracedStages {
       throws IOException, InterruptedException, ExecutionException {
     this.brokers = brokers;
     this.folder = Files.createDirectory(folder);
-    jar = folder.resolve("stage.jar");
-    var entry = Forward.class.getName().replace('.', '/') + ".class";
-    try (var out = new JarOutputStream(Files.newOutputStream(jar));
-        var bytes = Forward.class.getResourceAsStream("/" + entry)) {
-      out.putNextEntry(new JarEntry(entry));
-      bytes.transferTo(out);
-    }
+    jar = StageJar.write(Forward.class, folder.resolve("stage.jar"));
     try (var admin = Admin.create(Map.of("bootstrap.servers", brokers))) {
       for (var topic : topics) {
         admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1))).all().get();
