@@ -687,6 +687,8 @@
                   </entrypoint>
                   <environment>
                     <LANG>C.UTF-8</LANG>
+                    <!-- The C library would keep up to eight pools of memory for each core of the node. -->
+                    <MALLOC_ARENA_MAX>2</MALLOC_ARENA_MAX>
                   </environment>
                   <ports>
                     <port>8080</port>
