@@ -133,3 +133,109 @@ test_controller() {
   side_by_side check_model "${names[@]}"
   say "Kubernetes does what the model of its Deployment controller does"
 }
+
+# --- Scale to zero -------------------------------------------------------------------------------------------------------
+
+# Ten times five idle minutes do not fit into an hour with the rest, so two chains share them.
+chains=(sleep-a sleep-b)
+
+# apply_chain PIPELINE ROLE: two stages with state. ROLE is that of the second one, as SequenceStage describes.
+apply_chain() {
+  local fields='processor: {className: io.hamstring.e2e.drill.SequenceStage}, autoscaling: {minReplicas: 0, maxReplicas: 1},
+      template: {volumes: [{name: stages, configMap: {name: sequence}}], volumeMounts: [{name: stages, mountPath: /opt/hamstring/jars}]}'
+  kubectl apply -f - >/dev/null <<YAML
+apiVersion: hamstring.io/v1alpha1
+kind: HamstringPipeline
+metadata: {name: $1}
+spec:
+  kafka: {bootstrapServers: "kafka-bootstrap:9092", topics: {partitions: 4, replicationFactor: 1, prefix: $1-}}
+  template: {resources: {requests: {cpu: 50m}}}
+  stages:
+    - {name: first, type: custom, inputs: {topics: [$1-in]}, config: {role: first}, $fields}
+    - {name: second, type: custom, inputs: {stages: [first]}, outputs: {topics: [$1-out]}, config: {role: $2},
+      onPoison: {deadLetterTopic: $1-dead}, $fields}
+YAML
+}
+
+stages_have() { [ "$(kubectl get "hpl/$1" -o "jsonpath={.status.stages[*].$2}")" = "$3" ]; }
+is_asleep() { stages_have "$1" scaling.reason 'Sleeping Sleeping' && [ -z "$(kubectl get pods -l "app.kubernetes.io/instance=$1" -o name)" ]; }
+generations() { kubectl get deployments -l "app.kubernetes.io/instance=$1" -o 'jsonpath={.items[*].metadata.generation}'; }
+
+# stays_true PIPELINE TYPE TIME: each alert makes Healthy false, so its last transition shows even a short one.
+stays_true() {
+  [[ $(condition "$1" "$2" status) == True && ! $(condition "$1" "$2" lastTransitionTime) > $3 ]] ||
+    fail "$1: $2 has changed at $(condition "$1" "$2" lastTransitionTime): $(condition "$1" "$2" message)"
+}
+
+# send_burst PIPELINE LABEL: sends records until the first ones have passed, and prints their longest wait.
+send_burst() {
+  local line sent
+  line=$(wc -l <"$work/traffic.log") sent=$(count "$1" sent)
+  rm -f "$work/control/$1.paused"
+  wait_until 240 has_passed "$1" $((sent + 20))
+  touch "$work/control/$1.paused"
+  sleep 3
+  wait_until 60 count_is "$1" waiting -eq 0
+  expect "$1" repeated -eq 0
+  expect "$1" dead -eq 0
+  say "$1: $2: $(tail -n "+$((line + 1))" "$work/traffic.log" | sed -n "s/^$1 .* slowestMs=\([0-9]*\) .*/\1/p" | sort -n | tail -n 1) ms" \
+    "from a record to its result; $(count "$1" sent) records, each once"
+}
+
+# The wait is longer than the minute after which an unknown lag wakes a stage.
+sleeps_through_restart() {
+  local before
+  before=$(generations "$1")
+  kill_process hamstring "$(kubectl -n hamstring get pods -o 'jsonpath={.items[0].metadata.name}')"
+  sleep 10
+  kubectl -n hamstring wait pods --all --for=condition=Ready --timeout=3m >/dev/null
+  sleep 75
+  [ "$(generations "$1")" = "$before" ] || fail "$1: the restart of the operator has changed a Deployment"
+}
+
+# The first chain gets the bad edit. It sleeps on trial, and the next records bring the proven version back.
+test_sleep() {
+  local chain round
+  local -A ready healthy
+  jar --create --file "$work/sequence.jar" -C samples/e2e/target/classes io/hamstring/e2e/drill/SequenceStage.class
+  kubectl create configmap sequence --from-file="$work/sequence.jar" >/dev/null
+  for chain in "${chains[@]}"; do
+    apply_chain "$chain" second
+    wait_until 240 is_settled "$chain"
+  done
+  start_traffic "${chains[@]}"
+  for chain in "${chains[@]}"; do
+    send_burst "$chain" awake
+    wait_until 60 has_reason "$chain" Healthy NoSymptoms
+    ready[$chain]=$(date -u +%FT%TZ) healthy[$chain]=$(date -u +%FT%TZ)
+  done
+  for round in $(seq "${ROUNDS:-5}"); do
+    for chain in "${chains[@]}"; do
+      wait_until 420 is_asleep "$chain"
+      stays_true "$chain" Ready "${ready[$chain]}"
+      stays_true "$chain" Healthy "${healthy[$chain]}"
+      [ "$chain $round" != 'sleep-a 2' ] || sleeps_through_restart "$chain"
+      case "$chain $round" in
+        'sleep-a 3')
+          apply_chain "$chain" broken
+          wait_until 180 is_settled "$chain"
+          stages_have "$chain" readyReplicas '1 1' || fail "$chain: the edit has not woken both stages"
+          say "$chain: wake $round, by a bad edit"
+          ready[$chain]=$(date -u +%FT%TZ)
+          ;;
+        'sleep-a 4')
+          stages_have "$chain" versionState 'Proven OnTrial' || fail "$chain: the sleep has ended the trial"
+          send_burst "$chain" "wake $round, with a rollback"
+          wait_until 30 stages_have "$chain" versionState 'Proven RolledBack'
+          apply_chain "$chain" second
+          wait_until 120 is_settled "$chain"
+          wait_until 240 has_reason "$chain" Healthy NoSymptoms
+          ready[$chain]=$(date -u +%FT%TZ) healthy[$chain]=$(date -u +%FT%TZ)
+          ;;
+        *) send_burst "$chain" "wake $round" ;;
+      esac
+      stays_true "$chain" Ready "${ready[$chain]}"
+      stays_true "$chain" Healthy "${healthy[$chain]}"
+    done
+  done
+}

@@ -1,0 +1,43 @@
+package io.hamstring.e2e.drill;
+
+import io.hamstring.stage.InputRecord;
+import io.hamstring.stage.RecordOutput;
+import io.hamstring.stage.StageContext;
+import io.hamstring.stage.StateStore;
+import io.hamstring.stage.StatefulRecordProcessor;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+
+/**
+ * Counts the records of each partition of a chain's input, and rejects a record unless the count is
+ * its offset there. So no record passes a stage whose state is wrong. The stage with {@code role:
+ * first} puts partition and offset before the value, and {@code role: broken} rejects everything.
+ */
+public final class SequenceStage implements StatefulRecordProcessor {
+
+  private String role;
+
+  @Override
+  public void init(StageContext context) {
+    role = String.valueOf(context.config().get("role"));
+  }
+
+  @Override
+  public void process(InputRecord record, StateStore store, RecordOutput output) {
+    var value =
+        role.equals("first")
+            ? record.partition().number() + " " + record.offset() + " " + record.text()
+            : record.text();
+    var fields = value.split(" ", 3);
+    var partition = fields[0];
+    var count = Objects.requireNonNullElse(store.getText(partition), "0");
+    if (role.equals("broken")) {
+      output.reject("the new version has a defect");
+    } else if (!count.equals(fields[1])) {
+      output.reject("the state has counted " + count + " records before offset " + fields[1]);
+    } else {
+      store.putText(partition, Long.toString(Long.parseLong(count) + 1));
+      output.send(partition.getBytes(StandardCharsets.UTF_8), value);
+    }
+  }
+}
