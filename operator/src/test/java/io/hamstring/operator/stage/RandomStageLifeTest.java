@@ -7,6 +7,7 @@ import io.hamstring.operator.stage.SimulatedPod.Behaviour;
 import io.hamstring.operator.stage.SimulatedStage.Traffic;
 import io.hamstring.operator.stage.StageRequest.Source;
 import io.hamstring.operator.telemetry.StagePhase;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -15,6 +16,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Drives the planner through random traffic, faults of the cluster and edits, and checks after each
@@ -31,6 +34,14 @@ class RandomStageLifeTest {
   /** If pods cannot start, the operator waits for them first. */
   private static final Duration MAX_OUTAGE_WITHOUT_PODS =
       StageLimits.DEFAULT.start().plus(MAX_OUTAGE);
+
+  /**
+   * The manual states this limit. It counts from the last change of the version, and nothing else
+   * extends it: neither a further fault nor the progress of a rollout.
+   */
+  private static final Duration OUTAGE_CEILING = Duration.ofMinutes(15);
+
+  private static final Duration IDLE_BEFORE_SLEEP = Duration.ofMinutes(5);
 
   private static final int SECONDS_TO_SETTLE = 20 * 60;
 
@@ -59,9 +70,17 @@ class RandomStageLifeTest {
   }
 
   @Test
-  void stageSurvivesEveryCombination() {
+  void manualStatesTheCeiling() {
+    assertThat(Path.of("docs/rollouts.md"))
+        .content()
+        .contains("at most " + OUTAGE_CEILING.toMinutes() + " minutes");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void stageSurvivesEveryCombination(boolean maySleep) {
     for (int seed = FIRST_SEED; seed < FIRST_SEED + RUNS; seed++) {
-      var run = new Run(new Random(seed));
+      var run = new Run(new Random(seed), maySleep);
       try {
         run.play();
       } catch (AssertionError | RuntimeException failed) {
@@ -81,20 +100,32 @@ class RandomStageLifeTest {
     private boolean isRewindWaiting;
     private int replicasBeforeReplay;
     private Instant servedAt;
+    private Instant outageSince;
+    private String outageVersion;
+    private Instant busyAt;
     private long oldWorkers;
 
-    Run(Random random) {
+    Run(Random random, boolean maySleep) {
       this.random = random;
       stage =
           new SimulatedStage(
-              random.nextBoolean() ? OptionalInt.empty() : OptionalInt.of(1 + random.nextInt(3)));
+              random.nextBoolean() && !maySleep
+                  ? OptionalInt.empty()
+                  : OptionalInt.of(1 + random.nextInt(3)));
       stage.hasState = random.nextInt(4) == 0;
+      stage.maySleep = maySleep;
+      outageSince = stage.now;
+      busyAt = stage.now;
     }
 
     void play() {
       stage.run(60);
       versions.add(stage.version);
+      checkFallingAsleep();
       for (int i = 0; i < EVENTS; i++) {
+        if (stage.maySleep && random.nextInt(3) == 0) {
+          toggleTraffic();
+        }
         var event = any(List.of(Event.values()));
         apply(event);
         int seconds = any(List.of(5, 15, 40, 120, 400));
@@ -105,6 +136,22 @@ class RandomStageLifeTest {
       run(SECONDS_TO_SETTLE);
       followAdviceToTryAgain();
       checkEnd();
+    }
+
+    private void toggleTraffic() {
+      stage.traffic = stage.traffic == Traffic.NONE ? Traffic.ALL_PARTITIONS : Traffic.NONE;
+      int seconds = any(List.of(5, 300, 400));
+      history.add("traffic %s for %d s".formatted(stage.traffic, seconds));
+      run(seconds);
+    }
+
+    private void checkFallingAsleep() {
+      if (stage.maySleep) {
+        stage.traffic = Traffic.NONE;
+        run((int) IDLE_BEFORE_SLEEP.toSeconds() + 2 * SimulatedStage.STEP_SECONDS);
+        assertThat(stage.plan.phase()).isEqualTo(StagePhase.SLEEPING);
+        assertThat(stage.pods()).isEmpty();
+      }
     }
 
     /** A version that has needed the place of a working pod waits for the user. */
@@ -141,7 +188,7 @@ class RandomStageLifeTest {
         case OTHER_OUTPUTS -> stage.changeOutputs(anyBehaviour());
         case OTHER_ADDRESS -> stage.changeAddress(anyBehaviour());
         case STANDBY -> {
-          stage.standby = 1 - stage.standby;
+          stage.standby = stage.maySleep ? 0 : 1 - stage.standby;
           versions.add(stage.edit(anyBehaviour()));
         }
         case SECRET -> changeSecret();
@@ -213,7 +260,7 @@ class RandomStageLifeTest {
 
     private void scale(int count) {
       if (stage.replicas.isPresent()) {
-        stage.replicas = OptionalInt.of(count);
+        stage.replicas = OptionalInt.of(stage.maySleep ? Math.max(1, count) : count);
       } else if (stage.deployment != null && !stage.plan.replicas().isOwn()) {
         stage.deployment.scale(count);
         replicasBeforeReplay = count;
@@ -248,8 +295,13 @@ class RandomStageLifeTest {
 
     private void run(int seconds) {
       for (int i = 0; i < seconds; i += SimulatedStage.STEP_SECONDS) {
+        if (stage.hasOperator && stage.source == Source.EDIT
+            || stage.hasKafka && stage.traffic != Traffic.NONE) {
+          busyAt = stage.now;
+        }
         stage.step();
         if (stage.hasOperator) {
+          checkSleep();
           checkMemory();
           checkStatus();
           continueReplay();
@@ -260,6 +312,22 @@ class RandomStageLifeTest {
 
     private static int wantedPods(StagePlan plan) {
       return Math.max(plan.replicas().count(), plan.predecessorReplicas());
+    }
+
+    private void checkSleep() {
+      var plan = stage.plan;
+      if (plan.phase() == StagePhase.SLEEPING) {
+        assertThat(wantedPods(plan)).isZero();
+        assertThat(plan.memory().state()).isIn(VersionState.PROVEN, VersionState.ON_TRIAL);
+        assertThat(stage.hasKafka && stage.hasLag())
+            .as("records wait for a sleeping stage")
+            .isFalse();
+        if (stage.scaling.at().equals(stage.now)) {
+          assertThat(Duration.between(busyAt, stage.now)).isGreaterThanOrEqualTo(IDLE_BEFORE_SLEEP);
+        }
+      } else if (stage.maySleep && !stage.isSuspended && !stage.isStoppedForReplay) {
+        assertThat(wantedPods(plan)).as("workers of a stage that is awake").isPositive();
+      }
     }
 
     private void checkMemory() {
@@ -334,10 +402,22 @@ class RandomStageLifeTest {
               && pods.stream().anyMatch(SimulatedPod::commitsPartly)
           || stage.plan.message().contains("cannot return")) {
         servedAt = stage.now;
+        outageSince = stage.now;
       }
+      checkCeiling();
       assertThat(Duration.between(servedAt, stage.now))
           .as("time without a working version")
           .isLessThanOrEqualTo(allowedOutage(pods));
+    }
+
+    private void checkCeiling() {
+      if (!stage.version.equals(outageVersion)) {
+        outageVersion = stage.version;
+        outageSince = stage.now;
+      }
+      assertThat(Duration.between(outageSince, stage.now))
+          .as("whole outage")
+          .isLessThanOrEqualTo(OUTAGE_CEILING);
     }
 
     private Duration allowedOutage(List<SimulatedPod> pods) {
@@ -382,6 +462,7 @@ class RandomStageLifeTest {
         assertThat(stage.readyPodsOf(stage.version)).isEqualTo(2);
         assertThat(stage.pods()).hasSize(2);
         assertThat(isRewindWaiting).isFalse();
+        checkFallingAsleep();
       } else {
         assertThat(plan.phase()).isEqualTo(StagePhase.ROLLOUT_FAILED);
         if (!plan.message().contains("cannot return")) {

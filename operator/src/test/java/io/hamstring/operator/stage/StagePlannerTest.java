@@ -35,6 +35,27 @@ class StagePlannerTest {
   }
 
   @ParameterizedTest
+  @EnumSource(names = {"EDIT", "SAME_SPEC"})
+  void sleepingStageKeepsItsTrialAndItsFallback(StageRequest.Source source) {
+    stage.maySleep = true;
+    stage.traffic = Traffic.NONE;
+    assertThat(stage.run(320).pods()).isEmpty();
+
+    var bad = stage.edit(Behaviour.THROWING);
+    stage.source = source;
+    assertThat(stage.run(60).readyPodsOf(bad))
+        .as("an edit wakes the stage, and an upgrade does not")
+        .isEqualTo(source == StageRequest.Source.EDIT ? 3 : 0);
+    assertThat(stage.run(3600).plan.phase()).isEqualTo(StagePhase.SLEEPING);
+    assertThat(stage.plan.memory().state()).isEqualTo(VersionState.ON_TRIAL);
+
+    stage.traffic = Traffic.ALL_PARTITIONS;
+    assertThat(stage.run(60).readyPodsOf(good)).isEqualTo(3);
+    stage.traffic = Traffic.NONE;
+    assertThat(stage.run(3600).plan.phase()).isEqualTo(StagePhase.ROLLOUT_FAILED);
+  }
+
+  @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void returnThatDoesNotStartStopsNoWorkerThatCommits(boolean isRenamed) {
     stage.traffic = Traffic.NONE;
