@@ -84,7 +84,7 @@ public record SleepRule(
 
   private Optional<String> reasonToRun() {
     if (need == WorkerNeed.START) {
-      return Optional.of("a rollout, a replay or a drain needs a worker");
+      return Optional.of("a problem, a rollout, a replay or a drain needs a worker");
     }
     return latest.stream()
         .flatMap(seen -> seen.partitions().entrySet().stream())

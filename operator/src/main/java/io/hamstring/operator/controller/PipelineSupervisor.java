@@ -13,9 +13,11 @@ import io.hamstring.operator.status.PipelineState.ReconcileOutcome;
 import io.hamstring.operator.status.PipelineState.WrittenStatus;
 import io.hamstring.operator.status.StateEvaluator;
 import io.hamstring.operator.status.StatusUpdater;
+import io.hamstring.operator.symptom.SymptomType;
 import io.hamstring.operator.telemetry.PipelineKey;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -179,9 +181,12 @@ public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoC
         || parts.drain().isActive()) {
       return WorkerNeed.START;
     }
-    return known.outcome().isApplied() && !known.conditions().activeSymptoms().containsKey(stage)
-        ? WorkerNeed.NONE
-        : WorkerNeed.KEEP;
+    // The end of a problem may need a worker's report. A short outage must not wake a whole fleet.
+    var problems = known.conditions().activeSymptoms().getOrDefault(stage, Map.of()).keySet();
+    if (problems.stream().anyMatch(type -> type != SymptomType.KAFKA_UNREACHABLE)) {
+      return WorkerNeed.START;
+    }
+    return known.outcome().isApplied() && problems.isEmpty() ? WorkerNeed.NONE : WorkerNeed.KEEP;
   }
 
   private boolean hasDrained() {

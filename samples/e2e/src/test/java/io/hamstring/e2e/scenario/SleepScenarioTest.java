@@ -3,6 +3,9 @@ package io.hamstring.e2e.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.hamstring.operator.spec.PipelineAnnotations;
 import io.hamstring.operator.telemetry.TimeScale;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,7 +49,11 @@ class SleepScenarioTest {
           .untilAsserted(this::assertSleepsWithoutProblems);
       assertThat(pipeline.deployment().getMetadata().getGeneration()).isEqualTo(generation);
 
+      setPaused(true);
+      pipeline.awaitCondition("Progressing", "False", "Paused");
       pipeline.send(0, Stream.of("second"));
+      pipeline.awaitCondition("WorkersNotReady", "True", "PodsNotReady", "is paused");
+      setPaused(false);
       awaitAssertion(() -> assertThat(pipeline.outputs()).containsExactly("1", "2"));
       awaitSleep();
 
@@ -85,6 +92,16 @@ class SleepScenarioTest {
       producer.flush();
       producer.abortTransaction();
     }
+  }
+
+  private void setPaused(boolean isPaused) {
+    var patch = "{\"metadata\": {\"annotations\": {\"%s\": \"%s\"}}}";
+    pipeline
+        .client()
+        .resource(pipeline.pipeline())
+        .patch(
+            PatchContext.of(PatchType.JSON_MERGE),
+            patch.formatted(PipelineAnnotations.PAUSE, isPaused));
   }
 
   private void awaitWorker() {
