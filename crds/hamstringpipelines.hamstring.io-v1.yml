@@ -2143,6 +2143,36 @@ spec:
                     partitions:
                       description: Number of partitions of these topics.
                       type: integer
+                    problems:
+                      description: "The problem conditions that are true for this stage, the worst first. Missing if none."
+                      items:
+                        properties:
+                          lastTransitionTime:
+                            description: "When the status last changed, in RFC 3339 format."
+                            type: string
+                          message:
+                            description: "What is the matter, where, and what to do, for people."
+                            type: string
+                          observedGeneration:
+                            description: Generation of the spec that the condition describes.
+                            type: integer
+                          reason:
+                            description: "Reason for the status in one CamelCase word, for programs."
+                            type: string
+                          status:
+                            description: "True, False or Unknown."
+                            type: string
+                          type:
+                            description: "Name of the condition, such as Ready."
+                            type: string
+                        required:
+                        - lastTransitionTime
+                        - message
+                        - reason
+                        - status
+                        - type
+                        type: object
+                      type: array
                     readyReplicas:
                       description: Active workers that are ready.
                       type: integer

@@ -67,6 +67,10 @@ public class StageStatus extends ApiObject {
           + "The workers are not affected.")
   public List<String> unavailableFeatures;
 
+  @JsonPropertyDescription(
+      "The problem conditions that are true for this stage, the worst first. Missing if none.")
+  public List<PipelineCondition> problems;
+
   @JsonPropertyDescription("What can make the results of the stage wrong, although it works.")
   public List<String> warnings;
 

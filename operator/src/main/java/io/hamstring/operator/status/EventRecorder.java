@@ -52,7 +52,8 @@ public record EventRecorder(KubernetesClient client, Clock clock) {
       stored.conditions.forEach(condition -> before.put(condition.type, condition));
     }
     for (var condition : fresh.conditions) {
-      if (isNews(before.get(condition.type), condition)) {
+      var was = before.get(condition.type);
+      if (isNews(was, condition)) {
         record(
             pipeline,
             condition.type + condition.status + condition.reason + condition.lastTransitionTime,
@@ -60,7 +61,51 @@ public record EventRecorder(KubernetesClient client, Clock clock) {
             condition.reason,
             condition.type + " is " + condition.status + ": " + condition.message);
       }
+      if (condition.status.equals(ConditionStatus.TRUE.text())) {
+        var announced = was == null || isNews(was, condition) ? condition : was;
+        stagesChanged(
+            pipeline,
+            announced,
+            StoredProblems.byStage(stored, condition.type),
+            StoredProblems.byStage(fresh, condition.type));
+      }
     }
+  }
+
+  /**
+   * Records the stages that get or lose a problem while its condition is true.
+   *
+   * @param announced the condition, whose message needs no second Event
+   */
+  private void stagesChanged(
+      HamstringPipeline pipeline,
+      PipelineCondition announced,
+      Map<String, PipelineCondition> before,
+      Map<String, PipelineCondition> after) {
+    after.forEach(
+        (stage, problem) -> {
+          if (StoredProblems.isNew(before.get(stage), problem)
+              && !String.valueOf(announced.message).startsWith(problem.message)) {
+            record(
+                pipeline,
+                stage + problem.type + problem.reason + problem.lastTransitionTime,
+                "Warning",
+                problem.reason,
+                problem.type + " is True: " + problem.message);
+          }
+        });
+    before.forEach(
+        (stage, problem) -> {
+          if (!after.containsKey(stage)) {
+            record(
+                pipeline,
+                stage + problem.type + " ended " + problem.lastTransitionTime,
+                "Normal",
+                "StageProblemEnded",
+                "%s has ended in stage %s, but another stage still has it"
+                    .formatted(problem.type, stage));
+          }
+        });
   }
 
   private static boolean isNews(PipelineCondition was, PipelineCondition is) {

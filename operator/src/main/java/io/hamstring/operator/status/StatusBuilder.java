@@ -31,6 +31,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -132,6 +133,7 @@ public record StatusBuilder(TelemetryStore telemetryStore) {
       PipelineState state, HamstringPipelineStatus stored, Instant now) {
     var pipeline = state.pipeline().orElseThrow();
     var stages = new ArrayList<StageStatus>();
+    var active = state.conditions().activeSymptoms();
     for (int i = 0; i < state.workers().size(); i++) {
       var stage = pipeline.stages().get(i);
       var status = workers(stage, state.workers().get(i));
@@ -148,9 +150,19 @@ public record StatusBuilder(TelemetryStore telemetryStore) {
               window -> addObservations(status, stage, window, now),
               () -> keepObservations(status, stored));
       addStandbyWarning(status, stage, state.workers().get(i));
+      status.problems = problemsOf(active.get(stage.name()), state.observedGeneration());
       stages.add(status);
     }
     return stages;
+  }
+
+  private static List<PipelineCondition> problemsOf(
+      Map<SymptomType, ReportedCondition> active, long generation) {
+    return active == null
+        ? null
+        : active.entrySet().stream()
+            .map(problem -> condition(problem.getKey().id(), problem.getValue(), generation))
+            .toList();
   }
 
   private static StageStatus workers(PipelineStage stage, StageWorkerStatus workers) {

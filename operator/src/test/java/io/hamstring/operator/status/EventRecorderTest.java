@@ -11,16 +11,18 @@ import io.fabric8.mockwebserver.MockWebServer;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.api.v1alpha1.HamstringPipelineStatus;
 import io.hamstring.api.v1alpha1.PipelineCondition;
+import io.hamstring.api.v1alpha1.StageStatus;
 import io.hamstring.operator.spec.TestSpecs;
 import java.net.InetAddress;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** All changes of the condition Progressing happen within one second. */
+/** All changes of a condition happen within one second. */
 class EventRecorderTest {
 
   private final KubernetesMockServer server =
@@ -66,8 +68,43 @@ class EventRecorderTest {
     assertThat(reasons()).containsExactlyInAnyOrder("Settled", "RolloutFailed");
   }
 
+  @Test
+  void eachStageHasOneEventForItsProblem() {
+    change(blocked("b"));
+    change(blocked("a", "b"));
+    change(blocked("a", "b", "c"));
+    change(blocked("a", "b", "c"));
+    change(blocked("b", "c"));
+
+    assertThat(client.v1().events().inNamespace("security").list().getItems())
+        .extracting(Event::getMessage)
+        .containsExactlyInAnyOrder(
+            "PoisonRecords is True: stage a waits",
+            "PoisonRecords is True: stage b waits",
+            "PoisonRecords is True: stage c waits",
+            "PoisonRecords has ended in stage a, but another stage still has it");
+  }
+
+  private static HamstringPipelineStatus blocked(String... stages) {
+    var status = new HamstringPipelineStatus();
+    status.stages = new ArrayList<>();
+    for (var name : stages) {
+      var stage = new StageStatus();
+      stage.name = name;
+      stage.problems = progressing("True", "PartitionBlocked").conditions;
+      stage.problems.get(0).type = "PoisonRecords";
+      stage.problems.get(0).message = "stage " + name + " waits";
+      status.stages.add(stage);
+    }
+    status.conditions = status.stages.get(0).problems;
+    return status;
+  }
+
   private void change(String status, String reason) {
-    var fresh = progressing(status, reason);
+    change(progressing(status, reason));
+  }
+
+  private void change(HamstringPipelineStatus fresh) {
     new EventRecorder(client, Clock.systemUTC()).conditionsChanged(pipeline, stored, fresh);
     stored = fresh;
   }

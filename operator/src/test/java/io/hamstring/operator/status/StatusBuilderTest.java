@@ -239,6 +239,17 @@ class StatusBuilderTest {
         .contains("returned status 500: boom", "repair the sidecar");
     assertThat(status.summary.problems)
         .contains("alerter: ProcessorUnavailable, InputWithoutOutput");
+    for (var stage : status.stages) {
+      assertThat(stage.problems)
+          .hasSize(2)
+          .allSatisfy(
+              problem ->
+                  assertThat(problem.message)
+                      .startsWith("stage " + stage.name)
+                      .hasSizeLessThan(400));
+      // The limits below are for the rest of the status.
+      stage.problems = null;
+    }
     assertThat(PersistedState.asJson(status).toString())
         .hasSizeLessThan(MAX_BYTES + MAX_SPEC_BYTES + 4_300);
     assertThat(status.memory.replaceFirst(",\"applied\":.*", "")).hasSizeLessThan(2_500);

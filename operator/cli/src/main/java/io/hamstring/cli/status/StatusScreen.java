@@ -71,7 +71,10 @@ record StatusScreen(HamstringPipeline pipeline, Map<String, DeployedStage> deplo
           "If this lasts and no rollout runs, the status is outdated. Check that the operator runs.");
     }
     addSection(lines, null, stages(versions));
-    addSection(lines, "Problems", problems().stream().flatMap(this::describe).toList());
+    addSection(
+        lines,
+        "Problems",
+        problems().stream().flatMap(this::perStage).flatMap(this::describe).toList());
     addSection(lines, "Replays", replays());
     addSection(lines, "Notes", notes());
     return lines.stream().map(PrintableText::of).toList();
@@ -189,6 +192,19 @@ record StatusScreen(HamstringPipeline pipeline, Map<String, DeployedStage> deplo
       }
     }
     return problems;
+  }
+
+  /** A condition has the details of one stage. The operator may have listed those of each. */
+  private Stream<PipelineCondition> perStage(PipelineCondition condition) {
+    var ofStages =
+        listOf(status().stages).stream()
+            .flatMap(stage -> listOf(stage.problems).stream())
+            .filter(problem -> condition.type.equals(problem.type))
+            .toList();
+    var messages = new HashSet<String>();
+    return ofStages.size() > 1
+        ? ofStages.stream().filter(problem -> messages.add(problem.message))
+        : Stream.of(condition);
   }
 
   private Stream<String> describe(PipelineCondition problem) {

@@ -105,6 +105,23 @@ class StatusScreenTest {
         .doesNotContain("->");
   }
 
+  @Test
+  void eachStageHasItsOwnRemedy() {
+    var screen =
+        screen(
+            """
+            metadata: {name: p, namespace: security, generation: 1}
+            spec: {stages: []}
+            status:
+              conditions: [{type: PoisonRecords, status: "True", message: "a waits; skip 1; and 1 other stage: b"}]
+              stages:
+                - {name: a, problems: [{type: PoisonRecords, message: "a waits; skip 1"}]}
+                - {name: b, problems: [{type: PoisonRecords, message: "b waits; skip 2"}]}
+            """);
+
+    assertThat(screen).containsSubsequence("a waits", "-> skip 1", "b waits", "-> skip 2");
+  }
+
   private static String screen(String resource) {
     var pipeline = new KubernetesSerialization().unmarshal(resource, HamstringPipeline.class);
     return String.join(

@@ -1,0 +1,37 @@
+package io.hamstring.operator.status;
+
+import io.hamstring.api.v1alpha1.HamstringPipelineStatus;
+import io.hamstring.api.v1alpha1.PipelineCondition;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Reads {@code status.stages[].problems}. */
+final class StoredProblems {
+
+  private StoredProblems() {}
+
+  /** The problems with this condition type; {@code status} may be null. */
+  static Map<String, PipelineCondition> byStage(HamstringPipelineStatus status, String type) {
+    var problems = new LinkedHashMap<String, PipelineCondition>();
+    for (var stage : Optional.ofNullable(status).map(one -> one.stages).orElse(List.of())) {
+      Stream.ofNullable(stage.problems)
+          .flatMap(List::stream)
+          .filter(problem -> type.equals(problem.type))
+          .forEach(problem -> problems.put(stage.name, problem));
+    }
+    return problems;
+  }
+
+  static Optional<PipelineCondition> find(
+      HamstringPipelineStatus status, String stage, String type) {
+    return Optional.ofNullable(byStage(status, type).get(stage));
+  }
+
+  /** A block has an alert of its own, so it is also new after dead letters. */
+  static boolean isNew(PipelineCondition was, PipelineCondition is) {
+    return was == null || is.reason.equals("PartitionBlocked") && !is.reason.equals(was.reason);
+  }
+}
