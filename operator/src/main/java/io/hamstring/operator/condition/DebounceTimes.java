@@ -61,6 +61,10 @@ public record DebounceTimes(Duration raiseAfter, Duration clearAfter, Duration u
       // The usual restart of a stage's only worker changes no condition.
       return new DebounceTimes(raiseAfter, clearAfter, unknownAfter.multipliedBy(2));
     }
+    if (observed.reason().equals(SymptomEvaluator.NOT_OBSERVED_YET)) {
+      // A new operator needs minutes for the first poll of hundreds of pipelines.
+      return new DebounceTimes(raiseAfter, clearAfter, unknownAfter.multipliedBy(10));
+    }
     return NEED_A_DECISION.contains(observed.reason())
         ? new DebounceTimes(Duration.ZERO, clearAfter, unknownAfter)
         : this;

@@ -2,6 +2,7 @@ package io.hamstring.operator.condition;
 
 import io.hamstring.operator.symptom.ConditionStatus;
 import io.hamstring.operator.symptom.ObservedCondition;
+import io.hamstring.operator.symptom.SymptomEvaluator;
 import io.hamstring.operator.symptom.SymptomType;
 import io.hamstring.operator.telemetry.StageWorkerStatus;
 import io.hamstring.operator.telemetry.TimeScale;
@@ -30,7 +31,7 @@ public record PipelineConditions(
     long rolledOutGeneration) {
 
   private static final ObservedCondition NOT_OBSERVED =
-      ObservedCondition.unknown("NotObservedYet", "no stage has been polled yet");
+      ObservedCondition.unknown(SymptomEvaluator.NOT_OBSERVED_YET, "no stage has been polled yet");
 
   /** An older pipeline uses the same names. This is certain, so it is not debounced. */
   private static final String OWNED_BY_ANOTHER_PIPELINE = "UsedByAnotherPipeline";
@@ -49,6 +50,7 @@ public record PipelineConditions(
    * symptoms were absent, or unknown if the condition of the pipeline was.
    *
    * @param generation the generation of the conditions
+   * @param stageNames empty if the operator cannot tell which stages run
    */
   public static PipelineConditions restored(
       Map<String, ReportedCondition> conditions,
@@ -56,7 +58,7 @@ public record PipelineConditions(
       Collection<String> stageNames,
       Map<String, Map<SymptomType, ReportedCondition>> active) {
     var stages = new TreeMap<String, Map<SymptomType, ReportedCondition>>();
-    for (var stage : stageNames) {
+    for (var stage : stageNames.isEmpty() ? active.keySet() : stageNames) {
       var symptoms = new EnumMap<SymptomType, ReportedCondition>(SymptomType.class);
       for (var type : SymptomType.values()) {
         var condition = conditions.get(type.id());
@@ -78,6 +80,12 @@ public record PipelineConditions(
   public PipelineConditions afterObservation(
       PipelineObservation look, TimeScale timeScale, Instant now) {
     var observed = new TreeMap<String, Map<SymptomType, ReportedCondition>>();
+    if (look.stageConditions().isEmpty()
+        && look.activity() == PipelineObservation.Activity.ACTIVE
+        && look.reconcileBlocker().kind() != ReconcileBlocker.Kind.CONFLICT) {
+      // The workers continue while the operator cannot observe them, as without its Secret.
+      observed.putAll(activeSymptoms());
+    }
     look.stageConditions()
         .forEach(
             (stage, symptoms) -> {
@@ -228,6 +236,11 @@ public record PipelineConditions(
           }
         });
     return active;
+  }
+
+  /** The active symptoms of one stage. */
+  public Map<SymptomType, ObservedCondition> activeIn(String stage) {
+    return SummaryConditions.activeAmong(stages.getOrDefault(stage, Map.of()));
   }
 
   /** The reason of {@code Progressing} if a rollout has failed, which explains other symptoms. */

@@ -238,7 +238,12 @@ record SummaryConditions(
   }
 
   private Map<SymptomType, ObservedCondition> activeIn(String stage) {
-    return stages.getOrDefault(stage, Map.of()).entrySet().stream()
+    return activeAmong(stages.getOrDefault(stage, Map.of()));
+  }
+
+  static Map<SymptomType, ObservedCondition> activeAmong(
+      Map<SymptomType, ReportedCondition> ofStage) {
+    return ofStage.entrySet().stream()
         .filter(symptom -> symptom.getValue().observed().status() == TRUE)
         .collect(Collectors.toMap(Map.Entry::getKey, symptom -> symptom.getValue().observed()));
   }

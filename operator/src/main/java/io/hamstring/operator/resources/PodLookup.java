@@ -8,7 +8,7 @@ import java.util.Optional;
 /** Finds the pods of workers. */
 public interface PodLookup {
 
-  /** The pods of a stage from the informer's cache, including terminating ones. */
+  /** The pods of a stage from the informer's cache, including terminating and finished ones. */
   List<WorkerPod> podsOf(StageKey stage);
 
   /**

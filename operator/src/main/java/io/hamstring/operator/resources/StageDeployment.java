@@ -40,9 +40,6 @@ public final class StageDeployment {
     this.pods =
         pods.stream()
             .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
-            // Kubernetes keeps evicted pods for a while.
-            .filter(
-                pod -> !Set.of("Failed", "Succeeded").contains(WorkerPodReader.read(pod).phase()))
             .sorted(Comparator.comparing(pod -> pod.getMetadata().getName()))
             .toList();
     this.cache = cache;

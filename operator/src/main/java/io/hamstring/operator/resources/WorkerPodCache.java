@@ -114,26 +114,35 @@ public final class WorkerPodCache implements PodLookup, StagePodSource {
     listeners.add(listener);
   }
 
+  /** Only fencing and the count of lost memberships need the finished pods. */
+  private static List<Pod> unfinished(List<Pod> pods) {
+    return pods.stream().filter(pod -> !ContainerEnds.hasFinished(pod)).toList();
+  }
+
   private List<Pod> of(StageKey stage) {
+    return unfinished(allOf(stage));
+  }
+
+  private List<Pod> allOf(StageKey stage) {
     return source.byIndex(BY_STAGE, StagePodLabels.of(stage).toString());
   }
 
   private List<Pod> of(PipelineKey pipeline) {
     var label = KubernetesNames.ofPipeline(pipeline.name());
-    return source.byIndex(BY_PIPELINE, pipelineIndexKey(pipeline.namespace(), label));
+    return unfinished(source.byIndex(BY_PIPELINE, pipelineIndexKey(pipeline.namespace(), label)));
   }
 
   /** After a rename, the pods with the former name are in the stage's group until it is proven. */
   @Override
   public List<WorkerPod> podsOf(StageKey stage) {
-    return Stream.concat(of(stage).stream(), predecessorPodsOf(stage))
+    return Stream.concat(Stream.of(stage), predecessorOf(stage))
+        .flatMap(one -> allOf(one).stream())
         .map(WorkerPodReader::read)
         .toList();
   }
 
-  private Stream<Pod> predecessorPodsOf(StageKey stage) {
-    return Stream.ofNullable(rolloutEntriesOf(stage).get(PREDECESSOR))
-        .flatMap(name -> of(stage.pipeline().stage(name)).stream());
+  private Stream<StageKey> predecessorOf(StageKey stage) {
+    return Stream.ofNullable(rolloutEntriesOf(stage).get(PREDECESSOR)).map(stage.pipeline()::stage);
   }
 
   /** The entries of a stage's rollout ConfigMap; none if it does not exist. */
@@ -202,8 +211,6 @@ public final class WorkerPodCache implements PodLookup, StagePodSource {
     }
     return of(PipelineKey.of(pipeline)).stream()
         .map(WorkerPodReader::read)
-        // Kubernetes keeps evicted pods for a while.
-        .filter(pod -> !pod.phase().equals("Failed") && !pod.phase().equals("Succeeded"))
         .filter(pod -> !draining.contains(pod.labels().stage()))
         .anyMatch(pod -> !templates.contains(pod.template()));
   }
@@ -310,7 +317,8 @@ public final class WorkerPodCache implements PodLookup, StagePodSource {
 
   private StageWorkerStatus withPredecessors(StageWorkerStatus own, StageKey stage) {
     var pods =
-        predecessorPodsOf(stage)
+        predecessorOf(stage)
+            .flatMap(one -> of(one).stream())
             .map(WorkerPodReader::read)
             .filter(pod -> !pod.terminating())
             .toList();

@@ -5,7 +5,6 @@ import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
-import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.PodStatus;
@@ -35,11 +34,6 @@ final class WorkerPodReader {
   private static final String AMBIENT_PROXY = "ambient.istio.io/redirection";
 
   private static final Set<String> STARTING = Set.of("ContainerCreating", "PodInitializing");
-
-  /** Exit code of the JVM after an OutOfMemoryError. */
-  private static final int HEAP_FULL = 3;
-
-  private static final String OOM_KILLED = "OOMKilled";
 
   private static final int INVALID_SETTINGS = 78;
 
@@ -93,20 +87,7 @@ final class WorkerPodReader {
         status.getPodIP() == null || status.getPodIP().isEmpty()
             ? null
             : reportUri(status.getPodIP(), pod),
-        endOf(worker, isRunning));
-  }
-
-  /** The kubelet counts a restart only when the next container starts. */
-  private static ContainerEnd endOf(ContainerStatus worker, boolean isRunning) {
-    int restarts = Objects.requireNonNullElse(worker.getRestartCount(), 0);
-    return lastEnd(worker)
-        .map(
-            end ->
-                new ContainerEnd(
-                    isRunning ? restarts : restarts + 1,
-                    Timestamps.parse(end.getFinishedAt()).orElse(null),
-                    OOM_KILLED.equals(end.getReason()) || code(end) == HEAP_FULL))
-        .orElseGet(() -> new ContainerEnd(restarts, null, false));
+        ContainerEnds.latestIn(pod));
   }
 
   static StagePodLabels labelsOf(Pod pod) {
@@ -154,7 +135,7 @@ final class WorkerPodReader {
         .map(ready -> Timestamps.parse(ready.getLastTransitionTime()).orElse(Instant.EPOCH));
   }
 
-  private static Optional<PodCondition> condition(Pod pod, String type) {
+  static Optional<PodCondition> condition(Pod pod, String type) {
     return Optional.ofNullable(pod.getStatus()).stream()
         .flatMap(status -> status.getConditions().stream())
         .filter(condition -> type.equals(condition.getType()))
@@ -206,36 +187,36 @@ final class WorkerPodReader {
             .filter(INVALID_IMAGE::contains)
             .isPresent()
         || WorkerPodConstants.CONTAINER.equals(container.getName())
-            && lastEnd(container).filter(end -> code(end) == INVALID_SETTINGS).isPresent();
-  }
-
-  private static Optional<ContainerStateTerminated> lastEnd(ContainerStatus container) {
-    return in(container.getState(), ContainerState::getTerminated)
-        .or(() -> in(container.getLastState(), ContainerState::getTerminated));
+            && ContainerEnds.lastOf(container)
+                .filter(end -> code(end) == INVALID_SETTINGS)
+                .isPresent();
   }
 
   private static Stream<ContainerStatus> unreadyContainers(Pod pod) {
+    return containersOf(pod).filter(container -> !Boolean.TRUE.equals(container.getReady()));
+  }
+
+  static Stream<ContainerStatus> containersOf(Pod pod) {
     return Optional.ofNullable(pod.getStatus()).stream()
         .flatMap(
             status ->
                 Stream.concat(
                     status.getInitContainerStatuses().stream(),
-                    status.getContainerStatuses().stream()))
-        .filter(container -> !Boolean.TRUE.equals(container.getReady()));
+                    status.getContainerStatuses().stream()));
   }
 
   /** Why a pod is not ready, and what to do about it. */
   static Optional<String> failureReasonOf(Pod pod) {
     var name = pod.getMetadata().getName();
     return unreadyContainers(pod)
-        .flatMap(container -> failureReasonOf(pod.getMetadata(), container).stream())
+        .flatMap(container -> failureReasonOf(pod, container).stream())
         .findFirst()
         .or(() -> unscheduled(pod).map(reason -> "pod " + name + " " + reason));
   }
 
-  private static Optional<String> failureReasonOf(ObjectMeta pod, ContainerStatus container) {
-    var where = "container " + container.getName() + " of pod " + pod.getName();
-    var end = lastEnd(container).filter(ended -> !NORMAL_ENDS.contains(code(ended)));
+  private static Optional<String> failureReasonOf(Pod pod, ContainerStatus container) {
+    var where = "container " + container.getName() + " of pod " + pod.getMetadata().getName();
+    var end = ContainerEnds.lastOf(container).filter(ended -> !NORMAL_ENDS.contains(code(ended)));
     var waiting =
         in(container.getState(), ContainerState::getWaiting)
             .filter(state -> state.getReason() != null && !STARTING.contains(state.getReason()));
@@ -260,11 +241,15 @@ final class WorkerPodReader {
     return Optional.ofNullable(end.getExitCode()).orElse(0);
   }
 
-  private static String described(ObjectMeta pod, String container, ContainerStateTerminated end) {
-    if (OOM_KILLED.equals(end.getReason())) {
-      return "exceeded its memory limit; raise template.resources.limits.memory";
+  private static String described(Pod pod, String container, ContainerStateTerminated end) {
+    if (ContainerEnds.OOM_KILLED.equals(end.getReason())) {
+      boolean isSidecar = ContainerEnds.isSidecar(pod, container);
+      return "exceeded its memory limit; raise "
+          + (isSidecar || ContainerEnds.isWorker(container)
+              ? ContainerEnd.memoryField(isSidecar)
+              : "resources.limits.memory of that container");
     }
-    if (code(end) == HEAP_FULL && container.equals(WorkerPodConstants.CONTAINER)) {
+    if (code(end) == ContainerEnds.HEAP_FULL && container.equals(WorkerPodConstants.CONTAINER)) {
       return "ended because its heap was full; raise template.resources.limits.memory";
     }
     var problem = TerminationMessage.problemIn(end.getMessage()).map(text -> ": " + text);
@@ -274,7 +259,8 @@ final class WorkerPodReader {
         + (code(end) == INVALID_SETTINGS && problem.isPresent()
             ? remedyFor(problem.get())
             : "; kubectl logs -n %s %s -c %s --previous shows more"
-                .formatted(pod.getNamespace(), pod.getName(), container));
+                .formatted(
+                    pod.getMetadata().getNamespace(), pod.getMetadata().getName(), container));
   }
 
   private static String remedyFor(String invalidSetting) {

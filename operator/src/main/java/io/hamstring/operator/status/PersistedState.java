@@ -145,22 +145,28 @@ public final class PersistedState {
     symptoms.forEach(
         (stage, active) ->
             active.replaceAll(
-                (type, stored) -> withMessage(stage, stored, reported.get(type.id()))));
+                (type, stored) ->
+                    withMessage(
+                        stored,
+                        StoredProblems.find(status, stage, type.id())
+                            .map(problem -> problem.message)
+                            .orElseGet(() -> messageOf(stage, reported.get(type.id()))))));
     return PipelineConditions.restored(
         reported, Optional.ofNullable(status.observedGeneration).orElse(0L), stages, symptoms);
   }
 
-  /** The document has no messages. The condition of the pipeline has the one of its worst stage. */
-  private static ReportedCondition withMessage(
-      String stage, ReportedCondition stored, ReportedCondition ofPipeline) {
+  /** Earlier releases and their CRDs keep only the message of the worst stage. */
+  private static String messageOf(String stage, ReportedCondition ofPipeline) {
     var message = ofPipeline == null ? "" : ofPipeline.observed().message();
-    var isOfStage = message.contains("stage " + stage);
+    return message.contains("stage " + stage)
+        ? message.replaceAll(OTHER_STAGES, "")
+        : "stage " + stage + " had this problem when it was last observed";
+  }
+
+  /** The document has no messages. */
+  private static ReportedCondition withMessage(ReportedCondition stored, String message) {
     return new ReportedCondition(
-        ObservedCondition.alert(
-                stored.observed().reason(),
-                0,
-                isOfStage ? message.replaceAll(OTHER_STAGES, "") : "")
-            .stoppingStage(stored.observed().stopsStage()),
+        stored.observed().restoredWith(message),
         stored.since(),
         stored.pendingStatus(),
         stored.pendingSince());

@@ -146,7 +146,7 @@ public final class StateEvaluator {
                 outcome.applyProblems(now),
                 outcome.reconcileBlocker(),
                 workers,
-                symptoms(pipeline, workers, now),
+                symptoms(pipeline, workers, before, now),
                 !outcome.applyResult().isSuccess()),
             telemetryConfig.timeScale(),
             now);
@@ -203,11 +203,13 @@ public final class StateEvaluator {
   }
 
   private Map<String, Map<SymptomType, ObservedCondition>> symptoms(
-      Pipeline pipeline, List<StageWorkerStatus> workers, Instant now) {
+      Pipeline pipeline, List<StageWorkerStatus> workers, PipelineConditions before, Instant now) {
     var symptoms = new TreeMap<String, Map<SymptomType, ObservedCondition>>();
     for (int i = 0; i < workers.size(); i++) {
       var stage = pipeline.stages().get(i);
-      symptoms.put(stage.name(), symptoms(pipeline, stage, workers.get(i), now));
+      symptoms.put(
+          stage.name(),
+          symptoms(pipeline, stage, workers.get(i), before.activeIn(stage.name()), now));
     }
     return symptoms;
   }
@@ -217,18 +219,23 @@ public final class StateEvaluator {
       MonitoredStage stage,
       ObservationWindow window,
       SymptomThresholds thresholds,
-      Instant now) {
+      Instant now,
+      Map<SymptomType, ObservedCondition> active) {
     if (workers.isStopped()) {
       return SymptomEvaluator.evaluateWithoutWorkers(stage, window, thresholds, now);
     }
     return workers.isAsleep()
-        ? SymptomEvaluator.evaluateAsleep(stage, window, thresholds, now)
-        : SymptomEvaluator.evaluate(stage, window, thresholds, now);
+        ? SymptomEvaluator.evaluateAsleep(stage, window, thresholds, now, active)
+        : SymptomEvaluator.evaluate(stage, window, thresholds, now, active);
   }
 
   /** If a rule fails, the symptoms of the stage are unknown. */
   private Map<SymptomType, ObservedCondition> symptoms(
-      Pipeline pipeline, PipelineStage stage, StageWorkerStatus workers, Instant now) {
+      Pipeline pipeline,
+      PipelineStage stage,
+      StageWorkerStatus workers,
+      Map<SymptomType, ObservedCondition> active,
+      Instant now) {
     var key = PipelineKey.of(pipeline);
     var monitored =
         new MonitoredStage(
@@ -245,7 +252,7 @@ public final class StateEvaluator {
             .flatMap(
                 window ->
                     ErrorBoundary.attempt(
-                        key, () -> evaluate(workers, monitored, window, thresholds, now)));
+                        key, () -> evaluate(workers, monitored, window, thresholds, now, active)));
     if (workers.isStopped()) {
       return evaluated.orElseGet(SymptomEvaluator::notObservedWithoutWorkers);
     }

@@ -167,9 +167,10 @@ final class GroupRules {
               "ForeignMember",
               all,
               "stage %s: its consumer group lists %s, which is no worker of this stage, for %s%s;"
-                  + " stop it, or give it a consumer group of its own, unless the stage and"
-                  + " HAMSTRING share the group while you move a pipeline. The operator removes"
-                  + " only workers of this stage",
+                  + " if its program runs, stop it or give it a consumer group of its own, unless"
+                  + " the stage and HAMSTRING share the group while you move a pipeline. If it has"
+                  + " ended, wait until its session times out. The operator removes only workers of"
+                  + " this stage",
               name,
               age,
               client);

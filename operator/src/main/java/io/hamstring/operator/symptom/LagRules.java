@@ -43,16 +43,20 @@ final class LagRules {
 
   private ObservedCondition judge() {
     var healthy = SymptomType.FALLING_BEHIND.healthy();
-    if (pace.oldestFirst() && backlog.flow(window).hasLagShrunk()) {
+    boolean waitsOnPurpose = pace.oldestFirst() && backlog.flow(window).hasLagShrunk();
+    var behind = backlog.partitions().stream().filter(this::isBehind).toList();
+    if (!behind.isEmpty() && !waitsOnPurpose) {
+      return alert(behind, false);
+    }
+    boolean isActive = evidence.active().containsKey(SymptomType.FALLING_BEHIND);
+    var half = window.dividedBy(2);
+    if (!isActive || backlog.hasCaughtUp(half.plus(pace.batchTimeout()))) {
       return healthy;
     }
-    var behind = backlog.partitions().stream().filter(this::isBehind).toList();
-    if (!behind.isEmpty()) {
-      return alert(behind);
-    }
-    return backlog.partitions().stream().allMatch(this::isCatchingUp)
-        ? healthy
-        : healthy.keepingEarlier();
+    var waiting = backlog.partitions().stream().filter(one -> hasWaited(one, half)).toList();
+    return waiting.isEmpty()
+        ? healthy.keepingEarlier()
+        : alert(waiting, backlog.flow(recently).hasLagShrunk());
   }
 
   /** A backlog can arrive early in the window and drain since, so its later parts count too. */
@@ -62,25 +66,14 @@ final class LagRules {
             .noneMatch(time -> backlog.flowIn(partition, time).hasLagShrunk());
   }
 
-  /** The pause between two bursts shrinks the lag too, so the rate must beat that of the window. */
-  private boolean isCatchingUp(Partition partition) {
-    if (!hasWaited(partition, window.dividedBy(2)) && !backlog.mayHaveWaitedLonger(partition)) {
-      return true;
-    }
-    var recent = backlog.flowIn(partition, recently);
-    return recent.time().compareTo(recently) >= 0
-        && recent.hasLagShrunk()
-        && recent.processedPerSecond() > backlog.flowIn(partition, window).arrivedPerSecond();
-  }
-
   private boolean hasWaited(Partition partition, Duration time) {
     return backlog.waitIn(partition).compareTo(time.plus(pace.batchTimeout())) > 0;
   }
 
-  private ObservedCondition alert(List<Partition> behind) {
+  private ObservedCondition alert(List<Partition> behind, boolean drains) {
     var worst =
         Collections.max(behind, Comparator.comparing(one -> evidence.latest().lagOf(one).value()));
-    var flow = backlog.flow(window);
+    var flow = backlog.flow(drains ? recently : window);
     var remedy = remedyFor(worst, behind.size());
     return evidence.alert(
         remedy.reason(),
@@ -91,7 +84,7 @@ final class LagRules {
         evidence.latest().lag().total(),
         worst,
         StageEvidence.text(backlog.waitIn(worst)),
-        remedy.text());
+        (drains ? "the backlog drains. If that takes too long: " : "") + remedy.text());
   }
 
   private Remedy remedyFor(Partition worst, int partitionsBehind) {
@@ -100,7 +93,9 @@ final class LagRules {
     int partitions = backlog.partitions().size();
     long workers =
         evidence.freshReports().stream().filter(report -> !report.partitions().isEmpty()).count();
-    if (backlog.flowIn(worst, window.dividedBy(2)).processed() == 0) {
+    var half = window.dividedBy(2);
+    boolean awaitsItsTurn = pace.oldestFirst() && backlog.flow(half).hasLagShrunk();
+    if (backlog.flowIn(worst, half).processed() == 0 && !awaitsItsTurn) {
       return new Remedy(
           "NothingProcessed", "this partition stands still, and the other conditions say why");
     }
@@ -119,10 +114,16 @@ final class LagRules {
     return workers < partitions
         ? new Remedy(
             "TooFewWorkers",
-            "raise the stage's replicas or autoscaling.maxReplicas, up to its %s partitions, or %s"
-                .formatted(partitions, speedUp()))
+            "raise the stage's replicas or autoscaling.maxReplicas to at least %s (it has %s partitions), or %s"
+                .formatted(nextThatHelps(partitions, workers), partitions, speedUp()))
         : new Remedy(
             "SlowProcessing", "each partition has its own worker already, so " + speedUp());
+  }
+
+  /** The fewest workers with which the busiest one has fewer partitions. */
+  private static long nextThatHelps(int partitions, long workers) {
+    long fewer = workers == 0 ? partitions : (partitions - 1) / workers;
+    return (partitions + fewer - 1) / fewer;
   }
 
   /** Whether the worker that has this partition processes as much as it may. */

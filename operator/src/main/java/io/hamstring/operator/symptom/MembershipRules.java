@@ -1,6 +1,9 @@
 package io.hamstring.operator.symptom;
 
+import io.hamstring.operator.telemetry.ContainerEnd;
 import io.hamstring.operator.telemetry.MembershipLoss;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -21,8 +24,10 @@ final class MembershipRules {
                 Collectors.groupingBy(MembershipLoss::pod, TreeMap::new, Collectors.counting()));
     var byCause =
         losses.stream()
+            .sorted(Comparator.comparing(MembershipLoss::cause))
             .collect(
-                Collectors.groupingBy(MembershipLoss::cause, TreeMap::new, Collectors.toList()));
+                Collectors.groupingBy(
+                    MembershipRules::describe, LinkedHashMap::new, Collectors.toList()));
     return evidence.alert(
         "MembershipsLost",
         losses.size(),
@@ -32,11 +37,19 @@ final class MembershipRules {
         StageEvidence.listed(
             byPod.entrySet().stream().map(pod -> pod.getKey() + ": " + pod.getValue()).toList()),
         byCause.entrySet().stream()
-            .map(cause -> cause.getValue().size() + " " + describe(cause.getKey()))
+            .map(cause -> cause.getValue().size() + " " + cause.getKey())
             .collect(Collectors.joining(", ")),
         byCause.values().stream()
             .map(same -> remedyFor(evidence, same.get(same.size() - 1)))
             .collect(Collectors.joining("; ")));
+  }
+
+  private static String describe(MembershipLoss loss) {
+    if (loss.eviction() != null) {
+      return "ended with the whole pod";
+    }
+    return describe(loss.cause())
+        + (loss.sidecar() == null ? "" : " in container " + loss.sidecar());
   }
 
   private static String describe(MembershipLoss.Cause cause) {
@@ -50,10 +63,17 @@ final class MembershipRules {
   }
 
   private static String remedyFor(StageEvidence evidence, MembershipLoss loss) {
+    if (loss.eviction() != null) {
+      return "correct what the kubelet says about %s: \"%s\""
+          .formatted(loss.pod(), loss.eviction());
+    }
     return switch (loss.cause()) {
-      case OUT_OF_MEMORY -> "raise template.resources.limits.memory";
+      case OUT_OF_MEMORY -> "raise " + ContainerEnd.memoryField(loss.sidecar() != null);
       case FROZEN -> "check the pods' CPU limit, garbage collection and nodes";
-      case CRASHED -> "read " + evidence.stage().logsCommand(loss.pod()) + " -c worker --previous";
+      case CRASHED ->
+          evidence.latest().workers().stream().anyMatch(one -> one.pod().equals(loss.pod()))
+              ? "read " + evidence.stage().previousLogCommand(loss.pod(), loss.sidecar())
+              : loss.pod() + " is gone, so look for its log where your cluster collects logs";
       case UNRESPONSIVE -> "check the pods' nodes and their network";
       case REPORTED ->
           "check for CPU throttling, an unstable network, and pauses longer than the session or maxPollInterval (%s)"

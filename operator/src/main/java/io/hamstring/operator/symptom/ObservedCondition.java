@@ -5,6 +5,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.hamstring.contract.PrintableText;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -21,6 +23,7 @@ import java.util.Set;
  * @param stopsStage whether the stage processes nothing because of this symptom
  * @param presentSince since when the symptom is known to last, if its evidence says so; or null. A
  *     new leader then need not watch it for the whole debounce time
+ * @param records some of the records that must pass before the symptom ends
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
 @JsonIgnoreProperties({
@@ -39,21 +42,27 @@ public record ObservedCondition(
     Set<String> endedReasons,
     boolean keepsEarlier,
     boolean stopsStage,
-    Instant presentSince) {
+    Instant presentSince,
+    List<WaitingRecord> records) {
+
+  /** A stage with many partitions must not fill the status. */
+  private static final int MAX_RECORDS = 20;
 
   public ObservedCondition {
     // Messages quote errors of stages, and these may quote records.
     message = message == null ? null : PrintableText.of(message);
     endedReasons = endedReasons == null ? Set.of() : endedReasons;
+    records = records == null ? List.of() : records;
   }
 
   public static ObservedCondition of(ConditionStatus status, String reason, String message) {
-    return new ObservedCondition(status, reason, message, 0, Set.of(), false, false, null);
+    return new ObservedCondition(
+        status, reason, message, 0, Set.of(), false, false, null, List.of());
   }
 
   public static ObservedCondition alert(String reason, long magnitude, String message) {
     return new ObservedCondition(
-        ConditionStatus.TRUE, reason, message, magnitude, Set.of(), false, false, null);
+        ConditionStatus.TRUE, reason, message, magnitude, Set.of(), false, false, null, List.of());
   }
 
   public static ObservedCondition unknown(String reason, String message) {
@@ -70,25 +79,73 @@ public record ObservedCondition(
         Set.of(reasons),
         keepsEarlier,
         stopsStage,
-        presentSince);
+        presentSince,
+        records);
   }
 
   /** The same, but an earlier status stays as it is. */
   public ObservedCondition keepingEarlier() {
     return new ObservedCondition(
-        status, reason, message, magnitude, endedReasons, true, stopsStage, presentSince);
+        status, reason, message, magnitude, endedReasons, true, stopsStage, presentSince, records);
   }
 
   /** The same; {@code stops} says whether the stage processes nothing because of the symptom. */
   public ObservedCondition stoppingStage(boolean stops) {
     return new ObservedCondition(
-        status, reason, message, magnitude, endedReasons, keepsEarlier, stops, presentSince);
+        status,
+        reason,
+        message,
+        magnitude,
+        endedReasons,
+        keepsEarlier,
+        stops,
+        presentSince,
+        records);
   }
 
   /** The same, but known to have lasted since that moment. */
   public ObservedCondition since(Instant moment) {
     return new ObservedCondition(
-        status, reason, message, magnitude, endedReasons, keepsEarlier, stopsStage, moment);
+        status,
+        reason,
+        message,
+        magnitude,
+        endedReasons,
+        keepsEarlier,
+        stopsStage,
+        moment,
+        records);
+  }
+
+  /** The same, but it lasts until these records have passed. */
+  public ObservedCondition waitingAt(List<WaitingRecord> all) {
+    var first =
+        all.stream()
+            .distinct()
+            .sorted(
+                Comparator.comparing(WaitingRecord::topic).thenComparing(WaitingRecord::partition))
+            .limit(MAX_RECORDS)
+            .toList();
+    return new ObservedCondition(
+        status,
+        reason,
+        message,
+        magnitude,
+        endedReasons,
+        keepsEarlier,
+        stopsStage,
+        presentSince,
+        first);
+  }
+
+  /** The same as a new operator reads it from the status, which has no magnitude. */
+  public ObservedCondition restoredWith(String storedMessage) {
+    return alert(reason, 0, storedMessage).waitingAt(records).stoppingStage(stopsStage);
+  }
+
+  /** Whether only an earlier operator has seen this active symptom. */
+  boolean restored() {
+    return magnitude == 0;
   }
 
   /** Whether this status ends {@code alert}, even if it is unknown or keeps an earlier one. */
@@ -103,6 +160,7 @@ public record ObservedCondition(
     return status != newer.status
         || !reason.equals(newer.reason)
         || stopsStage != newer.stopsStage
-        || magnitude != newer.magnitude;
+        || magnitude != newer.magnitude
+        || !records.equals(newer.records);
   }
 }

@@ -6,6 +6,7 @@ import io.hamstring.contract.report.SinkFailure;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
+import io.hamstring.operator.telemetry.ContainerEnd;
 import io.hamstring.operator.telemetry.MaybeUnknownLong;
 import io.hamstring.operator.telemetry.Partition;
 import io.hamstring.operator.telemetry.StageTransactions.BlockedPartition;
@@ -57,7 +58,8 @@ final class ProgressRules {
   /**
    * Records are waiting, and nothing was committed for {@code alerts.outputSilence}. A running
    * batch may take {@code timeouts.maxPollInterval}, and workers that start may take some minutes.
-   * Neither ends the symptom: only a commit does, or the end of the waiting records.
+   * Neither ends the symptom: only a commit of workers that stay alive does, or the end of the
+   * waiting records.
    */
   static ObservedCondition inputWithoutOutput(StageEvidence evidence) {
     var latest = evidence.latest();
@@ -74,6 +76,15 @@ final class ProgressRules {
             .orElse(Duration.ZERO);
     if (silence.compareTo(maxSilence(evidence)) >= 0) {
       return silenceAlert(evidence, silence).stoppingStage(true);
+    }
+    var active = evidence.active().get(SymptomType.INPUT_WITHOUT_OUTPUT);
+    if (active != null
+        && allKeepRestarting(evidence)
+        && !evidence
+            .window()
+            .backlog()
+            .hasCaughtUp(evidence.thresholds().alerts().outputSilence())) {
+      return active;
     }
     var healthy = neverWritten(evidence).orElseGet(SymptomType.INPUT_WITHOUT_OUTPUT::healthy);
     if (silence.compareTo(evidence.thresholds().alerts().outputSilence()) >= 0) {
@@ -174,19 +185,35 @@ final class ProgressRules {
 
   /** One death may be a kill from outside. After the second, the worker is not just starting. */
   private static Optional<WorkerObservation> dyingWorker(StageEvidence evidence) {
+    boolean allRestart = allKeepRestarting(evidence);
     return evidence.latest().workers().stream()
-        .filter(worker -> evidence.window().deathsSinceCommit(worker.pod()) > 1)
+        .filter(worker -> allRestart || evidence.window().deathsSinceCommit(worker.pod()) > 1)
         .findFirst();
   }
 
+  /** Such workers may commit a few records in each start, which proves nothing. */
+  private static boolean allKeepRestarting(StageEvidence evidence) {
+    var time = evidence.thresholds().alerts().outputSilence();
+    var workers =
+        evidence.latest().workers().stream().filter(WorkerObservation::isRunning).toList();
+    return !workers.isEmpty()
+        && workers.stream().allMatch(worker -> evidence.window().deathsInARow(worker.pod()) > 1)
+        && evidence
+            .latest()
+            .reports()
+            .noneMatch(report -> evidence.hasLasted(report.startedAt(), time));
+  }
+
   private static String causeOfDeaths(StageEvidence evidence, WorkerObservation worker) {
-    return "%s has died %s times since the last commit%s"
+    var pod = worker.pod();
+    var end = worker.lastEnd();
+    return "%s has died %s times in a row%s"
         .formatted(
-            worker.pod(),
-            evidence.window().deathsSinceCommit(worker.pod()),
-            worker.lastEnd().isOutOfMemory()
-                ? " and is out of memory: raise template.resources.limits.memory"
-                : ": read " + evidence.stage().logsCommand(worker.pod()) + " -c worker --previous");
+            end.sidecar() == null ? pod : "container " + end.sidecar() + " of " + pod,
+            Math.max(evidence.window().deathsSinceCommit(pod), evidence.window().deathsInARow(pod)),
+            end.isOutOfMemory()
+                ? " and is out of memory: raise " + ContainerEnd.memoryField(end.sidecar() != null)
+                : ": read " + evidence.stage().previousLogCommand(pod, end.sidecar()));
   }
 
   private static Optional<WorkerRecovery> failureWithoutCommit(StageEvidence evidence) {

@@ -7,7 +7,9 @@ import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
+import io.hamstring.operator.telemetry.ContainerEnd;
 import io.hamstring.operator.telemetry.Partition;
+import io.hamstring.operator.telemetry.WorkerObservation;
 import io.hamstring.operator.telemetry.WorkerRecovery;
 import java.util.Comparator;
 import java.util.List;
@@ -17,6 +19,8 @@ import java.util.function.Function;
 
 /** Symptoms of records that a stage lost, rejects or cannot process. */
 final class RecordRules {
+
+  static final String SKIPPED = "RecordsSkipped";
 
   /** Fewer invalid records are normal. */
   private static final int MAX_INVALID_PERCENT = 3;
@@ -56,19 +60,21 @@ final class RecordRules {
     if (waiting.isEmpty()) {
       return evidence.healthyIfAllReported(SymptomType.DEAD_LETTER_UNAVAILABLE);
     }
-    return evidence.alert(
-        "DeadLetterTopicUnavailable",
-        waiting.size(),
-        "stage %s cannot continue in %s because its dead-letter topic is missing or rejects"
-            + " records; create the topic of onPoison.deadLetterTopic, or grant the workers"
-            + " Describe and Write on it",
-        StageEvidence.listed(waiting.stream().map(Partition::of).sorted().toList()));
+    return evidence
+        .alert(
+            "DeadLetterTopicUnavailable",
+            waiting.size(),
+            "stage %s cannot continue in %s because its dead-letter topic is missing or rejects"
+                + " records; create the topic of onPoison.deadLetterTopic, or grant the workers"
+                + " Describe and Write on it",
+            StageEvidence.listed(waiting.stream().map(Partition::of).sorted().toList()))
+        .waitingAt(WaitingRecord.in(waiting.stream()));
   }
 
   static ObservedCondition poisonRecords(StageEvidence evidence) {
     var blocked = evidence.partitionsWaitingFor(WaitReason.POISON_RECORD);
     if (!blocked.isEmpty()) {
-      return blockedAlert(evidence, blocked);
+      return blockedAlert(evidence, blocked).waitingAt(WaitingRecord.in(blocked.stream()));
     }
     var window = evidence.thresholds().recordWindow();
     var recent = evidence.countersWithin(window);
@@ -91,7 +97,7 @@ final class RecordRules {
     }
     var topic = evidence.stage().deadLetterTopic();
     return evidence.alert(
-        "RecordsSkipped",
+        SKIPPED,
         poison,
         "stage %s could not process %s within %s%s. %s",
         (mayBeMore ? "at least " : "") + poison + (poison == 1 ? " record" : " records"),
@@ -107,8 +113,8 @@ final class RecordRules {
             ? "The stage skips such records"
             : "Such records go to the topic "
                 + topic
-                + ", with the reason in their headers. If the stage rejects records on purpose,"
-                + " raise spec.alerts.deadLetterPercent");
+                + ". First look at the exception in their headers, and correct the stage or the producer."
+                + " Raise spec.alerts.deadLetterPercent only if the stage rejects records on purpose");
   }
 
   /** Only dead letters have a threshold, because a skipped record is lost. */
@@ -118,8 +124,12 @@ final class RecordRules {
         : Math.max(records, MIN_RECORDS) * evidence.thresholds().alerts().deadLetterPercent() / 100;
   }
 
-  private static String remedy(StageEvidence evidence, WaitCause cause) {
-    if (cause == WaitCause.UNDECIDED) {
+  private static String remedy(StageEvidence evidence, WorkerReport.PartitionWait wait) {
+    if (wait.cause() == null
+        && String.valueOf(wait.detail()).startsWith("onPoison.maxConsecutive")) {
+      return "a request in spec.replays skips it, and the count then starts again";
+    }
+    if (wait.cause() == WaitCause.UNDECIDED) {
       return "the record may be good, so the worker keeps trying it and never gives it up. Check"
           + " the stage and what it calls; if only this record fails, skip it with spec.replays";
     }
@@ -147,7 +157,7 @@ final class RecordRules {
         oldest.waiting().offset(),
         blocked.size() > 1 ? ", and in " + (blocked.size() - 1) + " more partitions" : "",
         oldest.waiting().detail(),
-        remedy(evidence, oldest.waiting().cause()),
+        remedy(evidence, oldest.waiting()),
         oldest.topic(),
         oldest.partition(),
         oldest.waiting().offset());
@@ -204,9 +214,7 @@ final class RecordRules {
     if (detail.contains("set config.sidecar.")) {
       remedy = "then apply the pipeline again";
     } else if (detail.contains("sidecar")) {
-      remedy =
-          "repair the sidecar; %s --all-containers shows its log"
-              .formatted(evidence.stage().logsCommand(waiting.get(0).pod()));
+      remedy = remedyForSidecar(evidence, waiting.get(0).pod());
     } else if (detail.contains("webhook")) {
       remedy = "repair the webhook, or correct its URL in the stage's config";
     }
@@ -216,6 +224,21 @@ final class RecordRules {
         "stage %s: %s cannot process records: %s; %s. The records wait in Kafka, and the workers"
             + " continue without a restart",
         remedy);
+  }
+
+  private static String remedyForSidecar(StageEvidence evidence, String pod) {
+    return evidence.latest().workers().stream()
+        .filter(worker -> worker.pod().equals(pod) && evidence.window().deathsInARow(pod) > 0)
+        .map(WorkerObservation::lastEnd)
+        .filter(end -> end.sidecar() != null && end.isOutOfMemory())
+        .findFirst()
+        .map(
+            end ->
+                "container %s ran out of memory, so raise %s"
+                    .formatted(end.sidecar(), ContainerEnd.memoryField(true)))
+        .orElse(
+            "repair the sidecar; %s --all-containers shows its log"
+                .formatted(evidence.stage().logsCommand(pod)));
   }
 
   private static Optional<ObservedCondition> failingStage(StageEvidence evidence) {

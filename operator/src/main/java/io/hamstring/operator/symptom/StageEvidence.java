@@ -24,6 +24,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -31,9 +32,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What the rules know of a stage at one moment, and the conditions that they derive from it. */
+/**
+ * What the rules know of a stage at one moment, and the conditions that they derive from it.
+ *
+ * @param active the symptoms that were reported before this moment
+ */
 record StageEvidence(
-    MonitoredStage stage, ObservationWindow window, SymptomThresholds thresholds, Instant now) {
+    MonitoredStage stage,
+    ObservationWindow window,
+    SymptomThresholds thresholds,
+    Instant now,
+    Map<SymptomType, ObservedCondition> active) {
 
   private static final Pattern DURATION = Pattern.compile("\\b(\\d+(ms|[hms]))+\\b");
 
@@ -174,11 +183,18 @@ record StageEvidence(
   Optional<ObservedCondition> alertOfWait(WaitCause cause, String reason, String message) {
     var waiting = waits();
     waiting.values().removeIf(wait -> wait.cause() != cause);
+    var records =
+        WaitingRecord.in(
+            ownedPartitions()
+                .filter(
+                    one ->
+                        one.waitsFor(WaitReason.POISON_RECORD) && one.waiting().cause() == cause));
     return waiting.values().stream()
         .findFirst()
         .map(
             first ->
                 alert(reason, waiting.size(), message, listed(waiting.keySet()), first.detail())
+                    .waitingAt(records)
                     .stoppingStage(waiting.size() >= ownedPartitions().count()));
   }
 
@@ -277,8 +293,9 @@ record StageEvidence(
       return type.healthy();
     }
     var error = missing.get(0).noReportReason();
+    boolean wasAsked = missing.stream().anyMatch(one -> one.wasPolled() || one.report() != null);
     return unknown(
-        "WorkersNotReporting",
+        wasAsked ? "WorkersNotReporting" : SymptomEvaluator.NOT_OBSERVED_YET,
         "stage %s: no recent report from %s%s",
         listed(missing.stream().map(WorkerObservation::pod).toList()),
         error == null ? "" : " (" + error + ")");

@@ -18,6 +18,9 @@ public final class SymptomEvaluator {
   /** The reason of symptoms that only workers can see, while none has started. */
   public static final String NO_WORKERS = "NoWorkers";
 
+  /** The reason of symptoms while this operator has not asked their source yet. */
+  public static final String NOT_OBSERVED_YET = "NotObservedYet";
+
   /** The rule of each symptom, a pure function. WorkersNotReady depends on the pods instead. */
   private static final Map<SymptomType, Function<StageEvidence, ObservedCondition>> RULES =
       Map.ofEntries(
@@ -47,20 +50,36 @@ public final class SymptomEvaluator {
 
   private SymptomEvaluator() {}
 
+  /** The symptoms of a stage that has had no active one so far. */
   public static Map<SymptomType, ObservedCondition> evaluate(
       MonitoredStage stage, ObservationWindow window, SymptomThresholds thresholds, Instant now) {
-    var evidence = new StageEvidence(stage, window, thresholds, now);
+    return evaluate(stage, window, thresholds, now, Map.of());
+  }
+
+  /** The symptoms of a stage. The {@code active} ones stay until there is evidence of their end. */
+  public static Map<SymptomType, ObservedCondition> evaluate(
+      MonitoredStage stage,
+      ObservationWindow window,
+      SymptomThresholds thresholds,
+      Instant now,
+      Map<SymptomType, ObservedCondition> active) {
+    var evidence = new StageEvidence(stage, window, thresholds, now, active);
+    var ends = new ProblemEnds(evidence);
     var conditions = new EnumMap<SymptomType, ObservedCondition>(SymptomType.class);
-    RULES.forEach((type, rule) -> conditions.put(type, rule.apply(evidence)));
+    RULES.forEach((type, rule) -> conditions.put(type, ends.decide(type, rule.apply(evidence))));
     return conditions;
   }
 
   /** A sleeping stage keeps each rule. What only a worker can notice cannot happen to it. */
   public static Map<SymptomType, ObservedCondition> evaluateAsleep(
-      MonitoredStage stage, ObservationWindow window, SymptomThresholds thresholds, Instant now) {
-    var conditions = evaluate(stage, window, thresholds, now);
+      MonitoredStage stage,
+      ObservationWindow window,
+      SymptomThresholds thresholds,
+      Instant now,
+      Map<SymptomType, ObservedCondition> active) {
+    var conditions = evaluate(stage, window, thresholds, now, active);
     conditions.replaceAll((type, seen) -> seen.reason().equals(NO_WORKERS) ? type.healthy() : seen);
-    OffsetRules.deletedWhileStopped(new StageEvidence(stage, window, thresholds, now))
+    OffsetRules.deletedWhileStopped(new StageEvidence(stage, window, thresholds, now, active))
         .ifPresent(loss -> conditions.put(SymptomType.DATA_LOSS, loss));
     return conditions;
   }
@@ -68,7 +87,7 @@ public final class SymptomEvaluator {
   /** The symptoms that a stage can have although it should have no workers. */
   public static Map<SymptomType, ObservedCondition> evaluateWithoutWorkers(
       MonitoredStage stage, ObservationWindow window, SymptomThresholds thresholds, Instant now) {
-    var evidence = new StageEvidence(stage, window, thresholds, now);
+    var evidence = new StageEvidence(stage, window, thresholds, now, Map.of());
     var conditions = notObservedWithoutWorkers();
     if (window.latest().lag().isComplete()) {
       conditions.replaceAll((type, unknown) -> type.healthy());
@@ -92,7 +111,7 @@ public final class SymptomEvaluator {
 
   public static Map<SymptomType, ObservedCondition> notObserved(String stage) {
     var notObserved =
-        ObservedCondition.unknown("NotObservedYet", "stage " + stage + " has not been polled yet");
+        ObservedCondition.unknown(NOT_OBSERVED_YET, "stage " + stage + " has not been polled yet");
     var conditions = new EnumMap<SymptomType, ObservedCondition>(SymptomType.class);
     RULES.keySet().forEach(type -> conditions.put(type, notObserved));
     return conditions;
@@ -120,6 +139,11 @@ public final class SymptomEvaluator {
 
     String logsCommand(String pod) {
       return "kubectl logs -n " + namespace + " " + pod;
+    }
+
+    /** For the log of the container that died: this sidecar, or the worker if it is null. */
+    String previousLogCommand(String pod, String sidecar) {
+      return logsCommand(pod) + " -c " + (sidecar == null ? "worker" : sidecar) + " --previous";
     }
 
     String restartCommand() {

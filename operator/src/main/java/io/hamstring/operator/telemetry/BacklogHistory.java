@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -28,7 +29,9 @@ public final class BacklogHistory {
 
   private final List<Partition> partitions;
   private final List<Sample> samples;
-  private final Instant startedAt;
+
+  // All records that had arrived at this time are processed; null if no such time is known.
+  private final Instant processedUntil;
 
   /** Has arrays in the order of the partitions, because thousands of stages can lag at once. */
   private record Sample(Instant at, long[] ends, long[] positions) {}
@@ -57,10 +60,10 @@ public final class BacklogHistory {
     }
   }
 
-  private BacklogHistory(List<Partition> partitions, List<Sample> samples, Instant startedAt) {
+  private BacklogHistory(List<Partition> partitions, List<Sample> samples, Instant processedUntil) {
     this.partitions = partitions;
     this.samples = samples;
-    this.startedAt = startedAt;
+    this.processedUntil = processedUntil;
   }
 
   BacklogHistory plus(StageObservation poll) {
@@ -78,12 +81,18 @@ public final class BacklogHistory {
     if (!polled.equals(partitions)
         || isAnyAbove(newest().positions, positions)
         || newest().at.plus(MAX_GAP).isBefore(poll.at())) {
-      return new BacklogHistory(polled, List.of(sample), poll.at());
+      return new BacklogHistory(polled, List.of(sample), null);
     }
+    var processed =
+        samples.stream()
+            .filter(earlier -> !isAnyAbove(earlier.ends, positions))
+            .map(Sample::at)
+            .max(Comparator.naturalOrder())
+            .orElse(processedUntil);
     var kept = new ArrayList<>(samples);
     kept.removeIf(earlier -> !isAnyAbove(earlier.ends, positions));
     kept.add(sample);
-    return new BacklogHistory(polled, thinned(kept, poll.at()), startedAt);
+    return new BacklogHistory(polled, thinned(kept, poll.at()), processed);
   }
 
   private static boolean isAnyAbove(long[] offsets, long[] others) {
@@ -116,9 +125,14 @@ public final class BacklogHistory {
     return Duration.between(firstSeen(partition).orElse(newest().at), newest().at);
   }
 
-  /** Whether a record waits that was there when this history began, and so may be much older. */
-  public boolean mayHaveWaitedLonger(Partition partition) {
-    return firstSeen(partition).filter(startedAt::equals).isPresent();
+  /** Whether it is known that no record has waited for longer than this, or than one poll. */
+  public boolean hasCaughtUp(Duration wait) {
+    if (samples.isEmpty()) {
+      return false;
+    }
+    return !isAnyAbove(newest().ends, newest().positions)
+        || processedUntil != null
+            && (samples.size() == 1 || !processedUntil.plus(wait).isBefore(newest().at));
   }
 
   private Optional<Instant> firstSeen(Partition partition) {

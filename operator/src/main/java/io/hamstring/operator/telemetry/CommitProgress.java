@@ -13,17 +13,24 @@ import java.util.Map;
  * @param noCommitSince since when records have waited and nothing was committed, or null
  * @param committedBeforeRestart the sum of the committed offsets before the operator restarted,
  *     until the next complete poll; or null
- * @param deaths how often the worker of each pod has ended since the last commit, if it has
+ * @param deaths how often the worker of each pod has ended lately, if it has
  */
 record CommitProgress(
     Map<Partition, Long> committed,
     Map<Partition, Instant> stalledSince,
     Instant noCommitSince,
     Long committedBeforeRestart,
-    Map<String, Integer> deaths) {
+    Map<String, Deaths> deaths) {
 
   /** Shorter waits are normal, and would change the status at each poll. */
   private static final Duration MIN_PERSISTED_STALL = Duration.ofSeconds(10);
+
+  /** After this time without a death, the kubelet also ends its back-off. */
+  private static final Duration STABLE_AFTER = Duration.ofMinutes(10);
+
+  record Deaths(int sinceCommit, int inARow) {
+    static final Deaths NONE = new Deaths(0, 0);
+  }
 
   CommitProgress {
     committed = Map.copyOf(committed);
@@ -73,14 +80,19 @@ record CommitProgress(
   }
 
   /** If one poll shows a commit and a death, the commit came first. */
-  private Map<String, Integer> nextDeaths(
+  private Map<String, Deaths> nextDeaths(
       Map<String, WorkerObservation> earlier, StageObservation observation, boolean hasCommitted) {
-    var next = new HashMap<String, Integer>();
+    var next = new HashMap<String, Deaths>();
     for (var worker : observation.workers()) {
-      int count =
-          (hasCommitted ? 0 : deaths.getOrDefault(worker.pod(), 0))
-              + newDeaths(earlier.get(worker.pod()), worker.lastEnd());
-      if (count > 0 && !worker.terminating()) {
+      var before = earlier.get(worker.pod());
+      var end = worker.lastEnd();
+      var known = deathsOf(worker.pod());
+      int added = newDeaths(before, end);
+      int inARow = before == null ? end.count() : known.inARow() + added;
+      boolean isStable = end.at() == null || end.at().plus(STABLE_AFTER).isBefore(observation.at());
+      var count =
+          new Deaths((hasCommitted ? 0 : known.sinceCommit()) + added, isStable ? 0 : inARow);
+      if (!count.equals(Deaths.NONE) && !worker.terminating()) {
         next.put(worker.pod(), count);
       }
     }
@@ -93,6 +105,10 @@ record CommitProgress(
       return end.count() - before.lastEnd().count();
     }
     return end.at() != null && noCommitSince != null && end.at().isAfter(noCommitSince) ? 1 : 0;
+  }
+
+  Deaths deathsOf(String pod) {
+    return deaths.getOrDefault(pod, Deaths.NONE);
   }
 
   CommitProgress withoutWorkers() {

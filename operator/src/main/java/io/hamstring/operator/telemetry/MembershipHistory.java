@@ -83,6 +83,11 @@ record MembershipHistory(
         continue;
       }
       var before = earlier.get(worker.pod());
+      if (worker.hasFinished()) {
+        next = next.withEviction(worker);
+        continue;
+      }
+      next = next.withEndOfSidecar(worker);
       if (hasEndedAsMember(before, worker, next.isMember)) {
         next = next.withEnd(before, worker, poll.at());
       } else if (isMember.getOrDefault(worker.pod(), false)
@@ -116,9 +121,12 @@ record MembershipHistory(
   }
 
   private static boolean isOutside(WorkerReport report) {
+    return isOutsideOnPurpose(report) || report.recovery() != null && report.memberId() == null;
+  }
+
+  private static boolean isOutsideOnPurpose(WorkerReport report) {
     return report.role() != WorkerRole.ACTIVE
-        || report.diagnostics().problem(WorkerProblem.Kind.TRIAL_FAILED).isPresent()
-        || report.recovery() != null && report.memberId() == null;
+        || report.diagnostics().problem(WorkerProblem.Kind.TRIAL_FAILED).isPresent();
   }
 
   private static boolean isUnanswered(StageObservation poll) {
@@ -138,7 +146,10 @@ record MembershipHistory(
   /** An end before the pod's role was known counts if the pod turns out to be a member. */
   private boolean hasEndedAsMember(
       WorkerObservation before, WorkerObservation worker, Map<String, Boolean> nextIsMember) {
-    if (isMember.containsKey(worker.pod())) {
+    if (worker.lastEnd().sidecar() != null) {
+      return false;
+    }
+    if (before != null && isMember.containsKey(worker.pod())) {
       return isMember.get(worker.pod()) && worker.lastDeadRestart() > before.lastDeadRestart();
     }
     return nextIsMember.getOrDefault(worker.pod(), false)
@@ -171,11 +182,46 @@ record MembershipHistory(
             .orElse(isUnresponsive(before) ? before.reportedAt() : endedAt);
     var cause = lastAnswer.plus(MIN_FREEZE).isBefore(endedAt) ? Cause.FROZEN : Cause.CRASHED;
     return with(
-        worker.pod(),
-        worker.lastDeadRestart(),
-        lastAnswer,
-        worker.lastEnd().isOutOfMemory() ? Cause.OUT_OF_MEMORY : cause,
+        new MembershipLoss(
+            worker.pod(),
+            worker.lastDeadRestart(),
+            lastAnswer,
+            worker.lastEnd().isOutOfMemory() ? Cause.OUT_OF_MEMORY : cause),
         known);
+  }
+
+  /** Polls may have seen the worker's end before the pod's. */
+  private MembershipHistory withEviction(WorkerObservation worker) {
+    var end = worker.lastEnd();
+    var own = losses.stream().filter(loss -> loss.pod().equals(worker.pod())).toList();
+    if (end.at() == null
+        || !isMember.getOrDefault(worker.pod(), worker.lastDeadRestart() > 0)
+        || own.stream().anyMatch(loss -> loss.eviction() != null)) {
+      return this;
+    }
+    var known =
+        own.stream().filter(loss -> loss.at().plus(MIN_FREEZE).isAfter(end.at())).findFirst();
+    return with(lossAt(end, worker.pod()), known);
+  }
+
+  /** A sidecar with which the worker has never joined its group is a pod that does not start. */
+  private MembershipHistory withEndOfSidecar(WorkerObservation worker) {
+    var end = worker.lastEnd();
+    var report = worker.report();
+    boolean counts =
+        end.sidecar() != null
+            && end.at() != null
+            && report != null
+            && report.rebalances().count() > 0
+            && !isOutsideOnPurpose(report)
+            && losses.stream()
+                .noneMatch(loss -> loss.pod().equals(worker.pod()) && loss.at().equals(end.at()));
+    return counts ? with(lossAt(end, worker.pod()), Optional.empty()) : this;
+  }
+
+  private static MembershipLoss lossAt(ContainerEnd end, String pod) {
+    var cause = end.isOutOfMemory() ? Cause.OUT_OF_MEMORY : Cause.CRASHED;
+    return new MembershipLoss(pod, 0, end.at(), cause, end.at(), end.sidecar(), end.eviction());
   }
 
   private MembershipHistory withUnresponsive(WorkerObservation worker) {
@@ -186,10 +232,8 @@ record MembershipHistory(
     return isKnown
         ? this
         : with(
-            worker.pod(),
-            worker.report().restart(),
-            worker.reportedAt(),
-            Cause.UNRESPONSIVE,
+            new MembershipLoss(
+                worker.pod(), worker.report().restart(), worker.reportedAt(), Cause.UNRESPONSIVE),
             Optional.empty());
   }
 
@@ -206,24 +250,23 @@ record MembershipHistory(
             .filter(loss -> loss.cause() == Cause.UNRESPONSIVE && loss.pod().equals(recovery.pod()))
             .filter(loss -> loss.at().isBefore(recovery.startedAt().plus(SAME_MOMENT)))
             .max(Comparator.comparing(MembershipLoss::at));
-    return with(recovery.pod(), 0, recovery.startedAt(), Cause.REPORTED, known);
+    return with(new MembershipLoss(recovery.pod(), 0, recovery.startedAt(), Cause.REPORTED), known);
   }
 
   /** Adds a loss. It replaces {@code known}, which is the same loss as it was seen first. */
-  private MembershipHistory with(
-      String pod, long restart, Instant at, Cause cause, Optional<MembershipLoss> known) {
+  private MembershipHistory with(MembershipLoss loss, Optional<MembershipLoss> known) {
     var incident =
         known
             .or(
                 () ->
                     losses.stream()
-                        .filter(other -> hasCommonCause(other, pod, at, cause))
+                        .filter(other -> hasCommonCause(other, loss.pod(), loss.at(), loss.cause()))
                         .findFirst())
             .map(MembershipLoss::incident)
-            .orElse(at);
+            .orElse(loss.at());
     var all = new ArrayList<>(losses);
     known.ifPresent(all::remove);
-    all.add(new MembershipLoss(pod, restart, at, cause, incident));
+    all.add(loss.partOf(incident));
     return new MembershipHistory(
         List.copyOf(all.subList(Math.max(0, all.size() - MAX_LOSSES), all.size())),
         isMember,

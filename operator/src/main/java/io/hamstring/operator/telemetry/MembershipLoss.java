@@ -8,14 +8,33 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The unplanned end of a worker's membership in its consumer group.
+ * The unplanned end of a worker's membership in its consumer group, or of its sidecar.
  *
  * @param restart the restart number in the member's ID; only losses that the operator saw need it
  * @param incident losses with a common cause have the same value: the time of one of them
+ * @param sidecar the name of the container if the sidecar has died, else null
+ * @param eviction the kubelet's reason if it has ended the pod, else null
  */
-public record MembershipLoss(String pod, long restart, Instant at, Cause cause, Instant incident) {
+public record MembershipLoss(
+    String pod,
+    long restart,
+    Instant at,
+    Cause cause,
+    Instant incident,
+    String sidecar,
+    String eviction) {
 
-  /** How the membership ended. The names are stored in the status. */
+  MembershipLoss(String pod, long restart, Instant at, Cause cause) {
+    this(pod, restart, at, cause, at, null, null);
+  }
+
+  MembershipLoss partOf(Instant other) {
+    return new MembershipLoss(pod, restart, at, cause, other, sidecar, eviction);
+  }
+
+  /**
+   * How the membership ended. The status stores the names, and earlier releases know only these.
+   */
   public enum Cause {
     OUT_OF_MEMORY,
     /** The container ended after the worker had stopped answering. */
@@ -43,9 +62,15 @@ public record MembershipLoss(String pod, long restart, Instant at, Cause cause, 
       var at = Instant.parse(parts[parts.length - 1]);
       return Optional.of(
           detail == null
-              ? new MembershipLoss(id.pod(), id.restart(), at, Cause.REPORTED, at)
+              ? new MembershipLoss(id.pod(), id.restart(), at, Cause.REPORTED)
               : new MembershipLoss(
-                  id.pod(), detail.restart(), at, detail.cause(), detail.incident()));
+                  id.pod(),
+                  detail.restart(),
+                  at,
+                  detail.cause(),
+                  detail.incident(),
+                  detail.sidecar(),
+                  detail.eviction()));
     } catch (DateTimeParseException unreadable) {
       return Optional.empty();
     }

@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 /**
  * The recent history of a stage. Immutable and limited in size.
  *
- * @param latest the latest observation, with the last report of each worker that did not answer
+ * @param latest the latest observation, with the last report of each worker that did not answer,
+ *     and without finished pods
  * @param earlierSamples evenly thinned samples, the oldest first
  * @param countersByProcess the last reported counters of each worker process
  * @param recoveries recoveries of all workers, including those that no longer exist
@@ -68,7 +69,11 @@ public record ObservationWindow(
                 .map(worker -> worker.withEarlierReport(earlier.get(worker.pod())))
                 .toList(),
             observation.fencing());
-    var reports = completed.reports().toList();
+    var current =
+        completed.with(
+            completed.workers().stream().filter(worker -> !worker.hasFinished()).toList(),
+            observation.fencing());
+    var reports = current.reports().toList();
     var sum = counters;
     var reported = new HashMap<String, StageCounters>();
     for (var report : reports) {
@@ -85,7 +90,7 @@ public record ObservationWindow(
             .toList();
     return new ObservationWindow(
         startedAt,
-        completed,
+        current,
         samplesWith(observation.toSample(sum), span),
         sum,
         Map.copyOf(reported),
@@ -93,7 +98,7 @@ public record ObservationWindow(
         Stream.concat(Stream.ofNullable(newestRecovery), known.stream())
             .max(Comparator.comparing(WorkerRecovery::startedAt))
             .orElse(null),
-        commits.plus(earlier, observation),
+        commits.plus(earlier, current),
         offsets.plus(observation),
         memberships.plus(earlier, completed, recent, span),
         backlog.plus(observation));
@@ -202,7 +207,12 @@ public record ObservationWindow(
 
   /** How often the worker of a pod has ended since the stage's last commit. */
   public int deathsSinceCommit(String pod) {
-    return commits.deaths().getOrDefault(pod, 0);
+    return commits.deathsOf(pod).sinceCommit();
+  }
+
+  /** How often it has ended without ten quiet minutes in between, whatever it has committed. */
+  public int deathsInARow(String pod) {
+    return commits.deathsOf(pod).inARow();
   }
 
   public PersistedWindow toPersistedWindow() {

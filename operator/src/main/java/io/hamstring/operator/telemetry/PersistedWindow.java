@@ -34,10 +34,13 @@ public record PersistedWindow(
   private static final int MAX_LOSSES = 100;
 
   /** The other values of a {@link MembershipLoss}. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
   public record LossDetail(
       long restart,
       @JsonProperty(required = true) MembershipLoss.Cause cause,
-      @JsonProperty(required = true) Instant incident) {}
+      @JsonProperty(required = true) Instant incident,
+      String sidecar,
+      String eviction) {}
 
   /** A partition whose records wait, and whose committed offset has not moved since. */
   public record Stall(String topic, int partition, long committed, Instant since) {}
@@ -74,7 +77,13 @@ public record PersistedWindow(
     others.forEach(
         loss ->
             details.put(
-                loss.toText(), new LossDetail(loss.restart(), loss.cause(), loss.incident())));
+                loss.toText(),
+                new LossDetail(
+                    loss.restart(),
+                    loss.cause(),
+                    loss.incident(),
+                    loss.sidecar(),
+                    loss.eviction())));
     return new PersistedWindow(
         noCommitSince,
         List.copyOf(details.keySet()),

@@ -57,6 +57,10 @@ public record WorkerObservation(
     return phase.equals("Running");
   }
 
+  boolean hasFinished() {
+    return lastEnd.eviction() != null;
+  }
+
   /** Whether the worker should answer. A worker that was never ready may still be starting. */
   public boolean hasStarted() {
     return isRunning() && (ready || report != null);

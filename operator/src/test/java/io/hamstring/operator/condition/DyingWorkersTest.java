@@ -7,6 +7,7 @@ import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.Diagnostics;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerRole;
+import io.hamstring.operator.autoscaler.StageLoad;
 import io.hamstring.operator.symptom.SymptomType;
 import io.hamstring.operator.telemetry.MembershipLoss.Cause;
 import java.time.Duration;
@@ -162,6 +163,7 @@ class DyingWorkersTest {
     stage.receive(10, 0);
     stage.run(10);
     dieAndReturn(true);
+    stage.run(600);
     stage.process(0, 0);
     worker.die(true);
     stage.run(150);
@@ -175,6 +177,25 @@ class DyingWorkersTest {
     assertThat(stage.raised())
         .as("an idle partition does not continue")
         .doesNotContain(SymptomType.PARTITION_STALLED);
+  }
+
+  @Test
+  void aFewRecordsInEachStartNeitherRenewTheAllowanceNorEndTheProblem() {
+    stage.receive(10, 0);
+    stage.run(10);
+    for (int backOff : List.of(10, 20, 40, 80, 160, 300, 300)) {
+      stage.process(0, 0);
+      worker.die(true);
+      stage.run(backOff);
+      assertThat(stage.condition("InputWithoutOutput")).startsWith(backOff < 80 ? "False" : "True");
+      worker.start();
+      stage.process(1, 0);
+      stage.run(5);
+    }
+    assertThat(stage.timesRaised(SymptomType.INPUT_WITHOUT_OUTPUT)).isOne();
+
+    stage.run(60);
+    assertThat(stage.condition("InputWithoutOutput")).startsWith("False");
   }
 
   @Test
@@ -209,5 +230,55 @@ class DyingWorkersTest {
         .startsWith("False KafkaUnreachable")
         .contains("cannot reach Kafka", "0/1 workers ready");
     assertThat(stage.condition("WorkersNotReady")).startsWith("True");
+  }
+
+  @Test
+  void deathsOfTheSidecarCountOnceAndNameItsContainer() {
+    stage.run(10);
+    for (boolean isOutOfMemory : List.of(true, false, true)) {
+      worker.loseSidecar(isOutOfMemory);
+      stage.run(20);
+      stage.restartOperator();
+      stage.run(20);
+    }
+    worker
+        .report()
+        .recovering(FailureKind.PROCESSOR_UNAVAILABLE, 130, "the sidecar refuses connections");
+    stage.run(20);
+
+    assertThat(stage.condition("RepeatedMembershipLoss"))
+        .startsWith("True")
+        .contains(
+            "3 times",
+            "2 ran out of memory in container scorer",
+            "raise processor.container.resources.limits.memory",
+            "w-0 -c scorer --previous")
+        .doesNotContain("template.");
+    assertThat(stage.condition("ProcessorUnavailable"))
+        .contains("container scorer ran out of memory");
+  }
+
+  @Test
+  void evictedPodsCountOnceAsLossesAndOtherwiseNotAtAll() {
+    stage.run(10);
+    worker.die(false);
+    stage.run(5);
+    for (int pod = 0; pod < 3; pod++) {
+      stage.worker("w-" + pod).evict("Evicted: too full");
+      stage.worker("w-" + (pod + 1));
+      stage.run(30);
+      stage.restartOperator();
+      stage.run(30);
+    }
+
+    assertThat(stage.condition("RepeatedMembershipLoss"))
+        .startsWith("True")
+        .contains("3 times", "w-2: \"Evicted: too full\"")
+        .doesNotContain("--previous");
+    var time = Duration.ofSeconds(30);
+    var load = StageLoad.of(stage.window(), 1, time, time, stage.window().latest().at());
+    assertThat(load.unstableReason()).isEmpty();
+    stage.run(720);
+    assertThat(stage.losses()).isEmpty();
   }
 }

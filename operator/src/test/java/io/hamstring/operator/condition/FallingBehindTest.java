@@ -25,19 +25,23 @@ class FallingBehindTest {
   }
 
   @Test
-  void aSlowStageIsReportedUntilItsBacklogDrains() {
+  void aSlowStageIsReportedUntilItHasCaughtUp() {
     stage.run(330);
     assertThat(stage.raised()).isEmpty();
 
     stage.run(60);
     assertThat(condition())
         .startsWith("True TooFewWorkers")
-        .contains("gets 30 records/s and processes 3.0", "replicas");
+        .contains("gets 30 records/s and processes 3.0", "maxReplicas to at least 2");
     assertThat(stage.condition("Ready")).startsWith("True");
     assertThat(stage.condition("Healthy")).startsWith("False FallingBehind");
 
     stage.process(22, 11);
     stage.run(140);
+    assertThat(condition()).startsWith("True").contains("the backlog drains");
+
+    stage.process(200, 100);
+    stage.run(120);
     assertThat(condition()).startsWith("False");
   }
 

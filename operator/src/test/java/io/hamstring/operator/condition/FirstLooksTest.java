@@ -59,7 +59,11 @@ class FirstLooksTest {
             Map.of(
                 "a",
                 SymptomEvaluator.evaluate(
-                    new MonitoredStage("dns", "a", "p-a", null), window, THRESHOLDS, now)));
+                    new MonitoredStage("dns", "a", "p-a", null),
+                    window,
+                    THRESHOLDS,
+                    now,
+                    pipelineConditions.activeIn("a"))));
     verdicts.get("a").put(SymptomType.WORKERS_NOT_READY, WorkersSymptom.of(workers, now));
     pipelineConditions =
         pipelineConditions.afterObservation(

@@ -9,6 +9,7 @@ import io.hamstring.operator.symptom.SymptomEvaluator;
 import io.hamstring.operator.symptom.SymptomEvaluator.MonitoredStage;
 import io.hamstring.operator.symptom.SymptomType;
 import io.hamstring.operator.telemetry.ContainerEnd;
+import io.hamstring.operator.telemetry.FencingStatus;
 import io.hamstring.operator.telemetry.MembershipLoss;
 import io.hamstring.operator.telemetry.ObservationWindow;
 import io.hamstring.operator.telemetry.PersistedWindow;
@@ -25,11 +26,12 @@ import io.hamstring.operator.telemetry.WorkerObservation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
-import java.util.EnumSet;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * A stage with two partitions whose rates and workers a test sets, and the operator that polls it.
@@ -37,7 +39,7 @@ import java.util.TreeMap;
 final class PolledStage {
 
   private final Map<String, Worker> workers = new TreeMap<>();
-  private final Set<SymptomType> raised = EnumSet.noneOf(SymptomType.class);
+  private final Map<SymptomType, Integer> raised = new EnumMap<>(SymptomType.class);
   private final TelemetryStore store = new TelemetryStore();
   private final StageKey key = new PipelineKey("security", "p").stage("a");
   private final long[] ends = new long[2];
@@ -48,12 +50,15 @@ final class PolledStage {
   private PipelineConditions conditions = PipelineConditions.notObserved();
   private boolean isKafkaDown;
   private long second;
+  private Consumer<StageObservations> findings = poll -> {};
+  private int firstPartition;
 
   /** A pod, whose changes the next poll sees. */
   final class Worker {
     private final String pod;
     private Report report;
     private ContainerEnd end = ContainerEnd.NONE;
+    private int deaths;
     private boolean answers;
     private boolean isListed;
     private boolean terminating;
@@ -64,7 +69,7 @@ final class PolledStage {
     }
 
     void start() {
-      report = Report.of(pod, end.count() + 1).startedAt(second);
+      report = Report.of(pod, deaths + 1).startedAt(second);
       answers = true;
       isListed = true;
     }
@@ -88,8 +93,20 @@ final class PolledStage {
     }
 
     void die(boolean isOutOfMemory) {
+      deaths++;
       answers = false;
       end = new ContainerEnd(end.count() + 1, T0.plusSeconds(second), isOutOfMemory);
+    }
+
+    void loseSidecar(boolean isOutOfMemory) {
+      end =
+          new ContainerEnd(end.count() + 1, T0.plusSeconds(second), isOutOfMemory, "scorer", null);
+    }
+
+    void evict(String reason) {
+      answers = false;
+      isListed = false;
+      end = new ContainerEnd(end.count(), T0.plusSeconds(second), false, null, reason);
     }
 
     void terminate() {
@@ -104,10 +121,10 @@ final class PolledStage {
       poll.worker(
           new WorkerObservation(
                   pod,
-                  "Running",
+                  end.eviction() == null ? "Running" : "Failed",
                   isReady(),
-                  end.count(),
-                  end.count(),
+                  deaths,
+                  deaths,
                   answers ? report.report() : null,
                   null,
                   answers ? null : "timed out",
@@ -141,6 +158,23 @@ final class PolledStage {
     isKafkaDown = isDown;
   }
 
+  void removeFirstPartition() {
+    firstPartition = 1;
+  }
+
+  long committed(int partition) {
+    return committed[partition];
+  }
+
+  /** What each poll finds in Kafka besides the offsets. */
+  void find(Consumer<StageObservations> more) {
+    findings = more;
+  }
+
+  void findGhosts(FencingStatus status) {
+    store.updateFencing(key, status);
+  }
+
   void rewind() {
     Arrays.fill(committed, 0);
   }
@@ -155,9 +189,19 @@ final class PolledStage {
     store.retainStages(key.pipeline(), Set.of());
     store.restoreWindow(
         key, mapper.convertValue(mapper.valueToTree(memory), PersistedWindow.class));
-    conditions =
-        PipelineConditions.restored(
-            conditions.conditions(), 1, List.of("a"), conditions.activeSymptoms());
+    var active = conditions.activeSymptoms();
+    for (var symptoms : active.values()) {
+      symptoms.replaceAll(
+          (type, symptom) -> {
+            var stored = mapper.convertValue(mapper.valueToTree(symptom), ReportedCondition.class);
+            return new ReportedCondition(
+                stored.observed().restoredWith(symptom.observed().message()),
+                stored.since(),
+                stored.pendingStatus(),
+                stored.pendingSince());
+          });
+    }
+    conditions = PipelineConditions.restored(conditions.conditions(), 1, List.of("a"), active);
   }
 
   void run(int seconds) {
@@ -168,18 +212,27 @@ final class PolledStage {
     }
   }
 
+  /** The time between the start of an operator and its first poll. */
+  void runWithoutPolls(int seconds) {
+    for (long end = second + seconds; second < end; ) {
+      second += StageTimeline.POLL_SECONDS;
+      judge(T0.plusSeconds(second));
+    }
+  }
+
   private StageObservation poll() {
     var poll = StageObservations.at(second);
     workers.values().forEach(worker -> worker.addTo(poll));
     if (isKafkaDown) {
       return poll.unreachable().build();
     }
-    for (int i = 0; i < ends.length; i++) {
+    for (int i = firstPartition; i < ends.length; i++) {
       ends[i] += (long) arriving[i] * StageTimeline.POLL_SECONDS;
       committed[i] =
           Math.min(ends[i], committed[i] + (long) capacity[i] * StageTimeline.POLL_SECONDS);
       poll.partition(i, committed[i], ends[i]);
     }
+    findings.accept(poll);
     return poll.build();
   }
 
@@ -187,11 +240,14 @@ final class PolledStage {
     int ready = (int) workers.values().stream().filter(Worker::isReady).count();
     var status = new StageWorkerStatus("a", workers.size(), ready, 0, StagePhase.RUNNING, null, "");
     var symptoms =
-        SymptomEvaluator.evaluate(
-            new MonitoredStage("security", "a", "p-a", null, false, pace),
-            window(),
-            StageTimeline.THRESHOLDS,
-            now);
+        store.of(key).isEmpty()
+            ? SymptomEvaluator.notObserved("a")
+            : SymptomEvaluator.evaluate(
+                new MonitoredStage("security", "a", "p-a", null, false, pace),
+                window(),
+                StageTimeline.THRESHOLDS,
+                now,
+                conditions.activeIn("a"));
     symptoms.put(SymptomType.WORKERS_NOT_READY, WorkersSymptom.of(status, now));
     var look =
         new PipelineObservation(
@@ -203,11 +259,18 @@ final class PolledStage {
             ReconcileBlocker.NONE,
             List.of(status),
             Map.of("a", symptoms));
+    var before = active();
     conditions = conditions.afterObservation(look, TimeScale.REAL_TIME, now);
-    conditions.activeSymptoms().values().forEach(active -> raised.addAll(active.keySet()));
+    active().stream()
+        .filter(type -> !before.contains(type))
+        .forEach(type -> raised.merge(type, 1, Integer::sum));
   }
 
-  private ObservationWindow window() {
+  private Set<SymptomType> active() {
+    return conditions.activeSymptoms().getOrDefault("a", Map.of()).keySet();
+  }
+
+  ObservationWindow window() {
     return store.of(key).orElseThrow();
   }
 
@@ -223,6 +286,10 @@ final class PolledStage {
 
   /** The symptoms that have ever been active. */
   Set<SymptomType> raised() {
-    return raised;
+    return raised.keySet();
+  }
+
+  int timesRaised(SymptomType type) {
+    return raised.getOrDefault(type, 0);
   }
 }

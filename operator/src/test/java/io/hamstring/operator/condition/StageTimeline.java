@@ -162,7 +162,8 @@ final class StageTimeline {
             : window.plus(span, seen);
     var before = conditions.conditions();
     conditions =
-        conditions.afterObservation(observation(window, seen.at()), TimeScale.REAL_TIME, seen.at());
+        conditions.afterObservation(
+            observation(window, seen.at(), conditions), TimeScale.REAL_TIME, seen.at());
     before.forEach(
         (type, earlier) -> {
           var status = conditions.conditions().get(type).observed().status();
@@ -172,11 +173,16 @@ final class StageTimeline {
         });
   }
 
-  static PipelineObservation observation(ObservationWindow window, Instant now) {
+  static PipelineObservation observation(
+      ObservationWindow window, Instant now, PipelineConditions before) {
     var workers = new StageWorkerStatus("a", 1, 1, 0, StagePhase.RUNNING, T0, "");
     var symptoms =
         SymptomEvaluator.evaluate(
-            new MonitoredStage("dns", "a", "p-a", null), window, THRESHOLDS, now);
+            new MonitoredStage("dns", "a", "p-a", null),
+            window,
+            THRESHOLDS,
+            now,
+            before.activeIn("a"));
     symptoms.put(SymptomType.WORKERS_NOT_READY, WorkersSymptom.of(workers, now));
     return new PipelineObservation(
         1,

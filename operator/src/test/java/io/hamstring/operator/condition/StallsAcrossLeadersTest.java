@@ -159,7 +159,9 @@ class StallsAcrossLeadersTest {
               : window.plus(span, seen);
       conditions =
           conditions.afterObservation(
-              StageTimeline.observation(window, seen.at()), TimeScale.REAL_TIME, seen.at());
+              StageTimeline.observation(window, seen.at(), conditions),
+              TimeScale.REAL_TIME,
+              seen.at());
       conditions.activeSymptoms().values().stream()
           .flatMap(symptoms -> symptoms.values().stream())
           .forEach(symptom -> reasons.add(symptom.observed().reason()));

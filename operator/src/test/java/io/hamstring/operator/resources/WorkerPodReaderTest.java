@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.hamstring.contract.names.WorkerPodConstants;
 import io.hamstring.operator.telemetry.ContainerEnd;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
@@ -102,5 +103,41 @@ class WorkerPodReaderTest {
 
     assertThat(WorkerPodReader.read(Serialization.unmarshal(yaml, Pod.class)).lastEnd())
         .isEqualTo(new ContainerEnd(count, Instant.EPOCH, isOutOfMemory));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"containers, containerStatuses", "initContainers, initContainerStatuses"})
+  void aSidecarWithAnyNameHasItsOwnEndAndRemedy(String containers, String statuses) {
+    var yaml =
+        """
+        metadata: {name: p}
+        spec: {%s: [{name: scorer, env: [{name: %s}]}]}
+        status: {%s: [{name: scorer, state: {terminated: {exitCode: 137, reason: OOMKilled, finishedAt: "%s"}}}]}
+        """
+            .formatted(
+                containers, WorkerPodConstants.SIDECAR_PORT_VARIABLE, statuses, Instant.EPOCH);
+    var pod = Serialization.unmarshal(yaml, Pod.class);
+
+    assertThat(WorkerPodReader.read(pod).lastEnd())
+        .isEqualTo(new ContainerEnd(1, Instant.EPOCH, true, "scorer", null));
+    assertThat(WorkerPodReader.failureReasonOf(pod).orElseThrow())
+        .endsWith("raise processor.container.resources.limits.memory");
+  }
+
+  @Test
+  void anEvictedPodHasTheReasonOfTheKubelet() {
+    var yaml =
+        """
+        metadata: {name: p}
+        spec: {}
+        status: {phase: Failed, reason: Evicted, message: "The node was low on resource: memory. ",
+          conditions: [{type: Ready, status: "False", lastTransitionTime: "1970-01-01T00:00:00Z"}],
+          containerStatuses: [{name: worker, state: {terminated: {exitCode: 137, reason: ContainerStatusUnknown}}}]}
+        """;
+
+    assertThat(WorkerPodReader.read(Serialization.unmarshal(yaml, Pod.class)).lastEnd())
+        .isEqualTo(
+            new ContainerEnd(
+                1, Instant.EPOCH, false, null, "Evicted: The node was low on resource: memory."));
   }
 }

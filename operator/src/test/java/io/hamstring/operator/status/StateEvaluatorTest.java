@@ -16,6 +16,8 @@ import io.hamstring.operator.spec.SpecResolver;
 import io.hamstring.operator.spec.TestSpecs;
 import io.hamstring.operator.status.PipelineState.ReconcileOutcome;
 import io.hamstring.operator.status.PipelineState.WrittenStatus;
+import io.hamstring.operator.symptom.SymptomType;
+import io.hamstring.operator.symptom.WaitingRecord;
 import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.telemetry.StagePhase;
 import io.hamstring.operator.telemetry.StageWorkerStatus;
@@ -158,5 +160,30 @@ class StateEvaluatorTest {
         .singleElement()
         .matches(condition -> condition.status.equals("Unknown"))
         .matches(condition -> condition.reason.equals("SpecInvalid"));
+  }
+
+  @Test
+  void storedProblemsStayWithoutStagesToObserve() {
+    var stored = status(41);
+    var blocked = stored.conditions.get(0);
+    blocked.status = "True";
+    blocked.reason = "PartitionBlocked";
+    blocked.message = "stopped at offset 7";
+    stored.stages.get(0).problems = List.of(blocked);
+    stored.memory =
+        """
+        {"symptoms": {"detector": {"POISON_RECORDS": {"since": "2026-01-01T00:00:00Z", "observed":
+          {"reason": "PartitionBlocked", "records": [{"topic": "in", "partition": 0, "offset": 7}]}}}}}
+        """;
+
+    resolved(resource(5, stored), 60);
+    var later = resolved(resource(5, stored), 3600);
+
+    assertThat(later.conditions().activeIn("detector").get(SymptomType.POISON_RECORDS).records())
+        .containsExactly(new WaitingRecord("in", 0, 7));
+    assertThat(new StatusBuilder(telemetryStore).build(later, T0).conditions)
+        .filteredOn(condition -> condition.type.equals("PoisonRecords"))
+        .extracting(condition -> condition.status + ": " + condition.message)
+        .containsExactly("True: stopped at offset 7");
   }
 }

@@ -62,8 +62,9 @@ class RecordSymptomsTest {
 
     assertThat(withTopic.verdict(SymptomType.POISON_RECORDS).message())
         .endsWith(
-            "bad. Such records go to the topic dead, with the reason in their headers."
-                + " If the stage rejects records on purpose, raise spec.alerts.deadLetterPercent");
+            "bad. Such records go to the topic dead. First look at the exception in their headers, and"
+                + " correct the stage or the producer. Raise spec.alerts.deadLetterPercent only if"
+                + " the stage rejects records on purpose");
   }
 
   @ParameterizedTest

@@ -251,6 +251,10 @@ public final class StageObservations {
     }
 
     public Report waiting(int partition, WaitReason reason) {
+      return waiting(partition, reason, 5);
+    }
+
+    public Report waiting(int partition, WaitReason reason, long offset) {
       partitions.add(
           new WorkerReport.PartitionReport(
               "in",
@@ -263,7 +267,7 @@ public final class StageObservations {
               0,
               false,
               null,
-              new PartitionWait(reason, 5, "IllegalArgumentException: bad", T0)));
+              new PartitionWait(reason, offset, "IllegalArgumentException: bad", T0)));
       return this;
     }
 

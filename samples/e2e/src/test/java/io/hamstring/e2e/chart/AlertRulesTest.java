@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -142,6 +143,21 @@ class AlertRulesTest {
         .doesNotContain("DataLoss", "RetentionRisk");
   }
 
+  @Test
+  void theManualsRuleFiresForAStoppedProducerButNotForAStoppedStage() throws Exception {
+    MonitoringTest.assumeInstalled("promtool");
+    var page = Files.readString(Chart.FOLDER.resolve("../../operator/docs/monitoring.md"));
+    int start = page.indexOf("- alert: ProducerStopped");
+    var rule = page.substring(start, page.indexOf("```", start));
+    Files.writeString(
+        folder.resolve("rules.yaml"), "groups:\n- name: own\n  rules:\n" + rule.indent(2));
+    var stage = "{namespace='security',pipeline='mail',stage='scanner'}";
+    series.put("hamstring_worker_records_in_total" + stage, ".###############");
+    series.put("hamstring_stage_lag" + stage, "..........######");
+
+    expectOfRules("", 120, Map.of("ProducerStopped", "........#####..."));
+  }
+
   /** With a dot, it runs but does not lead yet. */
   private void operator(String timeline) {
     series.put("hamstring_operator_leading" + OPERATOR, timeline);
@@ -168,10 +184,15 @@ class AlertRulesTest {
     Chart.YAML.writeValue(
         folder.resolve("rules.yaml").toFile(),
         Chart.findOnly(chart, "PrometheusRule").path("spec"));
+    expectOfRules("Hamstring", 30, timelines);
+  }
+
+  private void expectOfRules(String prefix, int seconds, Map<String, String> timelines)
+      throws Exception {
 
     var file = Chart.YAML.createObjectNode().put("evaluation_interval", "30s");
     file.putArray("rule_files").add("rules.yaml");
-    var test = file.putArray("tests").addObject().put("interval", "30s");
+    var test = file.putArray("tests").addObject().put("interval", seconds + "s");
     var inputs = test.putArray("input_series");
     series.forEach(
         (name, timeline) ->
@@ -187,13 +208,13 @@ class AlertRulesTest {
           checks
               .addObject()
               .put("expr", "count by (alertname) (ALERTS{alertstate='firing'})")
-              .put("eval_time", 30 * step + "s")
+              .put("eval_time", seconds * step + "s")
               .putArray("exp_samples");
       for (var alert : timelines.entrySet()) {
         if (alert.getValue().charAt(step) == '#') {
           samples
               .addObject()
-              .put("labels", "{alertname='Hamstring" + alert.getKey() + "'}")
+              .put("labels", "{alertname='" + prefix + alert.getKey() + "'}")
               .put("value", 1);
         }
       }

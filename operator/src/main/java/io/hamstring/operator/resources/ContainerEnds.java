@@ -1,0 +1,110 @@
+package io.hamstring.operator.resources;
+
+import io.fabric8.kubernetes.api.model.ContainerState;
+import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodCondition;
+import io.hamstring.contract.names.WorkerPodConstants;
+import io.hamstring.operator.telemetry.ContainerEnd;
+import io.hamstring.operator.telemetry.ReportedText;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Reads when and why a pod's worker, its sidecar or the whole pod has ended. */
+final class ContainerEnds {
+
+  /** Exit code of the JVM after an OutOfMemoryError. */
+  static final int HEAP_FULL = 3;
+
+  static final String OOM_KILLED = "OOMKilled";
+
+  private ContainerEnds() {}
+
+  /** Whether the pod never runs again. Kubernetes keeps evicted pods, possibly for weeks. */
+  static boolean hasFinished(Pod pod) {
+    var phase = pod.getStatus() == null ? null : pod.getStatus().getPhase();
+    return "Failed".equals(phase) || "Succeeded".equals(phase);
+  }
+
+  static ContainerEnd latestIn(Pod pod) {
+    var ends =
+        WorkerPodReader.containersOf(pod)
+            .filter(one -> isWorker(one.getName()) || isSidecar(pod, one.getName()))
+            .map(ContainerEnds::endOf)
+            .toList();
+    int count = ends.stream().mapToInt(ContainerEnd::count).sum();
+    var latest =
+        ends.stream()
+            .max(Comparator.comparing(end -> Objects.requireNonNullElse(end.at(), Instant.MIN)))
+            .orElse(ContainerEnd.NONE);
+    return hasFinished(pod)
+        ? new ContainerEnd(count, finishedAt(pod, latest), false, null, kubeletReason(pod))
+        : new ContainerEnd(count, latest.at(), latest.isOutOfMemory(), latest.sidecar(), null);
+  }
+
+  static boolean isWorker(String container) {
+    return WorkerPodConstants.CONTAINER.equals(container);
+  }
+
+  /** Users can rename the sidecar, but it always has the variable with its port. */
+  static boolean isSidecar(Pod pod, String container) {
+    return Stream.ofNullable(pod.getSpec())
+        .flatMap(
+            spec -> Stream.concat(spec.getContainers().stream(), spec.getInitContainers().stream()))
+        .filter(one -> one.getName().equals(container) && !isWorker(container))
+        .flatMap(one -> one.getEnv().stream())
+        .anyMatch(variable -> WorkerPodConstants.SIDECAR_PORT_VARIABLE.equals(variable.getName()));
+  }
+
+  static Optional<ContainerStateTerminated> lastOf(ContainerStatus container) {
+    return Stream.of(container.getState(), container.getLastState())
+        .filter(Objects::nonNull)
+        .map(ContainerState::getTerminated)
+        .filter(Objects::nonNull)
+        .findFirst();
+  }
+
+  /** The kubelet counts a restart only when the next container starts. */
+  private static ContainerEnd endOf(ContainerStatus container) {
+    int restarts = Objects.requireNonNullElse(container.getRestartCount(), 0);
+    boolean isRunning = container.getState() != null && container.getState().getRunning() != null;
+    boolean isWorker = isWorker(container.getName());
+    return lastOf(container)
+        .map(
+            end ->
+                new ContainerEnd(
+                    isRunning ? restarts : restarts + 1,
+                    Timestamps.parse(end.getFinishedAt()).orElse(null),
+                    OOM_KILLED.equals(end.getReason())
+                        || isWorker && Objects.equals(end.getExitCode(), HEAP_FULL),
+                    isWorker ? null : container.getName(),
+                    null))
+        .orElseGet(() -> new ContainerEnd(restarts, null, false));
+  }
+
+  /** The kubelet may have removed the containers, and their times with them. */
+  private static Instant finishedAt(Pod pod, ContainerEnd latest) {
+    var unready =
+        WorkerPodReader.condition(pod, "Ready")
+            .flatMap(ready -> Timestamps.parse(ready.getLastTransitionTime()));
+    return Stream.concat(unready.stream(), Stream.ofNullable(latest.at()))
+        .max(Comparator.naturalOrder())
+        .orElse(null);
+  }
+
+  private static String kubeletReason(Pod pod) {
+    var status = pod.getStatus();
+    var message =
+        Optional.ofNullable(status.getMessage())
+            .or(
+                () ->
+                    WorkerPodReader.condition(pod, "DisruptionTarget")
+                        .map(PodCondition::getMessage));
+    var reason = Objects.requireNonNullElse(status.getReason(), status.getPhase());
+    return ReportedText.shortened(reason + message.map(text -> ": " + text.strip()).orElse(""));
+  }
+}

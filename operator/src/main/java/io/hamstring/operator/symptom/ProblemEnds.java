@@ -1,0 +1,150 @@
+package io.hamstring.operator.symptom;
+
+import io.hamstring.contract.report.WorkerReport;
+import io.hamstring.contract.report.WorkerReport.WaitReason;
+import io.hamstring.contract.report.WorkerRole;
+import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
+import io.hamstring.operator.telemetry.Partition;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Keeps an active problem until there is evidence of its end. That a rule no longer finds it is not
+ * enough, because a second fault or a restart can hide it.
+ */
+record ProblemEnds(StageEvidence evidence) {
+
+  /** A worker notices these only while it works, whatever their reason is. */
+  private static final Set<SymptomType> SEEN_AT_WORK =
+      Set.of(
+          SymptomType.SINK_UNAVAILABLE,
+          SymptomType.PROCESSOR_UNAVAILABLE,
+          SymptomType.DEAD_LETTER_UNAVAILABLE,
+          SymptomType.WRITES_DELAYED);
+
+  /** The condition to report, given what the rule of this type has found in the latest poll. */
+  ObservedCondition decide(SymptomType type, ObservedCondition found) {
+    var active = evidence.active().get(type);
+    if (active == null) {
+      return found;
+    }
+    var waiting = active.records().stream().filter(this::mayStillWait).toList();
+    if (found.status() == ConditionStatus.TRUE && !found.reason().equals(RecordRules.SKIPPED)) {
+      return found.reason().equals(active.reason())
+          ? found.waitingAt(Stream.concat(waiting.stream(), found.records().stream()).toList())
+          : found;
+    }
+    if (!active.records().isEmpty()) {
+      return waiting.isEmpty() ? found.withEndedReasons(active.reason()) : active;
+    }
+    return wouldBeSeen(type, active) ? found : active;
+  }
+
+  /** Counts in a window are not listed here, so they expire. */
+  private boolean wouldBeSeen(SymptomType type, ObservedCondition active) {
+    return switch (active.reason()) {
+      case "PartitionBlocked",
+          "OffsetsNotStable",
+          "StateMismatch",
+          "UnprovenState",
+          "StateMemoryFull",
+          "SlowRestore",
+          "WaitingForChangelog",
+          "ChangelogUnavailable",
+          DatabaseRules.DELIVERIES_LOST ->
+          workersAreAtWork();
+      case "WorkersNotAuthorized",
+          "WorkerSettingsRejected",
+          "WorkersWaitForTopic",
+          "InstanceFenced" ->
+          evidence.freshReports().stream().allMatch(report -> WriteFailures.of(report).isEmpty());
+      case "SharedWithAnotherPipeline", "ChangelogNotCompacted", "UnsafeChangelogSettings" ->
+          evidence.latest().cluster().isReachable();
+      case "OffsetsMissing", "InputExpiresSoon" -> evidence.latest().lag().isComplete();
+      case "DeadWorkerInGroup", "UnknownWorker", "ForeignMember" ->
+          hasWatchedKafka(active) || knowsAllMembers();
+      case "TransactionOpen", "TransactionMarkerMissing" ->
+          hasWatchedKafka(active) && knowsAgeOfAllTransactions();
+      default -> !SEEN_AT_WORK.contains(type) || workersAreAtWork();
+    };
+  }
+
+  /** Whether all active workers are at work, or those that are have all partitions. */
+  private boolean workersAreAtWork() {
+    var all =
+        evidence.freshReports().stream().filter(one -> one.role() == WorkerRole.ACTIVE).toList();
+    var atWork = all.stream().filter(ProblemEnds::isAtWork).toList();
+    var owned =
+        atWork.stream()
+            .flatMap(report -> report.partitions().stream())
+            .map(Partition::of)
+            .collect(Collectors.toSet());
+    var inputs = evidence.latest().partitions().keySet();
+    return !atWork.isEmpty()
+        && (atWork.size() == all.size() || !inputs.isEmpty() && owned.containsAll(inputs));
+  }
+
+  private static boolean isAtWork(WorkerReport report) {
+    return report.recovery() == null
+        && report.memberId() != null
+        && WriteFailures.of(report).isEmpty();
+  }
+
+  /** Members and transactions are suspect only when polls have shown them for a while. */
+  private boolean hasWatchedKafka(ObservedCondition active) {
+    var thresholds = evidence.thresholds();
+    var time =
+        Collections.min(
+            List.of(thresholds.partitionStall(), thresholds.longestWindow().dividedBy(2)));
+    var known =
+        evidence.window().samples().stream()
+            .dropWhile(sample -> !sample.members().isKnown())
+            .toList();
+    return !known.isEmpty()
+        && (!active.restored() || evidence.hasLasted(known.get(0).at(), time))
+        && known.stream()
+            .allMatch(
+                sample -> sample.members().isKnown() || evidence.hasLasted(sample.at(), time));
+  }
+
+  private boolean knowsAgeOfAllTransactions() {
+    return evidence.latest().transactions().blockedPartitions().stream()
+        .allMatch(blocked -> blocked.blockedSince().isBefore(blocked.since()));
+  }
+
+  private boolean knowsAllMembers() {
+    var workers = evidence.freshReports().stream().map(WorkerReport::instanceId).toList();
+    return evidence.latest().group().members().stream()
+        .allMatch(member -> workers.contains(member.instanceId()));
+  }
+
+  private boolean mayStillWait(WaitingRecord record) {
+    return !hasPassed(record) && !isReportedAgain(record);
+  }
+
+  /** Then the rules have the newer cause. */
+  private boolean isReportedAgain(WaitingRecord record) {
+    return Stream.of(WaitReason.POISON_RECORD, WaitReason.DEAD_LETTER_TOPIC)
+        .flatMap(reason -> evidence.partitionsWaitingFor(reason).stream())
+        .anyMatch(record::isIn);
+  }
+
+  /** A record has also passed if the log or the stage's inputs no longer have it. */
+  private boolean hasPassed(WaitingRecord record) {
+    if (evidence
+        .ownedPartitions()
+        .anyMatch(one -> record.isIn(one) && one.committed() > record.offset())) {
+      return true;
+    }
+    var latest = evidence.latest();
+    var offsets = latest.partitions().get(new Partition(record.topic(), record.partition()));
+    if (offsets == null) {
+      return !latest.partitions().isEmpty() && !latest.topicProblems().containsKey(record.topic());
+    }
+    return offsets.position(OffsetReset.EARLIEST).toOptional().orElse(-1) > record.offset()
+        || offsets.logEnd().toOptional().orElse(Long.MAX_VALUE) <= record.offset();
+  }
+}
