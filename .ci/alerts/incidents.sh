@@ -7,7 +7,7 @@ marked_at() { cat "$work/marks/$incident.$1" 2>/dev/null || echo 0; }
 
 are_others_judged() {
   local name
-  for name in "${incidents[@]}"; do [[ $name == "$incident" || -e $work/marks/$name.judged ]] || return 1; done
+  for name in "${incidents[@]}"; do [[ $name == operator-down || -e $work/marks/$name.judged ]] || return 1; done
 }
 
 # The alert would otherwise end only twelve minutes after the first loss.
@@ -52,6 +52,60 @@ play_crash_loop() {
   kubectl delete pod "$(worker metadata.name)" >/dev/null
 }
 
+has_sidecar_restarts() { [ "$(worker "status.containerStatuses[?(@.name=='scorer')].restartCount")" = "$1" ]; }
+
+play_sidecar_memory() {
+  local restarts
+  for restarts in 1 2 3; do
+    mark began
+    fault spike
+    wait_until 120 has_sidecar_restarts $restarts
+    sleep 15
+    wait_until 90 has_caught_up
+    wait_until 60 has_reason "$incident" ProcessorUnavailable ProcessorAvailable
+  done
+  await_alerts
+  wait_until 40 says RepeatedMembershipLoss '3 ran out of memory in container scorer; raise processor.container.resources.limits.memory'
+  replace stages/0/processor/container/resources/limits/memory '"768Mi"'
+  await_new_pod
+  fault spike
+  wait_until 60 test ! -e "$work/control/$incident/spike"
+  sleep 15
+  has_sidecar_restarts 0 || fail "$incident: the remedy has not helped"
+  forget_losses
+}
+
+await_new_pod() {
+  kubectl wait --for=delete "pod/$(kubectl get pods -l "app.kubernetes.io/instance=$incident" --field-selector status.phase=Running \
+    --sort-by .metadata.creationTimestamp -o 'jsonpath={.items[0].metadata.name}')" --timeout=4m >/dev/null
+}
+
+fill_volume() { head -c 2M /dev/zero >"/proc/$(worker_pid)/root/scratch/data"; }
+is_replaced() { [ "$(worker metadata.name)" != "$1" ] && is_back 0; }
+
+# The kubelet evicts a pod whose volume is too full, and Kubernetes keeps that pod.
+play_evictions() {
+  local pod
+  for _ in 1 2 3; do
+    pod=$(worker metadata.name)
+    fill_volume
+    wait_until 150 is_replaced "$pod"
+    mark began
+    wait_until 60 has_caught_up
+  done
+  await_alerts
+  wait_until 40 says RepeatedMembershipLoss "$pod: \"Evicted: Usage of EmptyDir volume \"scratch\" exceeds the limit"
+  ! says RepeatedMembershipLoss --previous || fail "$incident: an evicted pod has no previous log"
+  wait_until 40 stage_has scaling.reason 'LoadFits|MaximumReached|Measuring'
+  replace template/volumes/0/emptyDir/sizeLimit '"16Mi"'
+  await_new_pod
+  pod=$(worker metadata.name)
+  fill_volume
+  sleep 45
+  [ "$(worker metadata.name)" = "$pod" ] || fail "$incident: the remedy has not helped"
+  forget_losses
+}
+
 # Longer than the session and the poll interval, but too short for the liveness probe.
 play_pauses() {
   local pid
@@ -87,6 +141,21 @@ block_partition() {
 unblock_partition() {
   mend reject
   kubectl delete pod "$(worker metadata.name)" >/dev/null
+}
+
+# Takes the offset from the status, as a user does. The stage rejects records until the request has stopped its worker.
+skip_record() {
+  local pod
+  pod=$(worker metadata.name)
+  fires HamstringPartitionBlocked || fail "$incident: the alert has ended before its remedy"
+  stage_has "problems[?(@.reason=='PartitionBlocked')].message" 'spec.replays.* --topic ([^ ]+) --partition ([0-9]+) --offset ([0-9]+)' ||
+    fail "$incident: the status names no record"
+  edit "{\"replays\": [{\"stage\": \"work\", \"id\": \"skip\", \"action\": \"skip\",
+    \"offsets\": [{\"topic\": \"${BASH_REMATCH[1]}\", \"partition\": ${BASH_REMATCH[2]}, \"offset\": ${BASH_REMATCH[3]}}]}]}"
+  kubectl wait --for=delete "pod/$pod" --timeout=3m >/dev/null
+  mend reject
+  kubectl wait "hpl/$incident" '--for=jsonpath={.status.replays[0].phase}=Completed' --timeout=3m >/dev/null
+  mark skipped
 }
 
 play_blocked() {
@@ -136,6 +205,13 @@ play_kafka_down() {
   rm "$work/control/$incident.paused"
 }
 
+play_kafka_blocked() {
+  block_partition
+  play_kafka_down
+  wait_until 180 has_reason "$incident" KafkaUnreachable KafkaReachable
+  skip_record
+}
+
 scale_operator() { kubectl -n hamstring scale deployment/hamstring-operator "--replicas=$1" >/dev/null; }
 
 # The alerts that other incidents still have must outlast this too.
@@ -153,6 +229,25 @@ play_operator_down() {
   return $status
 }
 
+play_lost_secret() {
+  mark began
+  block_partition
+  mark judged
+  wait_until 720 are_others_judged
+  is_played operator-down || scale_operator 0
+  wait_until 300 is_operator_gone
+  kubectl delete secret password >/dev/null
+  is_played operator-down || scale_operator 1
+  wait_until 400 has_reason "$incident" SpecValid SpecInvalid
+  wait_until 180 is_judged_again
+  sleep 20
+  wait_until 10 has_reason "$incident" PoisonRecords PartitionBlocked
+  kubectl create secret generic password --from-literal=right=right >/dev/null
+  wait_until 60 kubectl wait "hpl/$incident" --for=condition=SpecValid --timeout=1s
+  skip_record
+}
+
+is_operator_gone() { [ -z "$(kubectl -n hamstring get pods -o name)" ]; }
 is_judged_again() { [ "$(value_of 'hamstring_operator_leading unless on () hamstring_pipeline_unjudged')" = 1 ]; }
 
 # --- Incidents without an alert ------------------------------------------------------------------------------------------
@@ -180,6 +275,19 @@ play_drain() {
 evict() {
   kubectl create --raw "/api/v1/namespaces/default/pods/$1/eviction" -f - \
     <<<"{\"apiVersion\": \"policy/v1\", \"kind\": \"Eviction\", \"metadata\": {\"name\": \"$1\"}}"
+}
+
+# A worker keeps up with one of the six partitions, but not with two.
+play_max_replicas() {
+  fault cost 400
+  wait_until 240 stage_has readyReplicas 4
+  wait_until 120 stage_has scaling.reason MaximumReached
+  wait_until 40 stage_has scaling.message 'raise autoscaling.maxReplicas to at least (6)'
+  replace stages/0/autoscaling/maxReplicas "${BASH_REMATCH[1]}"
+  say "$incident: $(stage scaling.message)"
+  wait_until 180 stage_has readyReplicas 6
+  wait_until 240 has_caught_up
+  mend cost
 }
 
 play_suspension() {

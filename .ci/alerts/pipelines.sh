@@ -4,8 +4,16 @@
 # Incidents of a broker must not reach the other pipelines.
 broker_of() { if [[ $1 == kafka-* ]]; then echo "$1"; else echo kafka; fi; }
 
+is_played() { [[ " ${incidents[*]} " == *" $1 "* ]]; }
+
 # start_broker NAME: it keeps its data when its container restarts.
 start_broker() {
+  if [ "$1" = kafka ] && is_played lost-secret; then
+    # This one also has a listener with a password.
+    start_kafka
+    kubectl create service clusterip kafka --tcp=9092
+    return
+  fi
   kubectl apply -f - <<YAML
 ---
 {apiVersion: v1, kind: Pod, metadata: {name: $1, labels: {app: $1}}, spec: {enableServiceLinks: false,
@@ -29,7 +37,9 @@ YAML
 }
 
 create_pipeline() {
-  local protocol=consumer timeouts='{}' fields='replicas: 1' heap=''
+  local protocol=consumer timeouts='{}' fields='replicas: 1' heap='' partitions=2 access
+  local processor="processor: {className: io.hamstring.e2e.drill.TroubledStage}, config: {faults: /control/$incident}"
+  access="bootstrapServers: '$(broker_of "$incident"):9092'"
   case $incident in
     # With the default of five minutes, the liveness probe would restart the worker before it exceeds the poll interval.
     pauses) protocol=classic timeouts='{session: 10s, maxPollInterval: 16s}' ;;
@@ -37,6 +47,16 @@ create_pipeline() {
     dead-letter) fields="onPoison: {deadLetterTopic: $incident-dead}" ;;
     # More than the container may use, so that the kernel kills it.
     out-of-memory | crash-loop) heap=-Xmx2g ;;
+    max-replicas) partitions=6 fields='autoscaling: {minReplicas: 3, maxReplicas: 4}, batch: {size: 5}' ;;
+    evictions) fields='autoscaling: {minReplicas: 1, maxReplicas: 1}' ;;
+    lost-secret)
+      access="bootstrapServers: 'kafka-bootstrap:9095',
+        authentication: {type: plain, username: test, passwordSecret: {name: password, key: right}}"
+      ;;
+    sidecar-memory)
+      processor="processor: {container: {$(program sidecar never | sed 's/-Xmx64m/-Xmx512m/; s/resources: {/&limits: {memory: 192Mi}, /'),
+        name: scorer, volumeMounts: [{name: control, mountPath: /control, subPath: $incident}]}}"
+      ;;
   esac
   mkdir -m 777 "$work/control/$incident"
   kubectl apply -f - <<YAML
@@ -44,17 +64,19 @@ apiVersion: hamstring.io/v1alpha1
 kind: HamstringPipeline
 metadata: {name: $incident}
 spec:
-  kafka: {bootstrapServers: "$(broker_of "$incident"):9092", groupProtocol: $protocol, topics: {partitions: 2, replicationFactor: 1}}
+  kafka: {$access, groupProtocol: $protocol, topics: {partitions: $partitions, replicationFactor: 1}}
   timeouts: $timeouts
   # The node has few cores.
   batch: {timeout: 2s}
   template:
     resources: {requests: {cpu: 50m}}
     env: [{name: JAVA_TOOL_OPTIONS, value: "-XX:TieredStopAtLevel=1 $heap"}]
-    volumes: [{name: stages, configMap: {name: stages}}, {name: control, persistentVolumeClaim: {claimName: control}}]
-    volumeMounts: [{name: stages, mountPath: /opt/hamstring/jars}, {name: control, mountPath: /control}]
+    volumes: [{name: scratch, emptyDir: {sizeLimit: 1Mi}},
+      {name: stages, configMap: {name: stages}}, {name: control, persistentVolumeClaim: {claimName: control}}]
+    volumeMounts: [{name: scratch, mountPath: /scratch},
+      {name: stages, mountPath: /opt/hamstring/jars}, {name: control, mountPath: /control}]
   stages:
-    - {name: work, type: custom, processor: {className: io.hamstring.e2e.drill.TroubledStage}, config: {faults: /control/$incident},
+    - {name: work, type: custom, $processor,
        inputs: {topics: [$incident-in]}, outputs: {topics: [$incident-out]}, $fields}
 YAML
 }
@@ -78,7 +100,8 @@ set_up() {
   brokers=$(for incident in "${incidents[@]}"; do broker_of "$incident"; done | sort -u)
   create_volumes
   for broker in $brokers; do start_broker "$broker"; done
-  helm install hamstring "$chart" --namespace hamstring --create-namespace --wait --set image.registry=docker.io/library
+  helm install hamstring "$chart" --namespace hamstring --create-namespace --wait --set image.registry=docker.io/library \
+    --set 'rbac.secrets.default={password}'
   kubectl wait --for=condition=Ready pods --all --timeout=4m
   for incident in "${incidents[@]}"; do
     create_pipeline
@@ -91,6 +114,11 @@ set_up() {
 } >"$work/set-up.log"
 
 has_caught_up() {
+  # The feed would wait for a skipped record forever.
+  if [ "$(marked_at skipped)" != 0 ]; then
+    [ "$(stage lag)" -lt 100 ]
+    return
+  fi
   kubectl logs "feed-$(broker_of "$incident")" --tail=${#incidents[@]} | grep -E "^$incident sent=[0-9]{3,} .* wait=[0-9] "
 }
 
@@ -103,8 +131,15 @@ mend() { rm "$work/control/$incident/$1"; }
 
 edit() { kubectl patch "hpl/$incident" --type=merge --patch "{\"spec\": $1}" >/dev/null; }
 
-# worker FIELD: a field of the first pod.
-worker() { kubectl get pods -l "app.kubernetes.io/instance=$incident" -o "jsonpath={.items[0].$1}"; }
+# replace PATH JSON: a field below the spec.
+replace() { kubectl patch "hpl/$incident" --type=json --patch "[{\"op\": \"replace\", \"path\": \"/spec/$1\", \"value\": $2}]" >/dev/null; }
+
+# stage FIELD: a field of the stage's status. stage_has FIELD PATTERN
+stage() { kubectl get "hpl/$incident" -o "jsonpath={.status.stages[0].$1}"; }
+stage_has() { [[ $(stage "$1") =~ $2 ]]; }
+
+# worker FIELD: a field of the first running pod.
+worker() { kubectl get pods -l "app.kubernetes.io/instance=$incident" --field-selector status.phase=Running -o "jsonpath={.items[0].$1}"; }
 
 worker_pid() {
   local container

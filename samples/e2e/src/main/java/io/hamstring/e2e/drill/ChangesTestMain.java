@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -35,6 +36,7 @@ public final class ChangesTestMain {
   private static final String LOG_LINE =
       "{\"ts\":%d,\"id.orig_h\":\"192.0.2.1\",\"id.resp_h\":\"198.51.100.53\",\"query\":\"r%d.example.org\",\"qtype_name\":\"A\",\"rcode_name\":\"NOERROR\"}";
   private static final Path CONTROL = Path.of("/control");
+  private static final Path SPIKE = CONTROL.resolve("spike");
   private static final int RECORDS_PER_SECOND = 10;
 
   public static void main(String[] arguments) {
@@ -111,7 +113,10 @@ public final class ChangesTestMain {
     }
   }
 
-  /** A sidecar that copies records, but rejects those whose value contains this pattern. */
+  /**
+   * A sidecar that copies records, but rejects those whose value contains this pattern. The file
+   * {@code /control/spike} makes one request need 300 MiB.
+   */
   @Command
   void sidecar(@Parameters Pattern rejected) throws IOException, InterruptedException {
     System.setProperty("sun.net.httpserver.nodelay", "true");
@@ -122,6 +127,9 @@ public final class ChangesTestMain {
         "/",
         exchange -> {
           try (exchange) {
+            if (Files.exists(SPIKE) && Files.deleteIfExists(SPIKE)) {
+              Arrays.fill(new byte[300 << 20], (byte) 1);
+            }
             var body =
                 JSON.writeValueAsBytes(answer(JSON.readTree(exchange.getRequestBody()), rejected));
             exchange.sendResponseHeaders(200, body.length);

@@ -10,18 +10,21 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * Copies records, with the faults that files in the folder {@code config.faults} ask for. With
- * {@code delay}, a record takes as many milliseconds as the file says. With {@code leak}, the stage
- * fills its memory, and with {@code reject} it rejects the records of partition 0. With the suffix
- * {@code -once}, these two happen once.
+ * {@code delay}, a record takes as many milliseconds as the file says. With {@code cost}, the
+ * worker's other partitions also wait for that long. With {@code leak}, the stage fills its memory,
+ * and with {@code reject} it rejects the records of partition 0. With the suffix {@code -once},
+ * these two happen once.
  */
 public final class TroubledStage implements RecordProcessor {
 
   private static final int LEAKED_BYTES = 1 << 20;
   private static final int PADDING_BYTES = 1000;
+  private static final Semaphore CORE = new Semaphore(1, true);
 
   private final List<byte[]> leaked = new ArrayList<>();
   private Path faults;
@@ -34,7 +37,13 @@ public final class TroubledStage implements RecordProcessor {
   @Override
   public void process(InputRecord record, RecordOutput output)
       throws IOException, InterruptedException {
-    Thread.sleep(delayMillis());
+    Thread.sleep(millisOf("delay"));
+    CORE.acquire();
+    try {
+      Thread.sleep(millisOf("cost"));
+    } finally {
+      CORE.release();
+    }
     if (has("leak")) {
       while (!Thread.interrupted()) {
         leaked.add(new byte[LEAKED_BYTES]);
@@ -55,9 +64,9 @@ public final class TroubledStage implements RecordProcessor {
         || Files.deleteIfExists(faults.resolve(fault + "-once"));
   }
 
-  private long delayMillis() throws IOException {
+  private long millisOf(String fault) throws IOException {
     try {
-      return Long.parseLong(Files.readString(faults.resolve("delay")));
+      return Long.parseLong(Files.readString(faults.resolve(fault)));
     } catch (NoSuchFileException none) {
       return 0;
     }
