@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -102,11 +103,19 @@ public final class Json {
 
   /** Writes a node as a quoted JSON string. */
   public static byte[] quoted(JsonNode node) {
-    try {
-      return LINES.writeValueAsBytes(LINES.writeValueAsString(node));
-    } catch (JsonProcessingException e) {
-      throw new UncheckedIOException("a JSON tree cannot be written", e);
+    // The text is ASCII without control characters, so only two characters need an escape.
+    var text = bytes(node);
+    var quoted = new byte[2 * text.length + 2];
+    int length = 0;
+    quoted[length++] = '"';
+    for (byte character : text) {
+      if (character == '"' || character == '\\') {
+        quoted[length++] = '\\';
+      }
+      quoted[length++] = character;
     }
+    quoted[length++] = '"';
+    return Arrays.copyOf(quoted, length);
   }
 
   /** The text value of a field, if it is a text. */

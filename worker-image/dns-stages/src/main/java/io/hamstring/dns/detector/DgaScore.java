@@ -47,12 +47,13 @@ final class DgaScore {
   /** The log-odds that two or three odd names lose if they can be a coincidence. */
   private static final double COST_OF_COINCIDENCE = 2;
 
-  private final List<MissingDomain> missing;
+  /** From these log-odds on, the probability as a double is exactly 1. */
+  private static final double CERTAIN = 38;
+
   private final double[] ratios;
   private final int[] lengths;
 
   private DgaScore(List<MissingDomain> missing) {
-    this.missing = missing;
     this.ratios = new double[missing.size()];
     this.lengths = new int[missing.size()];
     for (int i = 0; i < ratios.length; i++) {
@@ -71,9 +72,13 @@ final class DgaScore {
    */
   static double probability(
       List<MissingDomain> missing, Supplier<VisitedSites.Count> sites, boolean mayBeCoincidence) {
-    var score = new DgaScore(missing);
-    double surplus = missing.size() > NORMAL_MISSING ? score.surplus(sites.get()) : 0;
-    double logOdds = PRIOR + score.ofNames() + LOG_ODDS_PER_SURPLUS * Math.max(0, surplus);
+    double surplus = missing.size() > NORMAL_MISSING ? surplus(missing, sites.get()) : 0;
+    double ofNumber = LOG_ODDS_PER_SURPLUS * Math.max(0, surplus);
+    if (PRIOR + ofNumber - COST_OF_COINCIDENCE >= CERTAIN) {
+      // The names take long to weigh, and never lower the result.
+      return 1;
+    }
+    double logOdds = PRIOR + new DgaScore(missing).ofNames() + ofNumber;
     logOdds -= mayBeCoincidence ? COST_OF_COINCIDENCE : 0;
     return 1 / (1 + StrictMath.exp(-logOdds));
   }
@@ -83,7 +88,7 @@ final class DgaScore {
     return LOG_ODDS_PER_SURPLUS + Math.max(0, Math.min(MAX_LOG_ODDS, domain.logOdds()));
   }
 
-  private double surplus(VisitedSites.Count visited) {
+  private static double surplus(List<MissingDomain> missing, VisitedSites.Count visited) {
     // Without any site, nothing speaks against an outage.
     boolean outage = visited.failed() * SITES_PER_FAILURE >= visited.sites();
     double count = 0;

@@ -8,6 +8,7 @@ import io.hamstring.dns.state.ValueReader;
 import io.hamstring.dns.state.ValueWriter;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 
@@ -204,9 +205,15 @@ final class MissingDomains implements StateValue {
 
   private Window windowEndingWith(int newest) {
     long end = missing.get(newest).first();
-    var all = new ArrayList<>(missing.subList(0, newest + 1));
-    all.removeIf(each -> each.last() < end - WINDOW);
-    var domains = all.subList(Math.max(0, all.size() - MAX_DOMAINS), all.size());
+    var found = new MissingDomain[Math.min(MAX_DOMAINS, newest + 1)];
+    int oldest = found.length;
+    for (int i = newest; i >= 0 && oldest > 0; i--) {
+      if (missing.get(i).last() >= end - WINDOW) {
+        found[--oldest] = missing.get(i);
+      }
+    }
+    var domains =
+        Arrays.asList(oldest == 0 ? found : Arrays.copyOfRange(found, oldest, found.length));
     long start = Math.max(end - WINDOW, domains.get(0).first());
     boolean mayBeCoincidence =
         domains.size() > 1

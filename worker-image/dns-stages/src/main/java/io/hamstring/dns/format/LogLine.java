@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hamstring.stage.InputRecord;
+import java.util.HexFormat;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * The result of reading a record of a log: a line in the format of HAMSTRING's sensor, or the
@@ -39,8 +39,6 @@ public record LogLine(
 
   private static final String IN_UNKNOWN_FORM = " in an unknown form";
   private static final int UUID_LENGTH = 36;
-  private static final Pattern UUID_TEXT =
-      Pattern.compile("[0-9a-fA-F]{8}(?:-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}");
 
   static LogLine of(ObjectNode fields) {
     return new LogLine(fields, null, null, null);
@@ -88,8 +86,15 @@ public record LogLine(
   }
 
   private static Optional<String> uuid(byte[] text) {
-    return text == null || text.length != UUID_LENGTH
-        ? Optional.empty()
-        : Optional.of(new String(text, UTF_8)).filter(id -> UUID_TEXT.matcher(id).matches());
+    if (text == null || text.length != UUID_LENGTH) {
+      return Optional.empty();
+    }
+    for (int i = 0; i < UUID_LENGTH; i++) {
+      boolean needsDash = i == 8 || i == 13 || i == 18 || i == 23;
+      if (needsDash ? text[i] != '-' : !HexFormat.isHexDigit(text[i])) {
+        return Optional.empty();
+      }
+    }
+    return Optional.of(new String(text, UTF_8));
   }
 }

@@ -1,5 +1,6 @@
 package io.hamstring.dns.format;
 
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hamstring.stage.Batch;
 import io.hamstring.stage.InputRecord;
@@ -8,8 +9,7 @@ import io.hamstring.stage.StageProcessor;
 import io.hamstring.stage.StateStore;
 import io.hamstring.stage.StatefulStageProcessor;
 import io.hamstring.support.Json;
-import java.io.ByteArrayOutputStream;
-import java.nio.charset.StandardCharsets;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,7 +24,7 @@ import java.util.Map;
  * @param batchId stays the same from collector to inspector, and from inspector to alert
  * @param begin ISO 8601 without a zone
  * @param end ISO 8601 without a zone
- * @param data log lines as objects, or windows of log lines as lists
+ * @param data log lines as objects, or windows of log lines as lists; must not be modified
  */
 public record LogLineBatch(
     String rowId, String batchId, String begin, String end, List<JsonNode> data) {
@@ -37,6 +37,7 @@ public record LogLineBatch(
   private static final String BEGIN = "begin_timestamp";
   private static final String END = "end_timestamp";
   private static final String DATA = "data";
+  private static final String DATA_START = "\"" + DATA + "\":[";
 
   /**
    * @param value may be null
@@ -46,6 +47,37 @@ public record LogLineBatch(
     if (value == null) {
       throw new MalformedBatchException("not a batch: the record has no value");
     }
+    var compact = scan(value);
+    return compact != null ? compact : parseAnyJson(value);
+  }
+
+  /** Reads a batch as {@link #encode} writes it; null if it needs the JSON parser. */
+  private static LogLineBatch scan(byte[] value) {
+    var scanner = new CompactJsonScanner(value);
+    if (value.length > StreamReadConstraints.DEFAULT_MAX_STRING_LEN || !scanner.skip('{')) {
+      return null;
+    }
+    var head = new ArrayList<String>();
+    for (var name : List.of(ROW_ID, BATCH_ID, BEGIN, END)) {
+      head.add(scanner.textField(name));
+    }
+    if (head.contains(null) || !scanner.skip(DATA_START)) {
+      return null;
+    }
+    var lines = new ArrayList<JsonNode>();
+    do {
+      var line = scanner.line();
+      if (line == null) {
+        return null;
+      }
+      lines.add(line);
+    } while (scanner.skip(','));
+    return scanner.skip("]}") && scanner.isAtEnd()
+        ? new LogLineBatch(head.get(0), head.get(1), head.get(2), head.get(3), lines)
+        : null;
+  }
+
+  private static LogLineBatch parseAnyJson(byte[] value) throws MalformedBatchException {
     var document =
         Json.document(value)
             .orElseThrow(
@@ -63,33 +95,39 @@ public record LogLineBatch(
 
   public static byte[] encode(
       String rowId, String batchId, String begin, String end, List<byte[]> lines) {
-    int size = ENVELOPE_BYTES + lines.size();
+    var head = Json.object().put(ROW_ID, rowId).put(BATCH_ID, batchId).put(BEGIN, begin);
+    head.put(END, end).putArray(DATA);
+    var empty = Json.bytes(head);
+    int size = empty.length + Math.max(0, lines.size() - 1);
     for (var line : lines) {
       size += line.length;
     }
-    var head = Json.object().put(ROW_ID, rowId).put(BATCH_ID, batchId).put(BEGIN, begin);
-    var start = Json.bytes(head.put(END, end));
-    var out = new ByteArrayOutputStream(size);
-    out.write(start, 0, start.length - 1);
-    out.writeBytes((",\"" + DATA + "\":[").getBytes(StandardCharsets.US_ASCII));
+    var out = ByteBuffer.allocate(size).put(empty, 0, empty.length - "]}".length());
     for (int i = 0; i < lines.size(); i++) {
       if (i > 0) {
-        out.write(',');
+        out.put((byte) ',');
       }
-      out.writeBytes(lines.get(i));
+      out.put(lines.get(i));
     }
-    out.write(']');
-    out.write('}');
-    return out.toByteArray();
+    return out.put((byte) ']').put((byte) '}').array();
   }
 
   public byte[] encodedWith(String newRowId, List<JsonNode> lines) {
-    return encode(newRowId, batchId, begin, end, lines.stream().map(Json::bytes).toList());
+    return encode(newRowId, batchId, begin, end, texts(lines));
+  }
+
+  /** The JSON of each item of {@link #data}; must not be modified. */
+  public static List<byte[]> texts(List<JsonNode> items) {
+    return items.stream()
+        .map(item -> item instanceof CompactLine line ? line.text() : Json.bytes(item))
+        .toList();
   }
 
   /** All lines, including those inside windows. */
   public List<JsonNode> singleLines() {
-    return data.stream().flatMap(item -> lines(item).stream()).toList();
+    var all = new ArrayList<JsonNode>(data.size());
+    data.forEach(item -> all.addAll(lines(item)));
+    return all;
   }
 
   /** The lines of an item of {@link #data}: the item itself, or the lines of a window. */

@@ -26,8 +26,12 @@ public final class WellFormedJson {
 
   /** All other bytes stay as they are. */
   public static byte[] of(byte[] json) {
+    var text = new String(json, ISO_8859_1);
+    if (text.indexOf('\\') < 0) {
+      return json;
+    }
     return ESCAPE
-        .matcher(new String(json, ISO_8859_1))
+        .matcher(text)
         .replaceAll(
             found -> Matcher.quoteReplacement(found.group(1) == null ? found.group() : "\\ufffd"))
         .getBytes(ISO_8859_1);

@@ -12,7 +12,6 @@ import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.RecordOutcome;
 import io.hamstring.stage.Result;
 import io.hamstring.stage.StageProcessor;
-import io.hamstring.support.Json;
 import java.util.List;
 import java.util.Map;
 
@@ -60,7 +59,7 @@ public record InspectorProcessor(OutputLimits limits, List<String> topics)
       Result.Builder result) {
     var key = client.getBytes(UTF_8);
     int part = 0;
-    for (var texts : limits.split(lines.stream().map(Json::bytes).toList(), text -> text.length)) {
+    for (var texts : limits.split(LogLineBatch.texts(lines), text -> text.length)) {
       var role = "suspicious/" + client + (part == 0 ? "" : "/" + part);
       var value =
           LogLineBatch.encode(
