@@ -1,12 +1,10 @@
 package io.hamstring.operator;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
-import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import io.hamstring.contract.PrintableText;
 import io.hamstring.operator.convert.ConversionResult;
 import io.hamstring.operator.convert.HamstringConfigConverter;
+import io.hamstring.operator.convert.PipelineYaml;
 import io.hamstring.operator.yaml.YamlReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -38,15 +36,6 @@ public final class ConvertConfigCommand {
   private static final int USAGE = 64;
   private static final int UNREADABLE = 66;
 
-  private static final ObjectMapper YAML =
-      new ObjectMapper(
-          YAMLFactory.builder()
-              .disable(YAMLGenerator.Feature.SPLIT_LINES)
-              .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
-              .enable(YAMLGenerator.Feature.MINIMIZE_QUOTES)
-              .enable(YAMLGenerator.Feature.ALWAYS_QUOTE_NUMBERS_AS_STRINGS)
-              .build());
-
   private ConvertConfigCommand() {}
 
   /**
@@ -72,7 +61,7 @@ public final class ConvertConfigCommand {
     }
     try {
       var conversionResult = HamstringConfigConverter.convert(read(file, in), namespace, name);
-      out.print(YAML.writeValueAsString(conversionResult.resource()));
+      out.print(PipelineYaml.of(conversionResult));
       print(conversionResult, verbose, err);
       return 0;
     } catch (NoSuchFileException missing) {

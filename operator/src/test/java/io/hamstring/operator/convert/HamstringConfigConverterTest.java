@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hamstring.contract.StageType;
+import io.hamstring.contract.settings.BatchSettings.BatchLimits;
+import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.operator.spec.CrdValidator;
 import io.hamstring.operator.spec.SpecResolver;
 import io.hamstring.operator.spec.TestSpecs;
@@ -275,6 +278,55 @@ class HamstringConfigConverterTest {
             .settings();
     assertThat(settings.timeouts().commitRetry()).hasSeconds(7);
     assertThat(settings.batch().global().timeout()).hasMillis(900);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {size: 250}                                                | 250 | 250
+          {}                                                         | 100 | 100
+          {size: 70, stages: {}}                                     | 70  | 70
+          {size: 70, stages: {data_analysis.detector: {size: 5}}}    | 70  | 5
+          """)
+  void noDefaultOfTheApiWinsOverTheFile(String batch, int size, int ofDetectors)
+      throws IOException {
+    var document = shipped();
+    document.withObject("/environment").set("kafka_transaction_batch", parse(batch));
+
+    assertThat(workerSettings(document))
+        .hasSize(10)
+        .allSatisfy(
+            settings -> {
+              var limits = settings.effectiveBatchLimits(BatchLimits.NONE);
+              assertThat(limits.size())
+                  .isEqualTo(settings.stage().type() == StageType.DETECTOR ? ofDetectors : size);
+              assertThat(limits.timeout()).hasMillis(50);
+              assertThat(settings.timeouts().maxPollInterval()).hasMinutes(5);
+              assertThat(settings.kafka().offsetReset())
+                  .isEqualTo(WorkerSettings.OffsetReset.EARLIEST);
+            });
+  }
+
+  @Test
+  void compressionAndTheWindowOfAnInspectorReachTheWorkers() throws IOException {
+    var document = shipped();
+    document.withObject("/environment/kafka_producer").put("compression_type", "zstd");
+    var inspector = document.withObject("/pipeline/data_inspection/0").put("time_type", "s");
+    inspector.withObject("/models/0/model_args").put("window_len", 80);
+
+    var settings = workerSettings(document).get(5);
+
+    assertThat(settings.kafka().producerConfig()).containsEntry("compression.type", "zstd");
+    assertThat(settings.stage().config().get("models")).asString().contains("windowLen=80");
+  }
+
+  private static List<WorkerSettings> workerSettings(JsonNode document) {
+    var spec = HamstringConfigConverter.convert(document, "n", "p").resource().get("spec");
+    return SpecResolver.resolve(spec, TestSpecs.IDENTITY).pipeline().orElseThrow().stages().stream()
+        .map(stage -> stage.settings())
+        .toList();
   }
 
   private static List<String> problems(ConversionResult converted) {

@@ -108,7 +108,7 @@ enum SinkTable {
     return columns;
   }
 
-  /** How long a row is kept, in hours after its record was written; as in HAMSTRING since 2026. */
+  /** How long a row is kept, in hours after its record was written. */
   int retentionHours() {
     return this == ALERTS ? 30 * 24 : 6;
   }

@@ -68,10 +68,11 @@ public final class HamstringConfigConverter {
     new StageConverter(root, continued, result).addTo(spec.putArray("stages"));
     monitoring();
     reportUnread();
+    result.decisions().addAll(0, CopiedRules.notes(spec.get("stages")));
     return result;
   }
 
-  /** Typos come first, because only the first decisions are shown. */
+  /** Typos come early, because only the first decisions are shown. */
   private void reportUnread() {
     var typos = new ArrayList<String>();
     for (var path : root.unreadPaths()) {
@@ -128,6 +129,10 @@ public final class HamstringConfigConverter {
     result.decision(
         "spec.kafka.bootstrapServers is %s, as in HAMSTRING. Change it if pods cannot reach these addresses."
             .formatted(kafka.get("bootstrapServers").asText()));
+    environment
+        .at("kafka_producer", "compression_type")
+        .text()
+        .ifPresent(type -> kafka.putObject("producerConfig").put("compression.type", type));
     var topics = environment.at("kafka_topics");
     var given = kafka.putObject("topics");
     given.put("create", true);
@@ -178,6 +183,8 @@ public final class HamstringConfigConverter {
     var configNode = root.at("environment", "kafka_transaction_batch");
     batch.put("size", 100).put("timeout", "50ms");
     limits(configNode, batch);
+    // Without this key, the API's sizes for detectors and alerters would win over the file's.
+    batch.putObject("stages");
     for (var key : List.of("stages", "topics")) {
       for (var member : configNode.at(key).members()) {
         limits(member.getValue(), batch.withObject("/" + key).putObject(member.getKey()));

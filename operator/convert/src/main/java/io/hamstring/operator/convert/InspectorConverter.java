@@ -8,7 +8,7 @@ import java.util.Set;
 /** Converts the settings of HAMSTRING's inspectors. */
 final class InspectorConverter {
 
-  private static final String STREAM_AD = "StreamADInspector";
+  static final String STREAM_AD = "StreamADInspector";
 
   private static final String NO_INSPECTOR = "NoInspector";
   private static final String DEFAULT_MODEL = "ZScoreDetector";
@@ -71,7 +71,11 @@ final class InspectorConverter {
       model = DEFAULT_MODEL;
     }
     config.put("inspectorClassName", STREAM_AD);
-    config.putArray("models").addObject().put("model", model);
+    var converted = config.putArray("models").addObject().put("model", model);
+    configNode.at("models").items().stream()
+        .findFirst()
+        .flatMap(first -> first.at("model_args", "window_len").number())
+        .ifPresent(length -> converted.putObject("modelArgs").put("windowLen", length));
     configNode.copyNumber("anomaly_threshold", config, "anomalyThreshold");
     configNode.copyNumber("score_threshold", config, "scoreThreshold");
     configNode.copy("time_type", config, "timeType");

@@ -1,8 +1,6 @@
 package io.hamstring.operator.convert;
 
-import static java.util.stream.Collectors.joining;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -35,7 +33,7 @@ final class StageConverter {
   private static final String ALL_RELEVANT = "no_relevance_check";
 
   private static final String DGA_RELEVANT = "check_dga_relevance";
-  private static final String REQUIRED = "requiredLogInformation";
+  private static final String REQUIRED = CopiedRules.KEY;
 
   /**
    * A converted stage.
@@ -87,7 +85,6 @@ final class StageConverter {
     alerter(detectors());
     dropUnconnected();
     showTunnels();
-    reportAcceptedValues();
     hamstringTopics.reportPrefixes(result);
     if (!leftOut.isEmpty()) {
       result.decision(
@@ -150,6 +147,7 @@ final class StageConverter {
       var logserver = logserver(configNode.at("protocol_base").text().orElse("dns"));
       var config =
           add(StageType.COLLECTOR, name, "log_collection.collector", List.of(logserver)).config();
+      config.put("batchSize", 2_000);
       for (var handler : List.of(defaults, configNode.at("batch_handler_config_override"))) {
         handler.copyNumber("batch_size", config, "batchSize");
         handler.copySeconds("batch_timeout", config, "batchTimeout");
@@ -383,38 +381,15 @@ final class StageConverter {
         .filter(stage -> stage.type() == StageType.PREFILTER && !stage.is(RELEVANCE, ALL_RELEVANT))
         .forEach(
             prefilter -> {
-              result.decision(
-                  "%s: it forwards all lines, because %s hides DNS tunnels from the detector. To filter again, give the tunnel detector a prefilter and an inspector of its own."
-                      .formatted(prefilter.name(), prefilter.config().get(RELEVANCE).asText()));
+              // A removed filter must be among the decisions that are shown.
+              result
+                  .decisions()
+                  .add(
+                      0,
+                      "%s: it forwards all lines, because %s hides DNS tunnels from the detector. To filter again, give the tunnel detector a prefilter and an inspector of its own."
+                          .formatted(prefilter.name(), prefilter.config().get(RELEVANCE).asText()));
               prefilter.config().put(RELEVANCE, ALL_RELEVANT).remove(REQUIRED);
             });
-  }
-
-  /** Reports the values that the rules of the collectors accept; all other lines are dropped. */
-  private void reportAcceptedValues() {
-    var collectors = new LinkedHashMap<String, List<String>>();
-    for (var stage : convertedStages.values()) {
-      var accepted =
-          stage
-              .config()
-              .path(REQUIRED)
-              .valueStream()
-              .filter(rule -> rule.path(1).asText().equals("ListItem"))
-              .map(
-                  rule ->
-                      rule.path(0).asText()
-                          + " "
-                          + rule.path(2).valueStream().map(JsonNode::asText).collect(joining("/")))
-              .collect(joining(" and "));
-      if (stage.type() == StageType.COLLECTOR && !accepted.isEmpty()) {
-        collectors.computeIfAbsent(accepted, same -> new ArrayList<>()).add(stage.name());
-      }
-    }
-    collectors.forEach(
-        (accepted, names) ->
-            result.decision(
-                "%s: as in HAMSTRING, only lines with %s are checked. Malware that uses others, such as tunnels in TXT records, stays hidden. To check them too, add them to requiredLogInformation."
-                    .formatted(String.join(", ", names), accepted)));
   }
 
   private Stream<ConvertedStage> inputs(ConvertedStage stage) {

@@ -1,0 +1,106 @@
+package io.hamstring.operator.convert;
+
+import static java.util.stream.Collectors.joining;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The rules for log lines that a stage has from HAMSTRING's configuration. HAMSTRING's stages need
+ * its standard rules, but these hide queries from our detectors. Any other rule is the user's own.
+ */
+record CopiedRules(List<JsonNode> all) {
+
+  static final String KEY = "requiredLogInformation";
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  /** Each list must have rules for these fields. */
+  private static final List<JsonNode> BASIC =
+      List.of(rule("ts", "Timestamp", "%Y-%m-%dT%H:%M:%S"), rule("src_ip", "IpAddress"));
+
+  private static final JsonNode HOST_NAME =
+      rule(
+          "domain_name",
+          "RegEx",
+          "^(?=.{1,253}$)((?!-)[A-Za-z0-9-]{1,63}(?<!-)\\.)+[A-Za-z]{2,63}$");
+
+  private static final List<Filter> STANDARD =
+      List.of(
+          new Filter(
+              rule("record_type", "ListItem", List.of("A", "AAAA")),
+              "most DNS tunnels (all types but A and AAAA)"),
+          new Filter(HOST_NAME, "names with unusual characters"),
+          new Filter(
+              rule("status_code", "ListItem", List.of("NOERROR", "NXDOMAIN"), List.of("NXDOMAIN")),
+              "failed queries"),
+          new Filter(rule("size", "RegEx", "^\\d+$"), "lines without size (plain Zeek)"),
+          new Filter(rule("dns_server_ip", "IpAddress"), "lines without dns_server_ip"));
+
+  private record Filter(JsonNode rule, String hides) {}
+
+  private static JsonNode rule(Object... parts) {
+    return JSON.valueToTree(parts);
+  }
+
+  static CopiedRules of(JsonNode stage) {
+    return new CopiedRules(stage.path("config").path(KEY).valueStream().toList());
+  }
+
+  /** Whether the default rules, which require a name, can replace the whole list. */
+  boolean areAllTemporary() {
+    return all.contains(HOST_NAME) && own().findAny().isEmpty();
+  }
+
+  /** Whether the rule can go when HAMSTRING has stopped. */
+  boolean isTemporary(JsonNode rule) {
+    return areAllTemporary() || isStandard(rule);
+  }
+
+  private static boolean isStandard(JsonNode rule) {
+    return STANDARD.stream().anyMatch(filter -> filter.rule.equals(rule));
+  }
+
+  private Stream<JsonNode> own() {
+    return all.stream().filter(rule -> !BASIC.contains(rule) && !isStandard(rule));
+  }
+
+  /** Says what the rules of these stages hide. */
+  static List<String> notes(JsonNode stages) {
+    var rules =
+        new CopiedRules(
+            stages.valueStream().flatMap(stage -> of(stage).all.stream()).distinct().toList());
+    var notes = new ArrayList<String>();
+    var hidden =
+        STANDARD.stream()
+            .filter(filter -> rules.all.contains(filter.rule))
+            .map(Filter::hides)
+            .collect(joining(", "));
+    if (!hidden.isEmpty()) {
+      notes.add(
+          "HAMSTRING's rules in %s hide %s. When HAMSTRING has stopped, delete the lines marked '%s'."
+              .formatted(KEY, hidden, PipelineYaml.DELETE_LATER));
+    }
+    var own = rules.own().map(CopiedRules::describe).distinct().collect(joining("; "));
+    if (!own.isEmpty()) {
+      notes.add(
+          "Your own rules in %s stay after the move: %s. They hide all other lines, which can include DNS tunnels. Delete those that you do not need, except for ts and src_ip."
+              .formatted(KEY, own));
+    }
+    return notes;
+  }
+
+  private static String describe(JsonNode rule) {
+    var field = rule.path(0).asText();
+    return switch (rule.path(1).asText()) {
+      case "ListItem" ->
+          field + " is " + rule.path(2).valueStream().map(JsonNode::asText).collect(joining("/"));
+      case "IpAddress" -> field + " is an IP address";
+      case "RegEx", "Timestamp" -> field + " matches '" + rule.path(2).asText() + "'";
+      default -> rule.toString();
+    };
+  }
+}
