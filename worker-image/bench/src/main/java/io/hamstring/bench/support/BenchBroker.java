@@ -18,11 +18,13 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.ProducerState;
+import org.apache.kafka.clients.admin.ReplicaInfo;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
@@ -90,6 +92,16 @@ public final class BenchBroker implements AutoCloseable {
   /** The names of all topics that begin with {@code prefix}. */
   public List<String> topics(String prefix) {
     return join(admin.listTopics().names()).stream().filter(n -> n.startsWith(prefix)).toList();
+  }
+
+  /** The size of all partitions on the disk. */
+  public long storedBytes() {
+    var brokers = join(admin.describeCluster().nodes()).stream().map(Node::id).toList();
+    return join(admin.describeLogDirs(brokers).allDescriptions()).values().stream()
+        .flatMap(folders -> folders.values().stream())
+        .flatMap(folder -> folder.replicaInfos().values().stream())
+        .mapToLong(ReplicaInfo::size)
+        .sum();
   }
 
   /** The committed offsets of a group; empty while the group is not known. */

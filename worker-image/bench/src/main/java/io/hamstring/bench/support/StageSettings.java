@@ -34,6 +34,11 @@ public final class StageSettings {
 
   /** The settings of a worker, with the default timeouts and batch sizes. */
   public static WorkerSettings of(String servers, Stage stage, Audit audit) {
+    return of(servers, stage, audit, Map.of());
+  }
+
+  public static WorkerSettings of(
+      String servers, Stage stage, Audit audit, Map<String, String> producerConfig) {
     return new WorkerSettings(
         "ns",
         "dns",
@@ -44,7 +49,7 @@ public final class StageSettings {
             OffsetReset.EARLIEST,
             KafkaSecurity.NONE,
             Map.of(),
-            Map.of()),
+            producerConfig),
         Timeouts.DEFAULT,
         BatchSettings.defaults(),
         BatchLimits.NONE,

@@ -1,12 +1,14 @@
 package io.hamstring.bench.throughput;
 
 import io.hamstring.bench.support.StageSettings;
+import io.hamstring.bench.throughput.ChainSettings.Tuning;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.contract.settings.WorkerSettings.Audit;
 import io.hamstring.contract.settings.WorkerSettings.OnPoison;
 import io.hamstring.contract.settings.WorkerSettings.Output;
 import io.hamstring.contract.settings.WorkerSettings.Stage;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -35,12 +37,12 @@ enum ChainStage {
     return "group-of-" + topic;
   }
 
-  /**
-   * The settings of a worker between two topics.
-   *
-   * @param batchTimeout how long the collector collects lines
-   */
-  WorkerSettings settings(String servers, String in, String out, String batchTimeout) {
+  /** The settings of a worker between two topics. */
+  WorkerSettings settings(String servers, String in, String out, ChainSettings chain) {
+    var collector = new HashMap<String, Object>(Map.of("batchTimeout", chain.batchTimeout()));
+    if (chain.tuning() != Tuning.DEFAULT) {
+      collector.put("lookBackLines", 0);
+    }
     var reader = this == ALERTER ? StageType.CUSTOM : values()[ordinal() + 1].type;
     return StageSettings.of(
         servers,
@@ -54,8 +56,9 @@ enum ChainStage {
             null,
             1,
             OnPoison.DEFAULT,
-            this == COLLECTOR ? Map.of("batchTimeout", batchTimeout) : Map.of(),
+            this == COLLECTOR ? collector : Map.of(),
             false),
-        new Audit(true, null));
+        new Audit(true, null),
+        chain.tuning() == Tuning.SAMPLE ? Map.of("compression.type", "lz4") : Map.of());
   }
 }

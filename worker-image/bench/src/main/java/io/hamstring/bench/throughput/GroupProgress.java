@@ -18,10 +18,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 final class GroupProgress implements AutoCloseable {
 
   private static final Duration PATIENCE = Duration.ofMinutes(10);
-  private static final Duration POLL = Duration.ofMillis(100);
-
-  /** More than the number of transaction markers after a partition's last record. */
-  private static final long TAIL = 500;
+  private static final Duration POLL = Duration.ofMillis(10);
 
   private final String servers;
   private final Admin admin;
@@ -57,11 +54,16 @@ final class GroupProgress implements AutoCloseable {
 
   private Map<TopicPartition, Long> nextAfterLast(String topic) {
     try (var consumer = reader("read_committed")) {
-      var ends = ends(topic, consumer);
-      ends.forEach((partition, end) -> consumer.seek(partition, Math.max(0, end - TAIL)));
+      var ends = new HashMap<>(ends(topic, consumer));
       var last = new HashMap<TopicPartition, Long>();
-      for (var record : read(consumer, ends)) {
-        last.put(new TopicPartition(topic, record.partition()), record.offset() + 1);
+      // Reading counts as measured time, so it goes back only as far as the markers require.
+      for (long tail = 2; !ends.isEmpty(); tail *= 2) {
+        long length = tail;
+        ends.forEach((partition, end) -> consumer.seek(partition, Math.max(0, end - length)));
+        for (var record : read(consumer, ends)) {
+          last.put(new TopicPartition(topic, record.partition()), record.offset() + 1);
+        }
+        ends.entrySet().removeIf(end -> last.containsKey(end.getKey()) || end.getValue() <= length);
       }
       return last;
     }
@@ -123,6 +125,8 @@ final class GroupProgress implements AutoCloseable {
             servers,
             "isolation.level",
             isolation,
+            "fetch.max.wait.ms",
+            10,
             "auto.offset.reset",
             "earliest",
             "enable.auto.commit",

@@ -7,7 +7,9 @@ import io.hamstring.traffic.DomainNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -27,18 +29,23 @@ final class LogLineProducer implements AutoCloseable {
   LogLineProducer(String servers) {
     producer =
         new KafkaProducer<>(
-            Map.<String, Object>of("bootstrap.servers", servers),
+            Map.<String, Object>of("bootstrap.servers", servers, "batch.size", 128 * 1024),
             new ByteArraySerializer(),
             new ByteArraySerializer());
   }
 
   /** Generates lines that depend only on the seed. */
   static List<byte[]> generate(int count, long seed) {
+    return generate(0, count, count, seed);
+  }
+
+  /** Generates a part of a log that has {@code count} lines in one hour. */
+  static List<byte[]> generate(int first, int end, int count, long seed) {
     var random = new Random(seed);
     var names = DomainNames.load();
     var benign = names.sites().values().stream().flatMap(List::stream).toList();
     var generated = names.families().get("tinba").stream().flatMap(List::stream).toList();
-    return IntStream.range(0, count)
+    return IntStream.range(first, end)
         .mapToObj(
             i -> {
               int host = random.nextInt(CLIENTS);
@@ -46,13 +53,23 @@ final class LogLineProducer implements AutoCloseable {
               var list = infected ? generated : benign;
               var name = list.get(random.nextInt(list.size()));
               return LogLines.line(
-                      "10.0." + host / (CLIENTS / SUBNETS) + "." + host,
+                      address(host),
                       (int) ((long) i * SECONDS_OF_AN_HOUR / count),
                       "www." + name,
                       infected ? "NXDOMAIN" : "NOERROR")
                   .getBytes(UTF_8);
             })
         .toList();
+  }
+
+  static Set<String> infectedClients() {
+    return IntStream.iterate(0, host -> host < CLIENTS, host -> host + ONE_IN_THIS_MANY_IS_INFECTED)
+        .mapToObj(LogLineProducer::address)
+        .collect(Collectors.toSet());
+  }
+
+  private static String address(int host) {
+    return "10.0." + host / (CLIENTS / SUBNETS) + "." + host;
   }
 
   /** Writes all lines as fast as possible. */

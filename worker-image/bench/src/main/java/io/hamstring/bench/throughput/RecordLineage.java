@@ -72,7 +72,7 @@ final class RecordLineage {
         .summaryStatistics();
   }
 
-  private static SourceRecordIds sourcesOf(ConsumerRecord<byte[], byte[]> record) {
+  static SourceRecordIds sourcesOf(ConsumerRecord<byte[], byte[]> record) {
     return SourceRecordIds.parse(
         new String(record.headers().lastHeader(SourceRecordIds.HEADER).value(), UTF_8));
   }

@@ -1,7 +1,6 @@
 package io.hamstring.bench.throughput;
 
 import io.hamstring.bench.support.BenchBroker;
-import io.hamstring.bench.support.WorkerJvm;
 import io.hamstring.bench.support.WorkerProcess;
 import io.hamstring.contract.names.ChangelogTopics;
 import java.io.IOException;
@@ -31,13 +30,9 @@ final class StageChain implements AutoCloseable {
     this.broker = broker;
   }
 
-  /**
-   * Starts the workers and waits until they have partitions.
-   *
-   * @param batchTimeout how long the collector collects lines
-   */
+  /** Starts the workers and waits until they have partitions. */
   static StageChain start(
-      BenchBroker kafka, WorkerJvm jvm, Path folder, List<ChainStage> steps, String batchTimeout)
+      BenchBroker kafka, ChainSettings chain, Path folder, List<ChainStage> steps)
       throws IOException {
     var stageChain = new StageChain(steps, kafka.pid());
     stageChain.topics.add(kafka.newTopic("topic", PARTITIONS));
@@ -47,9 +42,10 @@ final class StageChain implements AutoCloseable {
         var in = stageChain.lastTopic();
         stageChain.topics.add(kafka.newTopic("topic", PARTITIONS));
         createChangelog(kafka, in);
-        var settings = chainStage.settings(servers, in, stageChain.lastTopic(), batchTimeout);
+        var settings = chainStage.settings(servers, in, stageChain.lastTopic(), chain);
         var pod = chainStage.id() + "-" + in;
-        stageChain.workers.add(WorkerProcess.start(jvm, folder.resolve(pod), settings, Map.of()));
+        stageChain.workers.add(
+            WorkerProcess.start(chain.jvm(), folder.resolve(pod), settings, Map.of()));
       }
       stageChain.workers.forEach(worker -> worker.awaitPartitions(PARTITIONS));
       stageChain.startMeasuring();

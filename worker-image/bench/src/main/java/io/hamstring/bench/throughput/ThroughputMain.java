@@ -1,7 +1,9 @@
 package io.hamstring.bench.throughput;
 
+import com.google.common.io.MoreFiles;
 import io.hamstring.bench.support.BenchBroker;
 import io.hamstring.bench.support.WorkerJvm;
+import io.hamstring.bench.throughput.ChainSettings.Tuning;
 import io.hamstring.broker.BrokerOptions;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,6 +14,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
@@ -48,11 +51,17 @@ public final class ThroughputMain implements Callable<Integer> {
   @Option(names = "--only", split = ",", description = "What to measure: ${COMPLETION-CANDIDATES}.")
   private List<Part> parts = List.of(Part.values());
 
-  @Option(names = "--lines", description = "Log lines per run (${DEFAULT-VALUE}).")
-  private int lines = 100_000;
+  @Option(names = "--lines", description = "Log lines per run (chain: 300,000; stages: 100,000).")
+  private Optional<Integer> linesOption = Optional.empty();
 
-  @Option(names = "--warm-up", description = "Warm-up lines (${DEFAULT-VALUE}).")
-  private int warmUp = 30_000;
+  @Option(names = "--warm-up", description = "Warm-up lines (chain: 1,000,000; stages: 30,000).")
+  private Optional<Integer> warmUpOption = Optional.empty();
+
+  @Option(
+      names = "--settings",
+      split = ",",
+      description = "The settings to compare: ${COMPLETION-CANDIDATES} (no look-back, and LZ4).")
+  private List<Tuning> tunings = List.of(Tuning.DEFAULT);
 
   @Option(names = "--runs", description = "Runs (${DEFAULT-VALUE}).")
   private int runs = 3;
@@ -87,36 +96,43 @@ public final class ThroughputMain implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    var builds = new ArrayList<>(List.of(new Build("", WorkerJvm.DEFAULT_POD)));
-    if (baseline != null) {
-      builds.add(new Build(BASELINE, WorkerJvm.DEFAULT_POD.withClassPath(baseline)));
-    }
-    for (int run = 0; run < runs; run++) {
-      for (var build : builds) {
-        measure(build, run);
+    var candidates = new ArrayList<ChainSettings>();
+    for (var tuning : tunings) {
+      var label = tuning.name().toLowerCase(Locale.ROOT) + ": ";
+      var jvm = WorkerJvm.DEFAULT_POD;
+      candidates.add(new ChainSettings(label, jvm, tuning, SHORT));
+      if (baseline != null) {
+        candidates.add(
+            new ChainSettings(BASELINE + label, jvm.withClassPath(baseline), tuning, SHORT));
       }
-      Collections.reverse(builds);
+    }
+    if (parts.contains(Part.CHAIN)) {
+      wholeChains(candidates);
+    }
+    if (parts.contains(Part.STAGES) || parts.contains(Part.LATENCY)) {
+      for (int run = 0; run < runs; run++) {
+        for (var build : candidates) {
+          measure(build, run);
+        }
+        Collections.reverse(candidates);
+      }
     }
     System.out.println("medians of " + runs + " runs:");
     figures.forEach(
-        (what, values) -> System.out.printf(Locale.ROOT, "%-60s %,10.0f%n", what, median(values)));
+        (what, values) -> System.out.printf(Locale.ROOT, "%-72s %,10.0f%n", what, median(values)));
     printRatios();
     return 0;
   }
 
   /** Each build gets a new broker, so that none finds a broker that has compiled its code. */
-  private void measure(Build build, int run) throws Exception {
+  private void measure(ChainSettings build, int run) throws Exception {
     var folder = logs.resolve(String.valueOf(System.currentTimeMillis()));
-    var options = BrokerOptions.forTests(folder.resolve("broker")).withJvmOptions(BROKER_JVM);
-    try (var kafka = BenchBroker.start(options);
+    try (var kafka = broker(folder);
         var feed = new LogLineProducer(kafka.servers());
         var groupProgress = new GroupProgress(kafka.servers())) {
       var testBench = new TestBench(kafka, feed, groupProgress, folder, build);
       if (parts.contains(Part.STAGES)) {
         eachStageAlone(testBench, run);
-      }
-      if (parts.contains(Part.CHAIN)) {
-        wholeChain(testBench, run);
       }
       if (parts.contains(Part.LATENCY)) {
         latency(testBench, run);
@@ -134,27 +150,24 @@ public final class ThroughputMain implements Callable<Integer> {
                     .mapToObj(run -> values.get(run) / others.get(run))
                     .toList();
             System.out.printf(
-                Locale.ROOT, "%-60s %10.2f times the baseline%n", what, median(ratios));
+                Locale.ROOT, "%-72s %10.2f times the baseline%n", what, median(ratios));
           }
         });
   }
-
-  /** The workers that are measured; the names of their figures begin with {@code label}. */
-  private record Build(String label, WorkerJvm jvm) {}
 
   private record TestBench(
       BenchBroker kafka,
       LogLineProducer feed,
       GroupProgress groupProgress,
       Path folder,
-      Build build) {}
+      ChainSettings build) {}
 
   private void eachStageAlone(TestBench testBench, int run) throws Exception {
     List<ConsumerRecord<byte[], byte[]>> before = null;
     for (var chainStage : ChainStage.values()) {
       try (var alone =
           StageChain.start(
-              testBench.kafka, testBench.build.jvm, testBench.folder, List.of(chainStage), SHORT)) {
+              testBench.kafka, testBench.build, testBench.folder, List.of(chainStage))) {
         if (before == null) {
           write(testBench, alone, run);
         } else {
@@ -162,39 +175,60 @@ public final class ThroughputMain implements Callable<Integer> {
         }
         alone.awaitDone(testBench.groupProgress);
         rate(
-            testBench.build.label + (chainStage.ordinal() + 1) + " " + chainStage.id() + " alone",
+            testBench.build.label() + (chainStage.ordinal() + 1) + " " + chainStage.id() + " alone",
             alone);
         before = testBench.groupProgress.records(alone.lastTopic());
       }
     }
   }
 
-  private void wholeChain(TestBench testBench, int run) throws Exception {
-    try (var stageChain = chain(testBench, SHORT)) {
-      write(testBench, stageChain, run);
-      stageChain.awaitDone(testBench.groupProgress);
-      rate(testBench.build.label + "7 whole chain", stageChain);
-      memory(testBench.build.label + "7 whole chain", stageChain);
-      audited(new RecordLineage(testBench.groupProgress, stageChain.topics()), warmUp + lines);
+  private void wholeChains(List<ChainSettings> candidates) throws IOException {
+    var folder = logs.resolve(String.valueOf(System.currentTimeMillis()));
+    try (var kafka = broker(folder);
+        var feed = new LogLineProducer(kafka.servers());
+        var groupProgress = new GroupProgress(kafka.servers())) {
+      new WarmChains(kafka, feed, groupProgress, this::note)
+          .measure(
+              candidates,
+              folder,
+              warmUpOption.orElse(1_000_000),
+              linesOption.orElse(300_000),
+              runs);
     }
+    // The topics hold several gigabytes.
+    MoreFiles.deleteRecursively(folder.resolve("broker"));
+  }
+
+  private static BenchBroker broker(Path folder) {
+    return BenchBroker.start(
+        BrokerOptions.forTests(folder.resolve("broker")).withJvmOptions(BROKER_JVM));
+  }
+
+  /** A single stage gets fewer lines, because its output is kept in memory for the next one. */
+  private int stageLines() {
+    return linesOption.orElse(100_000);
+  }
+
+  private int stageWarmUp() {
+    return warmUpOption.orElse(30_000);
   }
 
   private void write(TestBench testBench, StageChain stageChain, int run) {
-    var generated = LogLineProducer.generate(warmUp + lines, run);
+    var generated = LogLineProducer.generate(stageWarmUp() + stageLines(), run);
     testBench.feed.write(
-        stageChain.firstTopic(), StageChain.PARTITIONS, generated.subList(0, warmUp));
+        stageChain.firstTopic(), StageChain.PARTITIONS, generated.subList(0, stageWarmUp()));
     stageChain.awaitDone(testBench.groupProgress);
     stageChain.startMeasuring();
     testBench.feed.write(
         stageChain.firstTopic(),
         StageChain.PARTITIONS,
-        generated.subList(warmUp, generated.size()));
+        generated.subList(stageWarmUp(), generated.size()));
   }
 
   /** Copies records that contain the lines in equal shares. */
   private void copy(
       TestBench testBench, StageChain alone, List<ConsumerRecord<byte[], byte[]>> records) {
-    int first = (int) ((long) records.size() * warmUp / (warmUp + lines));
+    int first = (int) ((long) records.size() * stageWarmUp() / (stageWarmUp() + stageLines()));
     testBench.feed.copy(records.subList(0, first), alone.firstTopic());
     alone.awaitDone(testBench.groupProgress);
     alone.startMeasuring();
@@ -227,21 +261,20 @@ public final class ThroughputMain implements Callable<Integer> {
                 }
               });
       System.out.printf("at %d lines/s, batch timeout %s:%n", rate, batchTimeout);
-      memory(testBench.build.label + "at a steady rate", stageChain);
+      memory(testBench.build.label() + "at a steady rate", stageChain);
       percentiles(
-          testBench.build.label + "ms from a batch's newest line to its alert", sinceNewest);
+          testBench.build.label() + "ms from a batch's newest line to its alert", sinceNewest);
       percentiles(
-          testBench.build.label + "ms from a batch's oldest line to its alert", sinceOldest);
+          testBench.build.label() + "ms from a batch's oldest line to its alert", sinceOldest);
     }
   }
 
   private static StageChain chain(TestBench testBench, String batchTimeout) throws Exception {
     return StageChain.start(
         testBench.kafka,
-        testBench.build.jvm,
+        testBench.build.withBatchTimeout(batchTimeout),
         testBench.folder,
-        Arrays.asList(ChainStage.values()),
-        batchTimeout);
+        Arrays.asList(ChainStage.values()));
   }
 
   private static void audited(RecordLineage recordLineage, int lines) {
@@ -259,8 +292,8 @@ public final class ThroughputMain implements Callable<Integer> {
     double took = stageChain.elapsedSeconds();
     double used = stageChain.cpuTimes().stream().mapToLong(Duration::toNanos).sum() / 1e9;
     System.out.println("  CPU time of the workers and the broker: " + stageChain.cpuTimes());
-    note(what + ": lines per second", lines / took);
-    note(what + ": lines per second of CPU time", lines / used);
+    note(what + ": lines per second", stageLines() / took);
+    note(what + ": lines per second of CPU time", stageLines() / used);
   }
 
   private void memory(String what, StageChain stageChain) throws IOException {
@@ -279,7 +312,7 @@ public final class ThroughputMain implements Callable<Integer> {
   }
 
   private void note(String what, double value) {
-    System.out.printf(Locale.ROOT, "%-60s %,10.0f%n", what, value);
+    System.out.printf(Locale.ROOT, "%-72s %,10.0f%n", what, value);
     figures.computeIfAbsent(what, w -> new ArrayList<>()).add(value);
   }
 

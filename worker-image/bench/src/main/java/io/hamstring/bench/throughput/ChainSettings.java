@@ -1,0 +1,24 @@
+package io.hamstring.bench.throughput;
+
+import io.hamstring.bench.support.WorkerJvm;
+
+/**
+ * The workers that are measured, and their settings.
+ *
+ * @param label begins the names of their figures
+ * @param batchTimeout how long the collector collects lines
+ */
+record ChainSettings(String label, WorkerJvm jvm, Tuning tuning, String batchTimeout) {
+
+  enum Tuning {
+    DEFAULT,
+    /** The collector has {@code lookBackLines: 0}. */
+    NO_LOOK_BACK,
+    /** No look-back, and the workers compress with LZ4. */
+    SAMPLE
+  }
+
+  ChainSettings withBatchTimeout(String other) {
+    return new ChainSettings(label, jvm, tuning, other);
+  }
+}
