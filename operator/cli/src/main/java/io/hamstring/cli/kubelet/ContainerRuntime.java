@@ -9,7 +9,6 @@ import io.hamstring.broker.ChildProcess;
 import io.hamstring.cli.kubelet.PodEnvironment.MissingConfigException;
 import io.hamstring.contract.names.WorkerPodConstants;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Runs one container: its process and its probes. Used only on the kubelet's thread, except {@link
@@ -28,18 +27,14 @@ final class ContainerRuntime {
 
   private static final Duration CONFIG_RETRY = Duration.ofSeconds(1);
   private static final int SIGNAL_BASE = 128;
+  private static final String HEAP_SHARE = "-XX:MaxRAMPercentage=";
 
   /** A process that ran this long is restarted without a long delay. */
   private static final Duration STABLE_AFTER = Duration.ofMinutes(1);
 
-  /** An absolute or relative path with a file extension. */
-  private static final Pattern FILE = Pattern.compile("(/.+|[\\w./-]+)\\.\\w+");
-
-  /** How far below the folder with the files of images to look. */
-  private static final int MAX_DEPTH = 3;
-
   private final Container container;
   private final PodRuntime pod;
+  private final ImageFiles files;
   private ContainerState state = waiting("ContainerCreating", null);
   private ContainerState lastState = new ContainerState();
   private volatile ChildProcess process;
@@ -62,6 +57,9 @@ final class ContainerRuntime {
   ContainerRuntime(Container container, PodRuntime pod) {
     this.container = container;
     this.pod = pod;
+    // The worker's image has its own /app.
+    var copies = container.getCommand().isEmpty() ? null : pod.settings.imageFiles();
+    this.files = new ImageFiles(copies, pod.folder, container);
   }
 
   String name() {
@@ -168,7 +166,7 @@ final class ContainerRuntime {
       var variables = pod.environment.of(container);
       var builder =
           new ProcessBuilder(command(variables))
-              .directory(pod.folder.workingFolder(container).toFile())
+              .directory(files.workingFolder().toFile())
               .redirectErrorStream(true)
               .redirectOutput(pod.folder.log(name(), starts).toFile());
       builder.environment().clear();
@@ -204,7 +202,7 @@ final class ContainerRuntime {
         .build();
   }
 
-  List<String> command(Map<String, String> variables) throws IOException {
+  List<String> command(Map<String, String> variables) {
     var command = new ArrayList<String>();
     if (container.getCommand().isEmpty()) {
       if (!name().equals(WorkerPodConstants.CONTAINER)) {
@@ -213,54 +211,28 @@ final class ContainerRuntime {
                 + container.getImage()
                 + " is not pulled here; set the container's command");
       }
-      command.addAll(pod.settings.worker());
+      command.addAll(workerCommand(variables));
     }
-    for (var part : container.getCommand()) {
-      command.add(localFile(toLocalPaths(part, variables)));
-    }
-    for (var part : container.getArgs()) {
-      var argument = toLocalPaths(part, variables);
-      // After an interpreter alone, the first argument is its script.
-      boolean isScript = command.size() == 1 && !container.getCommand().isEmpty();
-      command.add(isScript ? copyOf(argument).orElse(argument) : argument);
+    for (var part : files.words()) {
+      var word = PodEnvironment.expandReferences(part, variables);
+      boolean canBeScript = command.size() < files.scriptWords();
+      command.add(
+          canBeScript ? files.script(word, pod::sidecarsOfPipelines) : files.toLocalPaths(word));
     }
     return command;
   }
 
-  /** Replaces a file of the image, such as a script, by its copy with the same name. */
-  private String localFile(String path) throws IOException {
-    var copy = copyOf(path);
-    if (copy.isEmpty() && path.startsWith("/") && isOnlyInImage(path)) {
-      throw new MissingConfigException(
-          "its command needs the file "
-              + path
-              + " of its image; put a copy beside the pipeline file, or correct the name. No file of that name is in or below "
-              + pod.settings.imageFiles());
+  /** As in the image, the JVM sizes its heap by the memory limit, and the user's share wins. */
+  private List<String> workerCommand(Map<String, String> variables) {
+    var command = new ArrayList<>(pod.settings.worker());
+    Optional.ofNullable(container.getResources())
+        .map(resources -> resources.getLimits().get("memory"))
+        .ifPresent(limit -> command.add(1, "-XX:MaxRAM=" + limit.getNumericalAmount().longValue()));
+    if (Stream.of("JDK_JAVA_OPTIONS", "JAVA_TOOL_OPTIONS")
+        .anyMatch(name -> variables.getOrDefault(name, "").contains(HEAP_SHARE))) {
+      command.removeIf(option -> option.startsWith(HEAP_SHARE));
     }
-    return copy.orElse(path);
-  }
-
-  private Optional<String> copyOf(String path) throws IOException {
-    var copies = pod.settings.imageFiles();
-    if (copies == null || !isOnlyInImage(path)) {
-      return Optional.empty();
-    }
-    try (var files = Files.walk(copies, MAX_DEPTH)) {
-      return files
-          .filter(file -> file.endsWith(Path.of(path).getFileName()))
-          .sorted()
-          .findFirst()
-          .map(Path::toString);
-    }
-  }
-
-  /** A relative path begins in the image's working directory. */
-  private static boolean isOnlyInImage(String path) {
-    return FILE.matcher(path).matches() && !(path.startsWith("/") && Files.exists(Path.of(path)));
-  }
-
-  private String toLocalPaths(String text, Map<String, String> variables) {
-    return pod.folder.toLocalPaths(PodEnvironment.expandReferences(text, variables), container);
+    return command;
   }
 
   private Map<String, String> environment(Map<String, String> variables) {
@@ -271,8 +243,7 @@ final class ContainerRuntime {
     // Otherwise Python holds back what a stage prints to a file.
     environment.put("PYTHONUNBUFFERED", "1");
     environment.put("HOSTNAME", pod.pod.getMetadata().getName());
-    variables.forEach(
-        (name, value) -> environment.put(name, pod.folder.toLocalPaths(value, container)));
+    variables.forEach((name, value) -> environment.put(name, files.toLocalPaths(value)));
     return environment;
   }
 

@@ -8,7 +8,7 @@ import java.util.List;
  * The settings of a {@link LocalKubelet}.
  *
  * @param folder folder for volumes and logs
- * @param worker the command that runs instead of the worker's image; other containers need a
+ * @param worker the Java command that runs instead of the worker's image; other containers need a
  *     command of their own
  * @param imageFiles folder with copies of the files that other images contain, or null
  * @param fixedRestartDelay how long after its end each container is restarted; null for a delay

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.PodStatusBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.cli.kubelet.PodEnvironment.MissingConfigException;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -45,6 +46,7 @@ final class PodRuntime {
 
   private final String startTime = timestamp(Instant.now());
   private final int firstSidecar;
+  private final KubernetesClient client;
 
   /** The end of the grace period; null until the pod is stopped. */
   private Instant killAt;
@@ -60,6 +62,7 @@ final class PodRuntime {
       Runnable wake) {
     this.pod = pod;
     this.podIp = podIp;
+    this.client = client;
     this.folder = new PodFolder(settings.folder(), pod);
     this.environment = PodEnvironment.of(pod, podIp, client);
     this.settings = settings;
@@ -76,6 +79,21 @@ final class PodRuntime {
         pod.getSpec().getContainers().stream(),
         pod.getSpec().getInitContainers().stream()
             .filter(container -> "Always".equals(container.getRestartPolicy())));
+  }
+
+  /** The sidecars of all stages in the pod's namespace, also of those without a pod so far. */
+  List<Container> sidecarsOfPipelines() {
+    var json = client.getKubernetesSerialization();
+    return client
+        .resources(HamstringPipeline.class)
+        .inNamespace(pod.getMetadata().getNamespace())
+        .list()
+        .getItems()
+        .stream()
+        .flatMap(pipeline -> pipeline.getSpec().stages.stream())
+        .filter(stage -> stage.processor != null && stage.processor.container != null)
+        .map(stage -> json.convertValue(stage.processor.container, Container.class))
+        .toList();
   }
 
   /** Time between SIGTERM and SIGKILL. */

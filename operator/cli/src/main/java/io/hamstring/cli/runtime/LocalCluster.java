@@ -126,7 +126,7 @@ public final class LocalCluster implements AutoCloseable {
     return List.of(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
         "-Xms32m",
-        "-Xmx256m",
+        "-XX:MaxRAMPercentage=66",
         "-XX:+UseSerialGC",
         "-XX:TieredStopAtLevel=1",
         "-XX:-UsePerfData",

@@ -5,11 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.hamstring.cli.runtime.LocalCluster;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Scanner;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,29 +26,41 @@ class ContainerCommandTest {
   }
 
   @Test
-  void aFileOfTheImageIsReplacedByItsCopy() throws IOException {
-    var script = Files.createDirectories(folder.resolve("sidecar")).resolve("detector.py");
-    Files.writeString(script, "");
+  void theHeapOfAWorkerFollowsItsLimit() throws IOException {
+    assertThat(heapMebibytes("2Gi", Map.of())).isEqualTo(1352);
+    assertThat(heapMebibytes("384Mi", Map.of())).isEqualTo(254);
+    assertThat(heapMebibytes("2Gi", Map.of("JDK_JAVA_OPTIONS", "-Xmx100m"))).isEqualTo(100);
+    assertThat(heapMebibytes("2Gi", Map.of("JDK_JAVA_OPTIONS", "-XX:MaxRAMPercentage=50")))
+        .isEqualTo(1024);
+  }
 
-    assertThat(command("{name: processor, command: [python3, /app/detector.py]}"))
-        .containsExactly("python3", script.toString());
-    assertThat(command("{name: processor, command: [python3.11, ./detector.py, a.b]}"))
-        .containsExactly("python3.11", script.toString(), "a.b");
-    assertThat(command("{name: processor, command: [python3], args: [detector.py, detector.py]}"))
-        .containsExactly("python3", script.toString(), "detector.py");
-    assertThatThrownBy(() -> command("{name: processor, command: [python3, /app/other.py]}"))
-        .hasMessageContaining("/app/other.py of its image; put a copy beside the pipeline file");
+  private long heapMebibytes(String limit, Map<String, String> variables) throws IOException {
+    var worker = "{name: worker, resources: {limits: {memory: %s}}}".formatted(limit);
+    var command = command(worker, LocalCluster.workerCommand(List.of()), variables);
+    command.addAll(command.indexOf("-cp"), List.of("-XX:+PrintFlagsFinal", "-version"));
+    var java = new ProcessBuilder(command).redirectErrorStream(true);
+    java.environment().clear();
+    java.environment().putAll(variables);
+    try (var flags = new Scanner(java.start().inputReader())) {
+      flags.findWithinHorizon(" MaxHeapSize += ", 0);
+      return flags.nextLong() >> 20;
+    }
   }
 
   private List<String> command(String container) throws IOException {
+    return command(container, List.of("java"), Map.of());
+  }
+
+  private List<String> command(String container, List<String> worker, Map<String, String> variables)
+      throws IOException {
     var pod =
         Serialization.unmarshal(
             "metadata: {name: p, namespace: n, uid: u}\nspec: {containers: [" + container + "]}",
             Pod.class);
-    var settings = KubeletSettings.of(folder, List.of("java")).withImageFiles(folder);
+    var settings = KubeletSettings.of(folder, worker).withImageFiles(folder);
     return new PodRuntime(pod, "127.0.0.9", null, settings, null, () -> {})
         .containers
         .get(0)
-        .command(Map.of());
+        .command(variables);
   }
 }

@@ -1,0 +1,168 @@
+package io.hamstring.cli.kubelet;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.hamstring.cli.kubelet.PodEnvironment.MissingConfigException;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Finds the local copies of the files in a container's image. Its mounts hide the image.
+ *
+ * @param folder stands for the image's {@code /app}; null if there are no copies
+ */
+record ImageFiles(Path folder, PodFolder pod, Container container) {
+
+  private static final Path APP = Path.of("/app");
+  private static final Pattern BELOW_APP = Pattern.compile("(?<=^|[=:,])/app(/[^:,]*)?(?=$|[:,])");
+
+  /** An absolute or relative path with a file extension. */
+  private static final Pattern FILE = Pattern.compile("(/.+|[\\w./-]+)\\.\\w+");
+
+  private static final Set<String> NOT_SEARCHED = Set.of("node_modules", ".venv", ".git");
+  private static final int MAX_DEPTH = 3;
+
+  /** Replaces the paths of mounts, and the paths below {@code /app} that have a copy. */
+  String toLocalPaths(String text) {
+    return BELOW_APP
+        .matcher(pod.toLocalPaths(text, container))
+        .replaceAll(
+            match ->
+                Matcher.quoteReplacement(
+                    exactCopy(inImage(match.group())).map(Path::toString).orElse(match.group())));
+  }
+
+  /** An empty folder of the pod, unless {@code workingDir} is mounted or has a copy. */
+  Path workingFolder() throws IOException {
+    if (container.getWorkingDir() == null) {
+      return pod.workingFolder(container);
+    }
+    var path = inImage(".");
+    return isMounted(path)
+        ? Files.createDirectories(Path.of(pod.toLocalPaths(path.toString(), container)))
+        : exactCopy(path).orElse(pod.workingFolder(container));
+  }
+
+  /** The command, followed by its arguments. */
+  List<String> words() {
+    return Stream.concat(container.getCommand().stream(), container.getArgs().stream()).toList();
+  }
+
+  /** So many of the first words can be scripts: after an interpreter alone, one argument too. */
+  int scriptWords() {
+    return container.getCommand().size() == 1 ? 2 : container.getCommand().size();
+  }
+
+  /**
+   * Returns the local form of a word that can be a script.
+   *
+   * @param sidecars those of all stages, so that no stage runs the script of another one
+   * @throws MissingConfigException if it is not clear which file is meant
+   */
+  String script(String word, Supplier<List<Container>> sidecars) {
+    var copies = copiesOf(word);
+    if (copies.isEmpty()) {
+      if (word.startsWith("/") && isOfImage(word) && container.getCommand().contains(word)) {
+        throw new MissingConfigException(
+            "its command needs the file %s of its image; put a copy beside the pipeline file, or correct the name. No file of that name is in or below %s"
+                .formatted(word, folder));
+      }
+      return toLocalPaths(word);
+    }
+    if (copies.size() > 1) {
+      throw unclear("%s can be %s or %s".formatted(word, copies.get(0), copies.get(1)));
+    }
+    if (exactCopy(inImage(word)).isEmpty()) {
+      sidecars
+          .get()
+          .forEach(
+              other ->
+                  new ImageFiles(folder, pod, other)
+                      .requireNoOtherPath(inImage(word), copies.get(0)));
+    }
+    return copies.get(0).toString();
+  }
+
+  private void requireNoOtherPath(Path path, Path copy) {
+    for (var word : words()) {
+      if (copiesOf(word).equals(List.of(copy)) && !inImage(word).equals(path)) {
+        throw unclear("%s and %s would both be %s".formatted(path, inImage(word), copy));
+      }
+    }
+  }
+
+  private MissingConfigException unclear(String problem) {
+    return new MissingConfigException(
+        "%s; give each script the same path below /app in the command as it has below %s"
+            .formatted(problem, folder));
+  }
+
+  private List<Path> copiesOf(String word) {
+    if (folder == null || !isOfImage(word)) {
+      return List.of();
+    }
+    return exactCopy(inImage(word)).map(List::of).orElseGet(() -> search(inImage(word)));
+  }
+
+  /** A program of this machine, such as /usr/bin/python3.11, needs no copy. */
+  private boolean isOfImage(String word) {
+    return FILE.matcher(word).matches()
+        && !isMounted(inImage(word))
+        && !(word.startsWith("/") && Files.exists(Path.of(word)));
+  }
+
+  private boolean isMounted(Path path) {
+    return container.getVolumeMounts().stream()
+        .anyMatch(mount -> path.startsWith(mount.getMountPath()));
+  }
+
+  private Path inImage(String path) {
+    return APP.resolve(Objects.requireNonNullElse(container.getWorkingDir(), ""))
+        .resolve(path)
+        .normalize();
+  }
+
+  private Optional<Path> exactCopy(Path path) {
+    return folder == null || !path.startsWith(APP)
+        ? Optional.empty()
+        : Optional.of(folder.resolve(APP.relativize(path))).filter(Files::exists);
+  }
+
+  /** The files that share the longest end with this path. */
+  private List<Path> search(Path path) {
+    var files = filesIn(folder.toFile(), MAX_DEPTH).sorted().toList();
+    for (int first = 0; first < path.getNameCount(); first++) {
+      var end = path.subpath(first, path.getNameCount());
+      var matches = files.stream().filter(file -> folder.relativize(file).endsWith(end)).toList();
+      if (!matches.isEmpty()) {
+        return matches;
+      }
+    }
+    return List.of();
+  }
+
+  private static Stream<Path> filesIn(File parent, int depth) {
+    return Stream.ofNullable(depth == 0 ? null : parent.listFiles(ImageFiles::isSearched))
+        .flatMap(Stream::of)
+        .flatMap(
+            file ->
+                Files.isDirectory(file.toPath(), LinkOption.NOFOLLOW_LINKS)
+                    ? filesIn(file, depth - 1)
+                    : Stream.of(file.toPath()));
+  }
+
+  /** A virtual environment of Python can have any name. */
+  private static boolean isSearched(File file) {
+    return !NOT_SEARCHED.contains(file.getName()) && !new File(file, "pyvenv.cfg").exists();
+  }
+}
