@@ -74,7 +74,7 @@ public final class WorkerMain implements Callable<Integer> {
           .run()
           .code();
     } catch (InvalidSettingsException invalid) {
-      LOG.error("the configuration is invalid: {}", invalid.getMessage());
+      LOG.error("the configuration is invalid: {}", invalid.getMessage(), invalid.getCause());
       pod.writeTerminationMessage(null, invalid.getMessage());
       return ExitCode.MISCONFIGURED.code();
     }

@@ -18,6 +18,14 @@ record WorkerLogParser(StageConsole console, Path log) implements Consumer<Strin
   private static final Pattern NOT_THE_USERS =
       Pattern.compile(
           "(io\\.hamstring|io\\.micrometer|org\\.apache\\.kafka|picocli|java|jdk|sun)\\.");
+  private static final String FAILED_START = "the configuration is invalid";
+  private static final Pattern CLASH =
+      Pattern.compile(
+          "java\\.lang\\.(NoSuchMethod|NoSuchField|AbstractMethod|IncompatibleClassChange|Verify)Error");
+  private static final String CLASH_REMEDY =
+      "Two versions of a library seem to clash. If the worker has that library, its version wins."
+          + " Update your dependency that calls it, or relocate the library with"
+          + " maven-shade-plugin; see operator/docs/deploy-stage.md#a-clash-of-libraries";
   private static final int MAX_FRAMES = 10;
   private static final int MAX_CAUSES = 5;
 
@@ -32,7 +40,11 @@ record WorkerLogParser(StageConsole console, Path log) implements Consumer<Strin
     boolean isOfUser = isOfUser(entry.path("loggerName"));
     if (entry.hasNonNull("throwable")) {
       showException(
-          message, entry.get("throwable"), isOfUser || message.startsWith("the record at"));
+          message,
+          entry.get("throwable"),
+          isOfUser || message.startsWith("the record at") || message.startsWith(FAILED_START));
+    } else if (message.startsWith(FAILED_START)) {
+      console.exception(List.of(message), List.of(message), log);
     } else if (isOfUser) {
       console.line(entry.path("level").asText() + " " + message, log);
     }
@@ -61,6 +73,9 @@ record WorkerLogParser(StageConsole console, Path log) implements Consumer<Strin
       text.addAll(frames(cause));
       origin.add(type);
       origin.addAll(frames(cause));
+    }
+    if (origin.stream().anyMatch(CLASH.asMatchPredicate())) {
+      text.add(CLASH_REMEDY);
     }
     if (hasFrames || isOfStage) {
       console.exception(origin, hasFrames ? text : List.of(message), log);

@@ -122,6 +122,24 @@ class StageLogsTest {
             "a | (shown once; see " + folder.resolve("worker-0.log") + ")");
   }
 
+  @Test
+  void theReasonOfAFailedStartIsShownOnce() throws IOException {
+    var message = "the configuration is invalid: config: greeting is missing";
+
+    append("worker-0.log", entry("io.hamstring.worker.WorkerMain", message, null).repeat(2));
+
+    assertThat(shown).containsOnlyOnce("a | " + message);
+  }
+
+  @Test
+  void aClashOfLibrariesIsShownWithItsRemedy() throws IOException {
+    var thrown = new IllegalStateException(new NoSuchMethodError("org.yaml.Parser.<init>()"));
+
+    append("worker-0.log", entry("io.hamstring.worker", "the record at 3 waits", thrown));
+
+    assertThat(String.join("\n", shown)).contains("org.yaml.Parser", "relocate");
+  }
+
   private static String entry(String logger, String message, Throwable thrown) {
     var event =
         new LoggingEvent(

@@ -141,10 +141,18 @@ public record StageProcessorFactory(ClassLoader classLoader, Clock clock, Path s
       throw invalidClassName(
           className + " must be a public class with a public constructor without arguments");
     } catch (InvocationTargetException e) {
-      throw invalidClassName(className + " failed in its constructor: " + e.getCause());
+      throw failedClass(className + " failed in its constructor", e.getCause());
     } catch (LinkageError e) {
-      throw invalidClassName(className + " cannot be loaded: " + e);
+      throw failedClass(className + " cannot be loaded", e);
     }
+  }
+
+  private static InvalidSettingsException failedClass(String what, Throwable thrown) {
+    boolean isWrapper = thrown instanceof ExceptionInInitializerError && thrown.getCause() != null;
+    var cause = isWrapper ? thrown.getCause() : thrown;
+    var invalid = invalidClassName(what + ": " + cause);
+    invalid.initCause(cause);
+    return invalid;
   }
 
   private static InvalidSettingsException invalidClassName(String reason) {

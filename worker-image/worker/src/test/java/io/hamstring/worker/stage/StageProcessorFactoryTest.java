@@ -144,6 +144,7 @@ class StageProcessorFactoryTest {
           java.lang.String                                    | must implement io.hamstring.stage.RecordProcessor or
           io.hamstring.worker.stage.StageProcessorFactoryTest$NoWay    | a public constructor without arguments
           io.hamstring.worker.stage.StageProcessorFactoryTest$Failing  | failed in its constructor: java.lang.Ill
+          io.hamstring.worker.stage.StageProcessorFactoryTest$Static   | cannot be loaded: java.lang.NumberFormatException
           io.hamstring.worker.stage.StageProcessorFactoryTest$Single   | config: greeting is missing
           """)
   void anUnusableCustomClassIsReportedWithTheReason(String className, String why) {
@@ -216,6 +217,19 @@ class StageProcessorFactoryTest {
     public Failing() {
       throw new IllegalStateException("no model");
     }
+  }
+
+  public static final class Static extends Own {
+
+    static final int LIMIT = Integer.parseInt("none");
+  }
+
+  @Test
+  void theExceptionOfAConstructorIsKeptForTheLog() {
+    var settings = TestStageSettings.of(StageType.CUSTOM, Failing.class.getName(), Map.of(), OUT);
+
+    assertThatThrownBy(() -> TestProcessors.factory().create(settings))
+        .hasRootCauseMessage("no model");
   }
 
   @Test
