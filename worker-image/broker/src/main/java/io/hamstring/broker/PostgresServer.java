@@ -1,5 +1,6 @@
 package io.hamstring.broker;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -14,10 +15,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
- * A PostgreSQL server (the Debian package) on a free loopback port. Its data is in a temporary
- * folder until it is closed. PostgreSQL refuses to run as root, so root runs it as {@code nobody}.
+ * A PostgreSQL server on a free loopback port. Its data is in a temporary folder until it is
+ * closed. PostgreSQL refuses to run as root, so root runs it as {@code nobody}.
  */
 public final class PostgresServer extends DatabaseServer {
 
@@ -25,6 +27,7 @@ public final class PostgresServer extends DatabaseServer {
   public static final String USER = "postgres";
 
   private static final Path RELEASES = Path.of("/usr/lib/postgresql");
+  private static final String PATH = System.getenv().getOrDefault("PATH", "/usr/bin:/bin");
   private static final String UNPRIVILEGED_USER = "nobody";
   private static final boolean IS_ROOT = System.getProperty("user.name").equals("root");
   private static final Duration START_BOUND = Duration.ofSeconds(60);
@@ -49,16 +52,23 @@ public final class PostgresServer extends DatabaseServer {
     settings.put("dynamic_shared_memory_type", "mmap");
   }
 
-  /** The folder with the programs of the newest release, if one is installed. */
+  /** The folder with the programs of Debian's newest release, or else the first in PATH. */
   public static Optional<Path> programs() {
-    try (var releases = Files.list(RELEASES)) {
-      return releases
-          .map(release -> release.resolve("bin"))
-          .filter(programs -> Files.isExecutable(programs.resolve("initdb")))
-          .max(Comparator.naturalOrder());
-    } catch (IOException notInstalled) {
-      return Optional.empty();
-    }
+    return programs(RELEASES, PATH);
+  }
+
+  static Optional<Path> programs(Path debian, String path) {
+    var releases =
+        Stream.ofNullable(debian.toFile().listFiles())
+            .flatMap(Stream::of)
+            .map(release -> release.toPath().resolve("bin"))
+            .sorted(Comparator.reverseOrder());
+    // A package of the client alone can have initdb too.
+    return Stream.concat(releases, Stream.of(path.split(File.pathSeparator)).map(Path::of))
+        .filter(programs -> Files.isExecutable(programs.resolve("initdb")))
+        .filter(programs -> Files.isExecutable(programs.resolve("postgres")))
+        .map(Path::toAbsolutePath)
+        .findFirst();
   }
 
   /** Adds a setting, such as {@code fsync}, for the next start. */
@@ -203,7 +213,7 @@ public final class PostgresServer extends DatabaseServer {
     var words = new ArrayList<String>();
     if (IS_ROOT) {
       words.addAll(
-          List.of("setpriv", "--reuid=" + UNPRIVILEGED_USER, "--regid=nogroup", "--clear-groups"));
+          List.of("setpriv", "--reuid=" + UNPRIVILEGED_USER, "--regid=65534", "--clear-groups"));
     }
     var programs = programs().orElseThrow(() -> new IOException("PostgreSQL is not installed"));
     words.add(programs.resolve(program).toString());
@@ -219,7 +229,9 @@ public final class PostgresServer extends DatabaseServer {
     environment.put("PGPASSWORD", password);
     environment.put("PGCLIENTENCODING", "UTF8");
     environment.put("PGOPTIONS", "-c client_min_messages=warning");
-    environment.put("PATH", System.getenv().getOrDefault("PATH", "/usr/bin:/bin"));
+    // On macOS, the server does not start without a locale.
+    environment.put("LC_ALL", "C");
+    environment.put("PATH", PATH);
     return command;
   }
 

@@ -171,7 +171,8 @@ public final class RunOptions {
     } else if (!Files.isRegularFile(postgres)) {
       throw usage("--postgres must be a file with SQL statements: " + postgres);
     } else if (PostgresServer.programs().isEmpty()) {
-      throw usage("--postgres needs PostgreSQL; on Debian, install the package postgresql");
+      throw usage(
+          "--postgres needs PostgreSQL; add the folder with initdb and postgres to PATH, or on Debian, install the package postgresql");
     }
   }
 
