@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The audit of a whole run, written to the report file as JSON.
@@ -158,8 +159,13 @@ public record AuditReport(
     new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT).writeValue(file.toFile(), this);
   }
 
-  /** Returns a table with a row for each stage, followed by reasons and examples. */
+  /** Returns the details, followed by the summary. */
   public List<String> lines() {
+    return Stream.concat(details().stream(), Stream.of(summary())).toList();
+  }
+
+  /** Returns a table with a row for each stage, followed by reasons and examples. */
+  public List<String> details() {
     var lines = new ArrayList<String>();
     int width = stages.stream().mapToInt(s -> s.name().length()).max().orElse(0);
     var row = "%-" + Math.max(width, "stage".length()) + "s  %-10s %9s %9s %9s %9s %7s %7s";
@@ -207,21 +213,24 @@ public record AuditReport(
           "monitoring rows: expected=%d rows=%d rowsFinal=%d"
               .formatted(sink.expected(), sink.rows(), sink.rowsFinal()));
     }
-    boolean hasDetector = alerts > 0 || stages.stream().anyMatch(s -> s.type().equals("detector"));
-    lines.add(
-        String.format(
-            Locale.ROOT,
-            "%d records in %.1f s%s: %s%s%s",
-            records,
-            seconds,
-            hasDetector ? ", " + alerts + " alerts" : "",
-            lost() + doubled() == 0
-                ? "no record is lost or duplicated"
-                : lost() + " lost, " + doubled() + " duplicated",
-            poisonRecords(DEAD_LETTERED, "went to a dead-letter topic"),
-            poisonRecords(SKIPPED, "failed and got skipped")));
     // Reasons and clients come from records.
     return lines.stream().map(PrintableText::of).toList();
+  }
+
+  /** Returns the result in one line, with the number of dead letters if there are any. */
+  public String summary() {
+    boolean hasDetector = alerts > 0 || stages.stream().anyMatch(s -> s.type().equals("detector"));
+    return String.format(
+        Locale.ROOT,
+        "%d records in %.1f s%s: %s%s%s",
+        records,
+        seconds,
+        hasDetector ? ", " + alerts + " alerts" : "",
+        lost() + doubled() == 0
+            ? "no record is lost or duplicated"
+            : lost() + " lost, " + doubled() + " duplicated",
+        poisonRecords(DEAD_LETTERED, "went to a dead-letter topic"),
+        poisonRecords(SKIPPED, "failed and got skipped"));
   }
 
   private String poisonRecords(String reason, String outcome) {

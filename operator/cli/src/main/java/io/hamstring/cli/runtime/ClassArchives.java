@@ -2,6 +2,8 @@ package io.hamstring.cli.runtime;
 
 import io.hamstring.broker.ChildProcess;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,17 +56,20 @@ record ClassArchives(Path folder) {
     if (isMissing(name)) {
       return mayWrite ? RECORD_QUIETLY : List.of();
     }
-    return folder == null || file(name).toFile().length() == 0
+    return folder == null
         ? List.of()
         : List.of("-XX:SharedArchiveFile=" + file(name), "-Xlog:cds*=off");
   }
 
   boolean isMissing(String name) {
-    return folder != null && Files.notExists(file(name));
+    return folder != null && file(name).toFile().length() == 0;
   }
 
   /** Lets running JVMs write the archives of these names, side by side. */
   void write(Map<String, Long> pids) {
+    // Each JVM announces its dump on its standard output, also this one.
+    var out = System.out;
+    System.setOut(new PrintStream(OutputStream.nullOutputStream()));
     try {
       Files.createDirectories(folder);
       deleteOldFolders();
@@ -77,6 +82,8 @@ record ClassArchives(Path folder) {
       }
     } catch (IOException failure) {
       LOG.warn("cannot write the class archives to {}", folder, failure);
+    } finally {
+      System.setOut(out);
     }
   }
 
@@ -88,7 +95,7 @@ record ClassArchives(Path folder) {
             .redirectOutput(ProcessBuilder.Redirect.DISCARD));
   }
 
-  /** A JVM must never see half of an archive. An empty one says that this JDK cannot write it. */
+  /** A JVM must never see half of an archive. After a failure, the next run tries again. */
   private void keep(String name, ChildProcess dump) throws IOException {
     var draft = draft(name);
     try {
@@ -97,8 +104,6 @@ record ClassArchives(Path folder) {
           content.force(true);
         }
         Files.move(draft, file(name), StandardCopyOption.ATOMIC_MOVE);
-      } else if (isMissing(name)) {
-        Files.createFile(file(name));
       }
     } finally {
       dump.kill();

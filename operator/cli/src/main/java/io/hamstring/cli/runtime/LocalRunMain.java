@@ -220,6 +220,7 @@ public final class LocalRunMain implements Callable<Integer> {
         cluster.startDatabase(options.postgres);
       }
       cluster.database().ifPresent(local -> local.addSecret(entries));
+      AuditReport report;
       try (var run = new PipelineRun(options, cluster, file, progressDisplay, sink, userKafka)) {
         printAddresses(cluster, file, run);
         if (sink != null) {
@@ -227,15 +228,17 @@ public final class LocalRunMain implements Callable<Integer> {
         }
         cluster.database().ifPresent(local -> out.println("postgres    " + local.address()));
         run.create(entries);
-        var status = feedAndAudit(cluster, run, input, sink, registry);
-        writeArchives(cluster, file);
-        return status;
+        report = feedAndAudit(cluster, run, input, sink, registry);
       } catch (RuntimeException e) {
         if (cluster.isShuttingDown()) {
           return ExitStatus.INTERRUPTED;
         }
         throw e;
       }
+      // The run no longer follows the logs, in which a worker announces its dump.
+      writeArchives(cluster, file);
+      out.println(report.summary());
+      return report.exactlyOnce() ? ExitStatus.OK : ExitStatus.FAILED;
     } catch (IOException | IllegalStateException e) {
       throw new RunFailedException(RunFolder.explain(String.valueOf(e.getMessage()), folder));
     }
@@ -270,7 +273,7 @@ public final class LocalRunMain implements Callable<Integer> {
     }
   }
 
-  private ExitStatus feedAndAudit(
+  private AuditReport feedAndAudit(
       LocalCluster cluster,
       PipelineRun run,
       RunInput input,
@@ -301,7 +304,8 @@ public final class LocalRunMain implements Callable<Integer> {
                   run.workerKiller().completed()),
               sink);
       cluster.database().ifPresent(local -> local.tables().forEach(out::println));
-      return write(report, cluster.folder(), run);
+      write(report, cluster.folder(), run);
+      return report;
     }
   }
 
@@ -325,9 +329,8 @@ public final class LocalRunMain implements Callable<Integer> {
         .map(line -> new ProducerRecord<>(topic, line));
   }
 
-  private ExitStatus write(AuditReport report, Path folder, PipelineRun run) throws IOException {
-    var lines = report.lines();
-    lines.forEach(out::println);
+  private void write(AuditReport report, Path folder, PipelineRun run) throws IOException {
+    report.details().forEach(out::println);
     run.processorLogs(report).forEach(log -> out.println("processor log: " + log));
     for (var file : Arrays.asList(folder.resolve("report.json"), options.report)) {
       if (file != null) {
@@ -338,8 +341,7 @@ public final class LocalRunMain implements Callable<Integer> {
     if (options.output != null) {
       out.println("output: " + options.output);
     }
-    out.println("page:   " + run.writePage(lines));
-    return report.exactlyOnce() ? ExitStatus.OK : ExitStatus.FAILED;
+    out.println("page:   " + run.writePage(report.lines()));
   }
 
   private void printAddresses(LocalCluster cluster, PipelineFile file, PipelineRun run) {

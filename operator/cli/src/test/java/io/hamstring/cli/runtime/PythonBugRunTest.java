@@ -53,7 +53,8 @@ class PythonBugRunTest {
         .contains("replays     left out", "totals rejected: 2", "totals | got {'cents': 0,")
         .containsOnlyOnce("order_totals.py\", line 3, in process")
         .containsOnlyOnce("totals | KeyError: 'cents'")
-        .doesNotContain("got {'cents': 2999,");
+        .doesNotContain("got {'cents': 2999,")
+        .endsWith("; 2 went to a dead-letter topic\n");
     var log = run.text().split("processor log: ", 2)[1].lines().findFirst().orElseThrow();
     assertThat(Path.of(log)).content(UTF_8).contains("got {'cents': 2999,", "KeyError: 'cents'");
   }
