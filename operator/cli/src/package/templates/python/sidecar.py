@@ -1,6 +1,6 @@
-"""The HTTP server through which a Hamstring worker calls a stage, one function call for each record.
+"""The HTTP server through which a Hamstring worker calls a stage, one function call for each record or batch.
 
-To renew this file, copy it from a project that "hamstring new DIR --language python" has just written.
+To update this file, copy it from a project that "hamstring new DIR --language python" has just written.
 """
 
 from __future__ import annotations
@@ -20,6 +20,7 @@ import time
 import traceback
 from binascii import a2b_base64, b2a_base64
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from copy import deepcopy
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from decimal import Decimal
@@ -177,11 +178,41 @@ class Output:
 
 
 Stage = Callable[[Record, Output], None]
+Batch = list[tuple[Record, Output]]  # records of one partition in their order, each with its own output
+BatchStage = Callable[[Batch], None]
+_Response = Optional[tuple[int, str]]  # the status and the body; None closes the connection
 
 
 def serve(stage: Stage) -> None:
-    """Answers the worker's requests until the process is stopped."""
+    """Calls the stage for each record, until the process is stopped."""
+    _serve(lambda request: _respond(request, stage))
 
+
+def serve_batches(stage: BatchStage) -> None:
+    """Calls a stage without state for each batch, until the process is stopped.
+
+    An exception discards all outputs of the call. The worker then halves the batch, until a record fails on its own.
+    """
+    _serve(lambda request: _respond_to_batch(request, stage))
+
+
+def run_batch(stage: BatchStage, records: Sequence[Record]) -> list[Output]:
+    """For tests: returns the output of each record. It halves a batch after Rejected, and raises other exceptions."""
+    batch = [(record, Output(record)) for record in deepcopy(records)]
+    try:
+        _call_batch(stage, batch)
+    except Rejected as rejection:
+        half = len(records) // 2
+        if half:
+            return run_batch(stage, records[:half]) + run_batch(stage, records[half:])
+        batch[0][1].reject(str(rejection))
+    for _, output in batch:
+        if output.rejection is not None:
+            output._sent.clear()
+    return [output for _, output in batch]
+
+
+def _serve(respond: Callable[[dict[str, Any]], _Response]) -> None:
     class Handler(BaseHTTPRequestHandler):
         protocol_version = "HTTP/1.1"  # one connection for all requests
         disable_nagle_algorithm = True
@@ -192,11 +223,14 @@ def serve(stage: Stage) -> None:
         def do_POST(self) -> None:
             body = self.rfile.read(int(self.headers["Content-Length"]))
             try:
-                status, text = _respond(json.loads(body), stage)
+                response = respond(json.loads(body))
             except Exception as failure:  # such as a destination that is no text; the worker finds the record
                 traceback.print_exc()
-                status, text = 500, repr(failure)
-            self.reply(status, text)
+                response = 500, repr(failure)
+            if response is None:
+                self.close_connection = True
+            else:
+                self.reply(*response)
 
         def reply(self, status: int, text: str) -> None:
             body = text.encode(errors="replace")
@@ -224,6 +258,38 @@ def _respond(request: dict[str, Any], stage: Stage) -> tuple[int, str]:
     if "stop" in result and "stopAfter" not in request:  # an older worker
         return 500 if result["stop"]["cause"] == "failed" else 503, result["stop"]["reason"]
     return 200, "".join(_JSON(result, 0))
+
+
+def _respond_to_batch(request: dict[str, Any], stage: BatchStage) -> _Response:
+    items = request["records"]
+    if "state" in items[0] or "stateBase64" in items[0]:
+        return 503, "a batch function has no state; set config.sidecar.state to false, or use serve"
+    if len(items) == 1:  # only then may a failure name its record
+        return _respond(request, lambda record, output: _call_batch(stage, [(record, output)]))
+    result = _Answer(request)
+    has_topics = bool(request["outputTopics"])
+    batch = [(record, Output(record, has_topics)) for record in map(result.record_of, items) if record is not None]
+    try:
+        _call_batch(stage, batch)
+    except Rejected as rejection:
+        return 422, str(rejection)
+    except Exception as failure:
+        if not isinstance(failure, Unavailable):
+            _print_once(type(failure).__qualname__, _location(failure))
+        cause, reason = _describe(failure)
+        if cause == "unavailable":
+            return 503, reason
+        # Without a response, the worker also learns that a batch of this size may be too slow.
+        return None if cause == "undecided" or _try_later(failure) else (500, reason)
+    for item, (record, output) in zip(items, batch):
+        result.add(item, record.key, output)
+    return 200, "".join(_JSON(result.fields, 0))
+
+
+def _call_batch(stage: BatchStage, batch: Batch) -> None:
+    stage(list(batch))  # the stage may sort or empty its list
+    if any(output._state is not None for _, output in batch):
+        raise Unavailable("a batch function cannot call set_state; use serve, and set config.sidecar.state to true")
 
 
 def answer(request: dict[str, Any], stage: Stage) -> dict[str, Any]:
@@ -316,13 +382,13 @@ class _Answer:
         if len(outputs) == count:
             self.fields["drops"].append({"id": record_id, "rule": "no output"})
         if output._state is not None:
-            state, time_to_live, millis = output._state
+            state, time_to_live, lifetime = output._state
             change = {"id": record_id, "valueBase64": self._base64(state)}
             if time_to_live is not None:
                 change["timeToLive"] = time_to_live
             self.fields["states"].append(change)
             if key is not None:
-                self._changes[key] = (state, item["timestamp"] + millis)
+                self._changes[key] = (state, item["timestamp"] + lifetime)
 
     def _base64(self, data: bytes | None) -> str | None:
         if data is None:
@@ -357,7 +423,8 @@ def _print_once(_exception: str, _location: str) -> None:
 def _location(failure: Exception) -> str:
     """The last line of the stage's own code, which is in the folder of its function or of this file."""
     lines = [(frame.f_code.co_filename, number) for frame, number in traceback.walk_tb(failure.__traceback__)]
-    folders = tuple(os.path.dirname(file) + os.sep for file, _ in lines[:2])
+    files = list(dict.fromkeys(file for file, _ in lines))
+    folders = tuple(os.path.dirname(file) + os.sep for file in files[:2])
     for file, number in reversed(lines):
         if file.startswith(folders) and file != lines[0][0] and "-packages" + os.sep not in file:
             return f"{os.path.basename(file)}:{number}"
@@ -419,9 +486,11 @@ def _refuse(constant: str) -> NoReturn:
 def _json_encoder() -> Callable[[Any, int], Iterable[str]]:
     """json.dumps builds an encoder for each value, which takes longer than encoding a small one."""
     plain = json.JSONEncoder(separators=(",", ":"), allow_nan=False)
+    internals: Any = json.encoder
     try:
-        quote = json.encoder.encode_basestring_ascii
-        return json.encoder.c_make_encoder(None, plain.default, quote, None, ":", ",", False, False, False)
+        quote = internals.encode_basestring_ascii
+        make: Callable[..., Callable[[Any, int], Iterable[str]]] = internals.c_make_encoder
+        return make(None, plain.default, quote, None, ":", ",", False, False, False)
     except (AttributeError, TypeError):  # another implementation of Python
         return lambda value, _: plain.iterencode(value)
 
@@ -512,8 +581,9 @@ def _header_list(headers: Headers) -> list[Header]:
 
 
 def _millis(given: int | datetime) -> int:
-    is_aware = isinstance(given, datetime) and given.utcoffset() is not None
-    millis = round(given.timestamp() * 1_000_000) // 1_000 if is_aware else given
+    millis = given
+    if isinstance(given, datetime) and given.utcoffset() is not None:
+        millis = round(given.timestamp() * 1_000_000) // 1_000
     if type(millis) is not int or not 0 <= millis < 2**63:
         raise ValueError(f"timestamp is {given!r}; use whole milliseconds since 1970, or a datetime with a time zone")
     return millis
