@@ -49,6 +49,29 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <!-- Otherwise a library that you have updated or removed would stay in target/dependency. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-clean-plugin</artifactId>
+        <version>3.5.0</version>
+        <executions>
+          <execution>
+            <id>old-libraries</id>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <phase>initialize</phase>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}/dependency</directory>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Copies your libraries to target/dependency, for the local run and the image. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

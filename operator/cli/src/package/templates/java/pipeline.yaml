@@ -21,6 +21,8 @@ spec:
         className: org.example.OrderTotals
       onPoison:
         deadLetterTopic: invalid-orders
+        # After this many dead letters in a row, a partition waits: then the stage is probably wrong, not the records.
+        maxConsecutive: 100
         # A parse error, a null pointer or the like makes its record a dead letter at once.
         # So if your stage calls a service, check its status before you parse its answer.
         rejectDataErrors: true

@@ -63,6 +63,28 @@
         <artifactId>maven-jar-plugin</artifactId>
         <version>3.5.0</version>
       </plugin>
+      <!-- Otherwise a library that you have updated or removed would stay in target/dependency. -->
+      <plugin>
+        <artifactId>maven-clean-plugin</artifactId>
+        <version>3.5.0</version>
+        <executions>
+          <execution>
+            <id>old-libraries</id>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <phase>initialize</phase>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}/dependency</directory>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Copies your libraries to target/dependency, for the local run and the image. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>

@@ -19,9 +19,10 @@ spec:
         topics: [customer-totals]
       processor:
         container:
-          # Only a cluster needs the image; see Dockerfile. "hamstring run" finds the script in this folder.
+          # Only a cluster needs the image; see Dockerfile. For "hamstring run", /app is this folder.
           image: registry.example/team/@name@:1
           command: [python3, /app/order_totals.py]
+          workingDir: /app
           # The container stops only after the worker has finished. On Kubernetes 1.28, remove this line.
           restartPolicy: Always
           resources:
@@ -33,6 +34,8 @@ spec:
           state: true
       onPoison:
         deadLetterTopic: invalid-orders
+        # After this many dead letters in a row, a partition waits: then the stage is probably wrong, not the records.
+        maxConsecutive: 100
         # A parse error, a KeyError or the like makes its record a dead letter at once.
         # So if your stage calls a service, check its status before you parse its answer.
         rejectDataErrors: true
