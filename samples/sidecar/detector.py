@@ -8,10 +8,10 @@ class Detector(BaseHTTPRequestHandler):
     protocol_version = "HTTP/1.1"  # one connection for all batches
     disable_nagle_algorithm = True
 
-    def do_GET(self):
+    def do_GET(self) -> None:
         self.answer(200 if self.path == "/ready" else 404, {})
 
-    def do_POST(self):
+    def do_POST(self) -> None:
         request = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
         answer = {"requestId": request["requestId"], "outputs": [], "drops": [], "rejections": []}
         for record in request["records"]:
@@ -27,14 +27,14 @@ class Detector(BaseHTTPRequestHandler):
                 answer["drops"].append({"id": record["id"], "rule": "few digits"})
         self.answer(200, answer)
 
-    def answer(self, status, body):
+    def answer(self, status: int, body: object) -> None:
         text = json.dumps(body).encode()
         self.send_response(status)
         self.send_header("Content-Length", str(len(text)))
         self.end_headers()
         self.wfile.write(text)
 
-    def log_request(self, *_):
+    def log_request(self, *_: object) -> None:
         pass  # the worker reports failures
 
 signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))  # the first process of a container would ignore it

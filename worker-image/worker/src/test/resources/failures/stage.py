@@ -35,12 +35,19 @@ def copy(record: sidecar.Record, output: sidecar.Output, count: int = 0) -> None
     elif ending == "MALFORMED":
         json.loads("-")
     elif ending == "TRY_LATER":
-        urllib.request.build_opener(urllib.request.ProxyHandler({})).open(dict(record.headers)["busy"].decode())
+        url = dict(record.headers)["busy"]
+        assert url is not None
+        urllib.request.build_opener(urllib.request.ProxyHandler({})).open(url.decode())
     elif ending == "OVERSIZED":
         output.send(record.key, OVERSIZED)
     elif ending != "OK":
         failures = {"TIMED_OUT": socket.timeout, "UNDECIDED": socket.timeout, "REFUSED": ConnectionRefusedError}
         raise failures.get(ending, ValueError)(REASON)
+
+
+def copy_batch(batch: sidecar.Batch) -> None:
+    for record, output in batch:
+        copy(record, output)
 
 
 def count(record: sidecar.Record, output: sidecar.Output) -> None:
