@@ -17,6 +17,7 @@ import java.util.OptionalInt;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -87,6 +88,27 @@ class RandomStageLifeTest {
         throw new AssertionError(
             "seed %d after %s%n%s".formatted(seed, run.history, run.stage.plan), failed);
       }
+    }
+  }
+
+  /** Seeds rarely find this: each of four bad workers has to wait for its successor's node. */
+  @ParameterizedTest
+  @EnumSource(
+      mode = EnumSource.Mode.EXCLUDE,
+      names = {"GOOD", "FILTERING"})
+  void secondBadVersionOnSlowNodesStaysBelowTheCeiling(Behaviour second) {
+    var stage = new SimulatedStage(OptionalInt.of(4)).run(60);
+    stage.traffic = Traffic.NONE;
+    stage.edit(Behaviour.HANGING);
+    assertThat(stage.run(300).pods()).noneMatch(SimulatedPod::works);
+
+    stage.waitForNode = Duration.ofMinutes(3);
+    stage.traffic = Traffic.OUT_OF_REACH;
+    stage.edit(second);
+    var deadline = stage.now.plus(OUTAGE_CEILING);
+    while (stage.pods().stream().noneMatch(SimulatedPod::works)) {
+      assertThat(stage.now).isBefore(deadline);
+      stage.step();
     }
   }
 
