@@ -8,6 +8,9 @@ metadata:
 spec:
   kafka:
     bootstrapServers: kafka-bootstrap:9092
+    # Each stage writes the lines again, so compression saves most of the disk space.
+    producerConfig:
+      compression.type: lz4
     topics:
       partitions: 6
       replicationFactor: 1

@@ -8,6 +8,8 @@ metadata:
 spec:
   kafka:
     bootstrapServers: kafka-bootstrap:9092
+    producerConfig:
+      compression.type: lz4
   stages:
     - name: logserver
       type: logserver
@@ -17,6 +19,8 @@ spec:
         stages: [logserver]
       outputs:
         topics: [dns-batches]
+      config:
+        lookBackLines: 0
   monitoring:
     clickhouse:
       url: http://clickhouse:8123

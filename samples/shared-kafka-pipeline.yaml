@@ -19,6 +19,8 @@ spec:
       clientSecret: {name: team-b-oauth, key: client-secret}
     topics:
       prefix: team-b.
+    producerConfig:
+      compression.type: lz4
   # An identity at the cloud provider for the workers.
   serviceAccount:
     annotations:
@@ -44,6 +46,8 @@ spec:
         stages: [logserver]
       outputs:
         topics: [team-b.dns-batches]
+      config:
+        lookBackLines: 0
     - name: detector
       type: detector
       inputs:

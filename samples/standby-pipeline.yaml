@@ -7,6 +7,8 @@ metadata:
 spec:
   kafka:
     bootstrapServers: kafka-bootstrap:9092
+    producerConfig:
+      compression.type: lz4
     groupProtocol: consumer
     topics:
       partitions: 6
@@ -20,3 +22,5 @@ spec:
         topics: [pipeline-logserver_to_collector]
       outputs:
         topics: [pipeline-batch_sender_to_prefilter]
+      config:
+        lookBackLines: 0

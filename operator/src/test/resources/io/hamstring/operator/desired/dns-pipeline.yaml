@@ -29,7 +29,7 @@ metadata:
     app.kubernetes.io/instance: "dns"
     app.kubernetes.io/managed-by: "hamstring-operator"
     app.kubernetes.io/name: "hamstring-worker"
-  name: "dns-logserver.f1a5a9e43b"
+  name: "dns-logserver.c514fb7458"
   namespace: "security"
   ownerReferences:
   - apiVersion: "hamstring.io/v1alpha1"
@@ -53,7 +53,8 @@ data:
         transaction_timeout_ms: 30000
         transaction_api_timeout_seconds: 15
         message_timeout_ms: 20000
-        config: {}
+        config:
+          compression.type: "lz4"
       kafka_transaction_batch:
         size: 50
         timeout_ms: 50
@@ -117,7 +118,7 @@ spec:
   template:
     metadata:
       annotations:
-        hamstring.io/config-hash: "f1a5a9e43b882357"
+        hamstring.io/config-hash: "c514fb7458aa5867"
       labels:
         app.kubernetes.io/component: "logserver"
         app.kubernetes.io/instance: "dns"
@@ -238,7 +239,7 @@ spec:
         tolerationSeconds: 15
       volumes:
       - configMap:
-          name: "dns-logserver.f1a5a9e43b"
+          name: "dns-logserver.c514fb7458"
         name: "config"
       - configMap:
           name: "dns-logserver.rollout"
@@ -287,7 +288,7 @@ metadata:
     app.kubernetes.io/instance: "dns"
     app.kubernetes.io/managed-by: "hamstring-operator"
     app.kubernetes.io/name: "hamstring-worker"
-  name: "dns-dga-collector.b208dbad19"
+  name: "dns-dga-collector.dddc41b442"
   namespace: "security"
   ownerReferences:
   - apiVersion: "hamstring.io/v1alpha1"
@@ -311,7 +312,8 @@ data:
         transaction_timeout_ms: 30000
         transaction_api_timeout_seconds: 15
         message_timeout_ms: 20000
-        config: {}
+        config:
+          compression.type: "lz4"
       kafka_transaction_batch:
         size: 50
         timeout_ms: 50
@@ -378,7 +380,7 @@ spec:
   template:
     metadata:
       annotations:
-        hamstring.io/config-hash: "b208dbad1989dc6b"
+        hamstring.io/config-hash: "dddc41b4427a59cb"
       labels:
         app.kubernetes.io/component: "dga-collector"
         app.kubernetes.io/instance: "dns"
@@ -499,7 +501,7 @@ spec:
         tolerationSeconds: 15
       volumes:
       - configMap:
-          name: "dns-dga-collector.b208dbad19"
+          name: "dns-dga-collector.dddc41b442"
         name: "config"
       - configMap:
           name: "dns-dga-collector.rollout"
@@ -548,7 +550,7 @@ metadata:
     app.kubernetes.io/instance: "dns"
     app.kubernetes.io/managed-by: "hamstring-operator"
     app.kubernetes.io/name: "hamstring-worker"
-  name: "dns-dga-filter.3b64d3b165"
+  name: "dns-dga-filter.84d4d0df82"
   namespace: "security"
   ownerReferences:
   - apiVersion: "hamstring.io/v1alpha1"
@@ -572,7 +574,8 @@ data:
         transaction_timeout_ms: 30000
         transaction_api_timeout_seconds: 15
         message_timeout_ms: 20000
-        config: {}
+        config:
+          compression.type: "lz4"
       kafka_transaction_batch:
         size: 50
         timeout_ms: 50
@@ -637,7 +640,7 @@ spec:
   template:
     metadata:
       annotations:
-        hamstring.io/config-hash: "3b64d3b1652e68e7"
+        hamstring.io/config-hash: "84d4d0df829c77b9"
       labels:
         app.kubernetes.io/component: "dga-filter"
         app.kubernetes.io/instance: "dns"
@@ -758,7 +761,7 @@ spec:
         tolerationSeconds: 15
       volumes:
       - configMap:
-          name: "dns-dga-filter.3b64d3b165"
+          name: "dns-dga-filter.84d4d0df82"
         name: "config"
       - configMap:
           name: "dns-dga-filter.rollout"
@@ -807,7 +810,7 @@ metadata:
     app.kubernetes.io/instance: "dns"
     app.kubernetes.io/managed-by: "hamstring-operator"
     app.kubernetes.io/name: "hamstring-worker"
-  name: "dns-dga-inspector.4e8ffbe253"
+  name: "dns-dga-inspector.125f8799aa"
   namespace: "security"
   ownerReferences:
   - apiVersion: "hamstring.io/v1alpha1"
@@ -831,7 +834,8 @@ data:
         transaction_timeout_ms: 30000
         transaction_api_timeout_seconds: 15
         message_timeout_ms: 20000
-        config: {}
+        config:
+          compression.type: "lz4"
       kafka_transaction_batch:
         size: 50
         timeout_ms: 50
@@ -898,7 +902,7 @@ spec:
   template:
     metadata:
       annotations:
-        hamstring.io/config-hash: "4e8ffbe25365fab3"
+        hamstring.io/config-hash: "125f8799aa4aa14c"
       labels:
         app.kubernetes.io/component: "dga-inspector"
         app.kubernetes.io/instance: "dns"
@@ -1019,7 +1023,7 @@ spec:
         tolerationSeconds: 15
       volumes:
       - configMap:
-          name: "dns-dga-inspector.4e8ffbe253"
+          name: "dns-dga-inspector.125f8799aa"
         name: "config"
       - configMap:
           name: "dns-dga-inspector.rollout"
@@ -1068,7 +1072,7 @@ metadata:
     app.kubernetes.io/instance: "dns"
     app.kubernetes.io/managed-by: "hamstring-operator"
     app.kubernetes.io/name: "hamstring-worker"
-  name: "dns-dga-detector.40082cebc2"
+  name: "dns-dga-detector.3ca5b526d5"
   namespace: "security"
   ownerReferences:
   - apiVersion: "hamstring.io/v1alpha1"
@@ -1092,7 +1096,8 @@ data:
         transaction_timeout_ms: 30000
         transaction_api_timeout_seconds: 15
         message_timeout_ms: 20000
-        config: {}
+        config:
+          compression.type: "lz4"
       kafka_transaction_batch:
         size: 50
         timeout_ms: 50
@@ -1160,7 +1165,7 @@ spec:
   template:
     metadata:
       annotations:
-        hamstring.io/config-hash: "40082cebc2532679"
+        hamstring.io/config-hash: "3ca5b526d562c27b"
       labels:
         app.kubernetes.io/component: "dga-detector"
         app.kubernetes.io/instance: "dns"
@@ -1281,7 +1286,7 @@ spec:
         tolerationSeconds: 15
       volumes:
       - configMap:
-          name: "dns-dga-detector.40082cebc2"
+          name: "dns-dga-detector.3ca5b526d5"
         name: "config"
       - configMap:
           name: "dns-dga-detector.rollout"
@@ -1330,7 +1335,7 @@ metadata:
     app.kubernetes.io/instance: "dns"
     app.kubernetes.io/managed-by: "hamstring-operator"
     app.kubernetes.io/name: "hamstring-worker"
-  name: "dns-domainator.6955ee22a9"
+  name: "dns-domainator.69d946863e"
   namespace: "security"
   ownerReferences:
   - apiVersion: "hamstring.io/v1alpha1"
@@ -1354,7 +1359,8 @@ data:
         transaction_timeout_ms: 30000
         transaction_api_timeout_seconds: 15
         message_timeout_ms: 20000
-        config: {}
+        config:
+          compression.type: "lz4"
       kafka_transaction_batch:
         size: 50
         timeout_ms: 50
@@ -1422,7 +1428,7 @@ spec:
   template:
     metadata:
       annotations:
-        hamstring.io/config-hash: "6955ee22a9211dd2"
+        hamstring.io/config-hash: "69d946863e5f4679"
       labels:
         app.kubernetes.io/component: "domainator"
         app.kubernetes.io/instance: "dns"
@@ -1543,7 +1549,7 @@ spec:
         tolerationSeconds: 15
       volumes:
       - configMap:
-          name: "dns-domainator.6955ee22a9"
+          name: "dns-domainator.69d946863e"
         name: "config"
       - configMap:
           name: "dns-domainator.rollout"
@@ -1592,7 +1598,7 @@ metadata:
     app.kubernetes.io/instance: "dns"
     app.kubernetes.io/managed-by: "hamstring-operator"
     app.kubernetes.io/name: "hamstring-worker"
-  name: "dns-alerter.a426018fb0"
+  name: "dns-alerter.bb2c31dca3"
   namespace: "security"
   ownerReferences:
   - apiVersion: "hamstring.io/v1alpha1"
@@ -1616,7 +1622,8 @@ data:
         transaction_timeout_ms: 30000
         transaction_api_timeout_seconds: 15
         message_timeout_ms: 20000
-        config: {}
+        config:
+          compression.type: "lz4"
       kafka_transaction_batch:
         size: 50
         timeout_ms: 50
@@ -1682,7 +1689,7 @@ spec:
   template:
     metadata:
       annotations:
-        hamstring.io/config-hash: "a426018fb0ed948c"
+        hamstring.io/config-hash: "bb2c31dca30b1d9d"
       labels:
         app.kubernetes.io/component: "alerter"
         app.kubernetes.io/instance: "dns"
@@ -1803,7 +1810,7 @@ spec:
         tolerationSeconds: 15
       volumes:
       - configMap:
-          name: "dns-alerter.a426018fb0"
+          name: "dns-alerter.bb2c31dca3"
         name: "config"
       - configMap:
           name: "dns-alerter.rollout"

@@ -29,7 +29,7 @@ metadata:
     app.kubernetes.io/instance: "monitored"
     app.kubernetes.io/managed-by: "hamstring-operator"
     app.kubernetes.io/name: "hamstring-worker"
-  name: "monitored-logserver.4eba38ba73"
+  name: "monitored-logserver.39f37698a3"
   namespace: "default"
   ownerReferences:
   - apiVersion: "hamstring.io/v1alpha1"
@@ -53,7 +53,8 @@ data:
         transaction_timeout_ms: 30000
         transaction_api_timeout_seconds: 15
         message_timeout_ms: 20000
-        config: {}
+        config:
+          compression.type: "lz4"
       kafka_transaction_batch:
         size: 50
         timeout_ms: 50
@@ -119,7 +120,7 @@ spec:
   template:
     metadata:
       annotations:
-        hamstring.io/config-hash: "4eba38ba73d3e383"
+        hamstring.io/config-hash: "39f37698a38a9c3c"
       labels:
         app.kubernetes.io/component: "logserver"
         app.kubernetes.io/instance: "monitored"
@@ -240,7 +241,7 @@ spec:
         tolerationSeconds: 15
       volumes:
       - configMap:
-          name: "monitored-logserver.4eba38ba73"
+          name: "monitored-logserver.39f37698a3"
         name: "config"
       - configMap:
           name: "monitored-logserver.rollout"
@@ -289,7 +290,7 @@ metadata:
     app.kubernetes.io/instance: "monitored"
     app.kubernetes.io/managed-by: "hamstring-operator"
     app.kubernetes.io/name: "hamstring-worker"
-  name: "monitored-collector.c32364c22f"
+  name: "monitored-collector.fa9951202a"
   namespace: "default"
   ownerReferences:
   - apiVersion: "hamstring.io/v1alpha1"
@@ -313,7 +314,8 @@ data:
         transaction_timeout_ms: 30000
         transaction_api_timeout_seconds: 15
         message_timeout_ms: 20000
-        config: {}
+        config:
+          compression.type: "lz4"
       kafka_transaction_batch:
         size: 50
         timeout_ms: 50
@@ -346,7 +348,8 @@ data:
         on_poison:
           max_attempts: 3
           then: "stop"
-        config: {}
+        config:
+          lookBackLines: 0
 immutable: true
 ---
 apiVersion: "apps/v1"
@@ -379,7 +382,7 @@ spec:
   template:
     metadata:
       annotations:
-        hamstring.io/config-hash: "c32364c22f401984"
+        hamstring.io/config-hash: "fa9951202a5be634"
       labels:
         app.kubernetes.io/component: "collector"
         app.kubernetes.io/instance: "monitored"
@@ -500,7 +503,7 @@ spec:
         tolerationSeconds: 15
       volumes:
       - configMap:
-          name: "monitored-collector.c32364c22f"
+          name: "monitored-collector.fa9951202a"
         name: "config"
       - configMap:
           name: "monitored-collector.rollout"
@@ -549,7 +552,7 @@ metadata:
     app.kubernetes.io/instance: "monitored"
     app.kubernetes.io/managed-by: "hamstring-operator"
     app.kubernetes.io/name: "hamstring-worker"
-  name: "monitored-monitoring.3838ea3642"
+  name: "monitored-monitoring.4e92ad1fcc"
   namespace: "default"
   ownerReferences:
   - apiVersion: "hamstring.io/v1alpha1"
@@ -573,7 +576,8 @@ data:
         transaction_timeout_ms: 30000
         transaction_api_timeout_seconds: 15
         message_timeout_ms: 20000
-        config: {}
+        config:
+          compression.type: "lz4"
       kafka_transaction_batch:
         size: 50
         timeout_ms: 50
@@ -657,7 +661,7 @@ spec:
   template:
     metadata:
       annotations:
-        hamstring.io/config-hash: "3838ea3642706b03"
+        hamstring.io/config-hash: "4e92ad1fcc13039d"
       labels:
         app.kubernetes.io/component: "monitoring"
         app.kubernetes.io/instance: "monitored"
@@ -783,7 +787,7 @@ spec:
         tolerationSeconds: 15
       volumes:
       - configMap:
-          name: "monitored-monitoring.3838ea3642"
+          name: "monitored-monitoring.4e92ad1fcc"
         name: "config"
       - configMap:
           name: "monitored-monitoring.rollout"

@@ -29,7 +29,7 @@ metadata:
     app.kubernetes.io/instance: "warm"
     app.kubernetes.io/managed-by: "hamstring-operator"
     app.kubernetes.io/name: "hamstring-worker"
-  name: "warm-collector.4dbd90766f"
+  name: "warm-collector.88151d3fcd"
   namespace: "default"
   ownerReferences:
   - apiVersion: "hamstring.io/v1alpha1"
@@ -53,7 +53,8 @@ data:
         transaction_timeout_ms: 30000
         transaction_api_timeout_seconds: 15
         message_timeout_ms: 20000
-        config: {}
+        config:
+          compression.type: "lz4"
       kafka_transaction_batch:
         size: 50
         timeout_ms: 50
@@ -84,7 +85,8 @@ data:
         on_poison:
           max_attempts: 3
           then: "stop"
-        config: {}
+        config:
+          lookBackLines: 0
         starts_warm: true
 immutable: true
 ---
@@ -118,7 +120,7 @@ spec:
   template:
     metadata:
       annotations:
-        hamstring.io/config-hash: "4dbd90766fae4d40"
+        hamstring.io/config-hash: "88151d3fcd26a893"
       labels:
         app.kubernetes.io/component: "collector"
         app.kubernetes.io/instance: "warm"
@@ -239,7 +241,7 @@ spec:
         tolerationSeconds: 15
       volumes:
       - configMap:
-          name: "warm-collector.4dbd90766f"
+          name: "warm-collector.88151d3fcd"
         name: "config"
       - configMap:
           name: "warm-collector.rollout"
