@@ -83,6 +83,17 @@ await_new_pod() {
 fill_volume() { head -c 2M /dev/zero >"/proc/$(worker_pid)/root/scratch/data"; }
 is_replaced() { [ "$(worker metadata.name)" != "$1" ] && is_back 0; }
 
+# If the worker stops in time, the kubelet leaves its reason only in an Event.
+leads_to_full_volume() {
+  local text command
+  text=$(condition "$incident" RepeatedMembershipLoss message)
+  if [[ $text =~ kubectl\ events.* ]]; then
+    read -ra command <<<"${BASH_REMATCH[0]}"
+    text=$("${command[@]}")
+  fi
+  [[ $text == *'volume "scratch" exceeds the limit'* ]]
+}
+
 # The kubelet evicts a pod whose volume is too full, and Kubernetes keeps that pod.
 play_evictions() {
   local pod
@@ -94,7 +105,7 @@ play_evictions() {
     wait_until 60 has_caught_up
   done
   await_alerts
-  wait_until 40 says RepeatedMembershipLoss "$pod: \"Evicted: Usage of EmptyDir volume \"scratch\" exceeds the limit"
+  wait_until 40 leads_to_full_volume
   ! says RepeatedMembershipLoss --previous || fail "$incident: an evicted pod has no previous log"
   wait_until 40 stage_has scaling.reason 'LoadFits|MaximumReached|Measuring'
   replace template/volumes/0/emptyDir/sizeLimit '"16Mi"'

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads when and why a pod's worker, its sidecar or the whole pod has ended. */
@@ -96,6 +97,9 @@ final class ContainerEnds {
         .orElse(null);
   }
 
+  /**
+   * Empty if a worker stopped in time after it exceeded a storage limit. Only an Event says that.
+   */
   private static String kubeletReason(Pod pod) {
     var status = pod.getStatus();
     var message =
@@ -104,7 +108,9 @@ final class ContainerEnds {
                 () ->
                     WorkerPodReader.condition(pod, "DisruptionTarget")
                         .map(PodCondition::getMessage));
-    var reason = Objects.requireNonNullElse(status.getReason(), status.getPhase());
-    return ReportedText.shortened(reason + message.map(text -> ": " + text.strip()).orElse(""));
+    return ReportedText.shortened(
+        Stream.concat(Stream.ofNullable(status.getReason()), message.stream())
+            .map(String::strip)
+            .collect(Collectors.joining(": ")));
   }
 }

@@ -64,8 +64,10 @@ final class MembershipRules {
 
   private static String remedyFor(StageEvidence evidence, MembershipLoss loss) {
     if (loss.eviction() != null) {
-      return "correct what the kubelet says about %s: \"%s\""
-          .formatted(loss.pod(), loss.eviction());
+      return loss.eviction().isEmpty()
+          ? "the kubelet has probably evicted a pod for a storage limit, so correct what this shows: kubectl events -n %s --for pod/%s"
+              .formatted(evidence.stage().namespace(), loss.pod())
+          : "correct what the kubelet says about %s: \"%s\"".formatted(loss.pod(), loss.eviction());
     }
     return switch (loss.cause()) {
       case OUT_OF_MEMORY -> "raise " + ContainerEnd.memoryField(loss.sidecar() != null);

@@ -9,7 +9,7 @@ import java.time.Instant;
  * @param at by the node's clock, or null if unknown
  * @param isOutOfMemory whether it exceeded its memory limit or filled its heap
  * @param sidecar the name of the container if it is the sidecar, else null
- * @param eviction the kubelet's reason if the whole pod has finished, else null
+ * @param eviction the kubelet's reason, possibly empty, if the whole pod has finished; else null
  */
 public record ContainerEnd(
     int count, Instant at, boolean isOutOfMemory, String sidecar, String eviction) {

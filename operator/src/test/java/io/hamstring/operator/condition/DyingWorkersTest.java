@@ -278,6 +278,13 @@ class DyingWorkersTest {
     var time = Duration.ofSeconds(30);
     var load = StageLoad.of(stage.window(), 1, time, time, stage.window().latest().at());
     assertThat(load.unstableReason()).isEmpty();
+
+    stage.worker("w-3").evict("");
+    stage.run(5);
+    stage.restartOperator();
+    stage.run(5);
+    assertThat(stage.condition("RepeatedMembershipLoss"))
+        .endsWith("kubectl events -n security --for pod/w-3");
     stage.run(720);
     assertThat(stage.losses()).isEmpty();
   }
