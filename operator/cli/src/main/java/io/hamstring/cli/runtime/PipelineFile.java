@@ -193,9 +193,9 @@ public record PipelineFile(Path path, YamlDocument document, List<ConfigObject> 
       spec.withObject("/kafka/topics").put("replicationFactor", 1);
     }
     spec.withObject("/audit").put("recordIds", true).put("topic", AUDIT_TOPIC);
-    // Every stage writes each line again, so a large log would fill the disk.
+    // Every stage writes each line again, so a large log would fill the disk, also with LZ4.
     var producer = spec.withObject("/kafka/producerConfig");
-    if (!producer.has("compression.type")) {
+    if (producer.path("compression.type").asText("lz4").equals("lz4")) {
       producer.put("compression.type", "zstd");
     }
     if (sink != null) {
