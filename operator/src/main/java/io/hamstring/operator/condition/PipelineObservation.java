@@ -26,28 +26,6 @@ public record PipelineObservation(
     Map<String, Map<SymptomType, ObservedCondition>> stageConditions,
     boolean isApplyPending) {
 
-  /** An observation in which only {@code applyProblems} have failed. */
-  public PipelineObservation(
-      long generation,
-      Activity activity,
-      List<String> specProblems,
-      List<String> specWarnings,
-      List<String> applyProblems,
-      ReconcileBlocker reconcileBlocker,
-      List<StageWorkerStatus> workers,
-      Map<String, Map<SymptomType, ObservedCondition>> stageConditions) {
-    this(
-        generation,
-        activity,
-        specProblems,
-        specWarnings,
-        applyProblems,
-        reconcileBlocker,
-        workers,
-        stageConditions,
-        !applyProblems.isEmpty());
-  }
-
   /** Whether the pipeline should have workers, and if not, why. */
   public enum Activity {
     ACTIVE("", ""),

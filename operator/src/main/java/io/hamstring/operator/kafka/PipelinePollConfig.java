@@ -94,17 +94,6 @@ public record PipelinePollConfig(
       boolean stateful,
       Set<String> exclusiveNames) {
 
-    /** A stage that is not known to have a state store. */
-    public StagePollConfig(
-        StageKey key,
-        String group,
-        OffsetReset offsetReset,
-        List<String> inputs,
-        List<String> outputs,
-        Duration windowLength) {
-      this(key, group, offsetReset, inputs, outputs, windowLength, false, Set.of());
-    }
-
     public Set<String> topics() {
       return Stream.concat(inputs.stream(), outputs.stream())
           .collect(Collectors.toCollection(LinkedHashSet::new));

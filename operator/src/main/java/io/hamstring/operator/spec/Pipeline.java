@@ -53,23 +53,7 @@ public record Pipeline(
       Duration outputSilence,
       Duration lagGrowthWindow,
       Duration hangingTransaction,
-      int deadLetterPercent) {
-
-    public AlertSettings(
-        int membershipLosses,
-        Duration membershipLossWindow,
-        Duration outputSilence,
-        Duration lagGrowthWindow,
-        Duration hangingTransaction) {
-      this(
-          membershipLosses,
-          membershipLossWindow,
-          outputSilence,
-          lagGrowthWindow,
-          hangingTransaction,
-          0);
-    }
-  }
+      int deadLetterPercent) {}
 
   /**
    * Settings from {@code spec.fencing}.

@@ -17,7 +17,7 @@ import java.util.List;
  */
 public record StagePace(Duration batchTimeout, int maxRecordsPerSecond, boolean oldestFirst) {
 
-  static final StagePace UNLIMITED = new StagePace(Duration.ZERO, 0, false);
+  public static final StagePace UNLIMITED = new StagePace(Duration.ZERO, 0, false);
 
   /** The operator does not know a timeout that only the stage's code sets. */
   public static StagePace of(WorkerSettings settings) {

@@ -131,12 +131,6 @@ public final class SymptomEvaluator {
       boolean isSql,
       StagePace pace) {
 
-    /** A stage of another type than {@code sql}. */
-    public MonitoredStage(
-        String namespace, String name, String deployment, String deadLetterTopic) {
-      this(namespace, name, deployment, deadLetterTopic, false, StagePace.UNLIMITED);
-    }
-
     String logsCommand(String pod) {
       return "kubectl logs -n " + namespace + " " + pod;
     }

@@ -43,35 +43,6 @@ public record StageObservation(
     List<String> unavailableFeatures,
     List<SharedName> sharedNames) {
 
-  /** An observation that does not know how long Kafka keeps offsets and records. */
-  public StageObservation(
-      Instant at,
-      ClusterConnectivity cluster,
-      OffsetReset offsetReset,
-      SortedMap<Partition, PartitionOffsets> partitions,
-      SortedMap<String, TopicProblem> topicProblems,
-      List<String> missingPermissions,
-      GroupMembers group,
-      List<WorkerObservation> workers,
-      StageTransactions transactions,
-      FencingStatus fencing) {
-    this(
-        at,
-        cluster,
-        offsetReset,
-        partitions,
-        topicProblems,
-        missingPermissions,
-        group,
-        workers,
-        transactions,
-        fencing,
-        StageRetention.UNKNOWN,
-        StageChangelogs.NOTHING_FOUND,
-        List.of(),
-        List.of());
-  }
-
   StageObservation with(List<WorkerObservation> newWorkers, FencingStatus newFencing) {
     return new StageObservation(
         at,

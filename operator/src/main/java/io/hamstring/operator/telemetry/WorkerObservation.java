@@ -27,28 +27,6 @@ public record WorkerObservation(
   /** The {@link #noReportReason} of a worker that the last poll had no time to ask. */
   public static final String NOT_POLLED_IN_TIME = "the worker was not polled in time";
 
-  /** Creates the observation of a pod in which no worker has ended. */
-  public WorkerObservation(
-      String pod,
-      String phase,
-      boolean ready,
-      int restarts,
-      WorkerReport report,
-      Instant reportedAt,
-      String noReportReason) {
-    this(
-        pod,
-        phase,
-        ready,
-        restarts,
-        0,
-        report,
-        reportedAt,
-        noReportReason,
-        false,
-        ContainerEnd.NONE);
-  }
-
   public boolean wasPolled() {
     return !NOT_POLLED_IN_TIME.equals(noReportReason);
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.operator.spec.Pipeline.AlertSettings;
 import io.hamstring.operator.symptom.ConditionStatus;
+import io.hamstring.operator.symptom.StagePace;
 import io.hamstring.operator.symptom.SymptomEvaluator;
 import io.hamstring.operator.symptom.SymptomEvaluator.MonitoredStage;
 import io.hamstring.operator.symptom.SymptomType;
@@ -32,7 +33,8 @@ class FirstLooksTest {
               Duration.ofMinutes(10),
               Duration.ofMinutes(5),
               Duration.ofMinutes(5),
-              Duration.ofMinutes(15)),
+              Duration.ofMinutes(15),
+              0),
           Duration.ofSeconds(95),
           Duration.ofMinutes(5),
           Duration.ofSeconds(30),
@@ -59,7 +61,7 @@ class FirstLooksTest {
             Map.of(
                 "a",
                 SymptomEvaluator.evaluate(
-                    new MonitoredStage("dns", "a", "p-a", null),
+                    new MonitoredStage("dns", "a", "p-a", null, false, StagePace.UNLIMITED),
                     window,
                     THRESHOLDS,
                     now,
@@ -75,7 +77,8 @@ class FirstLooksTest {
                 List.of(),
                 ReconcileBlocker.NONE,
                 List.of(workers),
-                verdicts),
+                verdicts,
+                false),
             TimeScale.REAL_TIME,
             now);
   }

@@ -31,7 +31,8 @@ class HealthySummaryTest {
             List.of(),
             ReconcileBlocker.NONE,
             List.of(),
-            Map.of("work", symptoms));
+            Map.of("work", symptoms),
+            false);
     return PipelineConditions.notObserved()
         .afterObservation(look, TimeScale.REAL_TIME, T0)
         .afterObservation(look, TimeScale.REAL_TIME, T0.plusSeconds(120))

@@ -258,7 +258,8 @@ final class PolledStage {
             List.of(),
             ReconcileBlocker.NONE,
             List.of(status),
-            Map.of("a", symptoms));
+            Map.of("a", symptoms),
+            false);
     var before = active();
     conditions = conditions.afterObservation(look, TimeScale.REAL_TIME, now);
     active().stream()

@@ -5,6 +5,7 @@ import static io.hamstring.operator.telemetry.StageObservations.T0;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.operator.spec.Pipeline.AlertSettings;
 import io.hamstring.operator.symptom.ConditionStatus;
+import io.hamstring.operator.symptom.StagePace;
 import io.hamstring.operator.symptom.SymptomEvaluator;
 import io.hamstring.operator.symptom.SymptomEvaluator.MonitoredStage;
 import io.hamstring.operator.symptom.SymptomType;
@@ -36,7 +37,8 @@ final class StageTimeline {
               Duration.ofMinutes(10),
               Duration.ofSeconds(45),
               Duration.ofMinutes(5),
-              Duration.ofMinutes(15)),
+              Duration.ofMinutes(15),
+              0),
           Duration.ofSeconds(95),
           Duration.ofMinutes(5),
           Duration.ofSeconds(30),
@@ -178,7 +180,7 @@ final class StageTimeline {
     var workers = new StageWorkerStatus("a", 1, 1, 0, StagePhase.RUNNING, T0, "");
     var symptoms =
         SymptomEvaluator.evaluate(
-            new MonitoredStage("dns", "a", "p-a", null),
+            new MonitoredStage("dns", "a", "p-a", null, false, StagePace.UNLIMITED),
             window,
             THRESHOLDS,
             now,
@@ -192,6 +194,7 @@ final class StageTimeline {
         List.of(),
         ReconcileBlocker.NONE,
         List.of(workers),
-        Map.of("a", symptoms));
+        Map.of("a", symptoms),
+        false);
   }
 }

@@ -59,7 +59,8 @@ class ArgoHealthCheckTest {
                   List.of(),
                   ReconcileBlocker.NONE,
                   List.of(workers),
-                  new TreeMap<>(activity == Activity.SUSPENDED ? Map.of() : Map.of("a", symptoms))),
+                  new TreeMap<>(activity == Activity.SUSPENDED ? Map.of() : Map.of("a", symptoms)),
+                  false),
               TimeScale.REAL_TIME,
               T0.plusSeconds(second));
     }

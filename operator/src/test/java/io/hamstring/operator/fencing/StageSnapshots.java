@@ -6,6 +6,7 @@ import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
 import io.hamstring.operator.spec.Pipeline.FencingSettings;
 import io.hamstring.operator.telemetry.ClusterConnectivity;
+import io.hamstring.operator.telemetry.ContainerEnd;
 import io.hamstring.operator.telemetry.FencingStatus;
 import io.hamstring.operator.telemetry.GroupMembers;
 import io.hamstring.operator.telemetry.GroupMembers.GroupMember;
@@ -13,9 +14,11 @@ import io.hamstring.operator.telemetry.MaybeUnknownLong;
 import io.hamstring.operator.telemetry.Partition;
 import io.hamstring.operator.telemetry.PartitionOffsets;
 import io.hamstring.operator.telemetry.PipelineKey;
+import io.hamstring.operator.telemetry.StageChangelogs;
 import io.hamstring.operator.telemetry.StageKey;
 import io.hamstring.operator.telemetry.StageObservation;
 import io.hamstring.operator.telemetry.StageObservations;
+import io.hamstring.operator.telemetry.StageRetention;
 import io.hamstring.operator.telemetry.StageTransactions;
 import io.hamstring.operator.telemetry.WorkerObservation;
 import io.hamstring.operator.telemetry.WorkerPod;
@@ -153,7 +156,16 @@ final class StageSnapshots {
   StageSnapshots answers(int number, WorkerReport report) {
     workers.add(
         new WorkerObservation(
-            pod(number), "Running", true, 0, report, T0.plusSeconds(second), null));
+            pod(number),
+            "Running",
+            true,
+            0,
+            0,
+            report,
+            T0.plusSeconds(second),
+            null,
+            false,
+            ContainerEnd.NONE));
     return this;
   }
 
@@ -164,7 +176,16 @@ final class StageSnapshots {
   StageSnapshots unresponsive(int number, WorkerReport last) {
     workers.add(
         new WorkerObservation(
-            pod(number), "Running", false, 0, last, T0.minusSeconds(1), "timed out"));
+            pod(number),
+            "Running",
+            false,
+            0,
+            0,
+            last,
+            T0.minusSeconds(1),
+            "timed out",
+            false,
+            ContainerEnd.NONE));
     return this;
   }
 
@@ -177,9 +198,12 @@ final class StageSnapshots {
             "Running",
             false,
             0,
+            0,
             report,
             T0.minusSeconds(1),
-            WorkerObservation.NOT_POLLED_IN_TIME));
+            WorkerObservation.NOT_POLLED_IN_TIME,
+            false,
+            ContainerEnd.NONE));
     return this;
   }
 
@@ -241,6 +265,10 @@ final class StageSnapshots {
             groupKnown ? GroupMembers.of(members) : GroupMembers.unknown("no answer in time"),
             workers,
             new StageTransactions(List.of(), lingering),
-            FencingStatus.NOTHING_FOUND));
+            FencingStatus.NOTHING_FOUND,
+            StageRetention.UNKNOWN,
+            StageChangelogs.NOTHING_FOUND,
+            List.of(),
+            List.of()));
   }
 }

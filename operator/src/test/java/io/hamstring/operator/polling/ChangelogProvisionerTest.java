@@ -92,7 +92,14 @@ class ChangelogProvisionerTest {
                 managed,
                 List.of(
                     new StagePollConfig(
-                        STAGE, "g", OffsetReset.EARLIEST, List.of("in"), List.of(), span))));
+                        STAGE,
+                        "g",
+                        OffsetReset.EARLIEST,
+                        List.of("in"),
+                        List.of(),
+                        span,
+                        false,
+                        Set.of()))));
     var admin =
         (Admin)
             Proxy.newProxyInstance(

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -54,7 +55,9 @@ class ManyPipelinesTest {
             OffsetReset.EARLIEST,
             List.of("in"),
             List.of(),
-            Duration.ofMinutes(10));
+            Duration.ofMinutes(10),
+            false,
+            Set.of());
     poller.watch(
         new PipelinePollConfig(
             key, cluster, GroupProtocol.CLASSIC, Duration.ZERO, List.of(), List.of(stage)));

@@ -18,6 +18,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -47,7 +48,9 @@ class PollWithoutKafkaTest {
                 OffsetReset.EARLIEST,
                 List.of("in"),
                 List.of(),
-                Duration.ofMinutes(10))));
+                Duration.ofMinutes(10),
+                false,
+                Set.of())));
   }
 
   private static TelemetryPoller watch(
@@ -153,7 +156,9 @@ class PollWithoutKafkaTest {
                       OffsetReset.EARLIEST,
                       List.of("in"),
                       List.of(),
-                      Duration.ofMinutes(10)))));
+                      Duration.ofMinutes(10),
+                      false,
+                      Set.of()))));
       poller.watch(good);
 
       await().atMost(Duration.ofSeconds(20)).until(() -> store.of(STAGE).isPresent());

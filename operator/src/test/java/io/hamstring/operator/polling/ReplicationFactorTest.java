@@ -19,6 +19,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -63,7 +64,9 @@ class ReplicationFactorTest {
                       OffsetReset.EARLIEST,
                       names,
                       List.of(),
-                      Duration.ofMinutes(10)))));
+                      Duration.ofMinutes(10),
+                      false,
+                      Set.of()))));
 
       var topics =
           patiently.until(

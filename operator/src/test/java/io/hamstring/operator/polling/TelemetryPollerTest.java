@@ -144,7 +144,9 @@ class TelemetryPollerTest {
                 start,
                 inputs,
                 List.of(),
-                Duration.ofMinutes(10))));
+                Duration.ofMinutes(10),
+                false,
+                Set.of())));
   }
 
   @Test

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -102,7 +103,9 @@ class WrongListenerTest {
                     OffsetReset.EARLIEST,
                     List.of("in"),
                     List.of(),
-                    Duration.ofMinutes(10)))));
+                    Duration.ofMinutes(10),
+                    false,
+                    Set.of()))));
     return stage;
   }
 

@@ -18,6 +18,7 @@ import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.TestSpecs;
 import io.hamstring.operator.stage.StageMemory;
 import io.hamstring.operator.stage.StagePlan;
+import io.hamstring.operator.symptom.StagePace;
 import io.hamstring.operator.symptom.SymptomEvaluator;
 import io.hamstring.operator.symptom.SymptomEvaluator.MonitoredStage;
 import io.hamstring.operator.symptom.SymptomType;
@@ -52,7 +53,8 @@ class SleepingWorkersTest {
           .pipeline()
           .orElseThrow();
   private static final StageKey KEY = PipelineKey.of(PIPELINE).stage("a");
-  private static final MonitoredStage STAGE = new MonitoredStage("security", "a", "dns-a", null);
+  private static final MonitoredStage STAGE =
+      new MonitoredStage("security", "a", "dns-a", null, false, StagePace.UNLIMITED);
   private static final SymptomThresholds THRESHOLDS =
       new TelemetryConfig(Duration.ofSeconds(5), TimeScale.REAL_TIME).thresholds(PIPELINE);
 

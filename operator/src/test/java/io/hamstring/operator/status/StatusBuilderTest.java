@@ -22,6 +22,7 @@ import io.hamstring.operator.spec.TestSpecs;
 import io.hamstring.operator.status.PipelineState.ReconcileOutcome;
 import io.hamstring.operator.status.PipelineState.WrittenStatus;
 import io.hamstring.operator.symptom.ObservedCondition;
+import io.hamstring.operator.symptom.StagePace;
 import io.hamstring.operator.symptom.SymptomEvaluator;
 import io.hamstring.operator.symptom.SymptomEvaluator.MonitoredStage;
 import io.hamstring.operator.symptom.SymptomType;
@@ -100,7 +101,13 @@ class StatusBuilderTest {
         telemetryStore.record(key, thresholds.longestWindow(), observation.build());
         var ofStage =
             SymptomEvaluator.evaluate(
-                new MonitoredStage("security", stage.stage(), "dns-" + stage.stage(), null),
+                new MonitoredStage(
+                    "security",
+                    stage.stage(),
+                    "dns-" + stage.stage(),
+                    null,
+                    false,
+                    StagePace.UNLIMITED),
                 telemetryStore.of(key).orElseThrow(),
                 thresholds,
                 now);
@@ -117,7 +124,8 @@ class StatusBuilderTest {
                   List.of(),
                   ReconcileBlocker.NONE,
                   workers,
-                  symptoms),
+                  symptoms,
+                  false),
               TimeScale.REAL_TIME,
               now);
     }

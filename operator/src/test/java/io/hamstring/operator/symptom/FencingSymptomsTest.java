@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class FencingSymptomsTest {
 
   private static final MonitoredStage STAGE =
-      new MonitoredStage("dns", "detector", "p-detector", null);
+      new MonitoredStage("dns", "detector", "p-detector", null, false, StagePace.UNLIMITED);
 
   private static final SymptomThresholds THRESHOLDS =
       new SymptomThresholds(
@@ -36,7 +36,8 @@ class FencingSymptomsTest {
               Duration.ofMinutes(10),
               Duration.ofMinutes(5),
               Duration.ofMinutes(5),
-              Duration.ofMinutes(15)),
+              Duration.ofMinutes(15),
+              0),
           Duration.ofSeconds(95),
           Duration.ofMinutes(5),
           Duration.ofSeconds(30),

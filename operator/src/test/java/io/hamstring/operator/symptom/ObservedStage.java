@@ -30,7 +30,10 @@ final class ObservedStage {
   }
 
   ObservedStage(String deadLetterTopic, int deadLetterPercent) {
-    this(new MonitoredStage("dns", "detector", "p-detector", deadLetterTopic), deadLetterPercent);
+    this(
+        new MonitoredStage(
+            "dns", "detector", "p-detector", deadLetterTopic, false, StagePace.UNLIMITED),
+        deadLetterPercent);
   }
 
   ObservedStage(MonitoredStage stage, int deadLetterPercent) {

@@ -135,7 +135,11 @@ class ObservationWindowTest {
             GroupMembers.of(List.of()),
             List.of(),
             StageTransactions.NONE,
-            FencingStatus.NOTHING_FOUND);
+            FencingStatus.NOTHING_FOUND,
+            StageRetention.UNKNOWN,
+            StageChangelogs.NOTHING_FOUND,
+            List.of(),
+            List.of());
 
     assertThat(stageObservation.lag().total()).isEqualTo(MaybeUnknownLong.of(50));
   }

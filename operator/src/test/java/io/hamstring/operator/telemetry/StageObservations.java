@@ -110,7 +110,9 @@ public final class StageObservations {
   }
 
   public StageObservations worker(WorkerReport report) {
-    workers.add(new WorkerObservation(report.pod(), "Running", true, 0, report, at, null));
+    workers.add(
+        new WorkerObservation(
+            report.pod(), "Running", true, 0, 0, report, at, null, false, ContainerEnd.NONE));
     return this;
   }
 
@@ -120,12 +122,16 @@ public final class StageObservations {
   }
 
   public StageObservations unresponsiveWorker(String pod) {
-    workers.add(new WorkerObservation(pod, "Running", false, 0, null, null, "timed out"));
+    workers.add(
+        new WorkerObservation(
+            pod, "Running", false, 0, 0, null, null, "timed out", false, ContainerEnd.NONE));
     return this;
   }
 
   public StageObservations readyWorkerWithoutReport(String pod) {
-    workers.add(new WorkerObservation(pod, "Running", true, 0, null, null, "timed out"));
+    workers.add(
+        new WorkerObservation(
+            pod, "Running", true, 0, 0, null, null, "timed out", false, ContainerEnd.NONE));
     return this;
   }
 

@@ -6,6 +6,7 @@ import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.settings.BatchSettings;
 import io.hamstring.contract.settings.BatchSettings.BatchLimits;
 import io.hamstring.contract.settings.BatchSettings.GroupCommit;
+import io.hamstring.contract.settings.FormatSettings;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.contract.settings.WorkerSettings.Audit;
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
@@ -475,7 +476,8 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
               false,
               recordLimits,
               oldestFirst,
-              onStateMismatch),
+              onStateMismatch,
+              FormatSettings.NONE),
           clients.kafka(),
           clients.timeouts(),
           BatchSettings.defaults().with(groupCommit),

@@ -9,6 +9,7 @@ import io.hamstring.broker.BrokerProcess;
 import io.hamstring.operator.spec.Pipeline.AlertSettings;
 import io.hamstring.operator.symptom.ConditionStatus;
 import io.hamstring.operator.symptom.ObservedCondition;
+import io.hamstring.operator.symptom.StagePace;
 import io.hamstring.operator.symptom.SymptomEvaluator;
 import io.hamstring.operator.symptom.SymptomEvaluator.MonitoredStage;
 import io.hamstring.operator.symptom.SymptomType;
@@ -41,7 +42,7 @@ class FencingConditionsTest {
   private static final SymptomThresholds THRESHOLDS =
       new SymptomThresholds(
           new AlertSettings(
-              3, Duration.ofMinutes(10), Duration.ofMinutes(5), Duration.ofMinutes(5), BOUND),
+              3, Duration.ofMinutes(10), Duration.ofMinutes(5), Duration.ofMinutes(5), BOUND, 0),
           BOUND,
           Duration.ofMinutes(5),
           Duration.ofSeconds(30),
@@ -96,7 +97,8 @@ class FencingConditionsTest {
         .map(
             window ->
                 SymptomEvaluator.evaluate(
-                        new MonitoredStage("dns", group.name, group.name, null),
+                        new MonitoredStage(
+                            "dns", group.name, group.name, null, false, StagePace.UNLIMITED),
                         window,
                         THRESHOLDS,
                         Instant.now())

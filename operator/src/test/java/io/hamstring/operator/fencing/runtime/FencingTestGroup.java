@@ -17,6 +17,7 @@ import io.hamstring.operator.resources.PodLookup;
 import io.hamstring.operator.runtime.NameIndex;
 import io.hamstring.operator.spec.Pipeline.FencingSettings;
 import io.hamstring.operator.telemetry.ClusterConnectivity;
+import io.hamstring.operator.telemetry.ContainerEnd;
 import io.hamstring.operator.telemetry.FencingStatus;
 import io.hamstring.operator.telemetry.GroupMembers;
 import io.hamstring.operator.telemetry.GroupMembers.GroupMember;
@@ -24,9 +25,11 @@ import io.hamstring.operator.telemetry.MaybeUnknownLong;
 import io.hamstring.operator.telemetry.Partition;
 import io.hamstring.operator.telemetry.PartitionOffsets;
 import io.hamstring.operator.telemetry.PipelineKey;
+import io.hamstring.operator.telemetry.StageChangelogs;
 import io.hamstring.operator.telemetry.StageKey;
 import io.hamstring.operator.telemetry.StageObservation;
 import io.hamstring.operator.telemetry.StageObservations;
+import io.hamstring.operator.telemetry.StageRetention;
 import io.hamstring.operator.telemetry.StageTransactions;
 import io.hamstring.operator.telemetry.TelemetryStore;
 import io.hamstring.operator.telemetry.WorkerObservation;
@@ -191,7 +194,9 @@ final class FencingTestGroup implements AutoCloseable {
                     OffsetReset.EARLIEST,
                     List.of(input()),
                     List.of(output()),
-                    Duration.ofMinutes(10)))));
+                    Duration.ofMinutes(10),
+                    false,
+                    Set.of()))));
   }
 
   StageKey key() {
@@ -281,15 +286,29 @@ final class FencingTestGroup implements AutoCloseable {
                 .map(suffix -> observed(pod(suffix), !List.of(silent).contains(suffix), at))
                 .toList(),
             StageTransactions.NONE,
-            FencingStatus.NOTHING_FOUND));
+            FencingStatus.NOTHING_FOUND,
+            StageRetention.UNKNOWN,
+            StageChangelogs.NOTHING_FOUND,
+            List.of(),
+            List.of()));
     fencingController.onPolled(Set.of(PIPELINE));
   }
 
   private static WorkerObservation observed(String pod, boolean answers, Instant at) {
     return answers
         ? new WorkerObservation(
-            pod, "Running", true, 0, StageObservations.Report.of(pod, 1).report(), at, null)
-        : new WorkerObservation(pod, "Running", false, 0, null, null, "timed out");
+            pod,
+            "Running",
+            true,
+            0,
+            0,
+            StageObservations.Report.of(pod, 1).report(),
+            at,
+            null,
+            false,
+            ContainerEnd.NONE)
+        : new WorkerObservation(
+            pod, "Running", false, 0, 0, null, null, "timed out", false, ContainerEnd.NONE);
   }
 
   private static GroupMembers members(ConsumerGroupDescription group) {

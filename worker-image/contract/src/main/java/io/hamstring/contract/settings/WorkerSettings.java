@@ -168,40 +168,6 @@ public record WorkerSettings(
       StateDecision onStateMismatch,
       FormatSettings formats) {
 
-    /** A stage that uses no schema registry. */
-    public Stage(
-        String name,
-        StageType type,
-        String topicName,
-        String group,
-        List<String> inputs,
-        List<Output> outputs,
-        String className,
-        int concurrency,
-        OnPoison onPoison,
-        Map<String, Object> config,
-        boolean startsAsStandby,
-        RecordLimits recordLimits,
-        boolean oldestFirst,
-        StateDecision onStateMismatch) {
-      this(
-          name,
-          type,
-          topicName,
-          group,
-          inputs,
-          outputs,
-          className,
-          concurrency,
-          onPoison,
-          config,
-          startsAsStandby,
-          recordLimits,
-          oldestFirst,
-          onStateMismatch,
-          FormatSettings.NONE);
-    }
-
     /** A stage that processes the records of a partition in order, as fast as it can. */
     public Stage(
         String name,
@@ -227,38 +193,10 @@ public record WorkerSettings(
           onPoison,
           config,
           startsAsStandby,
-          RecordLimits.NONE);
-    }
-
-    /** A stage that reads its partitions in turns, and waits if its state does not match. */
-    public Stage(
-        String name,
-        StageType type,
-        String topicName,
-        String group,
-        List<String> inputs,
-        List<Output> outputs,
-        String className,
-        int concurrency,
-        OnPoison onPoison,
-        Map<String, Object> config,
-        boolean startsAsStandby,
-        RecordLimits recordLimits) {
-      this(
-          name,
-          type,
-          topicName,
-          group,
-          inputs,
-          outputs,
-          className,
-          concurrency,
-          onPoison,
-          config,
-          startsAsStandby,
-          recordLimits,
+          RecordLimits.NONE,
           false,
-          null);
+          null,
+          FormatSettings.NONE);
     }
 
     public Stage {
@@ -374,11 +312,7 @@ public record WorkerSettings(
     public static final OnPoison DEFAULT = new OnPoison(3, null, Then.STOP);
 
     public OnPoison(int maxAttempts, String deadLetterTopic, Then then) {
-      this(maxAttempts, deadLetterTopic, then, Retry.DEFAULT);
-    }
-
-    public OnPoison(int maxAttempts, String deadLetterTopic, Then then, Retry retry) {
-      this(maxAttempts, deadLetterTopic, then, retry, false, 0);
+      this(maxAttempts, deadLetterTopic, then, Retry.DEFAULT, false, 0);
     }
 
     public OnPoison withDeadLetterTopic(String topic) {

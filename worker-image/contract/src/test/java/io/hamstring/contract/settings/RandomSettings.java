@@ -105,7 +105,8 @@ final class RandomSettings {
         random.nextBoolean(),
         new WorkerSettings.RecordLimits(random.nextInt(3) * 512, random.nextInt(3) * 1_000),
         random.nextBoolean(),
-        null);
+        null,
+        FormatSettings.NONE);
   }
 
   private BatchSettings batch() {

@@ -267,7 +267,9 @@ class FailingRecordsTest {
             2,
             Scenario.DEAD,
             OnPoison.Then.STOP,
-            new OnPoison.Retry(delay, delay.multipliedBy(50), tolerance));
+            new OnPoison.Retry(delay, delay.multipliedBy(50), tolerance),
+            false,
+            0);
   }
 
   private static PartitionWait waitOf(SimulatedWorker worker) {

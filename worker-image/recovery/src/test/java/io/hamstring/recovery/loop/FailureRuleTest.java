@@ -221,7 +221,13 @@ class FailureRuleTest {
   void theConflictsOfABatchShareTheirAttempts() {
     var delay = Duration.ofSeconds(20);
     scenario.onPoison =
-        new OnPoison(3, Scenario.DEAD, OnPoison.Then.STOP, new OnPoison.Retry(delay, delay, delay));
+        new OnPoison(
+            3,
+            Scenario.DEAD,
+            OnPoison.Then.STOP,
+            new OnPoison.Retry(delay, delay, delay),
+            false,
+            0);
     service =
         batch -> {
           throw new RecordConflictException("no parent", null);

@@ -200,7 +200,9 @@ class OutageOrBadRecordTest {
             Scenario.DEAD,
             OnPoison.Then.STOP,
             new OnPoison.Retry(
-                Duration.ofSeconds(5), Duration.ofSeconds(5), Duration.ofSeconds(30)));
+                Duration.ofSeconds(5), Duration.ofSeconds(5), Duration.ofSeconds(30)),
+            false,
+            0);
     scenario.recordLimits = new RecordLimits(8, 0);
     IntStream.range(0, 20).forEach(i -> scenario.write(0, "key-0=bad", "good", "good"));
     scenario.start("pod");

@@ -73,7 +73,9 @@ class ReleasedDataTest {
             3,
             Scenario.DEAD,
             OnPoison.Then.STOP,
-            new OnPoison.Retry(Duration.ofMillis(1), Duration.ofMillis(1), Duration.ZERO));
+            new OnPoison.Retry(Duration.ofMillis(1), Duration.ofMillis(1), Duration.ZERO),
+            false,
+            0);
     scenario.start("pod");
 
     scenario.runUntilNoLag();

@@ -8,6 +8,7 @@ import io.hamstring.contract.report.WorkerReport.RecoveryReport;
 import io.hamstring.contract.settings.BatchSettings;
 import io.hamstring.contract.settings.BatchSettings.BatchLimits;
 import io.hamstring.contract.settings.BatchSettings.GroupCommit;
+import io.hamstring.contract.settings.FormatSettings;
 import io.hamstring.contract.settings.KafkaSecurity;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.contract.settings.WorkerSettings.Audit;
@@ -213,7 +214,8 @@ final class Scenario {
             startsAsStandby,
             recordLimits,
             false,
-            onStateMismatch),
+            onStateMismatch,
+            FormatSettings.NONE),
         new Kafka(
             "simulated", GroupProtocol.CONSUMER, reset, KafkaSecurity.NONE, Map.of(), Map.of()),
         new Timeouts(

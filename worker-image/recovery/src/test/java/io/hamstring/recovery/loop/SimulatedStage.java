@@ -7,6 +7,7 @@ import io.hamstring.contract.report.WorkerRole;
 import io.hamstring.contract.settings.BatchSettings;
 import io.hamstring.contract.settings.BatchSettings.BatchLimits;
 import io.hamstring.contract.settings.BatchSettings.GroupCommit;
+import io.hamstring.contract.settings.FormatSettings;
 import io.hamstring.contract.settings.KafkaSecurity;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.contract.settings.WorkerSettings.Audit;
@@ -173,7 +174,8 @@ final class SimulatedStage {
             setup.startsAsStandby(),
             setup.recordLimits(),
             false,
-            programs.onStateMismatch()),
+            programs.onStateMismatch(),
+            FormatSettings.NONE),
         new Kafka(
             "simulated",
             GroupProtocol.CONSUMER,

@@ -4,6 +4,7 @@ import io.hamstring.contract.StageType;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.settings.BatchSettings;
 import io.hamstring.contract.settings.BatchSettings.BatchLimits;
+import io.hamstring.contract.settings.FormatSettings;
 import io.hamstring.contract.settings.KafkaSecurity;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.contract.settings.WorkerSettings.Audit;
@@ -174,7 +175,10 @@ record Workers(
             onPoison,
             config,
             false,
-            new RecordLimits(settings.parallelRecords(), 0)),
+            new RecordLimits(settings.parallelRecords(), 0),
+            false,
+            null,
+            FormatSettings.NONE),
         new WorkerSettings.Kafka(
             bootstrapServers,
             GroupProtocol.CONSUMER,

@@ -222,7 +222,10 @@ class RealRegistryTest {
             new OnPoison(3, DEAD_LETTERS, OnPoison.Then.STOP),
             config,
             false,
-            new RecordLimits(0, 500));
+            new RecordLimits(0, 500),
+            false,
+            null,
+            FormatSettings.NONE);
     return TestWorkerSettings.readingFrom(
             kafka.broker().bootstrapServers(), GroupProtocol.CLASSIC, input)
         .settings()

@@ -50,7 +50,10 @@ record SqlWorkers(Path folder, TestKafka kafka, PostgresServer server) {
             OnPoison.DEFAULT,
             config,
             false,
-            new RecordLimits(0, 0));
+            new RecordLimits(0, 0),
+            false,
+            null,
+            FormatSettings.NONE);
     var settings =
         TestWorkerSettings.readingFrom(
                 kafka.broker().bootstrapServers(), GroupProtocol.CLASSIC, topic)
