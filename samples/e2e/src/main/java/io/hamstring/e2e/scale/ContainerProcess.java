@@ -51,6 +51,11 @@ public record ContainerProcess(ProcessHandle handle) {
         .join();
   }
 
+  /** Reads a file of the container, by its absolute path there. */
+  String readFile(String path) throws IOException {
+    return Files.readString(file("root" + path));
+  }
+
   double cpuSecondsWithoutCompiler() throws IOException {
     try (var threads = Files.list(file("task"))) {
       double compiling =

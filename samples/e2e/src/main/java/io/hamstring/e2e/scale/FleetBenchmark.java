@@ -4,6 +4,7 @@ import io.hamstring.e2e.scale.OperatorProcess.Sample;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -17,6 +18,9 @@ final class FleetBenchmark {
   private static final Duration SCRAPE_INTERVAL = Duration.ofSeconds(5);
   private static final Duration STEADY_TIME = Duration.ofSeconds(10);
   private static final int EDITS = 100;
+
+  /** A tenth of the session timeout, after which Kafka removes a dead worker without fencing. */
+  private static final int MAX_FENCING_MILLIS = 4_500;
 
   private final FleetOptions options;
   private final SimulatedFleet fleet;
@@ -36,8 +40,16 @@ final class FleetBenchmark {
   void run() throws IOException {
     operator = OperatorProcess.await(fleet.client(), 0);
     out.println("no pipelines: " + operator.size());
+    operator.logCollections();
     grow();
     hold();
+    var pauses = operator.pauseMillis();
+    out.printf(
+        Locale.ROOT,
+        "collector: %d pauses, %.1f s in total, the longest %.0f ms%n",
+        pauses.getCount(),
+        pauses.getSum() / 1000,
+        pauses.getMax());
     // Each login has two Kafka clients. A thread for each request would be far above the limit.
     limits.check("started threads", operator.startedThreads(), 1_000 + 2 * clients());
     limits.check(
@@ -48,6 +60,11 @@ final class FleetBenchmark {
     restart();
     var millis = fleet.servers().mortal().stream().map(this::millisUntilFenced).toList();
     out.println("from a closed connection to the fenced worker, ms: " + millis);
+    long slowest = Collections.max(millis);
+    limits.check("slowest fencing, ms", slowest, MAX_FENCING_MILLIS);
+    // Few deaths rarely meet a long pause.
+    out.printf(
+        Locale.ROOT, "slowest fencing plus longest pause: %.0f ms%n", slowest + pauses.getMax());
     out.println("at the end: " + operator.size());
     limits.check(
         "from an edit to its Deployment, slowest, ms",

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -17,6 +18,8 @@ import java.util.regex.Pattern;
 record OperatorProcess(ContainerProcess process) {
 
   private static final URI METRICS = URI.create("http://127.0.0.1:8079/metrics");
+  private static final String GC_LOG = "/tmp/collections.log";
+  private static final Pattern PAUSE = Pattern.compile("(?m) Pause .* ([0-9.]+)ms$");
 
   /**
    * The figures at one moment.
@@ -98,6 +101,19 @@ record OperatorProcess(ContainerProcess process) {
             process.status("VmRSS") / 1024,
             process.status("RssAnon") / 1024,
             process.status("VmHWM") / 1024);
+  }
+
+  void logCollections() throws IOException {
+    process.diagnose(Path.of("/dev/null"), "VM.log what=gc output=" + GC_LOG);
+  }
+
+  /** The collector's pauses since {@link #logCollections}. */
+  DoubleSummaryStatistics pauseMillis() throws IOException {
+    return PAUSE
+        .matcher(process.readFile(GC_LOG))
+        .results()
+        .mapToDouble(pause -> Double.parseDouble(pause.group(1)))
+        .summaryStatistics();
   }
 
   /** This collects the garbage. The native memory needs {@code -XX:NativeMemoryTracking}. */
