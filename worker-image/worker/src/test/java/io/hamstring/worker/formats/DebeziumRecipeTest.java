@@ -58,6 +58,21 @@ class DebeziumRecipeTest {
     assertThat(server.query(DATABASE, "TABLE customers")).isEqualTo(ROW);
   }
 
+  @Test
+  void theTargetComputesItsGeneratedColumns() {
+    var rows =
+        server.query(
+            DATABASE,
+            """
+            CREATE TABLE items (id int PRIMARY KEY, net int, gross int GENERATED ALWAYS AS (net * 2) STORED);
+            CALL apply_change('items', '{"id": 1}', '{"op": "r", "source": {}, "after": {"id": 1, "net": 1, "gross": 2}}');
+            CALL apply_change('items', '{"id": 2}', '{"op": "c", "source": {}, "after": {"id": 2, "net": 2}}');
+            CALL apply_change('items', '{"id": 1}', '{"op": "u", "source": {}, "before": {}, "after": {"id": 1, "net": 5, "gross": null}}');
+            TABLE items ORDER BY id""");
+
+    assertThat(rows.lines()).containsExactly("1|5|10", "2|2|4");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
