@@ -30,7 +30,8 @@ public enum FailureCause {
   UNDECIDED,
   /**
    * The service or the record may be slow, or the service says "try later". Other records prove
-   * nothing, because they may be quicker or not need the service.
+   * nothing, because they may be quicker or not need the service. A lost optimistic lock counts
+   * too: the success of others is its cause.
    */
   TIMEOUT,
   /** The record can never be processed. */
@@ -67,6 +68,14 @@ public enum FailureCause {
 
   private static final Pattern SQL_TIMEOUTS = Pattern.compile("57014|HYT0.");
 
+  /** Those of JPA, Spring and Hibernate. */
+  private static final Pattern OPTIMISTIC_LOCKS =
+      Pattern.compile(
+          ".*(OptimisticLock|OptimisticLockingFailure|OptimisticEntityLock|hibernate\\.StaleState)Exception");
+
+  private static final int RECORD_HAS_CHANGED_IN_MARIADB = 1020;
+  private static final Pattern GENERAL_SQL_ERROR = Pattern.compile("HY000");
+
   /** With {@code rejectDataErrors}, a data error is the record's unless more is known. */
   public static FailureCause of(Throwable thrown, boolean rejectDataErrors) {
     var cause = of(thrown);
@@ -86,13 +95,25 @@ public enum FailureCause {
     if (stated instanceof UndecidedFailureException undecided) {
       return undecided.isCrash() ? CRASH : UNDECIDED;
     }
-    if (causes(thrown).anyMatch(FailureCause::isTimeout) || tryLaterIn(thrown).isPresent()) {
+    if (causes(thrown).anyMatch(FailureCause::isTimeout)
+        || tryLaterIn(thrown).isPresent()
+        || isLostOptimisticLock(thrown)) {
       return TIMEOUT;
     }
     if (causes(thrown).anyMatch(FailureCause::isOfRecord)) {
       return RECORD;
     }
     return stated instanceof RecordConflictException ? CONFLICT : UNKNOWN;
+  }
+
+  /** Whether another transaction has changed a row that the call had read. */
+  static boolean isLostOptimisticLock(Throwable thrown) {
+    return causes(thrown)
+        .anyMatch(
+            cause ->
+                classNames(cause).anyMatch(OPTIMISTIC_LOCKS.asMatchPredicate())
+                    || hasSqlState(cause, GENERAL_SQL_ERROR)
+                        && ((SQLException) cause).getErrorCode() == RECORD_HAS_CHANGED_IN_MARIADB);
   }
 
   /** The HTTP status with which a service has said "try later". */

@@ -177,7 +177,7 @@ public final class FailurePolicy {
     if (failing.failures() == 1 && !isSettled && cause != FailureCause.STAGE) {
       var patience =
           cause == FailureCause.TIMEOUT && !tolerance.isZero()
-              ? " for " + DurationFormat.format(tolerance) + ", because its service is slow or busy"
+              ? " for " + DurationFormat.format(tolerance) + FailureReport.whyPatient(thrown)
               : "";
       log.log(failureOf(record, thrown, 1), "is tried again" + patience);
     }

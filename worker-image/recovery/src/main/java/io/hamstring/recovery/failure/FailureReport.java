@@ -23,20 +23,31 @@ final class FailureReport {
 
   private FailureReport() {}
 
+  /** Why a record with a {@link FailureCause#TIMEOUT} is tried for the whole tolerance. */
+  static String whyPatient(Throwable thrown) {
+    return FailureCause.isLostOptimisticLock(thrown)
+        ? ", because another transaction has changed its row"
+        : ", because its service is slow or busy";
+  }
+
   static String of(RecordFailure failure, Duration tolerance, boolean rejectsDataErrors) {
     var thrown = failure.thrown();
     var cause = FailureCause.of(thrown, true);
+    boolean isRace = FailureCause.isLostOptimisticLock(thrown);
+    var timeout = isRace ? "keeps losing an optimistic lock" : "times out";
+    var timeoutRemedy =
+        isRace ? "Give records that change the same row the same key" : "Check the service";
     var symptom =
         FailureCause.tryLaterIn(thrown)
             .map(status -> "gets the status " + status + " from a service")
-            .orElse(cause == FailureCause.TIMEOUT ? "times out" : "fails while no other succeeds");
+            .orElse(cause == FailureCause.TIMEOUT ? timeout : "fails while no other succeeds");
     // Only the sidecar knows the base classes of its exception.
     boolean mayBeDataError =
         cause == FailureCause.RECORD
             || (thrown instanceof RemoteFailure remote && remote.remoteLocation().isPresent());
     var remedy =
         cause == FailureCause.TIMEOUT
-            ? "Check the service"
+            ? timeoutRemedy
             : "If the record is malformed, "
                 + (mayBeDataError && !rejectsDataErrors
                     ? "set onPoison.rejectDataErrors: true (in the library, rejectDataErrors()) or "
