@@ -3,6 +3,8 @@ package io.hamstring.jdbc;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.format.DateTimeFormatter.ISO_OFFSET_DATE_TIME;
 
+import io.hamstring.contract.report.DatabaseFailure;
+import io.hamstring.stage.ProcessorUnavailableException;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -13,6 +15,8 @@ import java.sql.SQLException;
 import java.sql.Types;
 import java.time.Duration;
 import java.time.OffsetDateTime;
+import java.util.Objects;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,8 +42,8 @@ enum Dialect {
     private static final String LIMIT_LOCK_WAITS = "set_config('lock_timeout', ?, true)";
 
     @Override
-    void limitLockWaits(Connection connection) throws SQLException {
-      try (var statement = connection.prepareStatement("SELECT " + LIMIT_LOCK_WAITS)) {
+    void beginCheck(Session session) throws SQLException {
+      try (var statement = session.connection().prepareStatement("SELECT " + LIMIT_LOCK_WAITS)) {
         statement.setString(1, LOCK_TIMEOUT.toMillis() + "ms");
         statement.execute();
       }
@@ -47,7 +51,8 @@ enum Dialect {
 
     /** Unlike the lock of a row, an advisory lock shows who holds it, and only a sink takes it. */
     @Override
-    int claim(Connection connection, String partition, BoundStatement first) throws SQLException {
+    int claim(Session session, String partition, BoundStatement first) throws SQLException {
+      var connection = session.connection();
       long key = lockKey(partition);
       try {
         return lock(connection, key, first);
@@ -95,6 +100,11 @@ enum Dialect {
     }
 
     @Override
+    boolean explainsEndOfTransaction(DatabaseFailure failure) {
+      return failure == DatabaseFailure.UNREACHABLE;
+    }
+
+    @Override
     boolean failsAfterError() {
       return true;
     }
@@ -110,6 +120,69 @@ enum Dialect {
       var text = value instanceof OffsetDateTime time ? ISO_OFFSET_DATE_TIME.format(time) : value;
       statement.setObject(index, text == null ? null : text.toString(), Types.OTHER);
     }
+  },
+
+  /**
+   * MySQL and MariaDB. A named lock shows the session of a frozen worker, and outlasts a deadlock.
+   *
+   * <p>The writer keeps the session's own timeouts. A lock timeout undoes only its statement here,
+   * so a shorter one would lose rows of code that catches it.
+   */
+  MYSQL {
+
+    /** With the default isolation, a read after a lock would see the rows from before it. */
+    @Override
+    void beginCheck(Session session) throws SQLException {
+      var connection = session.connection();
+      int former = connection.getTransactionIsolation();
+      session.onRestore(() -> connection.setTransactionIsolation(former));
+      connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
+      MySqlStatements.limitWaits(session);
+    }
+
+    @Override
+    int claim(Session session, String partition, BoundStatement first) throws SQLException {
+      // All databases of a server share the names of locks.
+      long key = lockKey(partition + " in " + session.connection().getCatalog());
+      MySqlStatements.lock(session, "hamstring_" + Long.toHexString(key), partition);
+      int changed = super.claim(session, partition, first);
+      if (changed == 0) {
+        // The statements that follow can wait for the gap locks of other partitions.
+        MySqlStatements.limitWaits(session);
+      }
+      return changed;
+    }
+
+    @Override
+    boolean explainsEndOfTransaction(DatabaseFailure failure) {
+      return false;
+    }
+
+    @Override
+    boolean continuesAfterDeadlock() {
+      return true;
+    }
+
+    @Override
+    Optional<SQLException> lastError(Connection connection) {
+      return MySqlStatements.lastError(connection);
+    }
+
+    @Override
+    String latestRows() {
+      return " FOR UPDATE";
+    }
+
+    @Override
+    String tableOptions() {
+      return MySqlStatements.TABLE_OPTIONS;
+    }
+
+    @Override
+    void checkTable(Connection connection, String table)
+        throws SQLException, ProcessorUnavailableException {
+      MySqlStatements.checkTable(connection, table);
+    }
   };
 
   /** How long a statement waits for a lock. */
@@ -121,13 +194,37 @@ enum Dialect {
   private static final Logger LOG = LoggerFactory.getLogger(Dialect.class);
 
   static Dialect of(Connection connection) throws SQLException {
-    return "PostgreSQL".equals(connection.getMetaData().getDatabaseProductName())
-        ? POSTGRESQL
-        : STANDARD;
+    return switch (String.valueOf(connection.getMetaData().getDatabaseProductName())) {
+      case "PostgreSQL" -> POSTGRESQL;
+      case "MySQL", "MariaDB" -> MYSQL;
+      default -> STANDARD;
+    };
   }
 
-  /** Applies {@link #LOCK_TIMEOUT} to the rest of the transaction. */
-  void limitLockWaits(Connection connection) throws SQLException {}
+  /**
+   * The SQL state, or a more precise one for the vendor's code. A failure may have no connection.
+   */
+  static String stateOf(SQLException failure) {
+    return MySqlErrors.preciseState(failure)
+        .orElse(Objects.requireNonNullElse(failure.getSQLState(), ""));
+  }
+
+  /** The states are those of the standard, of PostgreSQL outside of a transaction, and of H2. */
+  static boolean isMissingSavepoint(SQLException failure) {
+    return stateOf(failure).matches("3B001|25P01|90063") || MySqlErrors.isMissingSavepoint(failure);
+  }
+
+  static boolean isLostOptimisticLock(SQLException failure) {
+    return MySqlErrors.isLostOptimisticLock(failure);
+  }
+
+  /** Whether the exception's class may wrongly say that the connection has failed. */
+  static boolean hasMisleadingClass(SQLException failure) {
+    return MySqlErrors.isAboutStatement(failure) || MySqlErrors.preciseState(failure).isPresent();
+  }
+
+  /** Begins a transaction without the user's code, and applies {@link #LOCK_TIMEOUT} to it. */
+  void beginCheck(Session session) throws SQLException {}
 
   /**
    * Begins a transaction of a partition, limits its waits for locks, and sets the {@link
@@ -137,7 +234,8 @@ enum Dialect {
    * @param partition names the group and the partition
    * @return the number of rows that the transaction's first statement has changed
    */
-  int claim(Connection connection, String partition, BoundStatement first) throws SQLException {
+  int claim(Session session, String partition, BoundStatement first) throws SQLException {
+    var connection = session.connection();
     int changed = first.run(connection);
     try (var statement = connection.createStatement()) {
       statement.execute(SAVEPOINT);
@@ -155,6 +253,35 @@ enum Dialect {
   boolean failsAfterError() {
     return false;
   }
+
+  /** Whether a transaction that has ended with this failure was rolled back, without a check. */
+  boolean explainsEndOfTransaction(DatabaseFailure failure) {
+    return failure == DatabaseFailure.BUSY || failure == DatabaseFailure.UNREACHABLE;
+  }
+
+  /** Whether a deadlock rolls the transaction back, and later statements begin another. */
+  boolean continuesAfterDeadlock() {
+    return false;
+  }
+
+  /** The error that the writer has swallowed, if the server remembers it. */
+  Optional<SQLException> lastError(Connection connection) {
+    return Optional.empty();
+  }
+
+  /** Ends a query that must see what others have committed since this transaction's first read. */
+  String latestRows() {
+    return "";
+  }
+
+  /** Ends the definition of each of the sink's tables. */
+  String tableOptions() {
+    return "";
+  }
+
+  /** Fails if one of the sink's tables was created with options that can lose records. */
+  void checkTable(Connection connection, String table)
+      throws SQLException, ProcessorUnavailableException {}
 
   /** The server's own refusal would name only the number of a parameter. */
   boolean canStore(String text) {

@@ -10,6 +10,7 @@ import io.hamstring.stage.OffsetStoringProcessor;
 import io.hamstring.stage.PartialResult;
 import io.hamstring.stage.ProcessorUnavailableException;
 import io.hamstring.stage.RecordConflictException;
+import io.hamstring.stage.RecordObserver;
 import io.hamstring.stage.RecordOutcome;
 import io.hamstring.stage.RecordRejectedException;
 import io.hamstring.stage.Result;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
@@ -59,6 +61,7 @@ public final class JdbcSink implements OffsetStoringProcessor {
   private final Options options;
   private final TransactionProvider.Source transactions;
   private final Map<PartitionKey, PartitionWriter> partitions = new ConcurrentHashMap<>();
+  private volatile RecordObserver tracing = RecordObserver.NONE;
 
   private JdbcSink(
       DataSource dataSource,
@@ -113,7 +116,21 @@ public final class JdbcSink implements OffsetStoringProcessor {
    * message listener expects. A bad record then rolls no other record back.
    */
   public JdbcSink withTransactionPerRecord() {
-    return with(new Options(true, options.isolation()));
+    return withTransactionPerRecord(options.observer());
+  }
+
+  /**
+   * Like {@link #withTransactionPerRecord()}, with an observer around each record's whole
+   * transaction, including JPA's flush and the listeners after the commit. Set a tenant or a user
+   * there.
+   *
+   * <p>Its exception before the call counts as the writer's, and one after the commit is only
+   * logged. A failure of the call fails the record, even if the observer swallows or replaces it.
+   * After a crash, it can also see a record that the database already has.
+   */
+  public JdbcSink withTransactionPerRecord(RecordObserver observer) {
+    Objects.requireNonNull(observer, "withTransactionPerRecord(...) needs an observer");
+    return with(new Options(true, options.isolation(), observer));
   }
 
   /**
@@ -126,7 +143,7 @@ public final class JdbcSink implements OffsetStoringProcessor {
       case Connection.TRANSACTION_READ_COMMITTED,
           Connection.TRANSACTION_REPEATABLE_READ,
           Connection.TRANSACTION_SERIALIZABLE ->
-          with(new Options(options.isPerRecord(), OptionalInt.of(level)));
+          with(new Options(options.isPerRecord(), OptionalInt.of(level), options.observer()));
       default ->
           throw new IllegalArgumentException(
               "withIsolation(...) needs TRANSACTION_READ_COMMITTED, TRANSACTION_REPEATABLE_READ or TRANSACTION_SERIALIZABLE of java.sql.Connection, was "
@@ -167,7 +184,14 @@ public final class JdbcSink implements OffsetStoringProcessor {
           "a stage that writes to a database has no output topics; remove "
               + String.join(", ", context.outputTopics()));
     }
-    writer.init(context);
+    if (options.isPerRecord() && context.observer() instanceof TransactionProvider.Tracing) {
+      tracing = context.observer();
+      // Unlike NONE, this keeps a record writer's own writeBatch unused, as with any observer.
+      RecordObserver traced = RecordObserver.NONE::observe;
+      writer.init(new StageContext(context.stage(), List.of(), context.config(), traced));
+    } else {
+      writer.init(context);
+    }
   }
 
   @Override
@@ -273,7 +297,13 @@ public final class JdbcSink implements OffsetStoringProcessor {
   private PartitionWriter writerOf(InputPosition position) {
     return partitions.computeIfAbsent(
         PartitionKey.of(position),
-        key -> new PartitionWriter(transactions, writer, tables, timeout, key));
+        key ->
+            new PartitionWriter(
+                new TransactionRunner(
+                    dataSource, transactions, timeout, tracing, options.observer()),
+                writer,
+                tables,
+                key));
   }
 
   /** It also lets the rows pass records that were given up after the last batch. */
@@ -300,7 +330,7 @@ public final class JdbcSink implements OffsetStoringProcessor {
           CHECK_TIMEOUT,
           transaction -> {
             var connection = transaction.connection();
-            transaction.dialect().limitLockWaits(connection);
+            transaction.dialect().beginCheck(transaction.session());
             tables.offsets().requireWritable(connection);
             var gaps = new ArrayList<Gap>();
             for (var position : positions) {

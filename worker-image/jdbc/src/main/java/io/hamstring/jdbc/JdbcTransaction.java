@@ -60,12 +60,15 @@ final class JdbcTransaction implements OpenTransaction {
   @Override
   public void close() {
     try (connection) {
-      connection.rollback();
-      connection.setAutoCommit(hadAutoCommit);
-      if (formerIsolation.isPresent()) {
-        connection.setTransactionIsolation(formerIsolation.getAsInt());
+      try {
+        connection.rollback();
+        connection.setAutoCommit(hadAutoCommit);
+        if (formerIsolation.isPresent()) {
+          connection.setTransactionIsolation(formerIsolation.getAsInt());
+        }
+      } finally {
+        cleanup.run();
       }
-      cleanup.run();
     } catch (SQLException broken) {
       LOG.debug("the connection has ended, and its transaction with it", broken);
     }

@@ -18,9 +18,16 @@ final class ObservedWriter implements JdbcRecordWriter {
 
   /** Whether a writer only loops over its records, so that a batch can end after any of them. */
   static boolean takesSingleRecords(JdbcBatchWriter writer) {
-    var own = writer instanceof ObservedWriter observed ? observed.writer : writer;
+    if (writer instanceof ObservedWriter observed) {
+      return observed.observer != RecordObserver.NONE || takesSingleRecords(observed.writer);
+    }
+    Class<?> type = writer.getClass();
+    if (type.getName().contains("$$SpringCGLIB$$")) {
+      // The proxy of a bean overrides all methods.
+      type = type.getSuperclass();
+    }
     try {
-      var method = own.getClass().getMethod("writeBatch", List.class, Connection.class);
+      var method = type.getMethod("writeBatch", List.class, Connection.class);
       return method.getDeclaringClass() == JdbcRecordWriter.class;
     } catch (NoSuchMethodException withoutReflection) {
       return false;

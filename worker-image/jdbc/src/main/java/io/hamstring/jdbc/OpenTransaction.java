@@ -23,6 +23,14 @@ public interface OpenTransaction extends AutoCloseable {
     return writer.call();
   }
 
+  /**
+   * Runs within {@link #call}, so that a record does not see what the framework kept of the last.
+   */
+  default void betweenRecords() {}
+
+  /** Says that the user's code may have committed, so that the rollback proves nothing. */
+  default void markOutcomeUnknown() {}
+
   /** Whether the user's code has marked the transaction for a rollback. */
   default boolean isRollbackOnly() {
     return false;

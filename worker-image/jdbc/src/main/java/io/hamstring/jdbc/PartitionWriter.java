@@ -8,7 +8,6 @@ import io.hamstring.stage.ProcessorUnavailableException;
 import io.hamstring.stage.Result;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -31,11 +30,10 @@ final class PartitionWriter {
 
   private static final Logger LOG = LoggerFactory.getLogger(PartitionWriter.class);
 
-  private final TransactionProvider.Source transactions;
+  private final TransactionRunner transactions;
   private final JdbcBatchWriter writer;
   private final boolean takesSingleRecords;
   private final SinkTables tables;
-  private final Duration timeout;
   private final PartitionKey key;
   private final UnappliedOffsets unapplied;
 
@@ -57,16 +55,11 @@ final class PartitionWriter {
   }
 
   PartitionWriter(
-      TransactionProvider.Source transactions,
-      JdbcBatchWriter writer,
-      SinkTables tables,
-      Duration timeout,
-      PartitionKey key) {
+      TransactionRunner transactions, JdbcBatchWriter writer, SinkTables tables, PartitionKey key) {
     this.transactions = transactions;
     this.writer = writer;
     this.takesSingleRecords = ObservedWriter.takesSingleRecords(writer);
     this.tables = tables;
-    this.timeout = timeout;
     this.key = key;
     this.unapplied = new UnappliedOffsets(tables, key);
   }
@@ -96,7 +89,7 @@ final class PartitionWriter {
 
   private Delivery commit(Attempt attempt) throws Exception {
     long startedAt = System.nanoTime();
-    var delivery = Transaction.run(transactions, timeout, attempt::run);
+    var delivery = transactions.write(attempt.records.get(0), writer, attempt::run);
     size = size.after(attempt.applied, System.nanoTime() - startedAt);
     written = new Written(attempt.position.rewind().number(), last(attempt.taken()).offset() + 1);
     unapplied.passed(written.nextOffset());
@@ -141,23 +134,29 @@ final class PartitionWriter {
     }
   }
 
-  /** The row passes the records, because a second attempt could apply some of them twice. */
+  /**
+   * The row passes the records, because a second attempt could apply some of them twice. Its lock
+   * was free meanwhile, so another owner may be further. The row then stays there, and the stop
+   * includes those records, which its remedy repeats too.
+   */
   private ProcessorUnavailableException stop(
       InputPosition position, List<? extends InputRecord> records) {
     long first = records.get(0).offset();
     var stop = new Rejection(first, last(records).offset(), EndedTransactionException.REASON);
     try {
-      Transaction.run(
-          transactions,
-          timeout,
-          transaction -> {
-            var connection = transaction.connection();
-            var row = lockRow(connection, position, first);
-            unapplied.passOver(connection, position, row, first);
-            tables.rejections().add(connection, key, stop);
-            tables.offsets().update(connection, key, row.passing(last(records), stop.lastOffset()));
-            return null;
-          });
+      stop =
+          transactions.withoutFramework(
+              transaction -> {
+                var connection = transaction.connection();
+                var row = lockRow(connection, position, first);
+                var passed = row.hasPassed(last(records)) ? row : row.passing(last(records), -1);
+                long end = passed.nextOffset();
+                var stored = new Rejection(first, end - 1, EndedTransactionException.REASON);
+                unapplied.passOver(connection, position, row, first);
+                tables.rejections().add(connection, key, stored);
+                tables.offsets().update(connection, key, passed.at(end, stored.lastOffset()));
+                return stored;
+              });
     } catch (SQLException | ProcessorUnavailableException failure) {
       LOG.error("cannot store that a statement has ended the transaction of {}", stop, failure);
     }
@@ -239,17 +238,21 @@ final class PartitionWriter {
       return records.subList(passed, end);
     }
 
-    Delivery run(Transaction transaction) throws Exception {
+    Delivery run(Transaction transaction, JdbcBatchWriter target) throws Exception {
       var next =
           new StoredOffset(first, -1, position.rewind().number(), -1).passing(last(taken()), -1);
       // Usually the row stands at the batch, and one statement checks, locks and advances it.
       var advance = tables.offsets().advance(key, first, next);
-      var connection = transaction.connection();
-      var rejections =
-          transaction.dialect().claim(connection, key.lockName(), advance) == 1
-              ? List.<Rejection>of()
-              : advanceStepByStep(connection);
-      apply(transaction);
+      List<Rejection> rejections;
+      try {
+        rejections =
+            transaction.dialect().claim(transaction.session(), key.lockName(), advance) == 1
+                ? List.<Rejection>of()
+                : advanceStepByStep(transaction.connection());
+      } finally {
+        transaction.session().restoreSettings();
+      }
+      apply(transaction, target);
       return new Delivery(rejections, leftOut);
     }
 
@@ -290,7 +293,7 @@ final class PartitionWriter {
       }
     }
 
-    private void apply(Transaction transaction) throws Exception {
+    private void apply(Transaction transaction, JdbcBatchWriter target) throws Exception {
       var due = new ArrayList<InputRecord>(end - passed);
       for (var record : fresh()) {
         if (unapplied.claim(transaction.connection(), record)) {
@@ -304,26 +307,38 @@ final class PartitionWriter {
       }
       firstApplied.accumulateAndGet(due.get(0).offset(), Math::min);
       hasCalledWriter = true;
-      applied = transaction.callWriter(guarded -> write(due, guarded));
+      applied =
+          transaction.callWriter(
+              guarded -> write(due, transaction, target, guarded), this::isOffsetUnchanged);
       if (applied < due.size()) {
         end = passed + applied;
         tables.offsets().endAfter(transaction.connection(), key, last(taken()));
       }
     }
 
+    private boolean isOffsetUnchanged(Transaction transaction) throws SQLException {
+      var row = tables.offsets().lock(transaction.connection(), key);
+      return row.isEmpty() || !row.get().after(position.rewind()).hasPassed(records.get(passed));
+    }
+
     /** Ends early if the records have become slow. Dead letters cannot, because all are claimed. */
-    private int write(List<InputRecord> due, Connection guarded) throws Exception {
-      if (grouping != Grouping.ABOUT_A_SECOND
-          || !takesSingleRecords
-          || fresh().stream().anyMatch(record -> record.original().isPresent())) {
-        writer.writeBatch(due, guarded);
+    private int write(
+        List<InputRecord> due, Transaction transaction, JdbcBatchWriter target, Connection guarded)
+        throws Exception {
+      if (!takesSingleRecords) {
+        target.writeBatch(due, guarded);
         return due.size();
       }
+      boolean takesAll =
+          grouping != Grouping.ABOUT_A_SECOND
+              || fresh().stream().anyMatch(record -> record.original().isPresent());
       long startedAt = System.nanoTime();
       int count = 0;
       do {
-        writer.writeBatch(List.of(due.get(count++)), guarded);
-      } while (count < due.size() && System.nanoTime() - startedAt < TransactionSize.TARGET_NANOS);
+        target.writeBatch(List.of(due.get(count++)), guarded);
+      } while (count < due.size()
+          && (takesAll || System.nanoTime() - startedAt < TransactionSize.TARGET_NANOS)
+          && transaction.beginNextRecord());
       return count;
     }
   }

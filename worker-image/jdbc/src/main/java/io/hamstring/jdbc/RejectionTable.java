@@ -28,11 +28,17 @@ record RejectionTable(String name) {
   /** The rejections that contain an offset from {@code first} to {@code last}. */
   List<Rejection> find(Connection connection, PartitionKey key, long first, long last)
       throws SQLException {
+    return find(connection, key, first, last, "");
+  }
+
+  private List<Rejection> find(
+      Connection connection, PartitionKey key, long first, long last, String mode)
+      throws SQLException {
     // Only the last one that begins before can reach into the range, so no other is read.
     var sql =
         ("SELECT %s FROM %s WHERE first_offset >= (SELECT COALESCE(MAX(first_offset), 0) FROM %2$s"
-                + " WHERE first_offset <= ? AND %s) AND last_offset >= ? AND first_offset <= ? AND %3$s")
-            .formatted(COLUMNS, name, PartitionKey.MATCHES);
+                + " WHERE first_offset <= ? AND %s%s) AND last_offset >= ? AND first_offset <= ? AND %3$s%4$s")
+            .formatted(COLUMNS, name, PartitionKey.MATCHES, mode);
     return key.in(sql, first, key.group(), key.topicId(), key.number(), first, last)
         .query(connection, row -> new Rejection(row.getLong(1), row.getLong(2), row.getString(3)));
   }
@@ -40,13 +46,30 @@ record RejectionTable(String name) {
   /** Removes these offsets, and keeps the others of their rejections. Returns what it removed. */
   List<Rejection> remove(Connection connection, PartitionKey key, long first, long last)
       throws SQLException {
-    var found = find(connection, key, first, last);
+    return remove(connection, key, first, last, "");
+  }
+
+  /** Removes an offset of a partition that this transaction has locked after its first read. */
+  boolean removeLatest(Connection connection, PartitionKey key, long offset) throws SQLException {
+    return !remove(connection, key, offset, offset, Dialect.of(connection).latestRows()).isEmpty();
+  }
+
+  private List<Rejection> remove(
+      Connection connection, PartitionKey key, long first, long last, String mode)
+      throws SQLException {
+    var found = find(connection, key, first, last, mode);
     if (found.isEmpty()) {
       return found;
     }
-    long lowest = found.stream().mapToLong(Rejection::firstOffset).min().orElseThrow();
-    var sql = "DELETE FROM %s WHERE first_offset BETWEEN ? AND ? AND %s";
-    key.in(sql.formatted(name, PartitionKey.MATCHES), lowest, last).run(connection);
+    // A range could also lock the rows of the next partition.
+    var sql = "DELETE FROM %s WHERE first_offset = ? AND %s".formatted(name, PartitionKey.MATCHES);
+    try (var delete = connection.prepareStatement(sql)) {
+      for (var rejection : found) {
+        key.in(sql, rejection.firstOffset()).bind(delete, 1);
+        delete.addBatch();
+      }
+      delete.executeBatch();
+    }
     for (var rejection : found) {
       if (rejection.firstOffset() < first) {
         add(connection, key, rejection.within(0, first - 1));

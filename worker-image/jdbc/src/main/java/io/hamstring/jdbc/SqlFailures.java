@@ -1,5 +1,7 @@
 package io.hamstring.jdbc;
 
+import static io.hamstring.jdbc.Dialect.stateOf;
+
 import io.hamstring.contract.PrintableText;
 import io.hamstring.contract.report.DatabaseFailure;
 import io.hamstring.stage.ProcessorUnavailableException;
@@ -43,11 +45,6 @@ final class SqlFailures {
       "42P01|42S0[24]|3F000|42S22|4270[234]|42725|42883|42804|42P1[08]|3D000|2200H|2D000|58...|"
           + PREPARED_STATEMENTS;
 
-  /** Those of the standard, of PostgreSQL outside of a transaction, and of H2. */
-  private static final String MISSING_SAVEPOINT = "3B001|25P01|90063";
-
-  private static final int MISSING_SAVEPOINT_IN_MYSQL = 1305;
-
   private static final String CHECK_VIOLATION = "23514";
   private static final String QUERY_CANCELED = "57014";
   private static final String LOCK_NOT_AVAILABLE = "55P03";
@@ -86,7 +83,7 @@ final class SqlFailures {
       return outcome;
     }
     return new RecordConflictException(
-        "a transactional method has failed or asked for a rollback, but the writer went on; let its exception pass, avoid it with ON CONFLICT, or without JPA use the propagation NESTED"
+        "a transactional method has failed or asked for a rollback, but the writer went on; let its exception pass, avoid it with ON CONFLICT or ON DUPLICATE KEY, or without JPA use the propagation NESTED"
             + error.map(cause -> ": " + describe(cause)).orElse(""),
         error.orElse(null));
   }
@@ -105,6 +102,10 @@ final class SqlFailures {
 
   private static Exception classified(SQLException failure) {
     var state = stateOf(failure);
+    if (Dialect.isLostOptimisticLock(failure)) {
+      // The worker treats it like that of a framework.
+      return failure;
+    }
     if (isTooSlow(failure)) {
       return new UndecidedFailureException(
           "it takes longer than the stage's or the database's timeout: " + describe(failure),
@@ -144,17 +145,20 @@ final class SqlFailures {
         || find(SocketTimeoutException.class, failure).isPresent();
   }
 
-  /** Whether the database itself may have rolled back, as after a deadlock. */
-  static boolean mayEndTransaction(Exception thrown) {
+  /**
+   * The failure of a writer whose transaction the database has rolled back. If it has caught the
+   * cause, its later exception may only be a consequence, so that blames no record.
+   *
+   * @param thrown null if the writer has returned
+   */
+  static SQLException rolledBack(Throwable thrown) {
     return find(SQLException.class, thrown)
-        .map(SqlFailures::kindOf)
-        .filter(kind -> kind == DatabaseFailure.BUSY || kind == DatabaseFailure.UNREACHABLE)
-        .isPresent();
-  }
-
-  static boolean isMissingSavepoint(SQLException failure) {
-    return stateOf(failure).matches(MISSING_SAVEPOINT)
-        || stateOf(failure).equals("42000") && failure.getErrorCode() == MISSING_SAVEPOINT_IN_MYSQL;
+        .filter(
+            cause -> kindOf(cause) == DatabaseFailure.BUSY || Dialect.isLostOptimisticLock(cause))
+        .orElseGet(
+            () ->
+                new SQLTransientException(
+                    "the transaction was rolled back while the writer went on, as after a deadlock that it has caught or a ROLLBACK statement; its records are repeated"));
   }
 
   static boolean isLockTimeout(SQLException failure) {
@@ -204,8 +208,7 @@ final class SqlFailures {
     if (state.matches("08...|57P0.|25P03")) {
       return DatabaseFailure.UNREACHABLE;
     }
-    // MariaDB's driver reports a value that does not fit as a warning about the connection.
-    if (state.startsWith("01")) {
+    if (Dialect.hasMisleadingClass(failure)) {
       return DatabaseFailure.MISCONFIGURED;
     }
     if (failure instanceof SQLTransientConnectionException
@@ -223,16 +226,12 @@ final class SqlFailures {
     var failure = innermost(thrown);
     var message =
         PrintableText.of(String.valueOf(failure.getMessage()).strip().replaceAll("\\s+", " "));
-    var state = stateOf(failure);
+    var state = Objects.requireNonNullElse(failure.getSQLState(), "");
     return message.substring(0, Math.min(message.length(), MAX_MESSAGE_LENGTH))
         + (state.isEmpty() ? "" : " (SQL state " + state + ")");
   }
 
   private static SQLException innermost(SQLException thrown) {
     return find(SQLException.class, thrown).orElse(thrown);
-  }
-
-  private static String stateOf(SQLException failure) {
-    return Objects.requireNonNullElse(failure.getSQLState(), "");
   }
 }

@@ -84,7 +84,7 @@ record StatementWriter(NamedStatement statement, boolean preparesForEachBatch)
 
   /** Lets the database describe the statement, which checks it without running it. */
   int countParameters(Transaction transaction) throws SQLException {
-    transaction.dialect().limitLockWaits(transaction.connection());
+    transaction.dialect().beginCheck(transaction.session());
     try (var prepared = transaction.connection().prepareStatement(statement.sql())) {
       return prepared.getParameterMetaData().getParameterCount();
     }

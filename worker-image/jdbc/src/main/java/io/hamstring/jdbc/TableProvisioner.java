@@ -16,16 +16,25 @@ import javax.sql.DataSource;
 record TableProvisioner(DataSource dataSource, SinkTables tables, Duration timeout) {
 
   void createMissing() throws SQLException, ProcessorUnavailableException {
+    var dialect = Transaction.run(dataSource, timeout, Transaction::dialect);
     for (var table : tables.definitions()) {
       if (whyUnusable(table).isPresent()) {
-        create(table);
+        create(table, dialect.tableOptions());
       }
+      Transaction.run(
+          dataSource,
+          timeout,
+          transaction -> {
+            dialect.checkTable(transaction.connection(), table.name());
+            return null;
+          });
     }
   }
 
-  private void create(Definition table) throws SQLException, ProcessorUnavailableException {
+  private void create(Definition table, String options)
+      throws SQLException, ProcessorUnavailableException {
     try {
-      execute(table.ddl());
+      execute(table.ddl() + options);
     } catch (SQLException refused) {
       var cause = SqlFailures.kindOf(refused);
       if (cause != DatabaseFailure.REFUSED && cause != DatabaseFailure.MISCONFIGURED) {
@@ -35,7 +44,9 @@ record TableProvisioner(DataSource dataSource, SinkTables tables, Duration timeo
       var unusable = whyUnusable(table);
       if (unusable.isPresent()) {
         var ddl =
-            tables.definitions().stream().map(Definition::ddl).collect(Collectors.joining("; "));
+            tables.definitions().stream()
+                .map(each -> each.ddl() + options)
+                .collect(Collectors.joining("; "));
         throw new ProcessorUnavailableException(
             DatabaseFailure.MISCONFIGURED.describe(
                 "cannot create the table %s: %s. Run this, and grant SELECT, INSERT, UPDATE and DELETE on both tables: %s;"
@@ -62,7 +73,7 @@ record TableProvisioner(DataSource dataSource, SinkTables tables, Duration timeo
         dataSource,
         timeout,
         transaction -> {
-          transaction.dialect().limitLockWaits(transaction.connection());
+          transaction.dialect().beginCheck(transaction.session());
           try (var statement = transaction.connection().createStatement()) {
             return statement.execute(sql);
           }

@@ -29,6 +29,7 @@ final class Transaction {
   private final OpenTransaction open;
   private final Connection connection;
   private final Dialect dialect;
+  private final Session session;
 
   /** What runs in a transaction. */
   interface Work<T, E extends Exception> {
@@ -44,6 +45,8 @@ final class Transaction {
     this.open = open;
     this.connection = open.connection();
     this.dialect = Dialect.of(connection);
+    this.session = new Session(connection);
+    open.beforeRelease(session::release);
   }
 
   /** Runs statements of our own, which need no framework. */
@@ -85,7 +88,11 @@ final class Transaction {
     try {
       int former = connection.getNetworkTimeout();
       connection.setNetworkTimeout(Runnable::run, (int) timeout.toMillis());
-      open.beforeRelease(() -> restoreTimeout(former));
+      open.beforeRelease(
+          () -> {
+            session.release();
+            restoreTimeout(former);
+          });
     } catch (SQLFeatureNotSupportedException ignored) {
       // An embedded database has no network.
     }
@@ -103,6 +110,19 @@ final class Transaction {
     return connection;
   }
 
+  Session session() {
+    return session;
+  }
+
+  /** Prepares for a further record, or returns false if the transaction must roll back. */
+  boolean beginNextRecord() {
+    if (open.isRollbackOnly()) {
+      return false;
+    }
+    open.betweenRecords();
+    return true;
+  }
+
   Dialect dialect() {
     return dialect;
   }
@@ -111,22 +131,50 @@ final class Transaction {
    * Lets the writer work, and checks that the transaction can still commit. Call it at most once,
    * after {@link Dialect#claim} has set the savepoint.
    *
+   * @param isOffsetUnchanged reads under its lock whether the stored offset is still before the
+   *     records
    * @return the number of records that are written
    */
-  int callWriter(WriterCall writer) throws Exception {
+  int callWriter(WriterCall writer, Work<Boolean, SQLException> isOffsetUnchanged)
+      throws Exception {
+    try {
+      return callWithinSavepoint(writer);
+    } catch (EndedTransactionException ended) {
+      if (dialect.continuesAfterDeadlock() && holdsAfterRollback(isOffsetUnchanged)) {
+        throw SqlFailures.rolledBack(ended.getCause());
+      }
+      open.markOutcomeUnknown();
+      throw ended;
+    }
+  }
+
+  private boolean holdsAfterRollback(Work<Boolean, SQLException> condition) {
+    try {
+      connection.rollback();
+      return condition.run(this);
+    } catch (SQLException failure) {
+      LOG.warn("cannot find out how the transaction has ended", failure);
+      return false;
+    }
+  }
+
+  private int callWithinSavepoint(WriterCall writer) throws Exception {
     var guarded = guardedConnection();
     int written;
     try {
       written = open.call(guarded, () -> writer.write(guarded));
     } catch (Exception failure) {
-      if (!SqlFailures.mayEndTransaction(failure)) {
+      var kind = SqlFailures.find(SQLException.class, failure).map(SqlFailures::kindOf);
+      if (kind.filter(dialect::explainsEndOfTransaction).isEmpty()) {
         useSavepoint("ROLLBACK TO ", failure);
       }
       throw failure;
     }
+    var remembered =
+        open.isRollbackOnly() ? dialect.lastError(connection) : Optional.<SQLException>empty();
     var swallowed = useSavepoint("RELEASE ", null).filter(refused -> dialect.failsAfterError());
     if (open.isRollbackOnly()) {
-      throw SqlFailures.swallowedRollback(swallowed);
+      throw SqlFailures.swallowedRollback(swallowed.or(() -> remembered));
     }
     if (swallowed.isPresent()) {
       throw swallowed.get();
@@ -145,7 +193,7 @@ final class Transaction {
       statement.execute();
       return Optional.empty();
     } catch (SQLException refused) {
-      if (SqlFailures.isMissingSavepoint(refused)) {
+      if (Dialect.isMissingSavepoint(refused)) {
         throw new EndedTransactionException(failure);
       }
       return Optional.of(refused);

@@ -1,5 +1,6 @@
 package io.hamstring.jdbc;
 
+import io.hamstring.stage.RecordObserver;
 import java.sql.SQLException;
 import java.util.OptionalInt;
 import javax.sql.DataSource;
@@ -21,10 +22,16 @@ public interface TransactionProvider {
    * What a sink asks of its transactions.
    *
    * @param isolation a constant of {@link java.sql.Connection}; empty for that of the data source
+   * @param observer surrounds the transaction of each record
    */
-  record Options(boolean isPerRecord, OptionalInt isolation) {
-    static final Options DEFAULT = new Options(false, OptionalInt.empty());
+  record Options(boolean isPerRecord, OptionalInt isolation, RecordObserver observer) {
+    static final Options DEFAULT = new Options(false, OptionalInt.empty(), RecordObserver.NONE);
   }
+
+  /**
+   * Marks the framework's observer. It surrounds a record's own transaction, not only the writer.
+   */
+  interface Tracing extends RecordObserver {}
 
   /** Begins the transactions of one sink, on any thread. */
   interface Source {

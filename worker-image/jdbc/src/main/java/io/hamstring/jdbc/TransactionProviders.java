@@ -20,7 +20,7 @@ final class TransactionProviders {
     var provider = ServiceLoader.load(TransactionProvider.class, classes).findFirst();
     if (provider.isEmpty() && classes.getResource(SPRING_JDBC) != null) {
       warnings.accept(
-          "Spring's JdbcTemplate, JdbcClient and @Transactional do not join the transaction of a JdbcSink, so their rows can be written twice; write only through the writer's connection, or add io.hamstring:hamstring-spring-boot-starter");
+          "JPA, Spring's repositories, JdbcTemplate, JdbcClient and @Transactional do not join the transaction of a JdbcSink, so their rows can be written twice; write only through the writer's connection, or with Spring Boot 4 add io.hamstring:hamstring-spring-boot-starter, which does not run on Spring Boot 3");
     }
     return provider.orElse(TransactionProvider.JDBC);
   }

@@ -137,7 +137,7 @@ final class UnappliedOffsets {
                       deadLetter.offset(), deadLetter.partition(), source.lockName(), offset)),
           null);
     }
-    return !tables.rejections().remove(connection, source.committed(), offset, offset).isEmpty()
-        || !tables.rejections().remove(connection, source, offset, offset).isEmpty();
+    return tables.rejections().removeLatest(connection, source.committed(), offset)
+        || tables.rejections().removeLatest(connection, source, offset);
   }
 }

@@ -1,7 +1,7 @@
 package io.hamstring.jdbc;
 
 /** The standard dialect, in a database that needs only the JDK. */
-class H2SinkTest extends JdbcSinkContract {
+class H2SinkTest extends SqlStageContract {
 
   @Override
   TestDatabase emptyDatabase() {

@@ -33,7 +33,6 @@ import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
@@ -54,9 +53,17 @@ abstract class JdbcSinkContract {
   @TempDir Path secrets;
 
   TestDatabase database;
-  private final HikariDataSource pool = new HikariDataSource();
+  final HikariDataSource pool = new HikariDataSource();
 
   abstract TestDatabase emptyDatabase() throws SQLException;
+
+  String violatedCheck() {
+    return "SQL state 235";
+  }
+
+  int defaultIsolation() {
+    return Connection.TRANSACTION_READ_COMMITTED;
+  }
 
   @BeforeEach
   void createTable() throws Exception {
@@ -208,9 +215,7 @@ abstract class JdbcSinkContract {
         batch(position(0, 0), range(0, 1)));
     deliver(sink, batch(position(1, 1), range(1, 2)));
 
-    assertThat(levels)
-        .containsExactly(
-            Connection.TRANSACTION_SERIALIZABLE, Connection.TRANSACTION_READ_COMMITTED);
+    assertThat(levels).containsExactly(Connection.TRANSACTION_SERIALIZABLE, defaultIsolation());
     assertThatThrownBy(() -> sink.withIsolation(3))
         .hasMessageContaining("TRANSACTION_SERIALIZABLE");
   }
@@ -288,9 +293,9 @@ abstract class JdbcSinkContract {
     var repeated = newSink().process(batch, null);
 
     assertThat(rejected(first)).containsExactly(2L);
-    assertThat(first.rejectedRecords().get(0).reason()).contains("SQL state 235");
+    assertThat(first.rejectedRecords().get(0).reason()).contains(violatedCheck());
     assertThat(rejected(repeated)).containsExactly(2L);
-    assertThat(repeated.rejectedRecords().get(0).reason()).contains("SQL state 235");
+    assertThat(repeated.rejectedRecords().get(0).reason()).contains(violatedCheck());
     assertThat(delivered(repeated)).containsExactly(1L, 3L, 4L);
     assertThat(booked()).containsExactly(0L, 1L, 3L, 4L, 5L);
 
@@ -308,7 +313,7 @@ abstract class JdbcSinkContract {
     var result = newSink().process(batch, null);
 
     assertThat(rejected(result)).containsExactly(2L);
-    assertThat(result.rejectedRecords().get(0).reason()).contains("SQL state 235");
+    assertThat(result.rejectedRecords().get(0).reason()).contains(violatedCheck());
     assertThat(delivered(result)).containsExactly(0L, 1L, 3L, 4L);
     assertThat(booked()).containsExactly(0L, 1L, 3L, 4L);
   }
@@ -687,12 +692,76 @@ abstract class JdbcSinkContract {
     assertThat(booked()).containsExactly(0L, 1L, 3L, 4L);
   }
 
+  static void execute(Connection connection, String sql) throws SQLException {
+    try (var statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+
+  @Test
+  void aStopDoesNotMoveTheOffsetOfAnotherOwnerBack() throws Exception {
+    var sink =
+        newSink(
+            (payment, connection) -> {
+              execute(connection, "COMMIT");
+              database.execute("UPDATE hamstring_offsets SET next_offset = 7");
+              book(Payment.of(0, "-1"), connection);
+            });
+
+    var failure = sink.processUntilFailure(batch(position(0, 0), range(0, 1)), null).failure();
+
+    assertThat(database.rows("SELECT next_offset FROM hamstring_offsets")).containsExactly("7");
+    assertThat(failure).hasMessageContaining("offsets 0 to 6 of payments-0");
+    assertWaits(newSink(), batch(position(0, 0), range(0, 9)), "offsets 0 to 6");
+  }
+
+  @Test
+  void anObserverSurroundsTheTransactionAndCannotChangeItsOutcome() throws Exception {
+    var committed = new ArrayList<List<Long>>();
+    var sink =
+        newSink()
+            .withTransactionPerRecord(
+                (payment, call) -> {
+                  if (payment.offset() == 1) {
+                    throw new InvalidRecordException("no tenant");
+                  }
+                  try {
+                    call.run(List.of());
+                  } catch (SQLException swallowed) {
+                    return;
+                  }
+                  committed.add(booked());
+                  throw new InvalidRecordException("too late");
+                })
+            .withIsolation(Connection.TRANSACTION_READ_COMMITTED)
+            .withBatchSize(9);
+
+    var result = deliver(sink, batch(position(0, 0), withThird("-1")));
+    var afterCrash = deliver(newSink(), batch(position(0, 0), range(0, 5)));
+
+    assertThat(committed).containsExactly(List.of(0L), List.of(0L, 3L), List.of(0L, 3L, 4L));
+    assertThat(rejected(result)).containsExactly(1L, 2L).isEqualTo(rejected(afterCrash));
+    assertThat(afterCrash.rejectedRecords().get(0).reason()).isEqualTo("no tenant");
+  }
+
+  @Test
+  void anObserverThatMakesNoCallFailsOnlyNewRecords() throws Exception {
+    deliver(newSink(), batch(position(0, 0), range(0, 2)));
+    var sink = newSink().withTransactionPerRecord((payment, call) -> {});
+
+    var partial = sink.processUntilFailure(batch(position(1, 1), range(1, 3)), null);
+
+    assertThat(delivered(partial.result())).containsExactly(1L);
+    assertThat(partial.failure()).hasMessageContaining("call.run");
+    assertThat(booked()).containsExactly(0L, 1L);
+  }
+
   @Test
   void aWarningAboutAValueIsNoOutage() throws Exception {
     var sink =
         newSink(
             (payment, connection) -> {
-              throw new SQLTransientConnectionException("Data truncated for column", "01000", 1265);
+              throw new SQLTransientConnectionException("Row 1 was truncated", "01000", 1262);
             });
 
     assertThatThrownBy(() -> sink.process(batch(position(0, 0), range(0, 1)), null))
@@ -723,50 +792,6 @@ abstract class JdbcSinkContract {
 
     assertThat(database.rows("SELECT group_id, topic, next_offset FROM app.kafka_offsets"))
         .containsExactly("balances|payments|2");
-  }
-
-  @Test
-  void theBuiltInStageBindsValuesAndRejectsBadRecords() throws Exception {
-    database.execute(
-        "CREATE TABLE orders (id VARCHAR(99) PRIMARY KEY, cents NUMERIC(30, 2), paid BOOLEAN)");
-    var records =
-        List.of(
-            Payment.of(0, "{\"id\": \"a'); DROP TABLE orders; --\", \"cents\": 0.10}"),
-            Payment.of(1, "{\"id\": \"b\"}"),
-            Payment.of(2, "{\"id\": \"c\", \"cents\": 12345678901234567890123.45}"),
-            Payment.of(3, "{\"id\": \"c\", \"cents\": 1}"),
-            Payment.of(4, "{\"id\": \"d\", \"cents\": \"many\"}"),
-            Payment.of(5, "no JSON"),
-            Payment.of(6, null),
-            Payment.of(7, "{\"id\": \"ü 😀\", \"cents\": null}"));
-    var statement =
-        "INSERT INTO orders (id, cents, paid) VALUES (:value.id, :value.cents, :value.paid?)";
-
-    try (var stage = database.builtInStage(secrets, Map.of("statement", statement))) {
-      stage.prepare();
-      var result = deliver(stage, batch(position(0, 0), records));
-
-      assertThat(rejected(result)).containsExactly(1L, 3L, 4L, 5L, 6L);
-      assertThat(result.rejectedRecords().get(0).reason())
-          .isEqualTo("the record has nothing for :value.cents");
-    }
-    assertThat(database.rows("SELECT * FROM orders ORDER BY id"))
-        .containsExactly(
-            "a'); DROP TABLE orders; --|0.10|null",
-            "c|12345678901234567890123.45|null",
-            "ü 😀|null|null");
-  }
-
-  @Test
-  void aWrongStatementIsReportedBeforeTheFirstRecord() {
-    try (var stage =
-        database.builtInStage(secrets, Map.of("statement", "INSERT INTO nowhere VALUES (:key)"))) {
-      assertThatThrownBy(stage::prepare)
-          .isInstanceOf(ProcessorUnavailableException.class)
-          .hasMessageContaining("The database does not fit the stage")
-          .message()
-          .containsIgnoringCase("nowhere");
-    }
   }
 
   /** Owners start at Kafka's offset, and earlier ones go on without being able to commit there. */

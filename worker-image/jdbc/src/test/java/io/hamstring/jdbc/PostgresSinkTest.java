@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
 @Tag("slow")
-class PostgresSinkTest extends JdbcSinkContract {
+class PostgresSinkTest extends SqlStageContract {
 
   private static PostgresServer server;
   private static TestDatabase shared;
@@ -55,6 +55,18 @@ class PostgresSinkTest extends JdbcSinkContract {
   TestDatabase emptyDatabase() throws SQLException {
     shared.execute("DROP SCHEMA public CASCADE; CREATE SCHEMA public");
     return shared;
+  }
+
+  @Test
+  void aDeadlockHidesNoCommitOfTheWriter() throws Exception {
+    var sink =
+        newSink(
+            (payment, connection) -> {
+              execute(connection, "COMMIT");
+              execute(connection, "DO $$ BEGIN RAISE deadlock_detected; END $$");
+            });
+
+    assertWaits(sink, batch(position(0, 0), range(0, 2)), "has ended the transaction");
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.hamstring.jdbc;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.zaxxer.hikari.util.DriverDataSource;
 import io.hamstring.broker.PostgresServer;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.settings.WorkerSettings.OnPoison;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.StringJoiner;
 import java.util.UUID;
 import javax.sql.DataSource;
@@ -50,6 +52,11 @@ record TestDatabase(String url, String user, DataSource dataSource) {
     dataSource.setUser(PostgresServer.USER);
     dataSource.setPassword(PASSWORD);
     return new TestDatabase(server.url(name), PostgresServer.USER, dataSource);
+  }
+
+  static TestDatabase at(String url, String user) {
+    return new TestDatabase(
+        url, user, new DriverDataSource(url, null, new Properties(), user, PASSWORD));
   }
 
   static Stage stage(String className, Map<String, Object> config) {

@@ -21,7 +21,10 @@ class TransactionProvidersTest {
     var folder = Files.createDirectories(classes.resolve("org/springframework/jdbc/core"));
     Files.createFile(folder.resolve("JdbcTemplate.class"));
 
-    assertThat(warnings()).singleElement().asString().contains("hamstring-spring-boot-starter");
+    assertThat(warnings())
+        .singleElement()
+        .asString()
+        .contains("JPA", "with Spring Boot 4", "hamstring-spring-boot-starter");
   }
 
   @Test

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.fail;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.zaxxer.hikari.util.DriverDataSource;
+import io.hamstring.broker.DatabaseServer;
 import io.hamstring.broker.PostgresServer;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.names.WorkerPodConstants;
@@ -33,11 +35,13 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.awaitility.core.ConditionFactory;
-import org.postgresql.ds.PGSimpleDataSource;
 
 /**
  * A topic of payments, its dead-letter topic, and a database of accounts.
@@ -45,13 +49,13 @@ import org.postgresql.ds.PGSimpleDataSource;
  * @param name of the database and of the consumer group
  */
 record Bank(
-    TestKafka kafka, PostgresServer server, String name, String payments, String deadLetters) {
+    TestKafka kafka, DatabaseServer server, String name, String payments, String deadLetters) {
 
   static final int ACCOUNTS = 400;
   static final String INCREMENT =
       "UPDATE accounts SET balance = balance + :value.cents WHERE id = :value.account";
 
-  private static final String PASSWORD = "pass word/&?";
+  static final String PASSWORD = "pass word/&?";
 
   /** The tests kill workers from outside, which must not count against a good record. */
   private static final int ATTEMPTS = 1_000;
@@ -64,15 +68,18 @@ record Bank(
     return server;
   }
 
-  static Bank open(TestKafka kafka, PostgresServer server, int partitions) {
+  static Bank open(TestKafka kafka, DatabaseServer server, int partitions) {
     var name = "bank_" + UUID.randomUUID().toString().substring(0, 8);
-    server.query("postgres", "CREATE DATABASE " + name);
+    server.createDatabase(name);
     server.query(
         name,
         """
         CREATE TABLE accounts (id int PRIMARY KEY, balance bigint NOT NULL CHECK (balance >= 0));
-        INSERT INTO accounts SELECT generate_series(0, %s - 1), 0"""
-            .formatted(ACCOUNTS));
+        INSERT INTO accounts VALUES %s"""
+            .formatted(
+                IntStream.range(0, ACCOUNTS)
+                    .mapToObj(id -> "(" + id + ", 0)")
+                    .collect(Collectors.joining(","))));
     return new Bank(kafka, server, name, kafka.createTopic(partitions), kafka.createTopic(1));
   }
 
@@ -89,14 +96,10 @@ record Bank(
   }
 
   DataSource dataSource() {
-    var dataSource = new PGSimpleDataSource();
-    dataSource.setURL(server.url(name));
-    dataSource.setUser(PostgresServer.USER);
-    dataSource.setPassword(PASSWORD);
-    return dataSource;
+    return new DriverDataSource(server.url(name), null, new Properties(), server.user(), PASSWORD);
   }
 
-  /** A worker that is not started. Its sessions have the pod as their application name. */
+  /** A worker that is not started. Its sessions have the pod as their application name or user. */
   TestWorkerProcess worker(String pod, Path folder, String className, Map<String, Object> more)
       throws IOException {
     return worker(pod, folder, className, more, server.url(name));
@@ -108,8 +111,17 @@ record Bank(
     var secrets = Files.createDirectories(folder.resolve("secrets"));
     Files.writeString(secrets.resolve("password"), PASSWORD);
     var config = new HashMap<>(more);
-    config.put("url", url + "?ApplicationName=" + pod);
-    config.put("username", PostgresServer.USER);
+    if (server instanceof PostgresServer) {
+      config.put("url", url + "?ApplicationName=" + pod);
+      config.put("username", server.user());
+    } else {
+      server.query(
+          name,
+          "CREATE USER '%1$s' IDENTIFIED BY '%2$s'; GRANT ALL ON *.* TO '%1$s'"
+              .formatted(pod, PASSWORD));
+      config.put("url", url);
+      config.put("username", pod);
+    }
     config.put("passwordFile", "password");
     var settings =
         new WorkerSettings(
@@ -141,6 +153,15 @@ record Bank(
             null);
     return TestWorkerProcess.of(pod, folder, settings)
         .withVariable(WorkerPodConstants.SECRETS_DIR, secrets.toAbsolutePath().toString());
+  }
+
+  /** Whether a worker's transaction waits, while another has locked all accounts. */
+  boolean isBlocked(String pod) throws SQLException {
+    var sessions =
+        server instanceof PostgresServer
+            ? "pg_stat_activity WHERE wait_event_type = 'Lock' AND backend_xid IS NOT NULL AND application_name"
+            : "information_schema.processlist WHERE info LIKE 'UPDATE accounts%' AND user";
+    return number("SELECT count(*) FROM " + sessions + " = '" + pod + "'") > 0;
   }
 
   /** Replaces the whole database with a dump. */

@@ -4,6 +4,7 @@ import static io.hamstring.worker.sql.Bank.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.broker.PgBouncerServer;
+import io.hamstring.broker.PostgresServer;
 import io.hamstring.worker.process.TestWorkerProcess;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -54,17 +55,20 @@ final class FaultRun implements AutoCloseable {
   private long written;
   private long roundStart;
 
-  /** The second worker connects through PgBouncer. */
+  /** With PostgreSQL, the second worker connects through PgBouncer. */
   FaultRun(Bank bank, Path folder, int workerCount, Random random) throws IOException {
     this.bank = bank;
     this.random = random;
     var config = Map.<String, Object>of("statement", Bank.INCREMENT, "batchSize", 100);
-    pooler = new PgBouncerServer(bank.server());
-    if (workerCount > 1) {
+    pooler =
+        workerCount > 1 && bank.server() instanceof PostgresServer postgres
+            ? new PgBouncerServer(postgres)
+            : null;
+    if (pooler != null) {
       pooler.start();
     }
     for (int i = 0; i < workerCount; i++) {
-      var url = i == 1 ? pooler.url(bank.name()) : bank.server().url(bank.name());
+      var url = i == 1 && pooler != null ? pooler.url(bank.name()) : bank.server().url(bank.name());
       workers.add(bank.worker(podOf(i), folder, null, config, url).start());
     }
   }
@@ -130,7 +134,7 @@ final class FaultRun implements AutoCloseable {
 
   /** Takes a dump under load, and restores it when later payments are booked. */
   private void restoreThePresent() throws Exception {
-    var backup = bank.server().backUp(bank.name());
+    var backup = ((PostgresServer) bank.server()).backUp(bank.name());
     write(PARTITIONS * 10);
     bank.awaitCommitted(written);
     for (var worker : workers) {
@@ -156,15 +160,10 @@ final class FaultRun implements AutoCloseable {
     lock.setAutoCommit(false);
     try (var statement = lock.createStatement()) {
       // A lock of the table would also fail the check of the statement, and the worker would leave.
-      statement.execute("SELECT FROM accounts FOR UPDATE");
+      statement.execute("SELECT id FROM accounts FOR UPDATE");
     }
     write(increments);
-    var waiting =
-        """
-        SELECT count(*) FROM pg_stat_activity
-        WHERE application_name = '%s' AND wait_event_type = 'Lock' AND backend_xid IS NOT NULL"""
-            .formatted(podOf(victim));
-    patiently().until(() -> bank.number(waiting) > 0);
+    patiently().until(() -> bank.isBlocked(podOf(victim)));
     return lock;
   }
 
@@ -262,6 +261,8 @@ final class FaultRun implements AutoCloseable {
   @Override
   public void close() {
     workers.forEach(TestWorkerProcess::close);
-    pooler.close();
+    if (pooler != null) {
+      pooler.close();
+    }
   }
 }

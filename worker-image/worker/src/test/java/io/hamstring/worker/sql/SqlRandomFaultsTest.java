@@ -1,11 +1,13 @@
 package io.hamstring.worker.sql;
 
+import io.hamstring.broker.DatabaseServer;
 import io.hamstring.kafka.SharedKafkaExtension;
 import io.hamstring.kafka.TestKafka;
 import io.hamstring.worker.sql.FaultRun.Fault;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,14 +29,20 @@ class SqlRandomFaultsTest {
 
   @Test
   void theSumsAreThoseOfTheModel(TestKafka kafka) throws Exception {
+    try (var server = Bank.startPostgres()) {
+      run(kafka, server, folder, List.of(Fault.values()));
+    }
+  }
+
+  static void run(TestKafka kafka, DatabaseServer server, Path folder, List<Fault> kinds)
+      throws Exception {
     var random = new Random(SEED);
     var faults = new ArrayList<Fault>();
     for (int round = 0; round < ROUNDS; round++) {
-      faults.add(Fault.values()[round % Fault.values().length]);
+      faults.add(kinds.get(round % kinds.size()));
     }
     Collections.shuffle(faults, random);
-    try (var server = Bank.startPostgres();
-        var run = new FaultRun(Bank.open(kafka, server, FaultRun.PARTITIONS), folder, 2, random)) {
+    try (var run = new FaultRun(Bank.open(kafka, server, FaultRun.PARTITIONS), folder, 2, random)) {
       for (var fault : faults) {
         run.round(fault, INCREMENTS_PER_ROUND);
       }

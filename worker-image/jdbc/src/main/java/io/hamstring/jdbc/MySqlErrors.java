@@ -1,0 +1,70 @@
+package io.hamstring.jdbc;
+
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.Set;
+
+/** For {@link Dialect#MYSQL}: the error codes that say more than their SQL state. */
+final class MySqlErrors {
+
+  /** Other databases use the same numbers, so a code counts only with one of these states. */
+  private static final Set<String> VAGUE_STATES =
+      Set.of("HY000", "01000", "08004", "21S01", "23000", "42000", "70100");
+
+  private MySqlErrors() {}
+
+  static Optional<String> preciseState(SQLException failure) {
+    return VAGUE_STATES.contains(String.valueOf(failure.getSQLState()))
+        ? stateOf(failure.getErrorCode())
+        : Optional.empty();
+  }
+
+  /** The state that the standard or PostgreSQL has for the same error. */
+  static Optional<String> stateOf(int code) {
+    return Optional.ofNullable(
+        switch (code) {
+          case 1265, 1366, 1411 -> "22000"; // an invalid value
+          case 1048 -> "23502"; // NOT NULL
+          case 1062 -> "23505"; // a duplicate key
+          case 3819, 4025 -> "23514"; // a check
+          case 1290, 1836 -> "25006"; // a read-only server
+          case 1049 -> "3D000"; // a missing database
+          case 1044, 1095, 1142, 1143, 1370 -> "42501"; // a missing privilege
+          case 1052 -> "42702"; // an ambiguous column
+          case 1136 -> "42804"; // values that do not match the columns
+          case 1305 -> "42883"; // a missing routine
+          case 1146 -> "42S02"; // a missing table
+          case 1054 -> "42S22"; // a missing column
+          case 1040, 1114, 1203, 1226 -> "53000"; // a lack of connections or space
+          case 1205 -> "55P03"; // a lock timeout
+          case 1317, 1969, 3024 -> "57014"; // a cancelled statement
+          case 1927, 4031 -> "57P01"; // an ended session
+          default -> null;
+        });
+  }
+
+  static boolean isMissingSavepoint(SQLException failure) {
+    return is(failure, "42000", 1305);
+  }
+
+  static boolean isMissingSession(SQLException failure) {
+    return failure.getErrorCode() == 1094;
+  }
+
+  /** MariaDB's "Record has changed since last read". */
+  static boolean isLostOptimisticLock(SQLException failure) {
+    return is(failure, "HY000", 1020);
+  }
+
+  /**
+   * A warning, a missing row or a {@code SIGNAL}, which MariaDB's driver blames on the connection.
+   */
+  static boolean isAboutStatement(SQLException failure) {
+    return String.valueOf(failure.getSQLState()).matches("0[12]...")
+        || failure.getErrorCode() == 1644;
+  }
+
+  private static boolean is(SQLException failure, String state, int code) {
+    return state.equals(failure.getSQLState()) && failure.getErrorCode() == code;
+  }
+}

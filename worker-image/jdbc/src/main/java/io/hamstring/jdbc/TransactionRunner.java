@@ -1,0 +1,51 @@
+package io.hamstring.jdbc;
+
+import io.hamstring.stage.InputRecord;
+import io.hamstring.stage.RecordObserver;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import javax.sql.DataSource;
+
+/**
+ * Runs the transactions of one sink, with their framework and their observers.
+ *
+ * @param tracing surrounds {@code observer}; both are {@link RecordObserver#NONE} if records share
+ *     a transaction
+ */
+record TransactionRunner(
+    DataSource dataSource,
+    TransactionProvider.Source source,
+    Duration timeout,
+    RecordObserver tracing,
+    RecordObserver observer) {
+
+  /** Advances a partition's row, and passes the new records to a writer. */
+  interface Write {
+    Delivery run(Transaction transaction, JdbcBatchWriter writer) throws Exception;
+  }
+
+  /**
+   * If an observer fails before the transaction, its exception takes the writer's place. So it
+   * fails no record that the database has passed.
+   */
+  Delivery write(InputRecord first, JdbcBatchWriter writer, Write write) throws Exception {
+    Callable<Delivery> commit =
+        () -> Transaction.run(source, timeout, transaction -> write.run(transaction, writer));
+    ObservedTransaction.Refusal refusal =
+        cause -> withoutFramework(transaction -> write.run(transaction, failingWith(cause)));
+    return ObservedTransaction.run(
+        tracing, first, () -> ObservedTransaction.run(observer, first, commit, refusal), refusal);
+  }
+
+  /** A framework may not be able to begin without what the observer sets, such as a tenant. */
+  <T, E extends Exception> T withoutFramework(Transaction.Work<T, E> work) throws SQLException, E {
+    return Transaction.run(dataSource, timeout, work);
+  }
+
+  private static JdbcBatchWriter failingWith(Exception cause) {
+    return (records, connection) -> {
+      throw cause;
+    };
+  }
+}

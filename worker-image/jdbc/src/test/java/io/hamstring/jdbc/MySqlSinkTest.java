@@ -1,0 +1,292 @@
+package io.hamstring.jdbc;
+
+import static io.hamstring.jdbc.Payment.batch;
+import static io.hamstring.jdbc.Payment.position;
+import static io.hamstring.jdbc.Payment.range;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.hamstring.broker.MySqlServer;
+import io.hamstring.broker.MySqlServer.Product;
+import io.hamstring.stage.Batch;
+import io.hamstring.stage.InputPosition;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs on MySQL and on MariaDB, each with its own driver and its default isolation. */
+@Tag("nightly")
+@Timeout(60)
+@ParameterizedClass
+@EnumSource(Product.class)
+class MySqlSinkTest extends JdbcSinkContract {
+
+  private static final Batch FIRST = batch(position(0, 0), range(0, 2));
+  private static final Batch SECOND = batch(position(2, 2), range(2, 4));
+
+  private static MySqlServer server;
+
+  @Parameter Product product;
+
+  @BeforeParameterizedClassInvocation
+  static void startServer(Product product) throws IOException {
+    assumeTrue(product.isInstalled(), "run .ci/tools mysql");
+    server = new MySqlServer(product, TestDatabase.PASSWORD);
+    server.start();
+  }
+
+  @AfterParameterizedClassInvocation
+  static void stopServer() {
+    if (server != null) {
+      server.close();
+      server = null;
+    }
+  }
+
+  @Override
+  TestDatabase emptyDatabase() {
+    server.query("", "DROP DATABASE IF EXISTS shop; CREATE DATABASE shop");
+    return TestDatabase.at(server.url("shop") + "?allowMultiQueries=true", MySqlServer.USER);
+  }
+
+  @Override
+  String violatedCheck() {
+    return product == Product.MYSQL ? "Check constraint" : "CONSTRAINT `booked.amount` failed";
+  }
+
+  @Override
+  int defaultIsolation() {
+    return Connection.TRANSACTION_REPEATABLE_READ;
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          INSERT INTO booked VALUES (-1)                  | RecordRejectedException
+          INSERT INTO booked VALUES ('many')              | RecordRejectedException
+          INSERT INTO booked VALUES (1e30)                | RecordRejectedException
+          INSERT INTO shirts VALUES ('XXL', NULL)         | RecordRejectedException
+          INSERT INTO shirts VALUES (NULL, NULL)          | RecordRejectedException
+          INSERT INTO shirts VALUES ('S', 'soon')         | RecordRejectedException
+          UPDATE shirts SET day = STR_TO_DATE('x', '%Y')  | RecordRejectedException
+          SIGNAL SQLSTATE '45000'                         | RecordRejectedException
+          SIGNAL SQLSTATE 'U0001'                         | UndecidedFailureException
+          INSERT INTO shirts VALUES ('M', NULL)           | RecordConflictException
+          INSERT INTO booked VALUES (1, 2)                | ProcessorUnavailableException
+          SELECT amount FROM booked a, booked b           | ProcessorUnavailableException
+          CALL missing()                                  | ProcessorUnavailableException
+          SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = 1020  | SQLException
+          """)
+  void theVendorsCodeDecides(String statement, String outcome) throws Exception {
+    database.execute(
+        "CREATE TABLE shirts (size ENUM('S', 'M') PRIMARY KEY, day DATE); INSERT INTO shirts VALUES ('M', NULL)");
+    var sink = newSink((payment, connection) -> execute(connection, statement));
+
+    var failure = sink.processUntilFailure(FIRST, null).failure();
+
+    assertThat(failure.getClass().getSimpleName()).as("%s", failure).isEqualTo(outcome);
+  }
+
+  /** The server rolls back the transaction that has changed fewer rows. */
+  private void loseADeadlock(Connection connection) throws Exception {
+    try (var other = database.dataSource().getConnection()) {
+      other.setAutoCommit(false);
+      execute(other, "INSERT INTO booked VALUES (99)" + ", (99)".repeat(99));
+      execute(other, "DELETE FROM seats WHERE id = 1");
+      execute(connection, "DELETE FROM seats WHERE id = 2");
+      var waiting =
+          new FutureTask<>(
+              () -> {
+                execute(other, "DELETE FROM seats WHERE id = 2");
+                other.rollback();
+                return null;
+              });
+      new Thread(waiting).start();
+      try {
+        execute(connection, "DELETE FROM seats WHERE id = 1");
+      } finally {
+        waiting.get();
+      }
+    }
+  }
+
+  /** Its record 2 runs the statement, and then loses a deadlock. */
+  private JdbcSink deadlocking(String statement, String reaction) throws Exception {
+    database.execute("CREATE TABLE seats (id INT PRIMARY KEY); INSERT INTO seats VALUES (1), (2)");
+    deliver(newSink(), FIRST);
+    return newSink(
+        (payment, connection) -> {
+          book(payment, connection);
+          try {
+            if (payment.offset() == 2) {
+              execute(connection, statement);
+              loseADeadlock(connection);
+            }
+          } catch (SQLException deadlock) {
+            switch (reaction) {
+              case "throws" -> throw deadlock;
+              case "rejects" -> throw new InvalidRecordException("the booking has vanished");
+              default -> book(payment, connection);
+            }
+          }
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"throws", "rejects", "goes on"})
+  void aDeadlockRepeatsTheRecords(String reaction) throws Exception {
+    assertWaits(deadlocking("DO 0", reaction), SECOND, "The database is busy");
+    assertThat(booked()).containsExactly(0L, 1L);
+
+    assertThat(delivered(deliver(newSink(), SECOND))).containsExactly(2L, 3L);
+    assertThat(booked()).containsExactly(0L, 1L, 2L, 3L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"throws", "goes on"})
+  void aDeadlockHidesNoImplicitCommit(String reaction) throws Exception {
+    assertWaits(deadlocking("CREATE TABLE notes (id INT)", reaction), SECOND, "offsets 2 to 3");
+
+    assertWaits(newSink(), SECOND, "has ended the transaction");
+    assertThat(booked()).containsExactly(0L, 1L, 2L);
+  }
+
+  @Test
+  void theNextOwnerEndsTheSessionOfAFrozenOneWithoutFurtherPrivileges() throws Exception {
+    var clerk = clerk();
+    newSink();
+    var hasLock = new CountDownLatch(1);
+    var wakesUp = new CountDownLatch(1);
+    var frozen =
+        JdbcSink.ofRecords(
+            clerk,
+            (payment, connection) -> {
+              book(payment, connection);
+              hasLock.countDown();
+              wakesUp.await();
+            });
+    var call = new FutureTask<>(() -> frozen.processUntilFailure(FIRST, null));
+    new Thread(call).start();
+    hasLock.await();
+
+    try (var bystander = clerk.getConnection()) {
+      var next =
+          JdbcSink.ofRecords(clerk, JdbcSinkContract::book).withTimeout(JdbcSink.CHECK_TIMEOUT);
+      assertThat(delivered(deliver(next, FIRST))).containsExactly(0L, 1L);
+      assertThat(bystander.isValid(5)).isTrue();
+    } finally {
+      wakesUp.countDown();
+    }
+
+    assertThat(call.get().failure()).hasMessageContaining("cannot be reached");
+    assertThat(delivered(deliver(frozen, FIRST))).containsExactly(0L, 1L);
+    assertThat(booked()).containsExactly(0L, 1L);
+  }
+
+  private DataSource clerk() throws SQLException {
+    database.execute(
+        "CREATE USER IF NOT EXISTS clerk IDENTIFIED BY '%s'; GRANT SELECT, INSERT, UPDATE, DELETE ON shop.* TO clerk"
+            .formatted(TestDatabase.PASSWORD));
+    return TestDatabase.at(server.url("shop"), "clerk").dataSource();
+  }
+
+  @Test
+  void aUserWhoMayNotCreateTablesGetsTheStatements() throws Exception {
+    var sink = JdbcSink.ofRecords(clerk(), JdbcSinkContract::book);
+    var message = catchThrowable(sink::prepare).getMessage();
+    assertThat(message).contains("InnoDB");
+
+    database.execute(message.substring(message.indexOf("CREATE TABLE hamstring_offsets")));
+
+    sink.prepare();
+    assertThat(delivered(deliver(sink, FIRST))).containsExactly(0L, 1L);
+  }
+
+  @Test
+  void aReadOnlyServerShowsNoGap() throws Exception {
+    newSink();
+    var sink = JdbcSink.ofRecords(clerk(), JdbcSinkContract::book);
+    database.execute("SET GLOBAL read_only = ON");
+    try {
+      assertWaits(sink, FIRST, "The database is read-only");
+      assertThatThrownBy(() -> sink.findLostDeliveries(List.of(position(5, 5))))
+          .hasMessageContaining("The database is read-only");
+    } finally {
+      database.execute("SET GLOBAL read_only = OFF");
+    }
+  }
+
+  @Test
+  void theWriterAndThePoolGetTheSessionWithItsOwnSettings() throws Exception {
+    pool.setMaximumPoolSize(1);
+    pool.setConnectionInitSql(
+        "SET innodb_lock_wait_timeout = 41, lock_wait_timeout = 42, wait_timeout = 43");
+    var pooled = new TestDatabase(database.url(), database.user(), pool);
+    var session =
+        "SELECT CONNECTION_ID(), @@innodb_lock_wait_timeout, @@lock_wait_timeout, @@wait_timeout, RELEASE_ALL_LOCKS()";
+    var before = pooled.rows(session);
+    var sink =
+        newSink(
+            (payment, connection) -> {
+              execute(connection, "INSERT INTO booked VALUES (@@innodb_lock_wait_timeout)");
+              book(payment, connection);
+            });
+
+    deliver(sink, batch(position(0, 0), List.of(Payment.of(0, "0"), Payment.of(1, "-1"))));
+    sink.findLostDeliveries(List.of(Payment.afterDeadLetter(2, 1, 2)));
+
+    assertThat(booked()).containsExactly(0L, 41L);
+    assertThat(pooled.rows(session))
+        .isEqualTo(before)
+        .singleElement()
+        .asString()
+        .endsWith("|41|42|43|0");
+  }
+
+  @Test
+  void theTablesHaveTransactionsAndRespectCaseWhateverTheDefaults() throws Exception {
+    pool.setConnectionInitSql("SET default_storage_engine = MyISAM");
+    var other =
+        new InputPosition(
+            "Balances", Payment.PARTITION, Payment.TOPIC_ID, 0, 0, InputPosition.Rewind.NONE);
+
+    deliver(newSink(), batch(other, List.of(Payment.of(0, "7"), Payment.of(1, "-1"))));
+    deliver(newSink(), FIRST);
+
+    assertThat(booked()).containsExactly(0L, 1L, 7L);
+  }
+
+  @Test
+  void aTableWithoutTransactionsIsRefusedUntilItsRemedyIsRun() throws Exception {
+    var sink = newSink();
+    database.execute(
+        "ALTER TABLE hamstring_offsets CONVERT TO CHARACTER SET latin1, ENGINE=MyISAM");
+
+    var refusal = catchThrowable(sink::prepare);
+
+    assertThat(refusal).hasMessageContaining("MyISAM");
+    database.execute(refusal.getMessage().substring(refusal.getMessage().indexOf("ALTER TABLE")));
+    sink.prepare();
+    assertThat(delivered(deliver(sink, FIRST))).containsExactly(0L, 1L);
+  }
+}

@@ -1,0 +1,59 @@
+package io.hamstring.jdbc;
+
+import static io.hamstring.jdbc.Payment.batch;
+import static io.hamstring.jdbc.Payment.position;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.hamstring.stage.ProcessorUnavailableException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** What also holds in the databases that run the stage of type {@code sql}. */
+abstract class SqlStageContract extends JdbcSinkContract {
+
+  @Test
+  void theBuiltInStageBindsValuesAndRejectsBadRecords() throws Exception {
+    database.execute(
+        "CREATE TABLE orders (id VARCHAR(99) PRIMARY KEY, cents NUMERIC(30, 2), paid BOOLEAN)");
+    var records =
+        List.of(
+            Payment.of(0, "{\"id\": \"a'); DROP TABLE orders; --\", \"cents\": 0.10}"),
+            Payment.of(1, "{\"id\": \"b\"}"),
+            Payment.of(2, "{\"id\": \"c\", \"cents\": 12345678901234567890123.45}"),
+            Payment.of(3, "{\"id\": \"c\", \"cents\": 1}"),
+            Payment.of(4, "{\"id\": \"d\", \"cents\": \"many\"}"),
+            Payment.of(5, "no JSON"),
+            Payment.of(6, null),
+            Payment.of(7, "{\"id\": \"ü 😀\", \"cents\": null}"));
+    var statement =
+        "INSERT INTO orders (id, cents, paid) VALUES (:value.id, :value.cents, :value.paid?)";
+
+    try (var stage = database.builtInStage(secrets, Map.of("statement", statement))) {
+      stage.prepare();
+      var result = deliver(stage, batch(position(0, 0), records));
+
+      assertThat(rejected(result)).containsExactly(1L, 3L, 4L, 5L, 6L);
+      assertThat(result.rejectedRecords().get(0).reason())
+          .isEqualTo("the record has nothing for :value.cents");
+    }
+    assertThat(database.rows("SELECT * FROM orders ORDER BY id"))
+        .containsExactly(
+            "a'); DROP TABLE orders; --|0.10|null",
+            "c|12345678901234567890123.45|null",
+            "ü 😀|null|null");
+  }
+
+  @Test
+  void aWrongStatementIsReportedBeforeTheFirstRecord() {
+    try (var stage =
+        database.builtInStage(secrets, Map.of("statement", "INSERT INTO nowhere VALUES (:key)"))) {
+      assertThatThrownBy(stage::prepare)
+          .isInstanceOf(ProcessorUnavailableException.class)
+          .hasMessageContaining("The database does not fit the stage")
+          .message()
+          .containsIgnoringCase("nowhere");
+    }
+  }
+}
