@@ -4,16 +4,21 @@ import io.hamstring.jdbc.OpenTransaction;
 import io.hamstring.stage.ProcessorUnavailableException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.concurrent.Callable;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.dao.OptimisticLockingFailureException;
 import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.support.JdbcUtils;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.NestedTransactionNotSupportedException;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionSynchronizationUtils;
 
@@ -24,12 +29,17 @@ final class SinkTransaction implements OpenTransaction {
 
   private static final String JPA_HOLDER = "org.springframework.orm.jpa.EntityManagerHolder";
 
+  /** Errors of deferred constraints and triggers, and conflicts; without "completion unknown". */
+  private static final String REFUSED_COMMITS = "(?!40003)(2[1-7]|4[0245]|55|P0)...";
+
   private final PlatformTransactionManager manager;
   private final TransactionStatus status;
   private final DataSource dataSource;
   private final Connection connection;
   private final TransactionListeners listeners;
+  private final List<Object> joined = entityManagers();
   private ConnectionHolder guardedHolder;
+  private boolean mayBeCommitted;
 
   SinkTransaction(
       PlatformTransactionManager manager,
@@ -60,13 +70,12 @@ final class SinkTransaction implements OpenTransaction {
     guardedHolder.setSynchronizedWithTransaction(true);
     TransactionSynchronizationManager.unbindResource(dataSource);
     TransactionSynchronizationManager.bindResource(dataSource, guardedHolder);
-    long joined = entityManagers();
     int records = write(writer);
     if (!isRollbackOnly()) {
       TransactionSynchronizationUtils.triggerBeforeCommit(false);
       // An entity manager accepts changes in any of Spring's transactions, but would not write
       // them.
-      if (entityManagers() > joined) {
+      if (entityManagers().size() > joined.size()) {
         throw foreignJpa(null);
       }
       status.flush();
@@ -74,6 +83,22 @@ final class SinkTransaction implements OpenTransaction {
       listeners.warnIfShared(records);
     }
     return records;
+  }
+
+  /** A query or a template changes rows behind the session, so its entities may be stale. */
+  @Override
+  public void betweenRecords() {
+    if (!joined.isEmpty() && !(manager instanceof DataSourceTransactionManager)) {
+      status.flush();
+      if (!listeners.arePending()) {
+        joined.forEach(JpaSession::clear);
+      }
+    }
+  }
+
+  @Override
+  public void markOutcomeUnknown() {
+    mayBeCommitted = true;
   }
 
   /** Where the application is set up wrongly, the partition waits and no record is blamed. */
@@ -89,10 +114,10 @@ final class SinkTransaction implements OpenTransaction {
     }
   }
 
-  private static long entityManagers() {
+  private static List<Object> entityManagers() {
     return TransactionSynchronizationManager.getResourceMap().values().stream()
         .filter(resource -> resource.getClass().getName().equals(JPA_HOLDER))
-        .count();
+        .toList();
   }
 
   private static ProcessorUnavailableException foreignJpa(Exception cause) {
@@ -108,28 +133,40 @@ final class SinkTransaction implements OpenTransaction {
 
   @Override
   public void commit() {
+    mayBeCommitted = true;
     try {
       manager.commit(status);
     } catch (RuntimeException failure) {
       if (!listeners.isCommitted()) {
+        mayBeCommitted = !provesRollback(failure);
         throw failure;
       }
       LOG.error("a failure has followed the commit; the records are written", failure);
     }
   }
 
+  /** Spring reports a rollback after most failed commits, also if only the response was lost. */
+  private static boolean provesRollback(RuntimeException failure) {
+    return failure instanceof OptimisticLockingFailureException
+        || failure instanceof UnexpectedRollbackException
+        || NestedExceptionUtils.getMostSpecificCause(failure) instanceof SQLException refusal
+            && String.valueOf(refusal.getSQLState()).matches(REFUSED_COMMITS);
+  }
+
   @Override
   public void close() {
-    boolean rollsBack = !status.isCompleted();
     try {
-      if (rollsBack) {
+      if (!status.isCompleted()) {
+        if (!mayBeCommitted) {
+          listeners.expectRollback();
+        }
         rollBackOrClose();
         manager.rollback(status);
       }
     } catch (RuntimeException broken) {
       LOG.debug("the connection has ended, and its transaction with it", broken);
     }
-    listeners.afterRelease(rollsBack);
+    listeners.afterRelease(!mayBeCommitted);
   }
 
   /** Spring switches auto-commit on even after a failed rollback, which would commit the offset. */

@@ -3,11 +3,13 @@ package io.hamstring.spring;
 import io.hamstring.jdbc.JdbcSink;
 import io.hamstring.jdbc.OpenTransaction;
 import io.hamstring.jdbc.TransactionProvider;
+import io.hamstring.stage.RecordObserver;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
@@ -22,8 +24,13 @@ final class SinkTransactions implements TransactionProvider.Source {
 
   private static final Logger LOG = LoggerFactory.getLogger(JdbcSink.class);
 
+  /** A path of properties, because an application need not have Hibernate. */
+  private static final String TENANT_RESOLVER =
+      "entityManagerFactory.nativeEntityManagerFactory.currentTenantIdentifierResolver";
+
   private final DataSource dataSource;
   private final boolean isPerRecord;
+  private final boolean hasObserver;
   private final PlatformTransactionManager ownManager;
   private final DefaultTransactionDefinition definition =
       new DefaultTransactionDefinition(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
@@ -33,6 +40,7 @@ final class SinkTransactions implements TransactionProvider.Source {
   SinkTransactions(DataSource dataSource, TransactionProvider.Options options) {
     this.dataSource = ApplicationDatabases.targetOf(dataSource);
     this.isPerRecord = options.isPerRecord();
+    this.hasObserver = options.observer() != RecordObserver.NONE;
     this.ownManager = new DataSourceTransactionManager(dataSource);
     definition.setName(JdbcSink.class.getName());
     options.isolation().ifPresent(definition::setIsolationLevel);
@@ -42,6 +50,7 @@ final class SinkTransactions implements TransactionProvider.Source {
   public OpenTransaction begin() {
     if (!hasCheckedDataSource.getAndSet(true)) {
       checkDataSource();
+      ApplicationDatabases.managerOf(dataSource).ifPresent(this::checkTenants);
     }
     return ApplicationDatabases.managerOf(dataSource)
         .flatMap(this::beginWith)
@@ -76,7 +85,7 @@ final class SinkTransactions implements TransactionProvider.Source {
     }
     if (inner instanceof AbstractRoutingDataSource) {
       LOG.warn(
-          "the sink has the routing DataSource {}, which chooses its target before your code sees a record, so all rows go to the default target; use one group and one sink for each target",
+          "the sink has the routing DataSource {}, which chooses its target before the writer sees a record, and the sink's offsets must stay in one target; use one group and one sink for each target",
           inner.getClass().getName());
     }
     if (ApplicationDatabases.usesOnlyOthersThan(dataSource)) {
@@ -86,10 +95,20 @@ final class SinkTransactions implements TransactionProvider.Source {
     }
   }
 
+  private void checkTenants(PlatformTransactionManager manager) {
+    var properties = new BeanWrapperImpl(manager);
+    if (!hasObserver
+        && properties.isReadableProperty(TENANT_RESOLVER)
+        && properties.getPropertyValue(TENANT_RESOLVER) != null) {
+      LOG.warn(
+          "Hibernate has tenants, and chooses one before the writer sees a record, so all rows go to the default tenant; set the tenant in the observer of the sink's withTransactionPerRecord(observer)");
+    }
+  }
+
   private void warnOfListeners() {
     if (!hasWarnedOfListeners.getAndSet(true)) {
       LOG.warn(
-          "transactional listeners follow a transaction of several records, so one bad record reports a rollback for good ones, and a crash loses the events of all; add withTransactionPerRecord() to the sink");
+          "transactional listeners follow a transaction of several records, so one bad record reports a rollback for good ones, JPA can read stale entities, and a crash loses the events of all; add withTransactionPerRecord() to the sink");
     }
   }
 }

@@ -2,9 +2,9 @@ package io.hamstring.spring;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.hamstring.jdbc.TransactionProvider;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.RecordHeader;
-import io.hamstring.stage.RecordObserver;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.observation.transport.Kind;
@@ -13,6 +13,8 @@ import io.micrometer.tracing.Tracer;
 import io.micrometer.tracing.propagation.Propagator;
 import java.util.ArrayList;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Makes one observation of each record. Its span continues the trace of the input, and is the
@@ -20,7 +22,9 @@ import java.util.List;
  */
 record TracingObserver(
     String group, ObservationRegistry registry, Tracer tracer, Propagator propagator)
-    implements RecordObserver {
+    implements TransactionProvider.Tracing {
+
+  private static final Logger LOG = LoggerFactory.getLogger(TracingObserver.class);
 
   @Override
   public void observe(InputRecord record, Call call) throws Exception {
@@ -34,7 +38,25 @@ record TracingObserver(
         .highCardinalityKeyValue(
             "messaging.destination.partition.id", String.valueOf(record.partition().number()))
         .highCardinalityKeyValue("messaging.kafka.offset", String.valueOf(record.offset()))
-        .observeChecked(() -> call.run(traceHeaders()));
+        .observeChecked(() -> run(record, call));
+  }
+
+  /** The worker reports the failure later and on another thread, where the trace is unknown. */
+  private void run(InputRecord record, Call call) throws Exception {
+    try {
+      call.run(traceHeaders());
+    } catch (Exception failure) {
+      var span = tracer.currentSpan();
+      if (span != null && !(failure instanceof InterruptedException)) {
+        LOG.warn(
+            "offset {} of {} has failed in the trace {}: {}",
+            record.offset(),
+            record.partition(),
+            span.context().traceId(),
+            failure.getClass().getName());
+      }
+      throw failure;
+    }
   }
 
   private static ReceiverContext<InputRecord> contextOf(InputRecord record) {

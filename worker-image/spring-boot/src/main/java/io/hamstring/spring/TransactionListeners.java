@@ -25,6 +25,7 @@ final class TransactionListeners implements TransactionSynchronization {
   private final List<TransactionSynchronization> listeners = new ArrayList<>();
   private Runnable cleanup = () -> {};
   private int outcome = STATUS_UNKNOWN;
+  private boolean hasSeenListener;
 
   private TransactionListeners(boolean isPerRecord, Runnable batchWarning) {
     this.isPerRecord = isPerRecord;
@@ -45,10 +46,28 @@ final class TransactionListeners implements TransactionSynchronization {
     return outcome == STATUS_COMMITTED;
   }
 
+  /** Without an attempt to commit, even a lost connection is a certain rollback. */
+  void expectRollback() {
+    outcome = STATUS_ROLLED_BACK;
+  }
+
+  /** Whether listeners wait for the end of the transaction. Their events may hold entities. */
+  boolean arePending() {
+    hasSeenListener =
+        hasSeenListener
+            || TransactionSynchronizationManager.getSynchronizations().stream()
+                .anyMatch(listener -> listener != this && !releasesResource(listener));
+    return hasSeenListener;
+  }
+
   void warnIfShared(int records) {
-    if (records > 1 && !listeners.stream().allMatch(TransactionListeners::releasesResource)) {
+    if (records > 1 && hasUserListeners()) {
       batchWarning.run();
     }
+  }
+
+  private boolean hasUserListeners() {
+    return !listeners.stream().allMatch(TransactionListeners::releasesResource);
   }
 
   private static boolean releasesResource(TransactionSynchronization listener) {
@@ -74,18 +93,27 @@ final class TransactionListeners implements TransactionSynchronization {
 
   @Override
   public void afterCompletion(int status) {
-    outcome = status;
+    if (status == STATUS_COMMITTED) {
+      outcome = status;
+    }
     cleanup.run();
-    if (isPerRecord) {
+    if (notifiesBeforeRelease()) {
       TransactionSynchronizationUtils.invokeAfterCompletion(listeners, outcome);
     }
   }
 
-  /** Without an attempt to commit, even a lost connection is a certain rollback. */
+  /** After a failed commit, only its exception shows the outcome. */
+  private boolean notifiesBeforeRelease() {
+    return isPerRecord && outcome != STATUS_UNKNOWN;
+  }
+
   void afterRelease(boolean isRolledBack) {
-    if (!isPerRecord) {
+    if (!notifiesBeforeRelease()) {
       if (isCommitted()) {
         notifyOfCommit();
+      } else if (!isRolledBack && hasUserListeners()) {
+        LOG.warn(
+            "it is unknown whether a transaction has committed, so its listeners get neither AFTER_COMMIT nor AFTER_ROLLBACK");
       }
       TransactionSynchronizationUtils.invokeAfterCompletion(
           listeners, isRolledBack ? STATUS_ROLLED_BACK : outcome);

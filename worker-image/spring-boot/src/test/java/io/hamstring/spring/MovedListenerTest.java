@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -157,6 +158,86 @@ class MovedListenerTest {
     process(container, withBadOne(100), (beans, id) -> beans.service().persist(id));
 
     assertThat(shop.rows()).isEqualTo(ids(0, 100));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"LISTENER", "SINK"})
+  void jpaAndListenersSeeTheRecordsTenant(Container container) {
+    var afterCommit = new ConcurrentHashMap<Long, String>();
+    var code =
+        new Code() {
+          @Override
+          public String tenantOf(long id) {
+            return id < 50 ? "north" : "south";
+          }
+
+          @Override
+          public void handle(ShopApplication.Beans beans, long id) {
+            beans.accounts().open(id);
+            beans.accounts().addOne(id, () -> {});
+            beans
+                .service()
+                .book(id, new Booked(() -> afterCommit.put(id, Accounts.TENANT.get()), () -> {}));
+          }
+        };
+
+    process(container, ids(0, 100), code);
+
+    assertThat(
+            shop.query(
+                    "SELECT tenant, editor, count(*), max(id) FROM account GROUP BY 1, 2 ORDER BY 1")
+                .lines())
+        .containsExactly("north|north|50|49", "south|south|50|99");
+    assertThat(afterCommit)
+        .hasSize(100)
+        .allSatisfy((id, tenant) -> assertThat(tenant).isEqualTo(code.tenantOf(id)));
+  }
+
+  /** Nine retries are the default of Spring's listeners. */
+  @ParameterizedTest
+  @EnumSource
+  void aRecordThatLosesOptimisticLocksWhileOthersSucceedIsNotGivenUp(Container container) {
+    shop.query("INSERT INTO account (id) VALUES (0), (1)");
+    var races = new AtomicInteger();
+    Runnable rival =
+        () -> {
+          if (races.incrementAndGet() <= 4) {
+            shop.query("UPDATE account SET version = version + 1 WHERE id = 0");
+            shop.send(List.of(1L));
+          }
+        };
+    shop.send(List.of(0L));
+
+    var application =
+        shop.start(
+            container,
+            (beans, id) -> beans.accounts().addOne(id, id == 0 ? rival : () -> {}),
+            "--listener-retries=9");
+    try (application) {
+      await()
+          .failFast(() -> assertThat(TestShop.read(kafka, shop.name() + "-dead")).isEmpty())
+          .until(() -> races.get() > 4);
+      shop.awaitCommitted(5);
+    }
+
+    assertThat(shop.query("SELECT balance FROM account ORDER BY id").lines())
+        .containsExactly("1", "4");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aRecordReadsWhatTheQueryOfAnEarlierOneHasChanged(Container container) {
+    shop.query("INSERT INTO account (id) VALUES (0), (1)");
+
+    process(
+        container,
+        ids(0, 100),
+        (beans, id) -> {
+          beans.accounts().addOne(id % 2, () -> {});
+          beans.accounts().addTwoByQuery(id % 2);
+        });
+
+    assertThat(shop.query("SELECT sum(balance) FROM account")).isEqualTo("300");
   }
 
   @ParameterizedTest

@@ -44,6 +44,7 @@ record TestShop(BrokerProcess kafka, PostgresServer postgres, Path folder, Strin
     // Without a key, so that a record that is applied twice shows.
     shop.query(
         "CREATE TABLE booking (id bigint CHECK (id >= 0)); CREATE TABLE counter AS SELECT 0 AS total;"
+            + Accounts.TABLE
             + OUTBOX_TABLE);
     try (var admin = Admin.create(shop.clientSettings())) {
       admin

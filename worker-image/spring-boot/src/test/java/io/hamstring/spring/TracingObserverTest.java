@@ -2,6 +2,7 @@ package io.hamstring.spring;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hamstring.jdbc.JdbcSink;
 import io.hamstring.spring.HamstringAutoConfiguration.RecordObservers;
@@ -28,9 +29,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 class TracingObserverTest {
 
@@ -69,6 +75,77 @@ class TracingObserverTest {
     process(JdbcSink.ofRecords(dataSource, (record, connection) -> noteSpan()), List.of());
 
     assertThat(spanIds).hasSize(2).doesNotHaveDuplicates().doesNotContain(PARENT);
+  }
+
+  @Test
+  void theSpanSurroundsTheSinksObserverAndTheListenersOfItsRecord() throws Exception {
+    var dataSource = new DriverManagerDataSource("jdbc:h2:mem:surrounded;DB_CLOSE_DELAY=-1");
+    var sink =
+        JdbcSink.ofRecords(
+            dataSource,
+            (record, connection) -> {
+              noteSpan();
+              TransactionSynchronizationManager.registerSynchronization(
+                  new TransactionSynchronization() {
+                    @Override
+                    public void afterCommit() {
+                      noteSpan();
+                    }
+                  });
+            });
+
+    process(
+        sink.withTransactionPerRecord(
+            (record, call) -> {
+              noteSpan();
+              call.run(List.of());
+            }),
+        List.of());
+
+    assertThat(spanIds).hasSize(6);
+    assertThat(spanIds.subList(0, 3)).containsOnly(spanIds.get(0)).doesNotContain(spanIds.get(3));
+  }
+
+  @Test
+  void theBuildersObserverStaysWithinTheTransaction() throws Exception {
+    var dataSource = new DriverManagerDataSource("jdbc:h2:mem:within;DB_CLOSE_DELAY=-1");
+    var isWithin = new ArrayList<Boolean>();
+    RecordObserver observer =
+        (record, call) -> {
+          isWithin.add(TransactionSynchronizationManager.isActualTransactionActive());
+          call.run(List.of());
+        };
+    var sink =
+        JdbcSink.ofRecords(dataSource, (record, connection) -> {})
+            .withTransactionPerRecord(observer);
+    sink.init(new StageContext("shop", List.of(), Map.of(), observer));
+    sink.prepare();
+
+    sink.process(TestRecord.batchOf("a"), null);
+
+    assertThat(isWithin).containsExactly(false, true);
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void aFailureIsLoggedWithItsTrace(CapturedOutput log) {
+    var header = new RecordHeader("traceparent", traceparent(PARENT).getBytes(UTF_8));
+    var record = new TestRecord(7, "many", List.of(header));
+
+    assertThatThrownBy(() -> observer().observe(record, headers -> Long.parseLong(record.text())))
+        .isInstanceOf(NumberFormatException.class);
+
+    assertThat(log.getAll().lines())
+        .anySatisfy(
+            line ->
+                assertThat(line).contains("offset 7 of orders-0", TRACE, "NumberFormatException"));
+  }
+
+  private TracingObserver observer() {
+    registry
+        .observationConfig()
+        .observationHandler(new PropagatingReceiverTracingObservationHandler<>(tracer, propagator));
+    return new TracingObserver("shop", registry, tracer, propagator);
   }
 
   @Test
@@ -111,11 +188,7 @@ class TracingObserverTest {
 
   private <S> Result<S> process(StageProcessor<S> processor, List<String> outputs)
       throws Exception {
-    registry
-        .observationConfig()
-        .observationHandler(new PropagatingReceiverTracingObservationHandler<>(tracer, propagator));
-    var observer = new TracingObserver("shop", registry, tracer, propagator);
-    processor.init(new StageContext("shop", outputs, Map.of(), observer));
+    processor.init(new StageContext("shop", outputs, Map.of(), observer()));
     processor.prepare();
     var header = new RecordHeader("traceparent", traceparent(PARENT).getBytes(UTF_8));
     var batch = TestRecord.batchOf(List.of(header), "a", "b");
