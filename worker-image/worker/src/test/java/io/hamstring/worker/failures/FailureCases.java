@@ -71,8 +71,8 @@ final class FailureCases {
     run.startWorker();
 
     run.assertEndsWith(NONE);
-    // A plain sidecar does not notice that the worker has stopped waiting.
-    if (run.kind() != StageKind.PLAIN_SIDECAR) {
+    // A sidecar that takes whole batches does not notice that the worker has stopped waiting.
+    if (run.kind() != StageKind.PLAIN_SIDECAR && run.kind() != StageKind.PYTHON_BATCHES) {
       assertThat(run.service().mostCallsAtOnce()).isOne();
     }
   }
@@ -102,7 +102,7 @@ final class FailureCases {
     assertThat(run.deadLetterHeader("exception"))
         .isEqualTo(
             switch (run.kind()) {
-              case JAVA, LIBRARY, PYTHON, PYTHON_WITH_STATE -> "rejected";
+              case JAVA, LIBRARY, PYTHON, PYTHON_WITH_STATE, PYTHON_BATCHES -> "rejected";
               case PLAIN_SIDECAR -> "the sidecar rejected the batch";
               case SQL -> "org.postgresql.util.PSQLException";
             });

@@ -9,8 +9,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -39,6 +41,7 @@ class FailureSuiteTest {
   private static final Pattern SELECTED =
       Pattern.compile(System.getProperty("hamstring.failures", ""));
   private static final int AT_ONCE = Integer.getInteger("hamstring.failures.atOnce", 16);
+  private static final EnumSet<StageKind> BATCHES = EnumSet.of(StageKind.PYTHON_BATCHES);
 
   @TempDir private Path folder;
   private final ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);
@@ -49,7 +52,14 @@ class FailureSuiteTest {
   @TestFactory
   List<DynamicTest> eachKindOfStageFollowsTheRuleForFailures(TestKafka kafka) throws IOException {
     connect(kafka);
-    return start(FailureCases.ALL);
+    return start(FailureCases.ALL, EnumSet.complementOf(BATCHES));
+  }
+
+  @Tag("nightly")
+  @TestFactory
+  List<DynamicTest> batchesInPythonFollowTheRuleForFailures(TestKafka kafka) throws IOException {
+    connect(kafka);
+    return start(FailureCases.ALL, BATCHES);
   }
 
   @Tag("nightly")
@@ -63,7 +73,9 @@ class FailureSuiteTest {
                     "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
                 .with("allow.everyone.if.no.acl.found", "true"));
     connect(ownKafka);
-    return start(Stream.of(12, 1).map(EverydayFailures::all).flatMap(List::stream).toList());
+    return start(
+        Stream.of(12, 1).map(EverydayFailures::all).flatMap(List::stream).toList(),
+        EnumSet.complementOf(BATCHES));
   }
 
   private void connect(TestKafka kafka) throws IOException {
@@ -76,10 +88,10 @@ class FailureSuiteTest {
             PostgresServer.programs().isPresent() ? new Database() : null);
   }
 
-  private List<DynamicTest> start(List<FailureCases.Case> cases) {
+  private List<DynamicTest> start(List<FailureCases.Case> cases, Set<StageKind> kinds) {
     var tests = new ArrayList<DynamicTest>();
     for (var failure : cases) {
-      for (var kind : StageKind.values()) {
+      for (var kind : kinds) {
         var name = failure.name() + ": " + kind;
         if (failure.kinds().test(kind) && SELECTED.matcher(name).find()) {
           var run = threads.submit(() -> run(failure, kind));

@@ -6,6 +6,7 @@ enum StageKind {
   LIBRARY(true, true),
   PYTHON(false, true),
   PYTHON_WITH_STATE(true, false),
+  PYTHON_BATCHES(false, true),
   /** A sidecar that does not use the generated server. */
   PLAIN_SIDECAR(true, true),
   SQL(true, false);
@@ -28,6 +29,9 @@ enum StageKind {
   }
 
   boolean hasSidecar() {
-    return this == PYTHON || this == PYTHON_WITH_STATE || this == PLAIN_SIDECAR;
+    return this == PYTHON
+        || this == PYTHON_WITH_STATE
+        || this == PYTHON_BATCHES
+        || this == PLAIN_SIDECAR;
   }
 }

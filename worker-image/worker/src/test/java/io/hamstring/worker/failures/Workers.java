@@ -63,6 +63,7 @@ record Workers(
       case LIBRARY -> library(pod);
       case PYTHON -> withSidecar(pod, "sidecar.serve(copy)");
       case PYTHON_WITH_STATE -> withSidecar(pod, "sidecar.serve(count)");
+      case PYTHON_BATCHES -> withSidecar(pod, "sidecar.serve_batches(copy_batch)");
       case PLAIN_SIDECAR -> withSidecar(pod, "serve_plain()");
       case SQL ->
           start(
