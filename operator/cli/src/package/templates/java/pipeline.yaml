@@ -24,7 +24,7 @@ spec:
         # After this many dead letters in a row, a partition waits: then the stage is probably wrong, not the records.
         maxConsecutive: 100
         # A parse error, a null pointer or the like makes its record a dead letter at once.
-        # So if your stage calls a service, check its status before you parse its answer.
+        # So if your stage calls a service, check its status before you parse its response.
         rejectDataErrors: true
       # Only a cluster needs the image; see Dockerfile.
       template:
