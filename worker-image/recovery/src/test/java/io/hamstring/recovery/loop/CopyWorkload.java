@@ -30,6 +30,11 @@ final class CopyWorkload implements Workload {
   }
 
   @Override
+  public String invalid(String value) {
+    return value + "invalid";
+  }
+
+  @Override
   public boolean isStateless() {
     return true;
   }

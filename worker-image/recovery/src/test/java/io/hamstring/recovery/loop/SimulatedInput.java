@@ -74,7 +74,10 @@ final class SimulatedInput {
     var entries = new ArrayList<Entry>();
     var state = processor.initialState();
     for (int offset = 0; offset < traits.offsets(); offset++) {
-      var value = workload.value(random, offset).getBytes(StandardCharsets.UTF_8);
+      var text = workload.value(random, offset);
+      var value =
+          (isInRejectedSeries(offset) ? workload.invalid(text) : text)
+              .getBytes(StandardCharsets.UTF_8);
       var record = random.nextInt(10) == 0 ? null : new SimulatedRecord(partition, offset, value);
       var result = record == null ? null : resultOf(processor, record, state);
       if (record == null) {
@@ -91,6 +94,11 @@ final class SimulatedInput {
       }
     }
     return entries;
+  }
+
+  /** Such a series can cross the limit within one batch. */
+  private boolean isInRejectedSeries(int offset) {
+    return hasBurst && offset >= 20 && offset < 25;
   }
 
   /** The burst lies around an output that Kafka refuses. */

@@ -23,6 +23,11 @@ interface Workload {
   /** The value of the next input record; see {@code SimulatedRecord} for keys and timestamps. */
   String value(Random random, long offset);
 
+  /** A value that the stage rejects without ending its batch; the same value if it has none. */
+  default String invalid(String value) {
+    return value;
+  }
+
   /** Only such a stage gets parallel records and rewinds. */
   default boolean isStateless() {
     return false;
