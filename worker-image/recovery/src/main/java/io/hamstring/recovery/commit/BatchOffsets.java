@@ -59,7 +59,7 @@ record BatchOffsets(AssignedPartitions partitions) {
     boolean storesDeliveries = partitions.settings.storesDeliveries();
     if (earlier != null
         && (storesDeliveries
-            || metadata.consecutive() > 0
+            || partition.series.isEndedBySuccess(metadata.series())
             || transaction.hasPoisonRecordOf(partition.partition))) {
       metadata = metadata.continuing(OffsetMetadata.parse(earlier.metadata()));
     }
@@ -74,9 +74,8 @@ record BatchOffsets(AssignedPartitions partitions) {
       metadata = metadata.afterPoison(inFlight.lastOffset());
     }
     metadata =
-        metadata.withConsecutive(
-            partition.series.countAfter(
-                metadata.consecutive(), inFlight.batch(), batch.failures()));
+        metadata.with(
+            partition.series.markAfter(metadata.series(), inFlight.batch(), batch.failures()));
     var state = batch.result().state();
     var stateBefore =
         transaction.hasBatchOf(partition.partition)

@@ -107,6 +107,10 @@ public final class CrashTracker {
     return stored.topicId();
   }
 
+  String version() {
+    return version.get();
+  }
+
   OffsetMetadata stored() {
     return stored;
   }

@@ -2,17 +2,21 @@ package io.hamstring.recovery.partition;
 
 import io.hamstring.stage.Batch;
 import java.util.List;
-import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
  * Counts the records that a partition has given up in a row, for {@code onPoison.maxConsecutive}.
  * Each offset is committed with its count. Used by the loop thread only.
+ *
+ * <p>During a rollout, an old worker can get a partition back from the corrected version. So a
+ * version that has reached the limit stays there until it succeeds itself.
  */
 public final class GivenUpSeries {
 
   private final int limit;
-  private final IntSupplier committed;
+  private final Supplier<String> version;
+  private final Supplier<SeriesMark> committed;
   private final UncommittedBatches uncommitted;
 
   /** The count after the last uncommitted batch. */
@@ -25,8 +29,13 @@ public final class GivenUpSeries {
   private record Counts(int last, int highest) {}
 
   /** With a limit of 0, nothing is counted. */
-  GivenUpSeries(int limit, IntSupplier committed, UncommittedBatches uncommitted) {
+  GivenUpSeries(
+      int limit,
+      Supplier<String> version,
+      Supplier<SeriesMark> committed,
+      UncommittedBatches uncommitted) {
     this.limit = limit;
+    this.version = version;
     this.committed = committed;
     this.uncommitted = uncommitted;
   }
@@ -46,20 +55,41 @@ public final class GivenUpSeries {
     return extendsEarlierSeries;
   }
 
-  /** The count after a batch that begins with the count {@code before}. */
-  public int countAfter(int before, Batch batch, List<RecordFailure> givenUp) {
-    return counts(before, batch, givenUp).last();
+  /** The mark of the offset after a batch. */
+  public SeriesMark markAfter(SeriesMark before, Batch batch, List<RecordFailure> givenUp) {
+    int count = counts(before.count(), batch, givenUp).last();
+    if (limit > 0 && count >= limit) {
+      return new SeriesMark(count, ownName());
+    }
+    return new SeriesMark(count, isOwn(before) ? "" : before.limited());
+  }
+
+  /** Whether a batch without failures changes this mark. */
+  public boolean isEndedBySuccess(SeriesMark mark) {
+    return mark.count() > 0 || isOwn(mark);
   }
 
   /** Must be called before the batch joins the uncommitted ones. */
   void batchFinished(Batch batch, List<RecordFailure> givenUp) {
-    latest = countAfter(count(), batch, givenUp);
+    latest = counts(count(), batch, givenUp).last();
     extendsEarlierSeries = (extendsEarlierSeries || !hasBatch) && latest > batch.size();
     hasBatch = true;
   }
 
   private int count() {
-    return uncommitted.isEmpty() ? committed.getAsInt() : latest;
+    return uncommitted.isEmpty() ? countAt(committed.get()) : latest;
+  }
+
+  private int countAt(SeriesMark mark) {
+    return isOwn(mark) ? limit : mark.count();
+  }
+
+  private boolean isOwn(SeriesMark mark) {
+    return !mark.limited().isEmpty() && mark.limited().equals(ownName());
+  }
+
+  private String ownName() {
+    return version.get() + ":" + limit;
   }
 
   /** A stage may name its rejections in any order. */

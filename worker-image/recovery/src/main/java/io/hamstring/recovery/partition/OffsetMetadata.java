@@ -20,8 +20,6 @@ import java.util.Map;
  *     record
  * @param requests the keys that the operator writes for {@code spec.replays}, or empty; they keep a
  *     request from running twice
- * @param consecutive how many records in a row were given up before the offset; 0 without {@code
- *     onPoison.maxConsecutive}
  */
 public record OffsetMetadata(
     String clusterId,
@@ -31,7 +29,7 @@ public record OffsetMetadata(
     long lookBackFrom,
     String requests,
     Deliveries deliveries,
-    int consecutive) {
+    SeriesMark series) {
 
   public static final OffsetMetadata NONE = new OffsetMetadata("", "", 0, CrashMark.NONE, 0);
 
@@ -43,7 +41,14 @@ public record OffsetMetadata(
       CrashMark crashMark,
       long lookBackFrom) {
     this(
-        clusterId, topicId, initialPartitionCount, crashMark, lookBackFrom, "", Deliveries.NONE, 0);
+        clusterId,
+        topicId,
+        initialPartitionCount,
+        crashMark,
+        lookBackFrom,
+        "",
+        Deliveries.NONE,
+        SeriesMark.NONE);
   }
 
   public static OffsetMetadata parse(String metadata) {
@@ -62,7 +67,9 @@ public record OffsetMetadata(
         number(values.get("from"), 18),
         ReplayMetadata.requestsIn(metadata),
         new Deliveries(firstOffset(values.get("first")), number(values.get("delivered"), 18)),
-        (int) Math.min(Integer.MAX_VALUE, number(values.get("consecutive"), 10)));
+        new SeriesMark(
+            (int) Math.min(Integer.MAX_VALUE, number(values.get("consecutive"), 10)),
+            values.getOrDefault("limited", "")));
   }
 
   private static long firstOffset(String text) {
@@ -109,7 +116,8 @@ public record OffsetMetadata(
       append(text, "first", deliveries.first() < 0 ? "unknown" : Long.toString(deliveries.first()));
     }
     append(text, "delivered", deliveries.end() == 0 ? "" : Long.toString(deliveries.end()));
-    append(text, "consecutive", consecutive == 0 ? "" : Integer.toString(consecutive));
+    append(text, "consecutive", series.count() == 0 ? "" : Integer.toString(series.count()));
+    append(text, "limited", series.limited());
     return requests.isEmpty() ? text.toString() : (text + " " + requests).strip();
   }
 
@@ -144,10 +152,10 @@ public record OffsetMetadata(
         lookBackFrom,
         requests,
         later,
-        consecutive);
+        series);
   }
 
-  public OffsetMetadata withConsecutive(int count) {
+  public OffsetMetadata with(SeriesMark later) {
     return new OffsetMetadata(
         clusterId,
         topicId,
@@ -156,7 +164,7 @@ public record OffsetMetadata(
         lookBackFrom,
         requests,
         deliveries,
-        count);
+        later);
   }
 
   private static void append(StringBuilder text, String key, String value) {
@@ -189,7 +197,7 @@ public record OffsetMetadata(
         lookBackFrom,
         requests,
         deliveries,
-        consecutive);
+        series);
   }
 
   /** With the poison records and the deliveries of an earlier offset that is not committed. */
@@ -202,7 +210,7 @@ public record OffsetMetadata(
         earlier.lookBackFrom,
         requests,
         earlier.deliveries,
-        earlier.consecutive);
+        earlier.series);
   }
 
   /** The record at {@code offset} is a poison record. */
@@ -215,12 +223,12 @@ public record OffsetMetadata(
         offset + 1,
         requests,
         deliveries,
-        consecutive);
+        series);
   }
 
   OffsetMetadata withTopic(String cluster, String topic, int partitionCount) {
     return new OffsetMetadata(
-        cluster, topic, partitionCount, crashMark, lookBackFrom, requests, deliveries, consecutive);
+        cluster, topic, partitionCount, crashMark, lookBackFrom, requests, deliveries, series);
   }
 
   /**
@@ -230,7 +238,8 @@ public record OffsetMetadata(
   OffsetMetadata inTopic(String cluster, String topic, int partitionCount) {
     int count = initialPartitionCount > 0 ? initialPartitionCount : partitionCount;
     return (isOfAnotherCluster(cluster)
-            ? new OffsetMetadata("", "", 0, CrashMark.NONE, 0, requests, Deliveries.NONE, 0)
+            ? new OffsetMetadata(
+                "", "", 0, CrashMark.NONE, 0, requests, Deliveries.NONE, SeriesMark.NONE)
             : this)
         .withTopic(cluster, topic.isEmpty() ? topicId : topic, count);
   }

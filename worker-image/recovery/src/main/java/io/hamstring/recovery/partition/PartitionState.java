@@ -77,7 +77,8 @@ public final class PartitionState {
     this.series =
         new GivenUpSeries(
             settings.maxConsecutive(partition),
-            () -> crashTracker.stored().consecutive(),
+            crashTracker::version,
+            () -> crashTracker.stored().series(),
             uncommitted);
   }
 

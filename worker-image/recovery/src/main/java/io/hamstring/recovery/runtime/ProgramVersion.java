@@ -14,7 +14,7 @@ import java.util.zip.CRC32;
  */
 final class ProgramVersion {
 
-  /** Computed when it is first needed, which is only after several crashes. */
+  /** Computed when it is first needed, which is only after many failures in a row. */
   static final String CURRENT =
       of(
           System.getenv().getOrDefault(WorkerPodConstants.TEMPLATE, ""),

@@ -139,6 +139,29 @@ class MaxConsecutiveTest {
   }
 
   @Test
+  void aVersionThatHasReachedTheLimitGivesNothingUpUntilItSucceedsItself() {
+    write("n".repeat(8));
+    blockAndStop(3);
+    isMended = true;
+    var corrected = scenario.start("corrected");
+    corrected.version = "second";
+    scenario.runUntilNoLag();
+    stop(corrected);
+
+    isMended = false;
+    write("nnnn");
+    blockAndStop(8);
+
+    isMended = true;
+    var old = scenario.start("old");
+    scenario.runUntilNoLag();
+    isMended = false;
+    write("nnnn");
+    assertBlockedAt(old, 15);
+    assertThat(sourcesIn(Scenario.DEAD)).containsExactly(0L, 1L, 2L, 12L, 13L, 14L);
+  }
+
+  @Test
   void aSkipAndARewindResetTheCount() {
     write("r".repeat(10));
     blockAndStop(3);

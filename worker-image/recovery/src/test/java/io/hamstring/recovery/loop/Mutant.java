@@ -180,7 +180,7 @@ enum Mutant {
   A_BATCH_CROSSES_THE_LIMIT(
       new Edit("partition/GivenUpSeries", ".highest() <= limit;", ".highest() >= 0;")),
   A_COMMIT_FORGETS_THE_COUNT(
-      new Edit("partition/GivenUpSeries", "? committed.getAsInt() :", "? 0 :")),
+      new Edit("partition/GivenUpSeries", "? countAt(committed.get()) :", "? 0 :")),
   A_WAIT_FOR_A_SERVICE_IS_NOT_REPORTED(
       new Edit("loop/ProcessorOutage", "      report(reason);\n", "")),
   THERE_IS_NO_TOLERANCE(

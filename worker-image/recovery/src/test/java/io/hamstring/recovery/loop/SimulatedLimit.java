@@ -6,7 +6,9 @@ import io.hamstring.recovery.partition.OffsetMetadata;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.Partition;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 
 /** A model of {@code onPoison.maxConsecutive}, and a user who raises it some time after a block. */
 final class SimulatedLimit {
@@ -16,7 +18,11 @@ final class SimulatedLimit {
   private final StageSimulation simulation;
   private final Map<SimulatedWorker, Integer> limits = new HashMap<>();
   private final Map<Partition, Long> countedFrom = new HashMap<>();
+  private final Map<Partition, Set<Limited>> limitedAt = new HashMap<>();
   private int limit;
+
+  /** An offset that names a version as being at this limit. */
+  private record Limited(int limit, long offset) {}
 
   SimulatedLimit(StageSimulation simulation, boolean isSet) {
     this.simulation = simulation;
@@ -45,14 +51,29 @@ final class SimulatedLimit {
     return limit == 0 || countAt(record.partition(), record.offset()) < limit;
   }
 
+  /** A worker may still be at its limit because of a series that another version has ended. */
   boolean isReached(SimulatedWorker worker, Partition partition, long offset) {
-    return limit > 0 && countAt(partition, offset) >= limits.get(worker);
+    return limit > 0
+        && (countAt(partition, offset) >= limits.get(worker)
+            || limitedAt
+                .getOrDefault(partition, Set.of())
+                .contains(new Limited(limits.get(worker), afterPreviousRecord(partition, offset))));
+  }
+
+  void committed(Partition partition, CommittedOffset offset) {
+    if (offset != null && offset.metadata().contains("limited=")) {
+      var name = OffsetMetadata.parse(offset.metadata()).series().limited();
+      long at = afterPreviousRecord(partition, offset.position().offset());
+      limitedAt
+          .computeIfAbsent(partition, first -> new HashSet<>())
+          .add(new Limited(Integer.parseInt(name.split(":")[1]), at));
+    }
   }
 
   boolean hasRightCount(Partition partition, CommittedOffset offset) {
     return limit == 0
         ? !offset.metadata().contains("consecutive")
-        : OffsetMetadata.parse(offset.metadata()).consecutive()
+        : OffsetMetadata.parse(offset.metadata()).series().count()
             == countAt(partition, offset.position().offset());
   }
 
@@ -74,5 +95,11 @@ final class SimulatedLimit {
       }
     }
     return count;
+  }
+
+  private long afterPreviousRecord(Partition partition, long offset) {
+    return offset > 0 && simulation.input.record(partition, offset - 1) == null
+        ? afterPreviousRecord(partition, offset - 1)
+        : offset;
   }
 }

@@ -69,6 +69,7 @@ final class SimulationRules {
     for (int number = 0; number < partitions; number++) {
       var partition = new Partition(SimulatedKafka.TOPIC, number);
       var offset = simulation.kafka.offset(partition).orElse(null);
+      simulation.limit.committed(partition, offset);
       require(
           offset == null || simulation.limit.hasRightCount(partition, offset),
           () -> partition + " has committed a wrong count: " + offset);

@@ -275,11 +275,11 @@ public final class StageSimulation implements SimulatedStage.Programs {
 
   private void step() {
     stage.step();
+    rules.checkCounts(PARTITIONS);
     for (var worker : stage.workers()) {
       rules.checkWorker(worker, programs.get(worker));
       countPaths(worker);
     }
-    rules.checkCounts(PARTITIONS);
     workload.check(this);
   }
 
