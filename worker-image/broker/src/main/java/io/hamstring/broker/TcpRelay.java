@@ -10,26 +10,29 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /** Forwards a loopback port to another one. A test can move, close or silence its connections. */
 public final class TcpRelay implements AutoCloseable {
 
   private final ServerSocket listener;
+  private final Executor threads;
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
   private final Set<Socket> silenced = ConcurrentHashMap.newKeySet();
   private volatile Consumer<String> clientData = data -> {};
   private volatile int target;
   private volatile boolean isCutOff;
 
-  /** Opens a relay without a target. */
-  public TcpRelay() {
+  /** Opens a relay without a target. It needs one thread, and two for each connection. */
+  public TcpRelay(Executor threads) {
+    this.threads = threads;
     try {
       listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     } catch (IOException noPort) {
       throw new UncheckedIOException(noPort);
     }
-    daemon(this::accept);
+    threads.execute(this::accept);
   }
 
   public int port() {
@@ -78,7 +81,7 @@ public final class TcpRelay implements AutoCloseable {
       while (true) {
         var client = listener.accept();
         open.add(client);
-        daemon(() -> connect(client));
+        threads.execute(() -> connect(client));
       }
     } catch (IOException closed) {
       closeConnections();
@@ -91,7 +94,7 @@ public final class TcpRelay implements AutoCloseable {
     try (client;
         server) {
       server.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), target));
-      daemon(() -> forward(server, client, data -> {}));
+      threads.execute(() -> forward(server, client, data -> {}));
       forward(client, server, clientData);
     } catch (IOException expected) {
       // The target does not listen, so the client sees its connection close.
@@ -122,11 +125,5 @@ public final class TcpRelay implements AutoCloseable {
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
-  }
-
-  private static void daemon(Runnable work) {
-    var thread = new Thread(work, "relay");
-    thread.setDaemon(true);
-    thread.start();
   }
 }

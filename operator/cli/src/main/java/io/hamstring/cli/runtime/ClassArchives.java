@@ -2,8 +2,6 @@ package io.hamstring.cli.runtime;
 
 import io.hamstring.broker.ChildProcess;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.PrintStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,9 +65,6 @@ record ClassArchives(Path folder) {
 
   /** Lets running JVMs write the archives of these names, side by side. */
   void write(Map<String, Long> pids) {
-    // Each JVM announces its dump on its standard output, also this one.
-    var out = System.out;
-    System.setOut(new PrintStream(OutputStream.nullOutputStream()));
     try {
       Files.createDirectories(folder);
       deleteOldFolders();
@@ -82,8 +77,6 @@ record ClassArchives(Path folder) {
       }
     } catch (IOException failure) {
       LOG.warn("cannot write the class archives to {}", folder, failure);
-    } finally {
-      System.setOut(out);
     }
   }
 

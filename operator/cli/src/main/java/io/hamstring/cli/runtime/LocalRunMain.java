@@ -14,6 +14,7 @@ import io.hamstring.contract.StageType;
 import io.hamstring.contract.settings.InvalidSettingsException;
 import io.hamstring.operator.spec.SecretKeyReference.Source;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -269,7 +270,14 @@ public final class LocalRunMain implements Callable<Integer> {
     if (!pids.isEmpty()) {
       progressDisplay.print("saving the loaded classes, so that the next runs start faster …");
       cluster.stopOperator();
-      archives.write(pids);
+      // Each JVM announces its dump on its standard output, also this one.
+      var terminal = System.out;
+      System.setOut(new PrintStream(OutputStream.nullOutputStream()));
+      try {
+        archives.write(pids);
+      } finally {
+        System.setOut(terminal);
+      }
     }
   }
 

@@ -51,7 +51,7 @@ class DeadConnectionsTest {
     }
     userClient = api.client();
     var url = URI.create(api.url());
-    proxy = new TcpRelay().forwardTo(url.getAuthority());
+    proxy = new TcpRelay(work -> new Thread(work).start()).forwardTo(url.getAuthority());
     operatorClient =
         KubernetesClientFactory.create(
             new ConfigBuilder(api.config())

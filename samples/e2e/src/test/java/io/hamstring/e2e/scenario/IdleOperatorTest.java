@@ -72,7 +72,9 @@ class IdleOperatorTest {
     deployments = new InstantDeployments(userClient);
     userClient.apps().deployments().inNamespace("default").inform(deployments);
     userClient.resource(pipeline()).create();
-    proxy = new TcpRelay().forwardTo(URI.create(api.url()).getAuthority());
+    proxy =
+        new TcpRelay(work -> new Thread(work).start())
+            .forwardTo(URI.create(api.url()).getAuthority());
     proxy.onClientData(
         data ->
             data.lines()

@@ -51,7 +51,7 @@ class BrokerOutageTest {
   @EnumSource
   void aWorkerReconnectsToBrokersWithNewAddresses(GroupProtocol protocol) throws Exception {
     var options = BrokerOptions.forTests(folder.resolve("broker"));
-    try (var name = new TcpRelay();
+    try (var name = new TcpRelay(work -> new Thread(work).start());
         var before = TestKafka.start(options)) {
       name.forwardTo(before.broker().bootstrapServers());
       var in = before.createTopic(2);
