@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Map;
 import javax.security.auth.login.AppConfigurationEntry;
 import javax.security.sasl.SaslException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -15,6 +17,8 @@ import software.amazon.msk.auth.iam.internals.AWSCredentialsCallback;
  * each client, so each recovery would wait for AWS's token service.
  */
 public final class PodCredentialsHandler extends IAMClientCallbackHandler {
+
+  private static final Logger LOG = LoggerFactory.getLogger(PodCredentialsHandler.class);
 
   private static final AwsCredentialsProvider CREDENTIALS =
       DefaultCredentialsProvider.builder()
@@ -34,8 +38,10 @@ public final class PodCredentialsHandler extends IAMClientCallbackHandler {
     try {
       callback.setAwsCredentials(CREDENTIALS.resolveCredentials());
     } catch (SdkException missing) {
+      // The reason names each source that was tried, which is too long for a condition.
+      LOG.warn("cannot get AWS credentials: {}", missing.getMessage());
       throw new SaslException(
-          "there are no AWS credentials; give the pod's ServiceAccount an IAM role", missing);
+          "there are no AWS credentials; give the pod's ServiceAccount an IAM role");
     }
   }
 

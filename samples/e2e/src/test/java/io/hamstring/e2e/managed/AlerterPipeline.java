@@ -105,6 +105,6 @@ final class AlerterPipeline {
   }
 
   void delete() throws IOException {
-    run("kubectl delete --cascade=foreground hpl/" + name);
+    run("kubectl delete hpl/" + name);
   }
 }

@@ -37,17 +37,17 @@ final class ManagedKafkaMain {
         aWrongKeyIsReported();
       }
     } finally {
-      System.out.println(run("kubectl get events"));
-      for (var command :
-          List.of(
-              OPERATOR_LOG,
-              "kubectl logs --tail=-1 --ignore-errors -l app.kubernetes.io/instance")) {
-        run(command)
-            .lines()
-            .filter(line -> !line.contains(" source: "))
-            .forEach(System.out::println);
-      }
+      printEvidence();
     }
+  }
+
+  private static void printEvidence() throws IOException {
+    var script = "kubectl get events; %s; kubectl get pods -o name | xargs -n 1 kubectl logs";
+    new ProcessBuilder("sh", "-c", "(" + script.formatted(OPERATOR_LOG) + ") | grep -v ' source: '")
+        .inheritIO()
+        .start()
+        .onExit()
+        .join();
   }
 
   private static void installOperator(TokenService tokens) throws IOException {
