@@ -24,7 +24,7 @@ final class IamLoginServer implements SaslServer {
 
   static final String MECHANISM = "AWS_MSK_IAM";
   static final String REGION = "eu-west-1";
-  static final String SERVICE = "msk-" + REGION;
+  static final String SERVICE = "kafka-" + REGION;
   static final String HOST = SERVICE + ".default.svc";
   static final String SECRET_KEY = "dummy-secret";
 

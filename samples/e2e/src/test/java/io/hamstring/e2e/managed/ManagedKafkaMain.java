@@ -18,7 +18,7 @@ final class ManagedKafkaMain {
   private static final String OPERATOR_LOG = "kubectl -n hamstring logs deployment/" + OPERATOR;
   private static final String IAM =
       "bootstrapServers: '%s', authentication: {type: aws-msk-iam}, tls: {trustedCertificates: [{name: ca, key: ca.crt}]}"
-          .formatted(NodeBrokers.MSK);
+          .formatted(NodeBrokers.ADDRESS);
 
   private ManagedKafkaMain() {}
 
@@ -59,16 +59,17 @@ final class ManagedKafkaMain {
           kafka: {awsMskIam: [{namespaces: [default], bootstrapServers: ["%s"]}]}, %s}
         """
             .formatted(
-                NodeBrokers.MSK,
+                NodeBrokers.ADDRESS,
                 tokens.podSettings("extraEnv", "extraVolumes", "extraVolumeMounts")));
   }
 
   private static void anotherLoginOnTheOldestKafkaLoadsNoSdk(String pod) throws IOException {
     var kafka =
         "bootstrapServers: '%s', groupProtocol: classic, authentication: {type: scram-sha-512, username: user, passwordSecret: {name: user, key: password}}";
-    var pipeline = new AlerterPipeline("scram", kafka.formatted(NodeBrokers.OLDEST), pod);
+    var pipeline = new AlerterPipeline("scram", kafka.formatted(NodeBrokers.ADDRESS), pod);
     var unlisted =
-        new AlerterPipeline("unlisted", IAM.replace(NodeBrokers.MSK, NodeBrokers.OLDEST), pod);
+        new AlerterPipeline(
+            "unlisted", IAM.replace(IamLoginServer.HOST, IsolatedCluster.NODE), pod);
     unlisted.awaitCondition("SpecValid=False", "kafka.awsMskIam");
     pipeline.awaitCondition("Ready=True", "");
     pipeline.awaitCondition("Healthy=True", "");

@@ -7,8 +7,10 @@ import io.hamstring.broker.BrokerOptions;
 import io.hamstring.broker.BrokerProcess;
 import io.hamstring.broker.BrokerSecurity;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.spi.ToolProvider;
 import org.apache.kafka.common.utils.internals.AppInfoParser;
@@ -21,8 +23,7 @@ final class NodeBrokers {
 
   private static final String CONTROLLER = "127.0.0.1:9093";
   private static final int PORT = 9098;
-  static final String OLDEST = IsolatedCluster.NODE + ":" + PORT;
-  static final String MSK = IamLoginServer.HOST + ":" + PORT;
+  static final String ADDRESS = IamLoginServer.HOST + ":" + PORT;
 
   private NodeBrokers() {}
 
@@ -30,7 +31,6 @@ final class NodeBrokers {
   static BrokerProcess startOldest(Path folder) throws IOException {
     IsolatedCluster.run("kubectl create secret generic user --from-literal=password=secret");
     return start(
-        OLDEST,
         BrokerOptions.forTests(folder)
             .withKafka(Path.of("worker-image/older-brokers/3.7/target/kafka"))
             .with(BrokerSecurity.scramSha512(Map.of("user", "secret"))));
@@ -40,16 +40,7 @@ final class NodeBrokers {
   static BrokerProcess startMsk(Path folder) throws IOException {
     var certificates = BrokerCertificates.in(folder);
     IsolatedCluster.run("kubectl create secret generic ca --from-file=" + certificates.authority());
-    IsolatedCluster.apply(
-        """
-        {apiVersion: v1, kind: Service, metadata: {name: %1$s}, spec: {ports: [{port: %2$d}]}}
-        ---
-        {apiVersion: discovery.k8s.io/v1, kind: EndpointSlice, metadata: {name: %1$s, labels: {kubernetes.io/service-name: %1$s}},
-          addressType: IPv4, ports: [{name: "", port: %2$d}], endpoints: [{addresses: [%3$s]}]}
-        """
-            .formatted(IamLoginServer.SERVICE, PORT, IsolatedCluster.NODE));
     return start(
-        MSK,
         BrokerOptions.forTests(folder)
             .withKafka(jarsWithIam(folder.resolve("jars")))
             .with(BrokerSecurity.plain(Map.of()).withTls(certificates))
@@ -82,8 +73,24 @@ final class NodeBrokers {
     return folder;
   }
 
-  private static BrokerProcess start(String address, BrokerOptions options) {
+  private static BrokerProcess start(BrokerOptions options) throws IOException {
+    IsolatedCluster.apply(
+        """
+        {apiVersion: v1, kind: Service, metadata: {name: %1$s}, spec: {ports: [{port: %2$d}]}}
+        ---
+        {apiVersion: discovery.k8s.io/v1, kind: EndpointSlice, metadata: {name: %1$s, labels: {kubernetes.io/service-name: %1$s}},
+          addressType: IPv4, ports: [{name: "", port: %2$d}], endpoints: [{addresses: [%3$s]}]}
+        """
+            .formatted(IamLoginServer.SERVICE, PORT, IsolatedCluster.NODE));
+    // A broker looks up its own address for each login, and the node has no name server.
+    var hosts = Files.createDirectories(options.folder()).resolve("hosts");
+    Files.write(
+        hosts,
+        List.of(
+            IsolatedCluster.NODE + " node",
+            "127.0.0.1 localhost " + IsolatedCluster.run("uname -n")));
     var jvm = new ArrayList<>(options.jvmOptions());
+    jvm.add("-Djdk.net.hosts.file=" + hosts);
     jvm.add("-Dorg.slf4j.simpleLogger.log.org.apache.kafka.common.network.Selector=debug");
     return BrokerProcess.start(
         options
@@ -92,7 +99,7 @@ final class NodeBrokers {
                 "listeners",
                 "CLIENTS://%s:%d,INTERNAL://%s,CONTROLLER://%s"
                     .formatted(IsolatedCluster.NODE, PORT, INTERNAL, CONTROLLER))
-            .with("advertised.listeners", "CLIENTS://%s,INTERNAL://%s".formatted(address, INTERNAL))
+            .with("advertised.listeners", "CLIENTS://%s,INTERNAL://%s".formatted(ADDRESS, INTERNAL))
             .with("controller.quorum.voters", "1@" + CONTROLLER));
   }
 }
