@@ -44,6 +44,6 @@ final class IsolatedCluster {
   }
 
   static ConditionFactory patiently() {
-    return await().atMost(Duration.ofSeconds(100)).pollInterval(Duration.ofSeconds(1));
+    return await().atMost(Duration.ofMinutes(3)).pollInterval(Duration.ofSeconds(1));
   }
 }

@@ -56,7 +56,7 @@ final class NodeBrokers {
 
   private static Path jarsWithIam(Path folder) throws IOException {
     IsolatedCluster.run(
-        "cp -rs %s %s"
+        "cp -r %s %s"
             .formatted(
                 Path.of("worker-image/broker/target/kafka-" + AppInfoParser.getVersion())
                     .toAbsolutePath(),
