@@ -128,10 +128,11 @@ arguments() {
   printf '%s\n' "-XX:Flags=jvm.flags" -cp "$(class_path)$jars/*$(aws_class_path)" "$main" >"$app/java.args"
   # Defaults, which JDK_JAVA_OPTIONS can override.
   printf '%s\n' MaxRAMPercentage=66 -UsePerfData +ExitOnOutOfMemoryError +ErrorFileToStderr >"$app/jvm.flags"
-  # Pods have no CPU limit, so the JVM would choose these numbers by the cores of the node. Each thread needs memory.
-  printf '%s\n' CICompilerCount=2 ParallelGCThreads=4 >>"$app/jvm.flags"
+  # Pods have no CPU limit, so the JVM would choose the number of compiler threads by the node. Each needs much memory.
+  # The collector's threads cost little, and a limit for them could conflict with a user's ConcGCThreads.
+  echo CICompilerCount=2 >>"$app/jvm.flags"
   # The operator's heap follows what it holds, instead of growing to its maximum.
-  [[ $main != io.hamstring.operator.* ]] || printf '%s\n' MaxNewSize=48m MinHeapFreeRatio=20 MaxHeapFreeRatio=30 >>"$app/jvm.flags"
+  [[ $main != io.hamstring.operator.* ]] || printf '%s\n' MaxNewSize=48m MinHeapFreeRatio=20 >>"$app/jvm.flags"
   # A third of the initial heap is the young generation, which would otherwise stay too small for records in flight.
   # With more, a small pod would have no room for the rest of the JVM, because an initial heap is used before it is collected.
   [[ $main != io.hamstring.worker.* ]] || echo InitialRAMPercentage=40 >>"$app/jvm.flags"

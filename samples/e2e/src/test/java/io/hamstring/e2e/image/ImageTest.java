@@ -163,21 +163,19 @@ class ImageTest {
 
   @ParameterizedTest
   @CsvSource({
-    "JAVA_TOOL_OPTIONS, -XX:+UseG1GC, 2, 4",
-    "JAVA_TOOL_OPTIONS, -XX:CICompilerCount=6 -XX:+UseParallelGC, 6, 4",
-    "JDK_JAVA_OPTIONS, -XX:TieredStopAtLevel=1 -XX:ParallelGCThreads=9, 2, 9"
+    "JAVA_TOOL_OPTIONS, -XX:+UseG1GC -XX:ConcGCThreads=8, 2",
+    "JAVA_TOOL_OPTIONS, -XX:CICompilerCount=6 -XX:+UseParallelGC, 6",
+    "JDK_JAVA_OPTIONS, -XX:TieredStopAtLevel=1, 2"
   })
-  void onlyUsersRaiseTheThreadsOfTheJvm(
-      String variable, String options, int compilers, int collectors) throws Exception {
+  void onlyUsersRaiseTheCompilerThreads(String variable, String options, int compilers)
+      throws Exception {
     var onLargeNode =
         "--env=%s=-XX:ActiveProcessorCount=64 -XX:+PrintFlagsFinal %s".formatted(variable, options);
 
     var result = podman.run(List.of(onLargeNode), image, "--version");
 
     assertThat(result.exitCode()).as(result.output()).isZero();
-    assertThat(result.output())
-        .containsPattern(" CICompilerCount += " + compilers + " ")
-        .containsPattern(" ParallelGCThreads += " + collectors + " ");
+    assertThat(result.output()).containsPattern(" CICompilerCount += " + compilers + " ");
   }
 
   @Test
