@@ -214,6 +214,31 @@ class HamstringConfigConverterTest {
   }
 
   @Test
+  void aUsersOwnFilterStaysBeforeATunnelDetector() throws IOException {
+    var document = shipped();
+    document.withObject("/pipeline/data_inspection/1").put("prefilter_name", "dga_filter");
+    var rule =
+        document
+            .withArray("/pipeline/log_collection/collectors/0/required_log_information")
+            .addArray()
+            .add("site")
+            .add("ListItem");
+    rule.addArray().add("office").add("guest");
+    rule.addArray().add("office");
+
+    var converted = HamstringConfigConverter.convert(document, "security", "dns");
+
+    assertThat(problems(converted)).isEmpty();
+    var config = converted.resource().at("/spec/stages/2/config");
+    assertThat(config.path("relevanceMethod").asText()).isEqualTo("check_dga_relevance");
+    assertThat(config.path("requiredLogInformation"))
+        .contains(rule)
+        .noneMatch(kept -> kept.path(0).asText().equals("status_code"));
+    assertThat(converted.decisions())
+        .anyMatch(line -> line.contains("site is office/guest (relevant: office)"));
+  }
+
+  @Test
   void otherTopicPrefixesAreADecision() throws IOException {
     var document = shipped();
     document

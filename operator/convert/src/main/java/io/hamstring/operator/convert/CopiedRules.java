@@ -93,11 +93,23 @@ record CopiedRules(List<JsonNode> all) {
     return notes;
   }
 
+  /** Whether a prefilter passes only some of the values that the rule allows. */
+  static boolean hasRelevantValues(JsonNode rule) {
+    return !rule.path(3).isEmpty();
+  }
+
+  private static String values(JsonNode list) {
+    return list.valueStream().map(JsonNode::asText).collect(joining("/"));
+  }
+
   private static String describe(JsonNode rule) {
     var field = rule.path(0).asText();
     return switch (rule.path(1).asText()) {
       case "ListItem" ->
-          field + " is " + rule.path(2).valueStream().map(JsonNode::asText).collect(joining("/"));
+          field
+              + " is "
+              + values(rule.path(2))
+              + (hasRelevantValues(rule) ? " (relevant: " + values(rule.path(3)) + ")" : "");
       case "IpAddress" -> field + " is an IP address";
       case "RegEx", "Timestamp" -> field + " matches '" + rule.path(2).asText() + "'";
       default -> rule.toString();

@@ -378,17 +378,30 @@ final class StageConverter {
         .flatMap(this::inputs)
         .distinct()
         .filter(stage -> stage.type() == StageType.PREFILTER && !stage.is(RELEVANCE, ALL_RELEVANT))
-        .forEach(
-            prefilter -> {
-              // A removed filter must be among the decisions that are shown.
-              result
-                  .decisions()
-                  .add(
-                      0,
-                      "%s: it forwards all lines, because %s hides DNS tunnels from the detector. To filter again, give the tunnel detector a prefilter and an inspector of its own."
-                          .formatted(prefilter.name(), prefilter.config().get(RELEVANCE).asText()));
-              prefilter.config().put(RELEVANCE, ALL_RELEVANT).remove(REQUIRED);
-            });
+        .forEach(this::passEachResponseCode);
+  }
+
+  private void passEachResponseCode(ConvertedStage prefilter) {
+    var config = prefilter.config();
+    var rules =
+        config
+            .path(REQUIRED)
+            .valueStream()
+            .filter(rule -> !rule.path(0).asText().equals("status_code"))
+            .toList();
+    boolean hasOwnFilter = rules.stream().anyMatch(CopiedRules::hasRelevantValues);
+    if (hasOwnFilter) {
+      config.putArray(REQUIRED).addAll(rules);
+    } else {
+      config.put(RELEVANCE, ALL_RELEVANT).remove(REQUIRED);
+    }
+    // A removed filter must be among the decisions that are shown.
+    result
+        .decisions()
+        .add(
+            0,
+            "%s: it forwards all lines%s, because a filter for status_code hides DNS tunnels from the detector. Another detector that needs that filter needs a separate prefilter and inspector."
+                .formatted(prefilter.name(), hasOwnFilter ? " that your other rules allow" : ""));
   }
 
   private Stream<ConvertedStage> inputs(ConvertedStage stage) {
