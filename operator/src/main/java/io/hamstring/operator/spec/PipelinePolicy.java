@@ -76,9 +76,9 @@ public record PipelinePolicy(
     if (!allowsAwsIdentity(pipeline)) {
       problems.add(
           "spec.kafka",
-          "uses aws-msk-iam, but the operator may not use its AWS identity for the namespace '%s' and these brokers"
-              .formatted(pipeline.namespace()),
-          "ask the administrator to add them to the chart's value kafka.awsMskIam");
+          "uses aws-msk-iam, but the operator may not use its AWS identity for the namespace '%s' and the brokers %s"
+              .formatted(pipeline.namespace(), pipeline.kafka().bootstrapServers()),
+          "ask the administrator to list the namespace and each host:port in one entry of the chart's value kafka.awsMskIam");
     }
     if (!allowsTokenFile(pipeline)) {
       problems.add(

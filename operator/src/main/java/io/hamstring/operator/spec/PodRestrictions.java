@@ -45,7 +45,10 @@ public record PodRestrictions(
       return;
     }
     if (!pipeline.serviceAccountAnnotations().isEmpty()) {
-      refuse("spec.serviceAccount", "annotations", problems);
+      problems.add(
+          "spec.serviceAccount",
+          "sets annotations, which this operator does not allow",
+          "set template.serviceAccountName instead, to an account that the chart's value worker.restrictions allows");
     }
     for (var stage : pipeline.stages()) {
       checkPod(
