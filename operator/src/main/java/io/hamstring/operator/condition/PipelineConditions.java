@@ -2,6 +2,7 @@ package io.hamstring.operator.condition;
 
 import io.hamstring.operator.symptom.ConditionStatus;
 import io.hamstring.operator.symptom.ObservedCondition;
+import io.hamstring.operator.symptom.SymptomCauses;
 import io.hamstring.operator.symptom.SymptomEvaluator;
 import io.hamstring.operator.symptom.SymptomType;
 import io.hamstring.operator.telemetry.StageWorkerStatus;
@@ -153,7 +154,9 @@ public record PipelineConditions(
         all.stream()
             .min(
                 Comparator.comparing(ObservedCondition::status)
-                    .thenComparing(condition -> !condition.stopsStage()))
+                    .thenComparing(condition -> !condition.stopsStage())
+                    .thenComparing(
+                        condition -> !SymptomCauses.keepsRecordsWaiting(condition.reason())))
             .orElseThrow();
     if (type == SymptomType.WORKERS_NOT_READY && worst.status() == ConditionStatus.FALSE) {
       return missingWorkers(look).orElse(worst);

@@ -59,12 +59,16 @@ public final class SymptomCauses {
         .filter(
             other ->
                 CAUSES.contains(other)
-                    || OUTSIDE_THE_GROUP.contains(active.get(other).reason())
-                    || CAUSING_REASONS.contains(active.get(other).reason())
+                    || keepsRecordsWaiting(active.get(other).reason())
                     || active.get(other).stopsStage())
         .sorted()
         .findFirst()
         .or(() -> type == SymptomType.FALLING_BEHIND ? standstillIn(active) : Optional.empty());
+  }
+
+  /** Whether records wait with this reason, even if the rest of the stage continues. */
+  public static boolean keepsRecordsWaiting(String reason) {
+    return OUTSIDE_THE_GROUP.contains(reason) || CAUSING_REASONS.contains(reason);
   }
 
   private static Optional<SymptomType> standstillIn(Map<SymptomType, ObservedCondition> active) {

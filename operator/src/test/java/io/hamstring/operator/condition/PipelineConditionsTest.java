@@ -21,6 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PipelineConditionsTest {
 
@@ -171,6 +173,28 @@ class PipelineConditionsTest {
     assertThat(sick.conditions().get("Healthy").observed().reason()).isEqualTo("PoisonRecords");
     assertThat(sick.conditions().get("Healthy").observed().message()).isEqualTo("b holds in-3");
     assertThat(status(sick, "Ready")).isEqualTo(TRUE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "POISON_RECORDS, RecordsSkipped, PartitionBlocked",
+    "KAFKA_UNREACHABLE, OperatorDisconnected, WorkersDisconnected",
+    "NOT_AUTHORIZED, OperatorNotAuthorized, WorkersNotAuthorized"
+  })
+  void theStageWhoseRecordsWaitLeadsTheCondition(SymptomType type, String mild, String severe) {
+    say("a", type, ObservedCondition.alert(mild, 1, "a continues"));
+    say("b", type, ObservedCondition.alert(severe, 1, "b waits"));
+
+    var condition =
+        PipelineConditions.notObserved()
+            .afterObservation(look(), TimeScale.REAL_TIME, T0)
+            .afterObservation(look(), TimeScale.REAL_TIME, T0.plusSeconds(600))
+            .conditions()
+            .get(type.id())
+            .observed();
+
+    assertThat(condition.reason()).isEqualTo(severe);
+    assertThat(condition.message()).isEqualTo("b waits; and 1 other stage: a (" + mild + ")");
   }
 
   @Test

@@ -13,9 +13,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -194,12 +196,14 @@ record StatusScreen(HamstringPipeline pipeline, Map<String, DeployedStage> deplo
     return problems;
   }
 
-  /** A condition has the details of one stage. The operator may have listed those of each. */
+  /** A condition has the details of the worst stage. The operator may have listed those of each. */
   private Stream<PipelineCondition> perStage(PipelineCondition condition) {
     var ofStages =
         listOf(status().stages).stream()
             .flatMap(stage -> listOf(stage.problems).stream())
             .filter(problem -> condition.type.equals(problem.type))
+            .sorted(
+                Comparator.comparing(problem -> !Objects.equals(problem.reason, condition.reason)))
             .toList();
     var messages = new HashSet<String>();
     return ofStages.size() > 1

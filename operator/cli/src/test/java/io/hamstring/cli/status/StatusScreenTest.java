@@ -122,6 +122,23 @@ class StatusScreenTest {
     assertThat(screen).containsSubsequence("a waits", "-> skip 1", "b waits", "-> skip 2");
   }
 
+  @Test
+  void theStageWithTheWorstReasonComesFirst() {
+    var screen =
+        screen(
+            """
+            metadata: {name: p, namespace: security, generation: 1}
+            spec: {stages: []}
+            status:
+              conditions: [{type: PoisonRecords, status: "True", reason: PartitionBlocked}]
+              stages:
+                - {name: a, problems: [{type: PoisonRecords, reason: RecordsSkipped, message: a skips}]}
+                - {name: b, problems: [{type: PoisonRecords, reason: PartitionBlocked, message: b waits}]}
+            """);
+
+    assertThat(screen).containsSubsequence("b waits", "a skips");
+  }
+
   private static String screen(String resource) {
     var pipeline = new KubernetesSerialization().unmarshal(resource, HamstringPipeline.class);
     return String.join(
