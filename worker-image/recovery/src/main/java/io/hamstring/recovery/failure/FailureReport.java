@@ -67,7 +67,7 @@ final class FailureReport {
   /** The operator recognizes this text by the name of the setting at its start. */
   static String atLimit(RecordFailure failure, int limit) {
     return ("onPoison.maxConsecutive (%s) records in a row were given up, and this one fails too:"
-            + " %.300s%.120s. Deploy a corrected version. If the records are bad, raise the limit"
+            + " %.300s%.120s; deploy a corrected version. If the records are bad, raise the limit"
             + " or skip this record")
         .formatted(
             limit,

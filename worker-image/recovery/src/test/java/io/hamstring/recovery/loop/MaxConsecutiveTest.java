@@ -63,7 +63,10 @@ class MaxConsecutiveTest {
     assertThat(wait.detail())
         .startsWith("onPoison.maxConsecutive (3)")
         .contains(
-            "NullPointerException: no amount", "corrected version", "raise the limit", "skip");
+            "NullPointerException: no amount",
+            "; deploy a corrected version",
+            "raise the limit",
+            "skip");
   }
 
   @ParameterizedTest
