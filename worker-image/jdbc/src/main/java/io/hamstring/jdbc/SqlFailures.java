@@ -184,13 +184,18 @@ final class SqlFailures {
     }
     var failure =
         find(SQLException.class, thrown)
-            .orElseGet(() -> new SQLException(thrown.toString(), thrown));
+            .orElseGet(() -> new SQLException(withRootCause(thrown), thrown));
     var advice =
         stateOf(failure).matches(PREPARED_STATEMENTS)
             ? "; behind a pooler such as PgBouncer, the JDBC URL needs prepareThreshold=0"
             : "";
     return new ProcessorUnavailableException(
         kindOf(failure).describe(describe(failure) + advice), thrown);
+  }
+
+  private static String withRootCause(Exception thrown) {
+    return thrown
+        + find(Throwable.class, thrown.getCause()).map(cause -> ", caused by " + cause).orElse("");
   }
 
   static DatabaseFailure kindOf(SQLException thrown) {

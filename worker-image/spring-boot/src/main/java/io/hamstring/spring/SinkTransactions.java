@@ -101,7 +101,7 @@ final class SinkTransactions implements TransactionProvider.Source {
         && properties.isReadableProperty(TENANT_RESOLVER)
         && properties.getPropertyValue(TENANT_RESOLVER) != null) {
       LOG.warn(
-          "Hibernate has tenants, and chooses one before the writer sees a record, so all rows go to the default tenant; set the tenant in the observer of the sink's withTransactionPerRecord(observer)");
+          "Hibernate has tenants, and chooses one before the writer sees a record, so rows go to the default tenant or to that of an earlier record; set the tenant in the observer of the sink's withTransactionPerRecord(observer)");
     }
   }
 
