@@ -88,7 +88,7 @@ final class MemoryUpdate {
                     .fallback()
                     .filter(LiveStage.Fallback::hasOtherSecrets)
                     .isPresent(),
-            proven.extend(trial.baseline()),
+            proven.extend(trial.baseline(), trial.version()),
             brokenSince(situation),
             trial.rolledBackAt()));
   }

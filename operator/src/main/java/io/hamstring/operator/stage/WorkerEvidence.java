@@ -6,6 +6,7 @@ import io.hamstring.contract.report.RolloutState;
 import io.hamstring.contract.report.RolloutState.Baseline;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport;
+import io.hamstring.contract.report.WorkerReport.PartitionReport;
 import io.hamstring.contract.report.WorkerRole;
 import io.hamstring.operator.stage.StageMemory.Failure;
 import io.hamstring.operator.telemetry.LiveStage;
@@ -13,6 +14,7 @@ import io.hamstring.operator.telemetry.StagePod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -93,12 +95,13 @@ record WorkerEvidence(LiveStage live, String version) {
         : detail.substring(0, detail.offsetByCodePoints(0, MAX_DETAIL)) + "...";
   }
 
-  /** Whether a worker of any other version has committed records with state. */
+  /** Whether a worker of any other version has committed state. A given-up record has none. */
   boolean haveOthersWrittenState() {
     return live.podsOtherThan(version)
         .flatMap(pod -> pod.report().stream())
-        .anyMatch(
-            report -> report.diagnostics().state() != null && report.counters().recordsIn() > 0);
+        .filter(report -> report.diagnostics().state() != null)
+        .map(WorkerReport::counters)
+        .anyMatch(counters -> counters.recordsIn() > counters.deadLettered() + counters.skipped());
   }
 
   /** Whether its workers have all partitions and wait in none, so they can use the state. */
@@ -116,7 +119,7 @@ record WorkerEvidence(LiveStage live, String version) {
    * An old worker no longer reports a partition that a new one has taken, so nothing is dropped.
    * One that has started with other Secrets is on trial itself, and says nothing about a record.
    */
-  Baseline extend(Baseline before) {
+  Baseline extend(Baseline before, String onTrial) {
     var blocked = new TreeSet<>(before.blocked());
     reports()
         .filter(report -> !report.diagnostics().awaitsProof())
@@ -125,6 +128,7 @@ record WorkerEvidence(LiveStage live, String version) {
         .filter(id -> !before.blocked().contains(id))
         .limit(Math.max(0, MAX_BLOCKED_RECORDS - blocked.size()))
         .forEach(blocked::add);
+    limitedInTrialsBefore(onTrial).forEach(partition -> moveBlock(blocked, partition));
     var batchTime =
         reports()
             .flatMap(report -> Stream.ofNullable(report.latencies()))
@@ -137,6 +141,32 @@ record WorkerEvidence(LiveStage live, String version) {
         Stream.concat(Stream.of(before.batchTime()), batchTime)
             .max(Duration::compareTo)
             .orElseThrow());
+  }
+
+  private Stream<PartitionReport> limitedInTrialsBefore(String onTrial) {
+    return live.podsOtherThan(version)
+        .filter(pod -> !pod.version().equals(onTrial))
+        .flatMap(pod -> pod.report().stream())
+        .flatMap(report -> report.partitions().stream())
+        .filter(one -> RolloutState.recordId(one).isPresent())
+        .filter(
+            one -> String.valueOf(one.waiting().detail()).startsWith("onPoison.maxConsecutive"));
+  }
+
+  /**
+   * A limit that was raised too little moves the proven version's block along a series of bad
+   * records. Its own workers may be gone by then, so they cannot report the new place.
+   */
+  private static void moveBlock(Set<String> blocked, PartitionReport limited) {
+    var id = RolloutState.recordId(limited).orElseThrow();
+    var partition = id.substring(0, id.indexOf('@') + 1);
+    long offset = limited.waiting().offset();
+    if (blocked.removeIf(
+        one ->
+            one.startsWith(partition)
+                && Long.parseLong(one.substring(partition.length())) < offset)) {
+      blocked.add(id);
+    }
   }
 
   /** Rounded down to a power of ten. */

@@ -11,8 +11,10 @@ import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.operator.telemetry.LiveStage;
 import io.hamstring.operator.telemetry.StageObservations.Report;
 import io.hamstring.operator.telemetry.StagePod;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** Judges the reports of workers, mostly of releases that do not report a trial. */
@@ -73,11 +75,11 @@ class WorkerEvidenceTest {
   @Test
   void baselineKeepsBlockedRecordsAndRoundsTheShareOfFailures() {
     var blocked =
-        of(fresh().waiting(2, WaitReason.POISON_RECORD).report(), LAG).extend(Baseline.NONE);
+        of(fresh().waiting(2, WaitReason.POISON_RECORD).report(), LAG).extend(Baseline.NONE, "v3");
 
     assertThat(blocked.blocked()).containsExactly("in-2@5");
     assertThat(blocked.recordsPerFailure()).isEqualTo(100);
-    assertThat(of(fresh().report(), LAG).extend(blocked)).isEqualTo(blocked);
+    assertThat(of(fresh().report(), LAG).extend(blocked, "v3")).isEqualTo(blocked);
   }
 
   @Test
@@ -85,7 +87,50 @@ class WorkerEvidenceTest {
     var trial = Diagnostics.NONE.withTrial(new TrialReport(false, true, List.of()), List.of());
     var report = fresh().waiting(2, WaitReason.POISON_RECORD).diagnostics(trial).report();
 
-    assertThat(of(report, LAG).extend(Baseline.NONE).blocked()).isEmpty();
+    assertThat(of(report, LAG).extend(Baseline.NONE, "v3").blocked()).isEmpty();
+  }
+
+  @Test
+  void blocksMoveToWhereAnEarlierTrialHasReachedItsLimit() {
+    var proven = besideTrial(fresh().atLimit(1, 38).atLimit(2, 900));
+
+    var moved = proven.extend(blockedAt("in-1@35", "in-2@35", "in-11@35"), "v3");
+
+    assertThat(moved.blocked()).containsExactlyInAnyOrder("in-1@38", "in-2@900", "in-11@35");
+    assertThat(proven.extend(moved, "v3")).isEqualTo(moved);
+  }
+
+  @Test
+  void noOtherFailureOfATrialMovesOrAddsABlock() {
+    var known = blockedAt("in-1@35");
+
+    assertThat(besideTrial(fresh().atLimit(1, 38)).extend(known, "v2"))
+        .as("a version cannot excuse itself")
+        .isEqualTo(known);
+    for (var report :
+        List.of(
+            fresh().waiting(1, WaitReason.POISON_RECORD, 38),
+            fresh().atLimit(1, 4),
+            fresh().atLimit(2, 38))) {
+      assertThat(besideTrial(report).extend(known, "v3")).isEqualTo(known);
+    }
+  }
+
+  @Test
+  void deadLettersAreNoState() {
+    var report = fresh().state(null, null).deadLettered(3);
+
+    assertThat(besideTrial(report.recordsIn(3)).haveOthersWrittenState()).isFalse();
+    assertThat(besideTrial(report.recordsIn(4)).haveOthersWrittenState()).isTrue();
+  }
+
+  /** The evidence about the proven version v1, if only this worker of v2 is left. */
+  private static WorkerEvidence besideTrial(Report report) {
+    return new WorkerEvidence(of(report.report(), LAG).live(), "v1");
+  }
+
+  private static Baseline blockedAt(String... records) {
+    return new Baseline(new TreeSet<>(List.of(records)), 0, Duration.ZERO);
   }
 
   private static Report fresh() {

@@ -261,6 +261,10 @@ public final class StageObservations {
     }
 
     public Report waiting(int partition, WaitReason reason, long offset) {
+      return waiting(partition, reason, offset, "IllegalArgumentException: bad");
+    }
+
+    private Report waiting(int partition, WaitReason reason, long offset, String detail) {
       partitions.add(
           new WorkerReport.PartitionReport(
               "in",
@@ -273,8 +277,13 @@ public final class StageObservations {
               0,
               false,
               null,
-              new PartitionWait(reason, offset, "IllegalArgumentException: bad", T0)));
+              new PartitionWait(reason, offset, detail, T0)));
       return this;
+    }
+
+    public Report atLimit(int partition, long offset) {
+      var detail = "onPoison.maxConsecutive (8) records in a row were given up";
+      return waiting(partition, WaitReason.POISON_RECORD, offset, detail);
     }
 
     public Report blocked(int partition, WaitCause cause, String detail) {
