@@ -158,6 +158,15 @@ enum Dialect {
       return false;
     }
 
+    /** InnoDB has locked the gap, in which other partitions would wait to add their rows. */
+    @Override
+    void unlockMissingRow(Connection connection) throws SQLException {
+      connection.rollback();
+      try (var statement = connection.createStatement()) {
+        statement.execute(SAVEPOINT);
+      }
+    }
+
     @Override
     boolean continuesAfterDeadlock() {
       return true;
@@ -258,6 +267,9 @@ enum Dialect {
   boolean explainsEndOfTransaction(DatabaseFailure failure) {
     return failure == DatabaseFailure.BUSY || failure == DatabaseFailure.UNREACHABLE;
   }
+
+  /** Follows a {@link #claim} that has found no row, before the transaction changes anything. */
+  void unlockMissingRow(Connection connection) throws SQLException {}
 
   /** Whether a deadlock rolls the transaction back, and later statements begin another. */
   boolean continuesAfterDeadlock() {

@@ -11,6 +11,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -166,7 +167,13 @@ final class PartitionWriter {
   /** Fails if the row lacks records before {@code offset}. */
   private StoredOffset lockRow(Connection connection, InputPosition position, long offset)
       throws ProcessorUnavailableException, SQLException {
-    var row = tables.offsets().lock(connection, key);
+    return requireRow(connection, tables.offsets().lock(connection, key), position, offset);
+  }
+
+  /** Like {@link #lockRow}, after the attempt to lock it. It adds a missing row. */
+  private StoredOffset requireRow(
+      Connection connection, Optional<StoredOffset> row, InputPosition position, long offset)
+      throws ProcessorUnavailableException, SQLException {
     long delivered = Math.min(offset, deliveredOffset(position));
     var gap = Gap.between(row, position, delivered);
     if (gap.isPresent()) {
@@ -248,7 +255,7 @@ final class PartitionWriter {
         rejections =
             transaction.dialect().claim(transaction.session(), key.lockName(), advance) == 1
                 ? List.<Rejection>of()
-                : advanceStepByStep(transaction.connection());
+                : advanceStepByStep(transaction);
       } finally {
         transaction.session().restoreSettings();
       }
@@ -257,9 +264,14 @@ final class PartitionWriter {
     }
 
     /** Returns the rejections among the records that the row has passed. */
-    private List<Rejection> advanceStepByStep(Connection connection)
+    private List<Rejection> advanceStepByStep(Transaction transaction)
         throws SQLException, ProcessorUnavailableException {
-      var row = lockRow(connection, position, first);
+      var connection = transaction.connection();
+      var stored = tables.offsets().lock(connection, key);
+      if (stored.isEmpty()) {
+        transaction.dialect().unlockMissingRow(connection);
+      }
+      var row = requireRow(connection, stored, position, first);
       passed = (int) records.stream().takeWhile(row::hasPassed).count();
       var rejections = List.<Rejection>of();
       if (passed > 0 && row.lastRejection() >= first) {

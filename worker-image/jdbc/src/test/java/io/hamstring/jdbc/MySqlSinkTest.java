@@ -203,6 +203,24 @@ class MySqlSinkTest extends JdbcSinkContract {
     assertThat(booked()).containsExactly(0L, 1L);
   }
 
+  @Test
+  void theFirstTransactionOfAPartitionBlocksNoOther() throws Exception {
+    var other =
+        new InputPosition(
+            "totals", Payment.PARTITION, Payment.TOPIC_ID, 0, 0, InputPosition.Rewind.NONE);
+    var neighbour = newSink();
+    var sink =
+        newSink(
+            (payment, connection) -> {
+              book(payment, connection);
+              deliver(neighbour, batch(other, List.of(Payment.of(0, "7"))));
+            });
+
+    deliver(sink, batch(position(0, 0), range(0, 1)));
+
+    assertThat(booked()).containsExactly(0L, 7L);
+  }
+
   private DataSource clerk() throws SQLException {
     database.execute(
         "CREATE USER IF NOT EXISTS clerk IDENTIFIED BY '%s'; GRANT SELECT, INSERT, UPDATE, DELETE ON shop.* TO clerk"
