@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.client.dsl.FieldValidateable.Validation;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.api.v1alpha1.StageSpec;
 import io.hamstring.e2e.compatibility.Release;
 import io.hamstring.operator.HamstringOperator;
 import io.hamstring.operator.controller.OperatorSettings;
@@ -151,9 +152,11 @@ class StoredResourcesTest {
   }
 
   private static HamstringPipeline withOldAndNewFields() {
-    // No released CRD has the mapping.
-    var pipeline =
-        pipeline(1, "guard: {}\n  fencing: {}\n  schemaRegistry: {url: 'http://r', mapping: v2}");
+    var pipeline = pipeline(1, "guard: {}\n  fencing: {}");
+    // No released CRD has this field.
+    var onPoison = new StageSpec.PoisonSpec();
+    onPoison.maxConsecutive = 100;
+    pipeline.getSpec().stages.get(0).onPoison = onPoison;
     pipeline.getMetadata().setName("probe");
     return pipeline;
   }
