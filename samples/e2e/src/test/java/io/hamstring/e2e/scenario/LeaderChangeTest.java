@@ -135,7 +135,7 @@ class LeaderChangeTest {
         () ->
             assertThat(folder.resolve("two.log"))
                 .content()
-                .contains("default/hamstring-operator", "each release in its own namespace"));
+                .contains("default\\/hamstring-operator", "each release in its own namespace"));
     assertThat(folder.resolve("one.log")).content().doesNotContain("another pod holds");
 
     one.destroy();
