@@ -182,7 +182,8 @@ class FencingSymptomsTest {
             "x-1, which is no worker of this stage, for 50s",
             "client console at /10.0.0.8",
             "in-2",
-            "unless the stage and HAMSTRING share the group");
+            "unless the stage and HAMSTRING share the group",
+            "If it has ended, wait until its session times out");
     assertThat(alert.stopsStage()).as("the workers process the other partitions").isFalse();
   }
 
