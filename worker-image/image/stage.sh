@@ -131,8 +131,12 @@ arguments() {
   # Pods have no CPU limit, so the JVM would choose the number of compiler threads by the node. Each needs much memory.
   # The collector's threads cost little, and a limit for them could conflict with a user's ConcGCThreads.
   echo CICompilerCount=2 >>"$app/jvm.flags"
-  # The operator's heap follows what it holds, instead of growing to its maximum.
-  [[ $main != io.hamstring.operator.* ]] || printf '%s\n' MaxNewSize=48m MinHeapFreeRatio=20 >>"$app/jvm.flags"
+  if [[ $main == io.hamstring.operator.* ]]; then
+    # The serial collector would delay fencing by a second in a large fleet. This selects G1, unless the user names a collector.
+    printf '%s\n' +AlwaysActAsServerClassMachine +UseStringDeduplication >>"$app/jvm.flags"
+    # The heap follows what it holds, instead of growing to its maximum. G1 ignores MaxNewSize in this file.
+    printf '%s\n' MinHeapFreeRatio=20 GCTimeRatio=2 +UnlockExperimentalVMOptions G1MaxNewSizePercent=15 >>"$app/jvm.flags"
+  fi
   # A third of the initial heap is the young generation, which would otherwise stay too small for records in flight.
   # With more, a small pod would have no room for the rest of the JVM, because an initial heap is used before it is collected.
   [[ $main != io.hamstring.worker.* ]] || echo InitialRAMPercentage=40 >>"$app/jvm.flags"

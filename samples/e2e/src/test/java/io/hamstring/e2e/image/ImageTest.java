@@ -178,6 +178,18 @@ class ImageTest {
     assertThat(result.output()).containsPattern(" CICompilerCount += " + compilers + " ");
   }
 
+  @ParameterizedTest
+  @Tag("nightly")
+  @CsvSource({"-XX:ActiveProcessorCount=1, G1", "-XX:+UseSerialGC, Serial"})
+  void operatorUsesG1UnlessTheUserChoosesACollector(String option, String collector)
+      throws Exception {
+    var operator = podman.load(Path.of("../../operator/target/hamstring-operator-image.tar"));
+
+    var result = podman.run(List.of("--env=JDK_JAVA_OPTIONS=-Xlog:gc " + option), operator, "--help");
+
+    assertThat(result.output()).contains("Using " + collector, "usage: convert");
+  }
+
   @Test
   void arenasOfTheCLibraryAreLimited() throws Exception {
     assertThat(podman.podman("inspect", "-f", "{{.Config.Env}}", image).output())
