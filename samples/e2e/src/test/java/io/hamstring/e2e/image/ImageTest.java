@@ -185,7 +185,8 @@ class ImageTest {
       throws Exception {
     var operator = podman.load(Path.of("../../operator/target/hamstring-operator-image.tar"));
 
-    var result = podman.run(List.of("--env=JDK_JAVA_OPTIONS=-Xlog:gc " + option), operator, "--help");
+    var result =
+        podman.run(List.of("--env=JDK_JAVA_OPTIONS=-Xlog:gc " + option), operator, "--help");
 
     assertThat(result.output()).contains("Using " + collector, "usage: convert");
   }
