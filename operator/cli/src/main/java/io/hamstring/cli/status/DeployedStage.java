@@ -59,10 +59,13 @@ record DeployedStage(int ready, int wanted, Optional<Deployment> deployment) {
     return new DeployedStage(Math.min(ready, wanted), wanted, Optional.of(deployment));
   }
 
-  /** The status of the first release has no numbers to compare. */
+  /**
+   * The status of the first release has no numbers to compare. A stage that cannot wake wants a
+   * worker, although its Deployment has no replicas.
+   */
   boolean contradicts(StageStatus stage) {
     return stage.replicas != null
-        && (wanted != sum(stage.replicas, stage.standbyReplicas)
+        && (wanted > 0 && wanted != sum(stage.replicas, stage.standbyReplicas)
             || ready != sum(stage.readyReplicas, stage.readyStandbyReplicas));
   }
 
