@@ -75,16 +75,17 @@ public record ScalingPlanner(TelemetryStore telemetryStore, TelemetryConfig tele
                 .scalingOf(stage.name())
                 .filter(one -> maySleep || !one.sleepsOrWakes())
                 .orElseGet(() -> unchanged(counted, bounds, now));
+        var latest = window.map(ObservationWindow::latest);
+        var sleepRule =
+            new SleepRule(
+                key, latest, counted.ready() > 0, needs.apply(stage.name()), timeScale, now);
         if (maySleep) {
-          var latest = window.map(ObservationWindow::latest);
-          var need = needs.apply(stage.name());
-          decision =
-              new SleepRule(key, latest, counted.ready() > 0, need, timeScale, now)
-                  .decide(decision);
+          decision = sleepRule.decide(decision);
         }
         if (window.isPresent() && !pipeline.suspend() && !decision.sleepsOrWakes()) {
-          decision =
+          var byLoad =
               autoscaler.decide(bounds, load(pipeline, window.get(), counted, now), decision, now);
+          decision = maySleep ? sleepRule.withOutlook(byLoad) : byLoad;
         }
         scaling.put(stage.name(), decision);
       }

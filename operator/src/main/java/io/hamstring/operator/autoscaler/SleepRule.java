@@ -38,6 +38,9 @@ public record SleepRule(
   /** After this time, a stage that wakes is like any other one that lacks its worker. */
   private static final Duration MAX_WAKE_TIME = Duration.ofMinutes(1);
 
+  private static final String NEEDS_WORKER =
+      "a problem, a rollout, a replay or a drain needs a worker";
+
   /** The next decision. Unless the stage then sleeps or wakes, the load decides afterwards. */
   public ScalingDecision decide(ScalingDecision before) {
     if (before.isAsleep()) {
@@ -63,6 +66,25 @@ public record SleepRule(
         : before;
   }
 
+  /** Adds to the message of a stage with workers when it will sleep, or what prevents that. */
+  ScalingDecision withOutlook(ScalingDecision awake) {
+    var outlook =
+        switch (need) {
+          case START -> "; the stage stays awake while " + NEEDS_WORKER;
+          case KEEP ->
+              "; the stage stays awake while Kafka is unreachable or the spec is not applied";
+          case NONE ->
+              awake.idle() == null
+                  ? ""
+                  : "; unless a record arrives, the stage sleeps at " + endOf(awake.idle());
+        };
+    return awake.unchanged(awake.reason(), awake.message() + outlook, now);
+  }
+
+  private Instant endOf(Idle idle) {
+    return idle.since().plus(timeScale.scaled(IDLE_TIME)).truncatedTo(ChronoUnit.SECONDS);
+  }
+
   private ScalingDecision whileAsleep(ScalingDecision before) {
     var reason = reasonToRun();
     if (reason.isPresent()) {
@@ -84,7 +106,7 @@ public record SleepRule(
 
   private Optional<String> reasonToRun() {
     if (need == WorkerNeed.START) {
-      return Optional.of("a problem, a rollout, a replay or a drain needs a worker");
+      return Optional.of(NEEDS_WORKER);
     }
     return latest.stream()
         .flatMap(seen -> seen.partitions().entrySet().stream())

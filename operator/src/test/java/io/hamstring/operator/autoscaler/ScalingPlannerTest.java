@@ -48,18 +48,35 @@ class ScalingPlannerTest {
   @ParameterizedTest
   @CsvSource({"0, false, 0", "0, true, 1", "1, false, 1"})
   void idleStageSleepsOnlyIfItsSpecAllowsIt(int min, boolean isDryRun, int expected) {
-    var pipeline = pipeline(min, isDryRun);
+    var decision = afterIdle(900, pipeline(min, isDryRun), WorkerNeed.NONE);
+
+    assertThat(decision.replicas()).isEqualTo(expected);
+  }
+
+  @Test
+  void idleStageSaysWhenItSleeps() {
+    assertThat(afterIdle(120, pipeline(0, false), WorkerNeed.NONE).message())
+        .containsOnlyOnce("unless a record arrives, the stage sleeps at " + T0.plusSeconds(300));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"KEEP, the spec is not applied", "START, a replay"})
+  void idleStageSaysWhatKeepsItAwake(WorkerNeed need, String cause) {
+    assertThat(afterIdle(900, pipeline(0, false), need).message())
+        .containsOnlyOnce("the stage stays awake")
+        .contains(cause);
+  }
+
+  private ScalingDecision afterIdle(int seconds, Pipeline pipeline, WorkerNeed need) {
     var plan = ScalingPlan.NONE;
-    for (int second = 0; second <= 900; second += 30) {
+    for (int second = 0; second <= seconds; second += 30) {
       var seen = StageObservations.at(second).partition(0, 10, 10).build();
       store.record(PipelineKey.of(pipeline).stage("work"), Duration.ofMinutes(10), seen);
       plan =
           new ScalingPlan(
-              planner.nextDecisions(
-                  pipeline, plan, workers(1), stage -> WorkerNeed.NONE, seen.at()));
+              planner.nextDecisions(pipeline, plan, workers(1), stage -> need, seen.at()));
     }
-
-    assertThat(plan.scaling().get("work").replicas()).isEqualTo(expected);
+    return plan.scaling().get("work");
   }
 
   @ParameterizedTest
