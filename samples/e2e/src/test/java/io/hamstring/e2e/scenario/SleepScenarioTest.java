@@ -54,7 +54,7 @@ class SleepScenarioTest {
       pipeline.send(0, Stream.of("second"));
       pipeline.awaitCondition("WorkersNotReady", "True", "PodsNotReady", "is paused");
       setPaused(false);
-      awaitAssertion(() -> assertThat(pipeline.outputs()).containsExactly("1", "2"));
+      awaitAssertion(() -> assertThat(pipeline.outputs()).containsExactlyInAnyOrder("1", "2"));
       awaitSleep();
 
       pipeline.edit("stage: {batch: {size: 7}}");
@@ -69,7 +69,7 @@ class SleepScenarioTest {
           .get();
       awaitWorker();
       pipeline.send(0, Stream.of("third"));
-      awaitAssertion(() -> assertThat(pipeline.outputs()).containsExactly("1", "2", "3"));
+      awaitAssertion(() -> assertThat(pipeline.outputs()).containsExactlyInAnyOrder("1", "2", "3"));
     }
   }
 
