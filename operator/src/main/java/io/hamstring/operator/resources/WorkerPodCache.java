@@ -312,7 +312,7 @@ public final class WorkerPodCache implements PodLookup, StagePodSource {
                     pipeline.suspend() ? 0 : stage.standby(),
                     stage.isDraining() ? StagePhase.DRAINING : StagePhase.ROLLING_OUT,
                     null,
-                    "its Deployment does not exist yet"));
+                    "its Deployment does not exist yet; creating it needs a valid spec that is not paused"));
   }
 
   private StageWorkerStatus withPredecessors(StageWorkerStatus own, StageKey stage) {

@@ -9,9 +9,13 @@ import io.hamstring.operator.spec.Pipeline;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Runs the {@link ScalingPlanner} with the workers that a pipeline has now. */
 public record PipelineScaler(ScalingPlanner planner, WorkerPodCache pods, Clock clock) {
+
+  private static final Logger LOG = LoggerFactory.getLogger(PipelineScaler.class);
 
   /**
    * The plan before the first poll.
@@ -32,7 +36,22 @@ public record PipelineScaler(ScalingPlanner planner, WorkerPodCache pods, Clock 
   /** The plan with the load of the latest poll. */
   public ScalingPlan next(
       Pipeline pipeline, ScalingPlan before, Function<String, WorkerNeed> needs) {
-    return new ScalingPlan(
-        planner.nextDecisions(pipeline, before, pods.statusOf(pipeline), needs, clock.instant()));
+    var decisions =
+        planner.nextDecisions(pipeline, before, pods.statusOf(pipeline), needs, clock.instant());
+    decisions.forEach(
+        (stage, decision) -> {
+          if (before
+              .scalingOf(stage)
+              .filter(old -> old.isAsleep() != decision.isAsleep())
+              .isPresent()) {
+            LOG.info(
+                "stage {} of {}/{}: {}",
+                stage,
+                pipeline.namespace(),
+                pipeline.name(),
+                decision.message());
+          }
+        });
+    return new ScalingPlan(decisions);
   }
 }
