@@ -134,8 +134,10 @@ arguments() {
   if [[ $main == io.hamstring.operator.* ]]; then
     # The serial collector would delay fencing by a second in a large fleet. This selects G1, unless the user names a collector.
     printf '%s\n' +AlwaysActAsServerClassMachine +UseStringDeduplication >>"$app/jvm.flags"
-    # The heap follows what it holds, instead of growing to its maximum. G1 ignores MaxNewSize in this file.
-    printf '%s\n' MinHeapFreeRatio=20 GCTimeRatio=2 +UnlockExperimentalVMOptions G1MaxNewSizePercent=15 >>"$app/jvm.flags"
+    # The heap follows what it holds, instead of growing to its maximum. With adaptive marking, it would never shrink.
+    printf '%s\n' MinHeapFreeRatio=10 MaxHeapFreeRatio=30 -G1UseAdaptiveIHOP GCTimeRatio=2 >>"$app/jvm.flags"
+    # G1 ignores MaxNewSize in this file.
+    printf '%s\n' +UnlockExperimentalVMOptions G1MaxNewSizePercent=15 >>"$app/jvm.flags"
   fi
   # A third of the initial heap is the young generation, which would otherwise stay too small for records in flight.
   # With more, a small pod would have no room for the rest of the JVM, because an initial heap is used before it is collected.
