@@ -21,6 +21,7 @@ import io.hamstring.contract.settings.WorkerSettings.Timeouts;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.MemoryBudget;
 import io.hamstring.recovery.partition.OffsetMetadata;
+import io.hamstring.recovery.partition.PartitionState;
 import io.hamstring.recovery.simulation.SimulatedKafka;
 import io.hamstring.stage.Partition;
 import io.hamstring.stage.StageProcessor;
@@ -237,11 +238,16 @@ final class SimulatedStage {
     }
   }
 
+  /** The budget stops fetches. Records that were fetched before still get their results. */
   private void checkMemory() {
     for (var worker : workers) {
-      if (worker.processingLoop.usedMemory() > setup.memoryBudget().records() + LARGEST_POLL) {
-        throw new AssertionError(
-            worker.incarnation + " uses " + worker.processingLoop.usedMemory() + " bytes");
+      var partitions = worker.processingLoop.partitions().all();
+      long used =
+          partitions.stream().allMatch(PartitionState::isPaused)
+              ? partitions.stream().mapToLong(one -> one.load().uncommittedBytes()).sum()
+              : worker.processingLoop.usedMemory();
+      if (used > setup.memoryBudget().records() + LARGEST_POLL) {
+        throw new AssertionError(worker.incarnation + " uses " + used + " bytes");
       }
     }
   }
