@@ -158,7 +158,7 @@ record Situation(
 
   /** Workers that have committed nothing lately do not keep the proven version waiting for room. */
   boolean hasReturnWaitedForRoom() {
-    var isIdle = areUnprovenWorkersIdle();
+    var isIdle = areOthersIdle(memory.proven());
     return returnsBesideWorkers()
         && returnProblems()
             .anyMatch(
@@ -167,21 +167,29 @@ record Situation(
   }
 
   /**
-   * Whether the proven version waits for the room of pods that do no work. Stopping one is not
+   * Whether the target version waits for the room of pods that do no work. Stopping one is not
    * enough: if the stage has more replicas than room, Kubernetes picks one that never ran. Without
    * Kafka, good workers look idle too.
    */
   boolean isRoomHeldByIdlePods() {
-    return target().equals(memory.proven())
+    var target = target();
+    var isReturn = target.equals(memory.proven());
+    var problems = isReturn ? returnProblems() : startProblems();
+    return (isReturn || isTrialWithoutProvenWorkers())
         && live.isKafkaReachable()
-        && live.podsOtherThan(memory.proven()).findAny().isPresent()
-        && returnProblems().anyMatch(problem -> problem.kind() == StartProblem.Kind.NO_ROOM)
-        && live.podsOtherThan(memory.proven()).noneMatch(StagePod::isReady)
-        && areUnprovenWorkersIdle();
+        && live.podsOtherThan(target).findAny().isPresent()
+        && problems.anyMatch(problem -> problem.kind() == StartProblem.Kind.NO_ROOM)
+        && live.podsOtherThan(target).noneMatch(StagePod::isReady)
+        && areOthersIdle(target);
   }
 
-  private boolean areUnprovenWorkersIdle() {
-    return live.podsOtherThan(memory.proven())
+  private boolean isTrialWithoutProvenWorkers() {
+    return memory.state() == VersionState.ON_TRIAL
+        && (isProvenBroken() || live.podsOf(memory.proven()).findAny().isEmpty());
+  }
+
+  private boolean areOthersIdle(String version) {
+    return live.podsOtherThan(version)
         .noneMatch(pod -> pod.mayHaveCommittedSince(now.minus(limits.broken())));
   }
 

@@ -123,6 +123,33 @@ class StagePlannerTest {
   }
 
   @Test
+  void stopFirstReplacesFailedWorkersUnderAQuotaBelowTheReplicas() {
+    stage.traffic = Traffic.NONE;
+    stage.changeOutputs(Behaviour.THROWING);
+    stage.run(200).traffic = Traffic.ALL_PARTITIONS;
+    stage.quota = 3;
+    stage.replicas = OptionalInt.of(5);
+    var corrected = stage.run(60).edit(Behaviour.GOOD);
+    assertThat(stage.run(400).plan.message()).contains(PipelineAnnotations.STOP_FIRST);
+
+    stage.annotations.put(PipelineAnnotations.STOP_FIRST, "work");
+
+    assertThat(stage.run(60).readyPodsOf(corrected)).isEqualTo(3);
+  }
+
+  @Test
+  void correctedSecretReplacesBrokenWorkersUnderAQuotaBelowTheReplicas() {
+    stage.quota = 1;
+    stage.deployment.pods.clear();
+    stage.run(5).changeSecret();
+    assertThat(stage.run(60).pods()).hasSize(1).noneMatch(SimulatedPod::works);
+
+    stage.changeSecret();
+
+    assertThat(stage.run(120).readyPodsOf(stage.version)).isEqualTo(1);
+  }
+
+  @Test
   void outageOfKafkaStopsNoOldWorkerWhileANewOneWaitsForRoom() {
     stage.annotations.put(PipelineAnnotations.STOP_FIRST, "*");
     stage.edit(Behaviour.GOOD);
