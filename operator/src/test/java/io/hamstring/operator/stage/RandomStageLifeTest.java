@@ -249,6 +249,7 @@ class RandomStageLifeTest {
           stage.plan.phase() == StagePhase.RUNNING
               && stage.plan.version().equals(stage.version)
               && stage.hasOperator
+              && !stage.isStoppedForReplay
               && stage.readyPodsOf(stage.version) > 0
               && stage.plan.replicas().count() > 0;
       versions.add(stage.edit(anyBehaviour()));
