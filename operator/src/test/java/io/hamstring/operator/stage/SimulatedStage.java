@@ -53,6 +53,7 @@ final class SimulatedStage {
   // The cluster.
   Traffic traffic = Traffic.ALL_PARTITIONS;
   boolean hasKafka = true;
+  boolean areWorkersCutOff;
   boolean hasOperator = true;
   boolean hasTurn = true;
   boolean hasState;
@@ -189,7 +190,7 @@ final class SimulatedStage {
       pod.run(
           STEP_SECONDS,
           rollout,
-          hasKafka,
+          hasKafka && !areWorkersCutOff,
           hasRecords,
           !hasRecords && traffic != Traffic.ONE_PARTITION);
     }
@@ -224,7 +225,7 @@ final class SimulatedStage {
     if (hasKafka && traffic != Traffic.NONE) {
       logEnd++;
     }
-    if (hasKafka && pods().stream().anyMatch(pod -> pod.isRunning() && pod.works())) {
+    if (hasKafka && !areWorkersCutOff && pods().stream().anyMatch(pod -> pod.isRunning() && pod.works())) {
       committed = logEnd;
     }
   }

@@ -111,11 +111,7 @@ class StagePlannerTest {
 
   @Test
   void undoReplacesFailedWorkersUnderAQuotaBelowTheReplicas() {
-    stage.traffic = Traffic.NONE;
-    stage.changeOutputs(Behaviour.THROWING);
-    stage.run(200).traffic = Traffic.ALL_PARTITIONS;
-    stage.quota = 3;
-    stage.replicas = OptionalInt.of(5);
+    failWithoutRollbackUnderAQuotaBelowTheReplicas();
 
     stage.run(60).revertTo(good);
 
@@ -124,11 +120,7 @@ class StagePlannerTest {
 
   @Test
   void stopFirstReplacesFailedWorkersUnderAQuotaBelowTheReplicas() {
-    stage.traffic = Traffic.NONE;
-    stage.changeOutputs(Behaviour.THROWING);
-    stage.run(200).traffic = Traffic.ALL_PARTITIONS;
-    stage.quota = 3;
-    stage.replicas = OptionalInt.of(5);
+    failWithoutRollbackUnderAQuotaBelowTheReplicas();
     var corrected = stage.run(60).edit(Behaviour.GOOD);
     assertThat(stage.run(400).plan.message()).contains(PipelineAnnotations.STOP_FIRST);
 
@@ -161,6 +153,21 @@ class StagePlannerTest {
     stage.run(200).hasKafka = true;
 
     assertThat(stage.run(30).readyPodsOf(good)).as("after the outage").isEqualTo(1);
+  }
+
+  @Test
+  void provenWorkersMayReconnectLateWhileATrialWaitsForRoom() {
+    stage.annotations.put(PipelineAnnotations.STOP_FIRST, "*");
+    stage.waitForNode = Duration.ofHours(1);
+    stage.edit(Behaviour.GOOD);
+    assertThat(stage.run(30).readyPodsOf(good)).isEqualTo(2);
+
+    stage.hasKafka = false;
+    stage.run(200).hasKafka = true;
+    stage.areWorkersCutOff = true;
+    stage.run(30).areWorkersCutOff = false;
+
+    assertThat(stage.run(15).readyPodsOf(good)).as("after the outage").isEqualTo(2);
   }
 
   @Test
@@ -368,6 +375,14 @@ class StagePlannerTest {
 
     assertThat(stage.run(5).plan.strategy()).isEqualTo(Strategy.RECREATE);
     assertThat(stage.run(60).plan.strategy()).isEqualTo(Strategy.START_FIRST);
+  }
+
+  private void failWithoutRollbackUnderAQuotaBelowTheReplicas() {
+    stage.traffic = Traffic.NONE;
+    stage.changeOutputs(Behaviour.THROWING);
+    stage.run(200).traffic = Traffic.ALL_PARTITIONS;
+    stage.quota = 3;
+    stage.replicas = OptionalInt.of(5);
   }
 
   private void rollOutWithoutTraffic(Behaviour behaviour) {
