@@ -225,7 +225,9 @@ final class SimulatedStage {
     if (hasKafka && traffic != Traffic.NONE) {
       logEnd++;
     }
-    if (hasKafka && !areWorkersCutOff && pods().stream().anyMatch(pod -> pod.isRunning() && pod.works())) {
+    if (hasKafka
+        && !areWorkersCutOff
+        && pods().stream().anyMatch(pod -> pod.isRunning() && pod.works())) {
       committed = logEnd;
     }
   }
