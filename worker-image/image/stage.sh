@@ -135,7 +135,9 @@ arguments() {
     # The serial collector would delay fencing by a second in a large fleet. This selects G1, unless the user names a collector.
     printf '%s\n' +AlwaysActAsServerClassMachine +UseStringDeduplication >>"$app/jvm.flags"
     # The heap follows what it holds, instead of growing to its maximum. With adaptive marking, it would never shrink.
-    printf '%s\n' MinHeapFreeRatio=10 MaxHeapFreeRatio=30 -G1UseAdaptiveIHOP GCTimeRatio=2 >>"$app/jvm.flags"
+    printf '%s\n' MinHeapFreeRatio=10 MaxHeapFreeRatio=30 -G1UseAdaptiveIHOP GCTimeRatio=1 >>"$app/jvm.flags"
+    # The heap shrinks until it is this full. With a lower threshold, G1 would mark without a break.
+    echo InitiatingHeapOccupancyPercent=70 >>"$app/jvm.flags"
     # G1 ignores MaxNewSize in this file.
     printf '%s\n' +UnlockExperimentalVMOptions G1MaxNewSizePercent=15 >>"$app/jvm.flags"
   fi

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.apache.kafka.common.TopicPartition;
 import org.awaitility.core.ConditionTimeoutException;
 import org.awaitility.core.TerminalFailureException;
@@ -183,12 +184,27 @@ class ImageTest {
   @CsvSource({"-XX:ActiveProcessorCount=1, G1", "-XX:+UseSerialGC, Serial"})
   void operatorUsesG1UnlessTheUserChoosesACollector(String option, String collector)
       throws Exception {
+    assertThat(operatorOutput("-Xlog:gc " + option))
+        .contains("Using " + collector, "usage: convert");
+  }
+
+  @Test
+  @Tag("nightly")
+  void shrinkingDoesNotFillTheOperatorsHeapAboveTheMarkingThreshold() throws Exception {
+    var flags = operatorOutput("-XX:+PrintFlagsFinal");
+
+    assertThat(100 - flagIn(flags, "MaxHeapFreeRatio"))
+        .isLessThanOrEqualTo(flagIn(flags, "InitiatingHeapOccupancyPercent"));
+  }
+
+  private String operatorOutput(String options) throws Exception {
     var operator = podman.load(Path.of("../../operator/target/hamstring-operator-image.tar"));
+    return podman.run(List.of("--env=JDK_JAVA_OPTIONS=" + options), operator, "--help").output();
+  }
 
-    var result =
-        podman.run(List.of("--env=JDK_JAVA_OPTIONS=-Xlog:gc " + option), operator, "--help");
-
-    assertThat(result.output()).contains("Using " + collector, "usage: convert");
+  private static int flagIn(String flags, String name) {
+    var found = Pattern.compile(" " + name + " += (\\d+) ").matcher(flags).results().findFirst();
+    return Integer.parseInt(found.orElseThrow().group(1));
   }
 
   @Test
