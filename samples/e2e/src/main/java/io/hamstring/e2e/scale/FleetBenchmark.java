@@ -16,6 +16,7 @@ import org.apache.kafka.clients.admin.Admin;
 final class FleetBenchmark {
 
   private static final Duration SCRAPE_INTERVAL = Duration.ofSeconds(5);
+  private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
   private static final Duration STEADY_TIME = Duration.ofSeconds(10);
   private static final int EDITS = 100;
 
@@ -150,7 +151,10 @@ final class FleetBenchmark {
 
   private void restart() {
     long began = System.nanoTime();
-    operator.process().handle().destroy();
+    var old = operator.process().handle();
+    old.destroy();
+    Waiting.until("the end of the operator", CHECK_INTERVAL, () -> !old.isAlive());
+    fleet.servers().onOperatorEnded();
     operator = OperatorProcess.await(fleet.client(), 1);
     var ready =
         await("ready pipelines after the restart", sample -> sample.ready() == options.pipelines);
@@ -162,7 +166,9 @@ final class FleetBenchmark {
     out.printf(
         "restart: ready after %d s, %d healthy; %s%n", seconds, polled.healthy(), operator.size());
     await("healthy pipelines after the restart", this::isHealthy);
-    out.printf("restart: all healthy after at most %d s%n", since(began).toSeconds());
+    out.printf(
+        "restart: all healthy after at most %d s; no connection to %d workers yet%n",
+        since(began).toSeconds(), fleet.servers().unwatchedWorkers());
   }
 
   private Sample await(String what, Predicate<Sample> condition) {
@@ -171,6 +177,11 @@ final class FleetBenchmark {
   }
 
   private long millisUntilFenced(SimulatedWorker worker) {
+    // A pipeline can be healthy before its workers are polled, and no kubelet reports this death.
+    Waiting.until(
+        "the operator's connection to " + worker.id(),
+        CHECK_INTERVAL,
+        () -> fleet.servers().isWatched(worker));
     if (hasLeftGroup(worker) || hasFencedProducer(worker)) {
       throw new IllegalStateException(worker.id() + " was fenced while it lived");
     }

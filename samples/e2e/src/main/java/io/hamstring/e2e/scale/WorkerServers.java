@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Answers the operator for the simulated workers, each of which has its own loopback address. */
@@ -17,6 +18,7 @@ final class WorkerServers implements AutoCloseable {
 
   private final Map<InetSocketAddress, byte[]> reports = new ConcurrentHashMap<>();
   private final Map<SimulatedWorker, HttpServer> mortal = new ConcurrentHashMap<>();
+  private final Set<InetSocketAddress> watched = ConcurrentHashMap.newKeySet();
   private final HttpServer shared;
 
   /** One server answers for all workers with the port of this address. Any other gets its own. */
@@ -38,7 +40,11 @@ final class WorkerServers implements AutoCloseable {
         "/",
         exchange -> {
           try (exchange) {
-            var isReport = exchange.getRequestURI().getPath().equals("/report");
+            var path = exchange.getRequestURI().getPath();
+            if (path.equals("/livez")) {
+              watched.add(exchange.getLocalAddress());
+            }
+            var isReport = path.equals("/report");
             var body = isReport ? reports.get(exchange.getLocalAddress()) : new byte[1];
             exchange.sendResponseHeaders(200, body.length);
             exchange.getResponseBody().write(body);
@@ -57,6 +63,19 @@ final class WorkerServers implements AutoCloseable {
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
+  }
+
+  /** Whether the operator has opened the connection that tells it of the worker's death. */
+  boolean isWatched(SimulatedWorker worker) {
+    return watched.contains(worker.address());
+  }
+
+  int unwatchedWorkers() {
+    return reports.size() - watched.size();
+  }
+
+  void onOperatorEnded() {
+    watched.clear();
   }
 
   /** The workers that can be killed. */
