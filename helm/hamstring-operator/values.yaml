@@ -118,9 +118,9 @@ kafka:
   # [{namespaces: [security], bootstrapServers: ["boot-abc.c1.kafka-serverless.eu-west-1.amazonaws.com:9098"]}]
   awsMskIam: []
 
-# The limit holds 500 pipelines of six stages with a Kafka user for each. The operator uses about 550Mi for the first hundred
+# The limit holds 500 pipelines of six stages with a Kafka user for each. The operator uses about 600Mi for the first hundred
 # and 150Mi for each further hundred, and 300m of CPU for each hundred. Raise the requests with your fleet, and keep the limit above.
-# With TLS, 500 pipelines need a limit of 2Gi. More brokers need more too. With several watchNamespaces, double the memory.
+# With TLS, give 500 pipelines a limit of 2Gi. More brokers need more memory. With several watchNamespaces, double the memory.
 # One kafka.admin.authentication for all pipelines saves most threads and half of the CPU. Allow over 20 open files for each pipeline.
 # See "Size of the operator" in operator/docs/performance.md.
 resources:
