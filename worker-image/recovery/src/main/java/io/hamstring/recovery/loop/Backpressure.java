@@ -26,6 +26,12 @@ final class Backpressure {
   /** A queue is full at two batches, or at this many records if batches are small. */
   private static final int MIN_QUEUE_RECORDS = 2 * CallAdmission.MAX_CALL_RECORDS;
 
+  /**
+   * Few busy partitions share this many records. While they are all paused, a fetch has only idle
+   * partitions and waits at the broker, so their queues must last that long.
+   */
+  private static final int SHARED_QUEUE_RECORDS = 16_000;
+
   /** With parallel records, the others continue behind a call that takes many times as long. */
   private static final int QUEUE_RECORDS_PER_THREAD = 64;
 
@@ -38,7 +44,7 @@ final class Backpressure {
   private final LoopMetrics metrics;
 
   private final StateManager stateManager;
-  private final int maxQueueRecords;
+  private final int ownQueueRecords;
 
   /** Maximum number of bytes for fetched records and their results. */
   final long limit;
@@ -58,7 +64,7 @@ final class Backpressure {
     this.assignedPartitions = assignedPartitions;
     this.transactionBuilder = transactionBuilder;
     var settings = assignedPartitions.settings;
-    this.maxQueueRecords =
+    this.ownQueueRecords =
         Math.max(
             Math.max(2 * settings.batchSize(), MIN_QUEUE_RECORDS),
             settings.hasKeyLanes() ? QUEUE_RECORDS_PER_THREAD * settings.threads() : 0);
@@ -80,12 +86,13 @@ final class Backpressure {
     long used = used() + Math.min(limit, stateManager.usedBytes()) / 2;
     exhausted = used >= limit || (exhausted && used > limit - limit / 8);
     transactionBuilder.setMemoryFull(exhausted);
+    int maxQueueRecords = maxQueueRecords();
     long maxQueueBytes = maxQueueBytes(used);
     var toPause = new TreeSet<Partition>();
     var toResume = new TreeSet<Partition>();
     for (var partitionState : assignedPartitions.all()) {
       boolean pause =
-          exhausted || partitionState.delaysFetches() || isFull(partitionState, maxQueueBytes);
+          exhausted || partitionState.delaysFetches() || isFull(partitionState, maxQueueRecords, maxQueueBytes);
       if (pause != partitionState.isPaused()) {
         partitionState.setPaused(pause);
         (pause ? toPause : toResume).add(partitionState.partition);
@@ -115,10 +122,20 @@ final class Backpressure {
   }
 
   /** A paused partition stays full until half of its queue is free. */
-  private boolean isFull(PartitionState partitionState, long maxQueueBytes) {
+  private static boolean isFull(PartitionState partitionState, int maxQueueRecords, long maxQueueBytes) {
     int divisor = partitionState.isPaused() ? 2 : 1;
     return partitionState.load().backlog() >= maxQueueRecords / divisor
         || partitionState.load().backlogBytes() >= maxQueueBytes / divisor;
+  }
+
+  private int maxQueueRecords() {
+    int busy = 0;
+    for (var partitionState : assignedPartitions.all()) {
+      if (partitionState.load().backlog() >= MIN_QUEUE_RECORDS / 2) {
+        busy++;
+      }
+    }
+    return Math.max(ownQueueRecords, SHARED_QUEUE_RECORDS / Math.max(1, busy));
   }
 
   /** If the memory gets scarce, each partition gets the same share, so that all can continue. */

@@ -3,21 +3,24 @@ package io.hamstring.recovery.loop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.recovery.client.MemoryBudget;
+import io.hamstring.recovery.partition.PartitionState;
 import io.hamstring.stage.ProcessorUnavailableException;
 import io.hamstring.stage.StageProcessor;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests a worker that has more records than it can process at once. */
 class BackpressureTest {
 
   private static final int RECORDS = 20_000;
-  private static final int MORE_THAN_A_QUEUE_HOLDS = 5_000;
+  private static final int LARGE_FETCH_RECORDS = 5_000;
 
   /** With the objects that hold the records. */
-  private static final long LARGEST_POLL = MORE_THAN_A_QUEUE_HOLDS * 200L;
+  private static final long LARGEST_POLL = LARGE_FETCH_RECORDS * 200L;
 
   @Test
   void fetchingContinuesWhileRecordsAreProcessedAtOnce() {
@@ -43,6 +46,25 @@ class BackpressureTest {
     scenario.runUntilNoLag();
 
     assertThat(scenario.outputs()).hasSize(RECORDS);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 16000", "2, 8000", "6, 4000"})
+  void fewBusyPartitionsHaveLongerQueues(int busy, int queued) {
+    int fetched = 200;
+    var scenario = Scenario.of(CopyProcessor.everything());
+    scenario.kafka.create(Scenario.IN, 6, 1_000_000);
+    scenario.kafka.maxFetchRecords(fetched);
+    IntStream.range(0, busy).forEach(partition -> scenario.writeNumbers(partition, RECORDS));
+    var worker = scenario.start("pod");
+    worker.batchesHang = true;
+
+    scenario.runFor(Duration.ofMinutes(1));
+
+    assertThat(worker.processingLoop.partitions().all())
+        .filteredOn(PartitionState::isPaused)
+        .hasSize(busy)
+        .allSatisfy(full -> assertThat(full.load().backlog()).isBetween(queued, queued + fetched));
   }
 
   @Test
@@ -117,7 +139,7 @@ class BackpressureTest {
             CopyProcessor.except(
                 record -> record.partition().number() < blocked && record.offset() == 0));
     scenario.memoryBudget = new MemoryBudget(1 << 20);
-    scenario.kafka.maxFetchRecords(MORE_THAN_A_QUEUE_HOLDS);
+    scenario.kafka.maxFetchRecords(LARGE_FETCH_RECORDS);
     scenario.kafka.create(Scenario.IN, blocked + 1, 1_000_000);
     for (int partition = 0; partition <= blocked; partition++) {
       scenario.write(partition, Collections.nCopies(3_000, "value").toArray(String[]::new));
@@ -145,7 +167,7 @@ class BackpressureTest {
                   return CopyProcessor.everything().process(batch, state);
                 });
     scenario.memoryBudget = new MemoryBudget(1 << 20);
-    scenario.kafka.maxFetchRecords(MORE_THAN_A_QUEUE_HOLDS);
+    scenario.kafka.maxFetchRecords(LARGE_FETCH_RECORDS);
     scenario.kafka.create(Scenario.IN, refused + 1, 1_000_000);
     for (int partition = 0; partition <= refused; partition++) {
       scenario.write(partition, Collections.nCopies(3_000, "value").toArray(String[]::new));
@@ -162,7 +184,7 @@ class BackpressureTest {
   private static Scenario backlog(CopyProcessor processor) {
     var values = IntStream.range(0, RECORDS).mapToObj(Integer::toString).toArray(String[]::new);
     var scenario = Scenario.of(processor, values);
-    scenario.kafka.maxFetchRecords(MORE_THAN_A_QUEUE_HOLDS);
+    scenario.kafka.maxFetchRecords(LARGE_FETCH_RECORDS);
     return scenario;
   }
 }
