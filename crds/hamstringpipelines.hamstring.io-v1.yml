@@ -1536,7 +1536,7 @@ spec:
                           pattern: "^[A-Za-z_$][A-Za-z0-9_$]*(\\.[A-Za-z_$][A-Za-z0-9_$]*)*$"
                           type: string
                         container:
-                          description: "Container that processes batches in any language. It runs beside the worker, which sends it each batch over HTTP. The format is that of a container in a Pod; only image is required. On Kubernetes 1.29 or newer, set restartPolicy to Always: the container then stops only after the worker has finished its last batch."
+                          description: "Container that processes batches in any language. It runs beside the worker, which sends it each batch over HTTP. It has the format of a container in a Pod; only image is required. On Kubernetes 1.29 or newer, set restartPolicy to Always: the container then stops only after the worker has finished its last batch."
                           x-kubernetes-preserve-unknown-fields: true
                           type: object
                       type: object

@@ -264,7 +264,7 @@ public class StageSpec extends ApiObject {
 
     @JsonPropertyDescription(
         "Container that processes batches in any language. It runs beside the worker, which "
-            + "sends it each batch over HTTP. The format is that of a container in a Pod; only "
+            + "sends it each batch over HTTP. It has the format of a container in a Pod; only "
             + "image is required. On Kubernetes 1.29 or newer, set restartPolicy to Always: the "
             + "container then stops only after the worker has finished its last batch.")
     public JsonNode container;
