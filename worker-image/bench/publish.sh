@@ -1,6 +1,6 @@
 #!/bin/sh
-# Measures three separate runs, in about 35 minutes, and writes their medians and ranges into the performance page.
-# Their number and length are fixed, and each one counts. The reports are in target/bench-runs. Needs python3 and a full clone.
+# Measures three separate runs, in about 45 minutes, and writes their medians and ranges into the performance page.
+# Their number and length are fixed, and each one counts. The reports are in target/bench-runs. Needs python3.
 # It takes no arguments; for other measurements see run.sh --help.
 set -eu
 cd "$(dirname -- "$0")/../.."
@@ -9,15 +9,10 @@ command -v python3 >/dev/null || { echo "publish.sh: install python3" >&2 && exi
 
 run=worker-image/bench/run.sh
 reports=target/bench-runs
-released=target/released
-
-.ci/released
-[ -e $released/worker-image/worker/target/worker-classpath.txt ] ||
-  (cd $released && ./mvnw -B -q -pl worker-image/worker -am process-test-classes)
 
 rm -rf $reports
 for number in 1 2 3; do
   $run --workloads transform,stateful,orders,latency,slow --rounds 5 --seconds 1 --report $reports/java-$number
-  $run --workloads sidecar --baseline $released --rounds 4 --report $reports/python-$number
+  $run --workloads sidecar --rounds 4 --report $reports/python-$number
 done
 $run pool --page operator/docs/performance.md $reports/*

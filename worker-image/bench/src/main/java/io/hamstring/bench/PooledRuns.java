@@ -26,6 +26,8 @@ record PooledRuns(List<BenchmarkReport> runs) {
 
   private record Labelled(String name, String label) {}
 
+  private record Comparison(String ratio, String stage, String peer) {}
+
   private static final List<Rate> RATES =
       List.of(
           new Rate(
@@ -49,33 +51,13 @@ record PooledRuns(List<BenchmarkReport> runs) {
           new Labelled(LibraryCandidate.DEFAULT, "`100ms`, the default"),
           new Labelled(LibraryCandidate.FAST + LibraryCandidate.DEFAULT, "`10ms`"));
 
-  private static final List<Labelled> RATIOS =
+  private static final List<Comparison> COMPARISONS =
       List.of(
-          new Labelled("default/streams", "rate of the transform, to that of Streams"),
-          new Labelled("default/limit", "the same, to a loop that only polls, sends and commits"),
-          new Labelled(
-              "stateful/streams",
-              "rate of the count, to Streams with a store in memory and a changelog"),
-          new Labelled(
-              "stateful-cpu/streams",
-              "its CPU time for each record, to that of Streams; lower is better"),
-          new Labelled("orders/streams", "rate with 1 kB of JSON and state, to that of Streams"),
-          new Labelled(
-              "slow/limit", "rate of the slow calls, to the 12,800 that the service allows"),
-          new Labelled("slow/parallel-consumer", "the same, to that of parallel-consumer"),
-          new Labelled(
-              "sidecar/limit",
-              "rate of the transform in Python, to its code alone on JSON from memory"),
-          new Labelled(
-              "sidecar-cpu/baseline",
-              "CPU time of worker and Python, to that of the last release; lower is better"),
-          new Labelled(
-              "latency/streams", "p50 of the latency, to that of Streams; lower is better"),
-          new Labelled(
-              "transactions/streams",
-              "the transactions that this takes, to those of Streams; lower is better"),
-          new Labelled("10ms-latency/streams", "the latency if both commit every 10 ms"),
-          new Labelled("10ms-transactions/streams", "the transactions that this takes"));
+          new Comparison("default/streams", "changes each byte", "Kafka Streams"),
+          new Comparison("default/limit", "changes each byte", "a loop that only polls, sends and commits"),
+          new Comparison("stateful/streams", "counts 100,000 keys", "Kafka Streams"),
+          new Comparison("orders/streams", "1 kB of JSON, one thread", "Kafka Streams, one thread"),
+          new Comparison("orders2/streams2", "1 kB of JSON, two threads", "Kafka Streams, two threads"));
 
   /** Each table as Markdown, from its header to the end of its last row. */
   List<String> tables() {
@@ -86,7 +68,7 @@ record PooledRuns(List<BenchmarkReport> runs) {
         table(
             List.of("`groupCommit.interval`", "latency p50, ms", "p99, ms", "transactions/s"),
             INTERVALS.stream().map(this::latencyRow)),
-        table(List.of("ratio", "meaning", "median (range)"), RATIOS.stream().map(this::ratioRow)));
+        table(List.of("stage", "peer", "our rate, divided by the peer's"), COMPARISONS.stream().map(this::ratioRow)));
   }
 
   /**
@@ -137,10 +119,10 @@ record PooledRuns(List<BenchmarkReport> runs) {
     return Stream.concat(Stream.of(interval.label()), figures).toList();
   }
 
-  private List<String> ratioRow(Labelled ratio) {
+  private List<String> ratioRow(Comparison comparison) {
     var medians =
-        runs.stream().mapToDouble(run -> run.ratios().getOrDefault(ratio.name(), Double.NaN));
-    return List.of("`" + ratio.name() + "`", ratio.label(), pooled("%.2f", medians));
+        runs.stream().mapToDouble(run -> run.ratios().getOrDefault(comparison.ratio(), Double.NaN));
+    return List.of(comparison.stage(), comparison.peer(), pooled("%.2f", medians));
   }
 
   private static double threeDigits(double value) {

@@ -42,7 +42,7 @@ class PoolMainTest {
     assertThat(Files.readString(page))
         .contains(
             "| Java: changes each byte of a record | 150,000 (128,000 to 172,000) | 2.0 (2.0 to 2.0) |",
-            "to that of Streams | 1.50 (1.28 to 1.72) |",
+            "| changes each byte | Kafka Streams | 1.50 (1.28 to 1.72) |",
             "| `100ms`, the default | 58 (58 to 58) | 111 (111 to 111) | 10 (10 to 10) |",
             "| `10ms` | not measured |");
     assertThat(withoutFigures(page)).isEqualTo(withoutFigures(MANUAL));
