@@ -11,13 +11,12 @@ create_replay_case() {
 }
 
 # run_page CASE TEXT: runs the block of the manual that contains the text, for the pipeline of this case.
-# ANSWER is the user's answer, y by default.
 run_page() {
   awk -v text="$2" '/^```sh$/ { block = ""; next } /^```$/ && index(block, text) { printf "%s", block; exit } { block = block $0 "\n" }' \
     operator/docs/{replays,unblock,dead-letters}.md |
     sed -E "s/minimal|polyglot/$1/g; s/alerter|odd-names/work/; s/detections/$1-in/; s/2026-03-01T00:00:00Z/$rewind_to/" >"$work/$1.sh"
   [ -s "$work/$1.sh" ] || fail "the manual has no command with $2"
-  PATH=$work/hamstring-$version/bin:$PATH bash -euo pipefail "$work/$1.sh" <<<"${ANSWER:-y}"
+  PATH=$work/hamstring-$version/bin:$PATH bash -euo pipefail "$work/$1.sh"
 }
 
 # replay CASE FIELD
@@ -34,7 +33,7 @@ prepare_replay() {
   [ "$1" = skip ] || wait_until 90 has_passed "$1" "$passed"
   case $1 in
     time)
-      [[ $(ANSWER=n run_page "$1" '--action fromTime' 2>&1) == *'would process'*'nothing was requested' ]] || fail "$1: no dry run"
+      [[ $(run_page "$1" '--action fromTime' <<<n 2>&1) == *'would process'*'nothing was requested' ]] || fail "$1: no dry run"
       [ -z "$(kubectl get "hpl/$1" -o 'jsonpath={.spec.replays}')" ] || fail "$1: the declined dry run remains"
       ;;
     skip) wait_until 60 has_reason "$1" PoisonRecords PartitionBlocked ;;
@@ -47,16 +46,20 @@ prepare_replay() {
   expect "$1" repeated -eq 0
 }
 
+# The commands start slowly on busy cores. They get their answers together, so that the operator's kill meets all requests.
+wait_for_question() { [[ $1 == group || $1 == earlier-request ]] || wait_until 180 grep -F '[y/N]' "$work/$1.out"; }
+wait_for_answer() { wait_until 200 test -e "$work/answered"; }
+
 request_replay() {
   case $1 in
     beginning) run_page "$1" '--action fromBeginning' ;;
-    earlier-request) run_page "$1" 'kubectl patch' ;;
-    group) apply_pipeline "$1" 1 'replicas: 1, group: another' ;;
+    earlier-request) wait_for_answer && run_page "$1" 'kubectl patch' ;;
+    group) wait_for_answer && apply_pipeline "$1" 1 'replicas: 1, group: another' ;;
     time) run_page "$1" '--action fromTime' ;;
     offsets) run_page "$1" '--action fromOffsets' ;;
     skip) run_page "$1" '--action skip' ;;
     dead-letters) run_page "$1" '--action deadLetters' ;;
-  esac >/dev/null
+  esac < <(wait_for_answer && echo y) >"$work/$1.out"
 }
 
 # check_rewind CASE: exactly the records from the new offset to the former one have a second output.
@@ -160,6 +163,8 @@ test_replays() {
   side_by_side prepare_replay "$@"
   side_by_side request_replay "$@" &
   requests=$!
+  side_by_side wait_for_question "$@"
+  touch "$work/answered"
   side_by_side wait_for_begin "$@"
   kill_process hamstring "$(kubectl -n hamstring get pods -o 'jsonpath={.items[0].metadata.name}')"
   say "the operator is killed in these phases: $(kubectl get hpl "$@" -o 'jsonpath={..replays[0].phase}')"
@@ -168,4 +173,4 @@ test_replays() {
   side_by_side follow_up "$@"
 }
 
-wait_for_begin() { wait_until 120 has_begun "$1"; }
+wait_for_begin() { wait_until 60 has_begun "$1"; }
