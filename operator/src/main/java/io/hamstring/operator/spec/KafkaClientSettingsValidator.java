@@ -140,15 +140,18 @@ record KafkaClientSettingsValidator(ProblemCollector problems) {
               } else if (isValid(key, value)) {
                 settings.put(name, value);
               } else {
-                problems.add(
-                    field,
-                    "has a value that the Kafka client rejects",
-                    "set a value of type "
-                        + key.type.toString().toLowerCase(Locale.ROOT)
-                        + (key.validator == null ? "" : ", " + key.validator));
+                problems.add(field, "has a value that the Kafka client rejects", remedy(key));
               }
             });
     return settings;
+  }
+
+  private static String remedy(ConfigDef.ConfigKey key) {
+    boolean isNumber = key.type == ConfigDef.Type.INT || key.type == ConfigDef.Type.LONG;
+    return "set a value of type "
+        + key.type.toString().toLowerCase(Locale.ROOT)
+        + (key.validator == null ? "" : ", " + key.validator)
+        + (isNumber ? ", without a unit" : "");
   }
 
   private static boolean isValid(ConfigDef.ConfigKey key, String value) {

@@ -47,7 +47,7 @@ class ProblemTableTest {
           /kafka/consumerConfig             | {group.id: a}    | spec.kafka.consumerConfig["group.id"]: cannot be set here; remove it: use stages[].group
           /kafka/consumerConfig             | {session.timeout.ms: 6000} | spec.kafka.consumerConfig["session.timeout.ms"]: cannot be set here; remove it: with groupProtocol consumer, the brokers control it
           /kafka/consumerConfig             | {heartbeat.interval.ms: 500} | spec.kafka.consumerConfig["heartbeat.interval.ms"]: cannot be set here; remove it: with groupProtocol consumer, the brokers control it
-          /kafka/consumerConfig             | {fetch.max.wait.ms: soon} | spec.kafka.consumerConfig["fetch.max.wait.ms"]: has a value that the Kafka client rejects; set a value of type int, [0,...]
+          /kafka/consumerConfig             | {fetch.max.wait.ms: soon} | spec.kafka.consumerConfig["fetch.max.wait.ms"]: has a value that the Kafka client rejects; set a value of type int, [0,...], without a unit
           /kafka/consumerConfig             | {fetch.max.wait.ms: {a: 1}} | spec.kafka.consumerConfig["fetch.max.wait.ms"]: is not a single value; set a string or a number
           /kafka/producerConfig             | {acks: 1}        | spec.kafka.producerConfig.acks: cannot be set here; remove it: the worker sets it
           /kafka/producerConfig             | {sasl.jaas.config: secret} | spec.kafka.producerConfig["sasl.jaas.config"]: cannot be set here; remove it: it contains a password; use spec.kafka.authentication

@@ -54,10 +54,12 @@ record PooledRuns(List<BenchmarkReport> runs) {
   private static final List<Comparison> COMPARISONS =
       List.of(
           new Comparison("default/streams", "changes each byte", "Kafka Streams"),
-          new Comparison("default/limit", "changes each byte", "a loop that only polls, sends and commits"),
+          new Comparison(
+              "default/limit", "changes each byte", "a loop that only polls, sends and commits"),
           new Comparison("stateful/streams", "counts 100,000 keys", "Kafka Streams"),
           new Comparison("orders/streams", "1 kB of JSON, one thread", "Kafka Streams, one thread"),
-          new Comparison("orders2/streams2", "1 kB of JSON, two threads", "Kafka Streams, two threads"));
+          new Comparison(
+              "orders2/streams2", "1 kB of JSON, two threads", "Kafka Streams, two threads"));
 
   /** Each table as Markdown, from its header to the end of its last row. */
   List<String> tables() {
@@ -68,7 +70,9 @@ record PooledRuns(List<BenchmarkReport> runs) {
         table(
             List.of("`groupCommit.interval`", "latency p50, ms", "p99, ms", "transactions/s"),
             INTERVALS.stream().map(this::latencyRow)),
-        table(List.of("stage", "peer", "our rate, divided by the peer's"), COMPARISONS.stream().map(this::ratioRow)));
+        table(
+            List.of("stage", "peer", "our rate, divided by the peer's"),
+            COMPARISONS.stream().map(this::ratioRow)));
   }
 
   /**

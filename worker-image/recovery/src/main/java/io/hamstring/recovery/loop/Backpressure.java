@@ -92,7 +92,9 @@ final class Backpressure {
     var toResume = new TreeSet<Partition>();
     for (var partitionState : assignedPartitions.all()) {
       boolean pause =
-          exhausted || partitionState.delaysFetches() || isFull(partitionState, maxQueueRecords, maxQueueBytes);
+          exhausted
+              || partitionState.delaysFetches()
+              || isFull(partitionState, maxQueueRecords, maxQueueBytes);
       if (pause != partitionState.isPaused()) {
         partitionState.setPaused(pause);
         (pause ? toPause : toResume).add(partitionState.partition);
@@ -122,7 +124,8 @@ final class Backpressure {
   }
 
   /** A paused partition stays full until half of its queue is free. */
-  private static boolean isFull(PartitionState partitionState, int maxQueueRecords, long maxQueueBytes) {
+  private static boolean isFull(
+      PartitionState partitionState, int maxQueueRecords, long maxQueueBytes) {
     int divisor = partitionState.isPaused() ? 2 : 1;
     return partitionState.load().backlog() >= maxQueueRecords / divisor
         || partitionState.load().backlogBytes() >= maxQueueBytes / divisor;
