@@ -25,6 +25,9 @@ class BackpressureTest {
   @Test
   void fetchingContinuesWhileRecordsAreProcessedAtOnce() {
     var scenario = backlog(CopyProcessor.onLoopThread());
+    // One fetch can have more records than a queue holds.
+    scenario.kafka.maxFetchRecords(RECORDS);
+    scenario.writeNumbers(0, 3 * RECORDS);
     scenario.start("pod");
     // Records may arrive before the worker knows from which offset it has to process them.
     scenario.runUntil(() -> !scenario.outputs().isEmpty());
