@@ -327,7 +327,10 @@ class ImageTest {
     } catch (ConditionTimeoutException | TerminalFailureException e) {
       // The summary of a CI run shows only the first line of a failure.
       var log =
-          podman.podman("logs", container).output().replaceAll("(?m)^.*\"formattedMessage\":", "");
+          podman
+              .podman("logs", "--timestamps", container)
+              .output()
+              .replaceAll("\\{.*\"formattedMessage\":", "");
       var evidence =
           "%s; worker: %s; broker: %s"
               .formatted(stage.progress(), log, Files.readString(broker.log()));
