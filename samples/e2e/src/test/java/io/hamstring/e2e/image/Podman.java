@@ -20,11 +20,7 @@ final class Podman {
   /** Without root, podman can refuse a memory limit. */
   static final boolean LIMITS_MEMORY = "root".equals(System.getProperty("user.name"));
 
-  /** A worker's default limit, or else options with which Java sizes itself as under that limit. */
-  private static final List<String> MEMORY_OPTIONS =
-      LIMITS_MEMORY
-          ? List.of("--memory=384m", "--memory-swap=384m")
-          : List.of("--env=_JAVA_OPTIONS=-XX:MaxRAM=384m");
+  private static final String DEFAULT_WORKER_MEMORY = "384m";
 
   private static final List<String> RESTRICTED_OPTIONS =
       List.of(
@@ -75,6 +71,13 @@ final class Podman {
     }
   }
 
+  /** A memory limit, or else options with which Java sizes itself as under that limit. */
+  static List<String> memoryOptions(String limit) {
+    return LIMITS_MEMORY
+        ? List.of("--memory=" + limit, "--memory-swap=" + limit)
+        : List.of("--env=_JAVA_OPTIONS=-XX:MaxRAM=" + limit);
+  }
+
   /** Loads an image and returns its name. */
   String load(Path image) throws IOException, InterruptedException {
     var loaded = podman("load", "-q", "-i", image.toAbsolutePath().toString());
@@ -108,7 +111,7 @@ final class Podman {
     var command = new ArrayList<>(verb);
     command.add("--name=" + name);
     command.addAll(RESTRICTED_OPTIONS);
-    command.addAll(MEMORY_OPTIONS);
+    command.addAll(memoryOptions(DEFAULT_WORKER_MEMORY));
     command.addAll(options);
     command.add(image);
     command.addAll(List.of(arguments));

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -68,8 +69,9 @@ final class TracedStages {
                 outputs: [{topic: %3$s}]
             """
                 .formatted(brokers, input, output, Forward.class.getName()));
-    return List.of(
-        "--memory=512m",
+    var options = new ArrayList<>(Podman.memoryOptions("512m"));
+    Collections.addAll(
+        options,
         "--volume=" + config + ":/etc/hamstring/config.yaml:ro",
         "--volume=" + jar + ":/opt/hamstring/jars/stage.jar:ro",
         "--volume=" + AGENT + ":/opt/opentelemetry-javaagent.jar:ro",
@@ -84,6 +86,7 @@ final class TracedStages {
         "--env=OTEL_TRACES_EXPORTER=console",
         "--env=OTEL_METRICS_EXPORTER=none",
         "--env=OTEL_LOGS_EXPORTER=none");
+    return options;
   }
 
   void send(String topic, String traceParent) throws InterruptedException, ExecutionException {
