@@ -39,6 +39,7 @@ import static io.hamstring.operator.symptom.SymptomType.TOPIC_MISSING;
 import static io.hamstring.operator.symptom.SymptomType.WORKERS_NOT_READY;
 import static io.hamstring.operator.symptom.SymptomType.WRITES_DELAYED;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -160,6 +161,9 @@ public enum ProblemReason {
   private static final Map<String, ProblemReason> BY_ID =
       Stream.of(values()).collect(Collectors.toMap(ProblemReason::id, reason -> reason));
 
+  private static final Map<SymptomType, List<ProblemReason>> BY_TYPE =
+      Stream.of(values()).collect(Collectors.groupingBy(ProblemReason::type));
+
   private final String id;
   private final SymptomType type;
   private final Effect effect;
@@ -212,6 +216,6 @@ public enum ProblemReason {
     var known = BY_ID.get(reason);
     return known != null && known.type == type
         ? Stream.of(known)
-        : Stream.of(values()).filter(row -> row.type == type);
+        : BY_TYPE.getOrDefault(type, List.of()).stream();
   }
 }
