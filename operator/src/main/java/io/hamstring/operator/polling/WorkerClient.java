@@ -7,6 +7,7 @@ import io.hamstring.contract.names.WorkerPodConstants;
 import io.hamstring.contract.report.RoleRequest;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerRole;
+import io.hamstring.operator.runtime.DaemonThreads;
 import io.hamstring.operator.spec.Mappers;
 import io.hamstring.support.HttpClients;
 import java.io.IOException;
@@ -18,7 +19,9 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -31,13 +34,25 @@ public final class WorkerClient {
           .enable(DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
           .build();
 
+  private static final int THREADS = 4;
+
   private final Duration timeout;
   private final HttpClient client;
   private final Semaphore sharedBytes = new Semaphore(LimitedBody.SHARED_BYTES);
 
   public WorkerClient(Duration timeout) {
     this.timeout = timeout;
-    this.client = HttpClients.newBuilder().connectTimeout(timeout).build();
+    // No task blocks. The default executor would start more threads whenever the cores are busy.
+    var threads =
+        new ThreadPoolExecutor(
+            THREADS,
+            THREADS,
+            1,
+            TimeUnit.MINUTES,
+            new LinkedBlockingQueue<>(),
+            new DaemonThreads("worker-requests"));
+    threads.allowCoreThreadTimeOut(true);
+    this.client = HttpClients.newBuilder().connectTimeout(timeout).executor(threads).build();
   }
 
   public CompletableFuture<WorkerReport> fetchReport(URI report) {

@@ -125,6 +125,20 @@ class WorkerReportPollerTest {
   }
 
   @Test
+  void manyRequestsShareAFewThreads() throws Exception {
+    var before = Thread.getAllStackTraces().keySet();
+
+    var answers = scrape(IntStream.range(0, 40).mapToObj(i -> pod("w-" + i, "/well")).toList());
+
+    assertThat(answers.values()).hasSize(40).anyMatch(worker -> worker.report() != null);
+    assertThat(Thread.getAllStackTraces().keySet())
+        .filteredOn(thread -> !before.contains(thread))
+        .extracting(Thread::getName)
+        .filteredOn(name -> name.matches("worker-requests|HttpClient-\\d+-Worker-\\d+"))
+        .hasSizeBetween(1, 4);
+  }
+
+  @Test
   void failedRequestHasAReason() throws Exception {
     var well = pod("w-0", "/well");
     var failing = pod("w-1", "/fails");
