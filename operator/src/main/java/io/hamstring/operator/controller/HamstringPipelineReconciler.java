@@ -62,6 +62,9 @@ public final class HamstringPipelineReconciler implements Reconciler<HamstringPi
     List<EventSource<?, HamstringPipeline>> eventSources(
         EventSourceContext<HamstringPipeline> context);
 
+    /** Whether the caches have all objects of this namespace. */
+    boolean hasListed(String namespace);
+
     PipelineSupervisor supervisorOf(HamstringPipeline resource);
 
     /** The API server no longer has the pipeline, and the informer has yet to notice. */
@@ -100,6 +103,11 @@ public final class HamstringPipelineReconciler implements Reconciler<HamstringPi
   @Override
   public UpdateControl<HamstringPipeline> reconcile(
       HamstringPipeline resource, Context<HamstringPipeline> context) {
+    var update = UpdateControl.<HamstringPipeline>noUpdate();
+    // The framework does not wait for a slow list, whose objects would count as missing.
+    if (!host.hasListed(resource.getMetadata().getNamespace())) {
+      return update.rescheduleAfter(FAILURE_RETRY_DELAY);
+    }
     var supervisor = host.supervisorOf(resource);
     var before = supervisor.state();
     var valid = resolver.validate(resource);
@@ -112,11 +120,10 @@ public final class HamstringPipelineReconciler implements Reconciler<HamstringPi
     supervisor.onReconciled(resource, outcome);
     if (supervisor.state().isEmpty()) {
       // The pipeline was deleted meanwhile.
-      return UpdateControl.noUpdate();
+      return update;
     }
     outcome.applyResult().reverted().forEach(field -> events.changeReverted(resource, field));
     recordWarnings(resource, outcome.specResolution(), before);
-    var update = UpdateControl.<HamstringPipeline>noUpdate();
     return retryDelay(supervisor, valid, outcome).map(update::rescheduleAfter).orElse(update);
   }
 

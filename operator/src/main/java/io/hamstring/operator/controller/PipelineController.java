@@ -160,13 +160,19 @@ public final class PipelineController
   }
 
   /**
-   * Lets the metrics say which pipelines are not judged yet. No topic grows until all are listed.
+   * Lets the metrics say which pipelines are not judged yet. No pipeline is reconciled until its
+   * namespace is listed, and no topic grows until all are.
    *
    * @param unlistedNamespaces has a value only while this operator leads
    */
   public void reportCoverage(Supplier<Optional<Set<String>>> unlistedNamespaces) {
     this.unlistedNamespaces = unlistedNamespaces;
     metrics.reportCoverage(() -> unlistedNamespaces.get().map(this::coverage));
+  }
+
+  @Override
+  public boolean hasListed(String namespace) {
+    return unlistedNamespaces.get().filter(unlisted -> !unlisted.contains(namespace)).isPresent();
   }
 
   private boolean hasAllPipelines() {

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
@@ -44,6 +45,8 @@ public final class OwnedResourceCache {
   /** Changed by the Deployment controller with each rollout. */
   private static final String REVISION = "deployment.kubernetes.io/revision";
 
+  private static final String BY_OWNER = "owner";
+
   private final Map<Class<? extends HasMetadata>, InformerEventSource<?, HamstringPipeline>>
       informers = new LinkedHashMap<>();
   private final List<Consumer<ResourceID>> statusListeners = new CopyOnWriteArrayList<>();
@@ -82,6 +85,11 @@ public final class OwnedResourceCache {
             }
           }
         });
+    informer(kind).addIndexer(BY_OWNER, OwnedResourceCache::ownerUidsOf);
+  }
+
+  private static List<String> ownerUidsOf(HasMetadata child) {
+    return child.getMetadata().getOwnerReferences().stream().map(OwnerReference::getUid).toList();
   }
 
   /**
@@ -167,11 +175,15 @@ public final class OwnedResourceCache {
 
   private static <R extends HasMetadata> Stream<R> ownedBy(
       HamstringPipeline owner, InformerEventSource<R, HamstringPipeline> informer) {
-    return informer.getSecondaryResources(owner).stream()
-        .filter(
-            child ->
-                child.getMetadata().getOwnerReferences().stream()
-                    .anyMatch(ref -> ref.getUid().equals(owner.getMetadata().getUid())));
+    var uid = owner.getMetadata().getUid();
+    // The framework's index has the operator's latest writes, but follows a late list only slowly.
+    return Stream.concat(
+            informer.getSecondaryResources(owner).stream(),
+            informer.byIndex(BY_OWNER, uid).stream())
+        .map(ResourceID::fromResource)
+        .distinct()
+        .flatMap(id -> informer.get(id).stream())
+        .filter(child -> child.hasOwnerReferenceFor(uid));
   }
 
   /** Adds the operator's own write to the cache before the watch event arrives. */
