@@ -45,6 +45,12 @@ public final class HamstringOperator implements AutoCloseable {
   // A safety net for lost events.
   private static final Duration MAX_RECONCILE_INTERVAL = Duration.ofMinutes(30);
 
+  /**
+   * A new operator reconciles all pipelines at once. The framework's 50 threads would leave its
+   * polls so little CPU time that Kafka seems unreachable.
+   */
+  private static final int RECONCILE_THREADS = 10;
+
   private static final String LEASE = "hamstring-operator";
 
   private final KubernetesClient client;
@@ -115,6 +121,7 @@ public final class HamstringOperator implements AutoCloseable {
     overrider
         .withKubernetesClient(client)
         .withCloseClientOnStop(false)
+        .withConcurrentReconciliationThreads(RECONCILE_THREADS)
         .withUseSSAToPatchPrimaryResource(true)
         .withParseResourceVersions(true)
         // Series per pipeline would remain after its deletion.
