@@ -1,5 +1,6 @@
 package io.hamstring.operator.controller;
 
+import static io.hamstring.operator.controller.MockApiServer.NAMESPACE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -32,6 +33,8 @@ class LateListTest {
   private static final String LAST_STAGE =
       "  - {name: last, type: alerter, inputs: {topics: [between]}}\n";
 
+  private static final Set<String> ALL_NAMESPACES = Set.of();
+
   private final MockApiServer api = new MockApiServer();
   private HamstringOperator operator;
 
@@ -56,11 +59,18 @@ class LateListTest {
   @ParameterizedTest
   @ValueSource(strings = {"deployments", "configmaps", "pods"})
   void nothingIsWrittenUntilTheListHasArrived(String kind) {
-    editAndStartWithout(kind, api.client);
+    editAndStartWithout(kind, api.client, ALL_NAMESPACES);
+    assertNothingIsWritten();
 
-    await()
-        .during(Duration.ofSeconds(3))
-        .untilAsserted(() -> assertThat(api.dispatcher.writes()).isEmpty());
+    allowLists();
+    assertEditIsAppliedAndDrainContinues();
+  }
+
+  @Test
+  void namespaceWaitsForItsOwnListAlthoughAnotherIsListed() {
+    editAndStartWithout(NAMESPACE + "/deployments", api.client, Set.of(NAMESPACE, "other"));
+    eventually(() -> assertThat(OperatorHttp.get(operator, "/readyz").statusCode()).isEqualTo(200));
+    assertNothingIsWritten();
 
     allowLists();
     assertEditIsAppliedAndDrainContinues();
@@ -73,18 +83,24 @@ class LateListTest {
             .withConfig(api.client.getConfiguration())
             .withTaskExecutor(CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS))
             .build()) {
-      editAndStartWithout("deployments", withSlowEvents);
+      editAndStartWithout("deployments", withSlowEvents, ALL_NAMESPACES);
 
       allowLists();
       assertEditIsAppliedAndDrainContinues();
     }
   }
 
-  private void editAndStartWithout(String kind, KubernetesClient client) {
+  private void editAndStartWithout(String list, KubernetesClient client, Set<String> namespaces) {
     api.apply("dns", FIRST_STAGE.replace("name: first", "name: first, replicas: 3"));
     api.dispatcher.writes().clear();
-    api.dispatcher.failNext("GET", "/" + kind + "?", 403, Integer.MAX_VALUE);
-    operator = HamstringOperator.start(client, MockApiServer.settings(Set.of()));
+    api.dispatcher.failNext("GET", "/" + list + "?", 403, Integer.MAX_VALUE);
+    operator = HamstringOperator.start(client, MockApiServer.settings(namespaces));
+  }
+
+  private void assertNothingIsWritten() {
+    await()
+        .during(Duration.ofSeconds(3))
+        .untilAsserted(() -> assertThat(api.dispatcher.writes()).isEmpty());
   }
 
   private void allowLists() {
