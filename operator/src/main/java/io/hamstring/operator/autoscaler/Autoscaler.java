@@ -62,9 +62,27 @@ public record Autoscaler(Duration patience) {
     if (load.arrivalRate().isEmpty()) {
       return state.unchanged(ScalingReason.MEASURING, "the arrival rate is not known yet", now);
     }
-    return state.workerRate() == null
-        ? withoutRate(bounds, load, state, now)
-        : withRate(bounds, load, state, now);
+    if (state.workerRate() == null) {
+      return withoutRate(bounds, load, state, now);
+    }
+    var next = withRate(bounds, load, state, now);
+    return next.reason() == ScalingReason.GREW && catchesUpAfterTry(load, before, now)
+        ? state
+            .fewerNeeded(null, 0)
+            .unchanged(
+                ScalingReason.FITS, "the stage catches up after a try with fewer workers", now)
+        : next;
+  }
+
+  /**
+   * Whether a try has just failed, and the workers can process its backlog within the patience.
+   * That backlog grows while they start, and would bring more workers, which soon leave again.
+   */
+  private boolean catchesUpAfterTry(StageLoad load, ScalingDecision before, Instant now) {
+    return before.workerRate() != null
+        && before.review().hasTriedWithin(patience, now)
+        && dividedUp(load.partitions(), before.replicas())
+            <= partitionsPerWorker(patience, load, before.workerRate());
   }
 
   /** The known rate of a worker, adjusted by a new measurement; null if there was none. */
@@ -89,7 +107,11 @@ public record Autoscaler(Duration patience) {
     if (load.work().hasBacklog()) {
       return next;
     }
-    var review = state.review().shown(rate, false);
+    // With uneven partitions, the few workers of a try show a rate that more of them never reach.
+    var review =
+        state.review().hasTriedWithin(patience, now)
+            ? state.review()
+            : state.review().shown(rate, false);
     var callTime = load.work().callTime();
     return next.reason() == ScalingReason.FITS
             && next.replicas() > bounds.clamped(0)
@@ -150,15 +172,15 @@ public record Autoscaler(Duration patience) {
     if (load.partitions() == 0) {
       return bounds.clamped(0);
     }
-    var each = Math.max(1, partitionsPerWorker(bounds, load, rate));
+    var each = Math.max(1, partitionsPerWorker(bounds.targetDrain(), load, rate));
     return bounds.clamped(dividedUp(load.partitions(), each));
   }
 
   /** How many whole partitions one worker can keep up with; 0 if one is too much. */
-  private static int partitionsPerWorker(Autoscaled bounds, StageLoad load, double rate) {
+  private static int partitionsPerWorker(Duration drain, StageLoad load, double rate) {
     var perSecond =
         load.arrivalRate().getAsDouble()
-            + load.lag().value() / Math.max(1, bounds.targetDrain().toMillis() / 1000.0);
+            + load.lag().value() / Math.max(1, drain.toMillis() / 1000.0);
     return perSecond <= rate ? load.partitions() : (int) (rate * load.partitions() / perSecond);
   }
 
@@ -168,7 +190,7 @@ public record Autoscaler(Duration patience) {
     int busiest = dividedUp(load.partitions(), workers);
     if (rate == null
         || !load.work().hasBacklog()
-        || busiest <= partitionsPerWorker(bounds, load, rate)) {
+        || busiest <= partitionsPerWorker(bounds.targetDrain(), load, rate)) {
       return Optional.empty();
     }
     return Optional.of(

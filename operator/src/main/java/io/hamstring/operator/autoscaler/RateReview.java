@@ -54,6 +54,10 @@ public record RateReview(double usualRate, int tries, Instant triedAt, long call
     return new RateReview(usualRate, tries, now, callTime.toMillis());
   }
 
+  boolean hasTriedWithin(Duration time, Instant now) {
+    return triedAt != null && now.isBefore(triedAt.plus(time));
+  }
+
   /** The stage has no backlog, and each worker can process at least this rate. */
   RateReview shown(double rate, boolean isAtMinimum) {
     boolean isOver = isAtMinimum || !isSlow(rate);

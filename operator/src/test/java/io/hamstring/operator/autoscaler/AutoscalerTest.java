@@ -20,6 +20,7 @@ class AutoscalerTest {
 
   private static final Autoscaler SCALER = new Autoscaler(Duration.ofMinutes(5));
 
+  private static final RateReview TRIED_NOW = RateReview.NONE.tried(Duration.ZERO, T0);
   private static final Work BUSY = new Work(true, false, 0, Duration.ZERO);
 
   private static Autoscaled bounds(int min, int max) {
@@ -47,7 +48,7 @@ class AutoscalerTest {
         0,
         null,
         null,
-        RateReview.NONE.tried(Duration.ZERO, T0));
+        RateReview.NONE.tried(Duration.ZERO, T0.minus(SCALER.patience())));
   }
 
   private static ScalingDecision next(
@@ -240,6 +241,37 @@ class AutoscalerTest {
         .isEqualTo(ScalingReason.FITS);
     assertThat(next(bounds(1, 6), load(6, 85, 0), with(2, 100.0), 0).reason())
         .isEqualTo(ScalingReason.WAITS);
+  }
+
+  @ParameterizedTest(name = "{0} s after the try, {1}/s arrive and {2} wait: {3}")
+  @CsvSource({"90, 60, 2000, 3", "90, 95, 2000, 6", "90, 60, 9500, 6", "300, 60, 2000, 6"})
+  void workersThatAreBackAfterATryGetTimeForItsBacklog(
+      int second, double arriving, long lag, int expected) {
+    var back = with(3, 30.0).reviewed(30.0, TRIED_NOW);
+
+    assertThat(next(bounds(1, 6), load(6, arriving, lag), back, second).replicas())
+        .isEqualTo(expected);
+  }
+
+  @Test
+  void theFirstBacklogAfterATryAddsWorkersAtOnce() {
+    var burst =
+        new StageLoad(
+            6, MaybeUnknownLong.of(5000), OptionalDouble.of(0), OptionalDouble.of(30), BUSY, "");
+
+    assertThat(next(bounds(1, 6), burst, with(1, null).reviewed(null, TRIED_NOW), 90).replicas())
+        .isEqualTo(3);
+  }
+
+  @Test
+  void aRateThatFallsWhenWorkersAreBackIsNoIncident() {
+    var state = next(bounds(1, 6), load(6, 48, 0), with(3, 22.0).reviewed(22.0, TRIED_NOW), 150);
+    state = state.withMeasurements(17.0, null);
+    for (int second = 200; second < 3600; second += 100) {
+      state = next(bounds(1, 6), load(6, 48, 0), state, second);
+    }
+
+    assertThat(state.replicas()).isEqualTo(3);
   }
 
   @Test

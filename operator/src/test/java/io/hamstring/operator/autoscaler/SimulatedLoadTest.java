@@ -98,7 +98,16 @@ class SimulatedLoadTest {
 
   @Tag("nightly")
   @ParameterizedTest(name = "{0} partitions, {1}/s, skew {2}")
-  @CsvSource({"6, 29, 1", "6, 31, 1", "6, 45, 1", "6, 57, 1", "6, 75, 1", "12, 105, 1", "6, 48, 5"})
+  @CsvSource({
+    "6, 29, 1",
+    "6, 31, 1",
+    "6, 45, 1",
+    "6, 57, 1",
+    "6, 61, 1",
+    "6, 75, 1",
+    "12, 105, 1",
+    "6, 48, 5"
+  })
   void aSteadyLoadChangesTheSizeAtMostFourTimesADay(int partitions, double arriving, int skew) {
     var stage = new LoadedStage(partitions, arriving, SEED);
     stage.skew = skew;
