@@ -298,7 +298,7 @@ public record EventRecorder(KubernetesClient client, Clock clock) {
         .build();
   }
 
-  /** Whether the Event is new. Other failures are ignored. */
+  /** Whether the Event is new. Other failures are only logged. */
   private boolean create(Event event) {
     try {
       client.v1().events().resource(event).create();
@@ -306,7 +306,11 @@ public record EventRecorder(KubernetesClient client, Clock clock) {
       if (refused.getCode() == HttpURLConnection.HTTP_CONFLICT) {
         return false;
       }
-      LOG.atDebug().setCause(refused).log("cannot create the Event");
+      if (refused.getCode() == HttpURLConnection.HTTP_FORBIDDEN) {
+        LOG.warn("cannot create the Event: {}", refused.getMessage());
+      } else {
+        LOG.atDebug().setCause(refused).log("cannot create the Event");
+      }
     }
     return true;
   }
