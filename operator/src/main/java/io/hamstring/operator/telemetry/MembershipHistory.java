@@ -102,6 +102,7 @@ record MembershipHistory(
           next = next.withRecovery(recovery);
         }
       }
+      next = next.withMissedEnds(before, worker, poll.at());
     }
     return next.without(loss -> loss.at().isBefore(poll.at().minus(span)));
   }
@@ -188,6 +189,27 @@ record MembershipHistory(
             lastAnswer,
             worker.lastEnd().isOutOfMemory() ? Cause.OUT_OF_MEMORY : cause),
         known);
+  }
+
+  /**
+   * Corrects the cause for unresponsive workers whose container has ended. The kubelet can show
+   * that when the pod is no member any more, or show only a later end.
+   */
+  private MembershipHistory withMissedEnds(
+      WorkerObservation before, WorkerObservation worker, Instant now) {
+    var next = this;
+    for (var loss : losses) {
+      if (loss.cause() != Cause.UNRESPONSIVE || !loss.pod().equals(worker.pod())) {
+        continue;
+      }
+      if (loss.restart() == worker.lastDeadRestart() && worker.lastEnd().sidecar() == null) {
+        next = next.withEnd(before, worker, now);
+      } else if (loss.restart() <= worker.lastDeadRestart()) {
+        var frozen = new MembershipLoss(loss.pod(), loss.restart(), loss.at(), Cause.FROZEN);
+        next = next.with(frozen, Optional.of(loss));
+      }
+    }
+    return next;
   }
 
   /** Polls may have seen the worker's end before the pod's. */

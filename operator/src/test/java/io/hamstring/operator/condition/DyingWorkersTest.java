@@ -89,6 +89,37 @@ class DyingWorkersTest {
   }
 
   @Test
+  void aFreezeIsRecognizedIfTheNextWorkerAnswersBeforeTheKubelet() {
+    freezeAndRestartUnnoticed();
+    worker.leaveGroup();
+    worker.report().role(WorkerRole.STANDBY);
+    stage.run(5);
+
+    dieAndReturn(false);
+
+    assertThat(stage.losses()).containsExactly(Cause.FROZEN);
+  }
+
+  @Test
+  void aFreezeIsRecognizedIfTheKubeletShowsOnlyALaterEnd() {
+    freezeAndRestartUnnoticed();
+    stage.run(30);
+
+    worker.die(false);
+    dieAndReturn(true);
+
+    assertThat(stage.losses()).containsExactly(Cause.FROZEN, Cause.OUT_OF_MEMORY);
+  }
+
+  private void freezeAndRestartUnnoticed() {
+    stage.run(10);
+    worker.freeze();
+    worker.leaveGroup();
+    stage.run(30);
+    worker.restartUnnoticed();
+  }
+
+  @Test
   void aLostNodeIsOneLossAlsoWhenItReturns() {
     var all = List.of(worker, stage.worker("w-1"), stage.worker("w-2"));
     stage.run(10);

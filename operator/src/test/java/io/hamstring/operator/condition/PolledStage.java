@@ -101,6 +101,12 @@ final class PolledStage {
       end = new ContainerEnd(end.count() + 1, T0.plusSeconds(second), isOutOfMemory);
     }
 
+    /** The next container answers, but the pod's status does not show the end of this one. */
+    void restartUnnoticed() {
+      start();
+      report = Report.of(pod, deaths + 2).startedAt(second);
+    }
+
     void loseSidecar(boolean isOutOfMemory) {
       end =
           new ContainerEnd(end.count() + 1, T0.plusSeconds(second), isOutOfMemory, "scorer", null);
