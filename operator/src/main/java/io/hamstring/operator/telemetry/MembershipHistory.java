@@ -52,6 +52,19 @@ record MembershipHistory(
     }
   }
 
+  private record ProcessEnd(String pod, long restart, Instant at, boolean isOutOfMemory) {
+
+    static ProcessEnd shownByKubelet(WorkerObservation worker, Instant now) {
+      var end = worker.lastEnd();
+      var at = Objects.requireNonNullElse(end.at(), now);
+      return new ProcessEnd(worker.pod(), worker.lastDeadRestart(), at, end.isOutOfMemory());
+    }
+
+    static ProcessEnd between(WorkerReport last, WorkerReport successor) {
+      return new ProcessEnd(last.pod(), last.restart(), successor.startedAt(), false);
+    }
+  }
+
   static MembershipHistory of(PersistedWindow memory) {
     return new MembershipHistory(memory.readLosses(), Map.of(), null, null);
   }
@@ -88,9 +101,12 @@ record MembershipHistory(
         continue;
       }
       next = next.withEndOfSidecar(worker);
+      boolean wasMember = isMember.getOrDefault(worker.pod(), false);
       if (hasEndedAsMember(before, worker, next.isMember)) {
-        next = next.withEnd(before, worker, poll.at());
-      } else if (isMember.getOrDefault(worker.pod(), false)
+        next = next.withEnd(before, ProcessEnd.shownByKubelet(worker, poll.at()));
+      } else if (wasMember && hasUnseenEnd(before, worker)) {
+        next = next.withEnd(before, ProcessEnd.between(before.report(), worker.report()));
+      } else if (wasMember
           && isUnresponsive(before)
           && isUnresponsive(worker)
           && poll.group().isKnown()
@@ -102,7 +118,6 @@ record MembershipHistory(
           next = next.withRecovery(recovery);
         }
       }
-      next = next.withMissedEnds(before, worker, poll.at());
     }
     return next.without(loss -> loss.at().isBefore(poll.at().minus(span)));
   }
@@ -158,6 +173,15 @@ record MembershipHistory(
         && worker.lastEnd().at() != null;
   }
 
+  /** The kubelet sometimes restarts a container and leaves its {@code lastState} empty. */
+  private static boolean hasUnseenEnd(WorkerObservation before, WorkerObservation worker) {
+    return before != null
+        && before.report() != null
+        && before.report().restart() > worker.lastDeadRestart()
+        && worker.hasNewReport()
+        && !worker.report().processId().equals(before.report().processId());
+  }
+
   private static boolean isUnresponsive(WorkerObservation worker) {
     return worker != null
         && worker.report() != null
@@ -165,51 +189,29 @@ record MembershipHistory(
         && !worker.hasNewReport();
   }
 
-  private MembershipHistory withEnd(
-      WorkerObservation before, WorkerObservation worker, Instant now) {
+  private MembershipHistory withEnd(WorkerObservation before, ProcessEnd end) {
     Predicate<MembershipLoss> isSame =
         loss ->
             loss.cause() != Cause.REPORTED
-                && loss.pod().equals(worker.pod())
-                && loss.restart() == worker.lastDeadRestart();
+                && loss.pod().equals(end.pod())
+                && loss.restart() == end.restart();
     var known = losses.stream().filter(isSame).findFirst();
-    if (known.filter(loss -> loss.cause() != Cause.UNRESPONSIVE).isPresent()) {
+    if (!end.isOutOfMemory()
+        && known.filter(loss -> loss.cause() != Cause.UNRESPONSIVE).isPresent()) {
       return this;
     }
-    var endedAt = Objects.requireNonNullElse(worker.lastEnd().at(), now);
     var lastAnswer =
         known
             .map(MembershipLoss::at)
-            .orElse(isUnresponsive(before) ? before.reportedAt() : endedAt);
-    var cause = lastAnswer.plus(MIN_FREEZE).isBefore(endedAt) ? Cause.FROZEN : Cause.CRASHED;
+            .orElse(isUnresponsive(before) ? before.reportedAt() : end.at());
+    var cause = lastAnswer.plus(MIN_FREEZE).isBefore(end.at()) ? Cause.FROZEN : Cause.CRASHED;
     return with(
         new MembershipLoss(
-            worker.pod(),
-            worker.lastDeadRestart(),
+            end.pod(),
+            end.restart(),
             lastAnswer,
-            worker.lastEnd().isOutOfMemory() ? Cause.OUT_OF_MEMORY : cause),
+            end.isOutOfMemory() ? Cause.OUT_OF_MEMORY : cause),
         known);
-  }
-
-  /**
-   * Corrects the cause for unresponsive workers whose container has ended. The kubelet can show
-   * that when the pod is no member any more, or show only a later end.
-   */
-  private MembershipHistory withMissedEnds(
-      WorkerObservation before, WorkerObservation worker, Instant now) {
-    var next = this;
-    for (var loss : losses) {
-      if (loss.cause() != Cause.UNRESPONSIVE || !loss.pod().equals(worker.pod())) {
-        continue;
-      }
-      if (loss.restart() == worker.lastDeadRestart() && worker.lastEnd().sidecar() == null) {
-        next = next.withEnd(before, worker, now);
-      } else if (loss.restart() <= worker.lastDeadRestart()) {
-        var frozen = new MembershipLoss(loss.pod(), loss.restart(), loss.at(), Cause.FROZEN);
-        next = next.with(frozen, Optional.of(loss));
-      }
-    }
-    return next;
   }
 
   /** Polls may have seen the worker's end before the pod's. */

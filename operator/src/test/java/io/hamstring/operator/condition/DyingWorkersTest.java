@@ -111,6 +111,40 @@ class DyingWorkersTest {
     assertThat(stage.losses()).containsExactly(Cause.FROZEN, Cause.OUT_OF_MEMORY);
   }
 
+  @Test
+  void endsCountThatTheKubeletNeverShows() {
+    stage.run(10);
+    worker.restartWithoutLastState();
+    stage.run(30);
+    dieAndReturn(true);
+    worker.freeze();
+    worker.leaveGroup();
+    stage.run(30);
+    worker.restartWithoutLastState();
+    stage.run(30);
+
+    assertThat(stage.losses()).containsExactly(Cause.CRASHED, Cause.OUT_OF_MEMORY, Cause.FROZEN);
+  }
+
+  @Test
+  void theKubeletCanNameMemoryAsTheCauseAfterTheNextWorkerHasAnswered() {
+    freezeAndRestartUnnoticed();
+    stage.run(10);
+    worker.showEnd(true);
+    stage.run(10);
+
+    assertThat(stage.losses()).containsExactly(Cause.OUT_OF_MEMORY);
+  }
+
+  @Test
+  void newIdsOfTheSameProcessAreNoEnd() {
+    stage.run(10);
+    worker.renewIds();
+    stage.run(10);
+
+    assertThat(stage.losses()).isEmpty();
+  }
+
   private void freezeAndRestartUnnoticed() {
     stage.run(10);
     worker.freeze();

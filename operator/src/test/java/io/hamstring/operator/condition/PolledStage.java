@@ -96,8 +96,12 @@ final class PolledStage {
     }
 
     void die(boolean isOutOfMemory) {
-      deaths++;
       answers = false;
+      showEnd(isOutOfMemory);
+    }
+
+    void showEnd(boolean isOutOfMemory) {
+      deaths++;
       end = new ContainerEnd(end.count() + 1, T0.plusSeconds(second), isOutOfMemory);
     }
 
@@ -105,6 +109,19 @@ final class PolledStage {
     void restartUnnoticed() {
       start();
       report = Report.of(pod, deaths + 2).startedAt(second);
+    }
+
+    /** The kubelet counts the restart, but has no {@code lastState}. */
+    void restartWithoutLastState() {
+      deaths++;
+      end = new ContainerEnd(end.count() + 1, null, false);
+      start();
+    }
+
+    /** The process takes the next restart number, as after a conflict of IDs. */
+    void renewIds() {
+      long startedAt = Duration.between(T0, report.report().startedAt()).toSeconds();
+      report = Report.of(pod, report.report().restart() + 1).startedAt(startedAt);
     }
 
     void loseSidecar(boolean isOutOfMemory) {
@@ -133,7 +150,7 @@ final class PolledStage {
                   end.eviction() == null ? "Running" : "Failed",
                   isReady(),
                   deaths,
-                  deaths,
+                  end.at() == null ? 0 : deaths,
                   answers ? report.report() : null,
                   null,
                   answers ? null : "timed out",
