@@ -200,11 +200,9 @@ play_lost_writes() {
 }
 
 play_kafka_down() {
-  # Some records wait during the outage. The feed pauses, because it would give up new ones.
+  # Some records wait during the outage.
   fault delay 300
   sleep 5
-  touch "$work/control/$incident.paused"
-  sleep 1
   mark began
   kubectl set selector service "$incident" app=none >/dev/null
   kill_process default "$incident"
@@ -213,7 +211,6 @@ play_kafka_down() {
   await_alerts
   wait_until 10 has_reason "$incident" Ready KafkaUnreachable
   kubectl set selector service "$incident" "app=$incident" >/dev/null
-  rm "$work/control/$incident.paused"
 }
 
 play_kafka_blocked() {

@@ -119,7 +119,7 @@ has_caught_up() {
     [ "$(stage lag)" -lt 100 ]
     return
   fi
-  kubectl logs "feed-$(broker_of "$incident")" --tail=${#incidents[@]} | grep -E "^$incident sent=[0-9]{3,} .* wait=[0-9] "
+  kubectl logs "feed-$(broker_of "$incident")" --tail=${#incidents[@]} | grep -E "^$incident sent=[0-9]{3,} .* wait=[0-9] .* repeated=0 "
 }
 
 # fault NAME [VALUE], mend NAME: see TroubledStage.

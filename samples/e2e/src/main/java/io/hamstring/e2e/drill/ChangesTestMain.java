@@ -57,11 +57,7 @@ public final class ChangesTestMain {
     var results =
         pipelines.stream().flatMap(name -> Stream.of(name + "-out", name + "-dead")).toList();
     try (var reader = new CommittedReader(bootstrapServers, results);
-        var producer =
-            new KafkaProducer<>(
-                Map.of("bootstrap.servers", bootstrapServers),
-                new StringSerializer(),
-                new StringSerializer())) {
+        var producer = patientProducer(bootstrapServers)) {
       double next = now();
       for (long round = 1; ; round++) {
         tallies.forEach(
@@ -84,6 +80,17 @@ public final class ChangesTestMain {
         }
       }
     }
+  }
+
+  /** A record that the producer gave up in an outage would look as if the stage had lost it. */
+  private static KafkaProducer<String, String> patientProducer(String bootstrapServers) {
+    return new KafkaProducer<>(
+        Map.of(
+            "bootstrap.servers", bootstrapServers,
+            "max.block.ms", Integer.MAX_VALUE,
+            "delivery.timeout.ms", Integer.MAX_VALUE),
+        new StringSerializer(),
+        new StringSerializer());
   }
 
   private static double now() {
