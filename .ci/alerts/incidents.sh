@@ -310,9 +310,14 @@ play_kill() {
   wait_until 120 is_back 1
 }
 
+is_broker_back() { [ "$(kubectl get pod "$1" -o "jsonpath={.status.containerStatuses[0]['restartCount','ready']}")" = '1 true' ]; }
+
 play_kafka_restart() {
-  # Not while the other broker starts, which would make it an outage.
-  sleep 90
+  local other
+  # Not while another broker starts, which would make it an outage.
+  for other in kafka-down kafka-blocked; do
+    ! is_played $other || wait_until 300 is_broker_back $other
+  done
   kill_process default "$incident"
   sleep 60
 }
