@@ -208,26 +208,28 @@ class SymptomEvaluatorTest {
   void lostMembershipsOfAllWorkersAreCountedTogether() {
     stage.see(0, caughtUp(0, Report.of("w-0", 1)));
     stage.see(5, caughtUp(5, Report.of("w-0", 1).recovered(MEMBERSHIP_LOST, 3)));
-    stage.see(
-        60,
-        caughtUp(
-            60,
-            Report.of("w-0", 2).startedAt(20).recovered(MEMBERSHIP_LOST, 50),
-            Report.of("w-1", 1).recovered(COMMIT_REFUSED, 40)));
+    var lostTwice =
+        Report.of("w-0", 1).recovered(MEMBERSHIP_LOST, 3).recovered(MEMBERSHIP_LOST, 50);
+    stage.see(60, caughtUp(60, lostTwice, Report.of("w-1", 1).recovered(COMMIT_REFUSED, 40)));
     assertThat(stage.verdict(SymptomType.REPEATED_MEMBERSHIP_LOSS).status()).isEqualTo(FALSE);
 
-    stage.see(
-        65,
-        caughtUp(
-            65,
-            Report.of("w-0", 2).startedAt(20).recovered(MEMBERSHIP_LOST, 50),
-            Report.of("w-1", 1).recovering(MEMBERSHIP_LOST, 62)));
+    stage.see(65, caughtUp(65, lostTwice, Report.of("w-1", 1).recovering(MEMBERSHIP_LOST, 62)));
 
     var repeated = stage.verdict(SymptomType.REPEATED_MEMBERSHIP_LOSS);
     assertThat(repeated.status()).isEqualTo(TRUE);
     assertThat(repeated.message()).contains("3 times within 10m", "w-0: 2, w-1: 1", "(5m)");
     assertThat(stage.verdict(SymptomType.REPEATED_MEMBERSHIP_LOSS, 604).status())
         .isEqualTo(UNKNOWN);
+  }
+
+  @Test
+  void aRestartCountsTogetherWithTheLossesOfBothProcesses() {
+    stage.see(0, caughtUp(0, Report.of("w-0", 1)));
+    stage.see(5, caughtUp(5, Report.of("w-0", 1).recovered(MEMBERSHIP_LOST, 3)));
+    stage.see(60, caughtUp(60, Report.of("w-0", 2).startedAt(20).recovered(MEMBERSHIP_LOST, 50)));
+
+    assertThat(stage.verdict(SymptomType.REPEATED_MEMBERSHIP_LOSS).message())
+        .contains("w-0: 3", "1 crashed", "2 dropped out");
   }
 
   @Test
