@@ -199,7 +199,7 @@ play_lost_writes() {
   drop_large_packets --delete
 }
 
-play_kafka_down() {
+interrupt_kafka() {
   # Some records wait during the outage.
   fault delay 300
   sleep 5
@@ -210,12 +210,20 @@ play_kafka_down() {
   sleep 180
   await_alerts
   wait_until 10 has_reason "$incident" Ready KafkaUnreachable
+  ! says WorkersNotReady 'exit code' || fail "$incident: the status blames an old crash"
   kubectl set selector service "$incident" "app=$incident" >/dev/null
+}
+
+# The pod's status still shows the kill during the outage.
+play_kafka_down() {
+  play_kill
+  sleep 30
+  interrupt_kafka
 }
 
 play_kafka_blocked() {
   block_partition
-  play_kafka_down
+  interrupt_kafka
   wait_until 180 has_reason "$incident" KafkaUnreachable KafkaReachable
   skip_record
 }

@@ -15,6 +15,7 @@ import io.hamstring.operator.telemetry.StagePodLabels;
 import io.hamstring.operator.telemetry.StartProblem;
 import io.hamstring.operator.telemetry.WorkerPod;
 import io.hamstring.operator.telemetry.WorkerPod.ContainerPhase;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
@@ -49,6 +50,9 @@ final class WorkerPodReader {
 
   /** One end may be a kill from outside. */
   private static final int CRASH_LOOP_RESTARTS = 2;
+
+  /** The kubelet can start the next container before it marks the pod as not ready. */
+  private static final Duration MAX_STATUS_DELAY = Duration.ofSeconds(30);
 
   /** What the scheduler says if a node would fit, were it not for other pods. */
   private static final Pattern NO_ROOM =
@@ -218,6 +222,7 @@ final class WorkerPodReader {
   static Optional<String> failureReasonOf(Pod pod) {
     var name = pod.getMetadata().getName();
     return unreadyContainers(pod)
+        .filter(container -> !hasBeenReady(pod, container))
         .flatMap(container -> failureReasonOf(pod, container).stream())
         .findFirst()
         .or(() -> unscheduled(pod).map(reason -> "pod " + name + " " + reason));
@@ -240,6 +245,18 @@ final class WorkerPodReader {
     }
     return end.map(ended -> where + " " + described(pod, container.getName(), ended))
         .or(() -> waiting.map(state -> where + " ends again and again"));
+  }
+
+  /** The kubelet shows a container's previous end for as long as the pod exists. */
+  private static boolean hasBeenReady(Pod pod, ContainerStatus container) {
+    var unreadySince =
+        condition(pod, "Ready")
+            .flatMap(ready -> Timestamps.parse(ready.getLastTransitionTime()))
+            .orElse(Instant.EPOCH);
+    return in(container.getState(), ContainerState::getRunning)
+        .flatMap(running -> Timestamps.parse(running.getStartedAt()))
+        .filter(start -> start.plus(MAX_STATUS_DELAY).isBefore(unreadySince))
+        .isPresent();
   }
 
   private static <T> Optional<T> in(ContainerState state, Function<ContainerState, T> part) {

@@ -91,6 +91,30 @@ class WorkerPodReaderTest {
         .hasToString(kind);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "2026-01-01T11:59:50Z, true",
+    "2026-01-01T12:00:02Z, true",
+    "2026-03-01T00:00:00Z, false"
+  })
+  void aCrashExplainsNothingOnceThePodWasReadyAgain(String unreadySince, boolean isNamed) {
+    var yaml =
+        """
+        metadata: {name: p}
+        spec: {}
+        status:
+          phase: Running
+          conditions: [{type: Ready, status: "False", lastTransitionTime: "%s"}]
+          containerStatuses: [{name: worker, ready: false, lastState: {terminated: {exitCode: 137}},
+            state: {running: {startedAt: "2026-01-01T12:00:00Z"}}}]
+        """
+            .formatted(unreadySince);
+    var pod = Serialization.unmarshal(yaml, Pod.class);
+
+    assertThat(WorkerPodReader.failureReasonOf(pod).isPresent()).isEqualTo(isNamed);
+    assertThat(WorkerPodReader.startProblemOf(pod).isPresent()).isEqualTo(isNamed);
+  }
+
   private static String reason(String containers) {
     var pod =
         Serialization.unmarshal(
