@@ -18,7 +18,10 @@ final class KafkaRules {
 
   static ObservedCondition kafkaUnreachable(StageEvidence evidence) {
     var reports = evidence.freshReports();
-    var cutOff = reports.stream().flatMap(report -> WriteFailures.of(report).stream()).toList();
+    var cluster = evidence.latest().cluster();
+    boolean isDown = cluster.state() == ClusterConnectivity.State.UNREACHABLE;
+    var cutOff =
+        reports.stream().flatMap(report -> WriteFailures.of(report, isDown).stream()).toList();
     if (!cutOff.isEmpty()) {
       var longest = cutOff.stream().map(WriteFailures::lasted).max(Comparator.naturalOrder());
       return evidence
@@ -32,8 +35,7 @@ final class KafkaRules {
           .stoppingStage(cutOff.size() >= reports.size())
           .since(evidence.now().minus(longest.orElseThrow()));
     }
-    var cluster = evidence.latest().cluster();
-    if (cluster.state() == ClusterConnectivity.State.UNREACHABLE) {
+    if (isDown) {
       return ObservedCondition.alert(
           ProblemReason.OPERATOR_DISCONNECTED,
           1,

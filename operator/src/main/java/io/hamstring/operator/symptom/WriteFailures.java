@@ -28,9 +28,14 @@ record WriteFailures(String pod, String detail, Duration lasted) {
 
   /** Empty unless the worker is recovering, or tries again after at least two such failures. */
   static Optional<WriteFailures> of(WorkerReport report) {
+    return of(report, false);
+  }
+
+  /** The same, for a caller that knows whether Kafka answers the operator. */
+  static Optional<WriteFailures> of(WorkerReport report, boolean isKafkaDown) {
     var running = report.recovery();
     if (report.diagnostics().problem(WorkerProblem.Kind.TRANSACTION_NOT_ENDED).isPresent()
-        || (running != null && !NO_ANSWER.contains(running.cause()))) {
+        || (running != null && !lacksAnswer(running.cause(), isKafkaDown))) {
       return Optional.empty();
     }
     var earlier = inARow(report, running == null ? report.at() : running.since());
@@ -51,7 +56,12 @@ record WriteFailures(String pod, String detail, Duration lasted) {
         || partition.oldestRecordAt() != null && partition.waiting() == null;
   }
 
-  /** The newest first. An abort without an answer ends as a lost producer. */
+  /** An abort without an answer ends as a lost producer, but so does fencing. */
+  private static boolean lacksAnswer(FailureKind cause, boolean isOutage) {
+    return NO_ANSWER.contains(cause) || isOutage && cause == FailureKind.PRODUCER_LOST;
+  }
+
+  /** The newest first. */
   private static List<WorkerReport.RecoveryReport> inARow(WorkerReport report, Instant until) {
     var failures = new ArrayList<WorkerReport.RecoveryReport>();
     var next = until;
@@ -62,7 +72,7 @@ record WriteFailures(String pod, String detail, Duration lasted) {
           || ended.at().plus(ended.took()).plus(MAX_ATTEMPT).isBefore(next)) {
         break;
       }
-      if (NO_ANSWER.contains(ended.cause()) || ended.cause() == FailureKind.PRODUCER_LOST) {
+      if (lacksAnswer(ended.cause(), true)) {
         failures.add(ended);
         next = ended.at();
       }

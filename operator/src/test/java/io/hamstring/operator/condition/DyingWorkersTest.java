@@ -298,6 +298,20 @@ class DyingWorkersTest {
   }
 
   @Test
+  void aLostProducerIsADisconnectedWorkerOnlyWhileKafkaIsDown() {
+    stage.run(10);
+    worker.report().recovering(FailureKind.PRODUCER_LOST, 10);
+    stage.run(40);
+    assertThat(stage.raised()).doesNotContain(SymptomType.KAFKA_UNREACHABLE);
+
+    stage.setKafkaDown(true);
+    stage.run(40);
+
+    assertThat(stage.condition("KafkaUnreachable")).startsWith("True WorkersDisconnected");
+    assertThat(stage.condition("Ready")).startsWith("False KafkaUnreachable");
+  }
+
+  @Test
   void deathsOfTheSidecarCountOnceAndNameItsContainer() {
     stage.run(10);
     for (boolean isOutOfMemory : List.of(true, false, true)) {
