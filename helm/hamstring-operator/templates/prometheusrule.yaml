@@ -53,7 +53,7 @@
     (dict "name" "HamstringOperatorCannotWatch" "for" "5m" "severity" "warning"
       "expr" "max by (namespace) (hamstring_operator_unwatched_namespace) == 1"
       "summary" "the operator cannot watch namespace {{ $labels.namespace }}"
-      "description" "The operator does not manage pipelines there. Either it lacks permissions or the API server does not answer; the operator's log says which. It keeps trying.")
+      "description" "The operator misses changes of pipelines there, and their status can be wrong. Either it lacks permissions or the API server does not answer; the operator's log says which. It keeps trying.")
     (dict "name" "HamstringOperatorCrdOutdated" "for" "5m" "severity" "warning"
       "expr" "max(hamstring_operator_crd_missing_fields) > 0"
       "summary" "the CRD HamstringPipeline is older than the operator"

@@ -12,8 +12,8 @@ public enum FencingCause {
   LOST_NODE("its node is lost"),
   /** The worker reports that it cannot reach the brokers, while another one commits. */
   LOST_KAFKA("it cannot reach Kafka and does not commit"),
-  /** The consumer group lists a member whose id no live pod has. */
-  GHOST("no live pod has its id"),
+  /** The consumer group lists a member whose pod already reports a later ID. */
+  GHOST("the pod continues with a new id"),
   /** The annotation {@code hamstring.io/remove-members} names it. */
   REQUESTED("an annotation of the pipeline names it");
 

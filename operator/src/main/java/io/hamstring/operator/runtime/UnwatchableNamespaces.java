@@ -111,7 +111,7 @@ public final class UnwatchableNamespaces implements AutoCloseable {
     for (var namespace : unwatchable) {
       if (!before.contains(namespace)) {
         LOG.error(
-            "The operator cannot watch {}, so it does not manage pipelines there. Either its"
+            "The operator cannot watch {}, so it misses changes of pipelines there. Either its"
                 + " service account lacks permissions (see the API server's answers above) or the"
                 + " API server does not answer. The operator keeps trying.",
             named(namespace));
