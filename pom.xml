@@ -40,6 +40,7 @@
     <module>operator/convert</module>
     <module>operator</module>
     <module>operator/cli</module>
+    <module>operator/systemtest</module>
     <module>samples/e2e</module>
   </modules>
 

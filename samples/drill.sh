@@ -3,7 +3,7 @@
 # Builds what is missing or older than its sources first. All arguments go to the drill; see --help.
 set -eu
 
-module=samples/e2e
+module=operator/systemtest
 . "$(dirname -- "$0")/launch.sh"
 
 launch io.hamstring.e2e.drill.DrillMain "$@"

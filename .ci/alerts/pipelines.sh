@@ -83,7 +83,7 @@ YAML
 
 # The workers get the class of their stage, and the folder with its faults.
 create_volumes() {
-  jar --create --file "$work/stages.jar" -C samples/e2e/target/classes io/hamstring/e2e/drill/TroubledStage.class
+  jar --create --file "$work/stages.jar" -C operator/systemtest/target/classes io/hamstring/e2e/drill/TroubledStage.class
   kubectl create configmap stages --from-file="$work/stages.jar"
   kubectl apply -f - <<YAML
 ---

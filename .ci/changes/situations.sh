@@ -6,7 +6,7 @@ max_wait_for_return=90
 
 bad_version() { sidecar .; }
 
-pack_stages() { (cd samples/e2e/target/classes && jar --create --file "$work/stages.jar" io/hamstring/e2e/drill/{Counting,Faulty}Stage.class); }
+pack_stages() { (cd operator/systemtest/target/classes && jar --create --file "$work/stages.jar" io/hamstring/e2e/drill/{Counting,Faulty}Stage.class); }
 
 await_failure() {
   local began=$SECONDS
@@ -206,7 +206,7 @@ sleeps_through_restart() {
 test_sleep() {
   local chain round
   local -A ready healthy
-  jar --create --file "$work/sequence.jar" -C samples/e2e/target/classes io/hamstring/e2e/drill/SequenceStage.class
+  jar --create --file "$work/sequence.jar" -C operator/systemtest/target/classes io/hamstring/e2e/drill/SequenceStage.class
   kubectl create configmap sequence --from-file="$work/sequence.jar" >/dev/null
   for chain in "${chains[@]}"; do
     apply_chain "$chain" second

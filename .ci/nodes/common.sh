@@ -7,7 +7,7 @@ brokers=10.96.0.101:9092,10.96.0.102:9092,10.96.0.103:9092
 # run_main CLASS ARGUMENT...: a program of the package io.hamstring.e2e.nodes, with the log of its clients in $client_log.
 run_main() {
   java -Xmx128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dlogback.configurationFile=logback-local-run.xml \
-    -Dhamstring.run.log="$client_log" -cp "samples/e2e/target/classes:$(cat samples/e2e/target/e2e-classpath.txt)" \
+    -Dhamstring.run.log="$client_log" -cp "operator/systemtest/target/classes:$(cat operator/systemtest/target/systemtest-classpath.txt)" \
     "io.hamstring.e2e.nodes.$1" "${@:2}"
 }
 

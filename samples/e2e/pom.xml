@@ -9,7 +9,7 @@
   </parent>
 
   <artifactId>hamstring-e2e</artifactId>
-  <name>Hamstring: end-to-end tests</name>
+  <name>Hamstring: the samples' image</name>
 
   <properties>
     <hamstring.image.name>hamstring-samples</hamstring.image.name>
@@ -18,77 +18,13 @@
   </properties>
 
   <dependencies>
+    <!-- The image also has the programs that the system tests run in pods. -->
     <dependency>
       <groupId>io.hamstring</groupId>
-      <artifactId>hamstring-cli</artifactId>
+      <artifactId>hamstring-systemtest</artifactId>
       <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.hamstring</groupId>
-      <artifactId>hamstring-contract</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.assertj</groupId>
-      <artifactId>assertj-core</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit6</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.awaitility</groupId>
-      <artifactId>awaitility</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.marcnuri.helm-java</groupId>
-      <artifactId>helm-java</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.fabric8</groupId>
-      <artifactId>kube-api-test</artifactId>
-      <version>${kube-api-test.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.microsoft.onnxruntime</groupId>
-      <artifactId>onnxruntime</artifactId>
-      <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>e2e-class-path</id>
-            <goals>
-              <goal>build-classpath</goal>
-            </goals>
-            <phase>process-classes</phase>
-            <configuration>
-              <includeScope>runtime</includeScope>
-              <outputFile>${project.build.directory}/e2e-classpath.txt</outputFile>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 
   <profiles>
     <profile>
@@ -98,28 +34,6 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-dependency-plugin</artifactId>
-            <executions>
-              <!-- ImageTest runs the worker's image with this agent. -->
-              <execution>
-                <id>opentelemetry-agent</id>
-                <goals>
-                  <goal>copy</goal>
-                </goals>
-                <phase>process-test-resources</phase>
-                <configuration>
-                  <artifactItems>
-                    <artifactItem>
-                      <groupId>io.opentelemetry.javaagent</groupId>
-                      <artifactId>opentelemetry-javaagent</artifactId>
-                      <version>${opentelemetry-agent.version}</version>
-                      <destFileName>opentelemetry-javaagent.jar</destFileName>
-                    </artifactItem>
-                  </artifactItems>
-                  <outputDirectory>${project.build.directory}</outputDirectory>
-                  <overWriteReleases>true</overWriteReleases>
-                </configuration>
-              </execution>
-            </executions>
           </plugin>
           <plugin>
             <groupId>org.cyclonedx</groupId>

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 abstract class CrdContract {
 
   private static final Path CRD = Path.of("../../crds/hamstringpipelines.hamstring.io-v1.yml");
-  private static final Path SAMPLES = Path.of("..");
+  private static final Path SAMPLES = Path.of("../../samples");
 
   String namespace;
 

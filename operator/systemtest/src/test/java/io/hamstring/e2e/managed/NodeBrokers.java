@@ -65,7 +65,7 @@ final class NodeBrokers {
       "cf",
       folder.resolve("iam.jar").toString(),
       "-C",
-      "samples/e2e/target/test-classes",
+      "operator/systemtest/target/test-classes",
       "io/hamstring/e2e/managed"
     };
     assertThat(ToolProvider.findFirst("jar").orElseThrow().run(System.out, System.err, arguments))

@@ -39,7 +39,7 @@ class ClusterTestScriptTest {
   }
 
   private String refusal(String... options) throws Exception {
-    var command = new ArrayList<>(List.of("../cluster-test.sh"));
+    var command = new ArrayList<>(List.of("../../samples/cluster-test.sh"));
     command.addAll(List.of(options));
     var output = folder.resolve("output");
     var builder =

@@ -238,7 +238,7 @@ class ChartTest {
 
     assertThat(rendered)
         .as(
-            "samples/e2e/%s; if the change is intended, update it with -Dhamstring.renew=true",
+            "operator/systemtest/%s; if the change is intended, update it with -Dhamstring.renew=true",
             golden)
         .isEqualTo(Files.readString(golden));
   }

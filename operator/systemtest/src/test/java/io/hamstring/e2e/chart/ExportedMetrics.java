@@ -190,7 +190,7 @@ final class ExportedMetrics implements AutoCloseable {
         client
             .getKubernetesSerialization()
             .unmarshal(
-                Files.readString(Path.of("../minimal-pipeline.yaml"))
+                Files.readString(Path.of("../../samples/minimal-pipeline.yaml"))
                     .replace("kafka-bootstrap:9092", broker.bootstrapServers())
                     .replace("spec:\n  kafka:", "spec:\n  kafka:\n    topics: {partitions: 1}"),
                 HamstringPipeline.class);

@@ -33,7 +33,7 @@ class KilledWorkerTest {
                 "--kill=alerter@2",
                 "--report=" + file,
                 "--timeout=5m",
-                "../minimal-pipeline.yaml");
+                "../../samples/minimal-pipeline.yaml");
 
     assertThat(status).as(out.toString(UTF_8)).isZero();
     var report = new ObjectMapper().readTree(file.toFile());

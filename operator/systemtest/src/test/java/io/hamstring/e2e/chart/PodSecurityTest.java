@@ -45,14 +45,15 @@ class PodSecurityTest {
 
   @Test
   void sampleBrokerIsRestricted() throws IOException {
-    var broker = Chart.findOnly(Files.readString(Path.of("../kafka.yaml")), "Deployment");
+    var broker =
+        Chart.findOnly(Files.readString(Path.of("../../samples/kafka.yaml")), "Deployment");
 
     assertRestricted(
         ((Deployment) KubernetesObjectParser.parse(broker)).getSpec().getTemplate().getSpec());
   }
 
   static Stream<Path> samples() throws IOException {
-    try (var files = Files.list(Path.of(".."))) {
+    try (var files = Files.list(Path.of("../../samples"))) {
       return files
           .filter(file -> file.toString().endsWith("-pipeline.yaml"))
           .sorted()
