@@ -60,11 +60,11 @@ public enum FailureCause {
           "org.apache.kafka.common.errors.ThrottlingQuotaExceededException");
 
   /**
-   * Connection, rollback, resources, lock and shutdown; without a protocol violation and a broken
-   * constraint, which a record can cause.
+   * Connection, read-only server, rollback, resources, lock and shutdown; without a protocol
+   * violation and a broken constraint, which a record can cause.
    */
   private static final Pattern TRANSIENT_SQL_STATES =
-      Pattern.compile("(?!08P01|40002)(08...|40...|53...|55P03|57P0.)");
+      Pattern.compile("(?!08P01|40002)(08...|25006|40...|53...|55P03|57P0.)");
 
   private static final Pattern SQL_TIMEOUTS = Pattern.compile("57014|HYT0.");
 
@@ -73,7 +73,8 @@ public enum FailureCause {
       Pattern.compile(
           ".*(OptimisticLock|OptimisticLockingFailure|OptimisticEntityLock|hibernate\\.StaleState)Exception");
 
-  private static final int RECORD_HAS_CHANGED_IN_MARIADB = 1020;
+  private static final Set<Integer> RECORD_HAS_CHANGED_IN_MARIADB = Set.of(1020);
+  private static final Set<Integer> READ_ONLY_IN_MYSQL = Set.of(1290, 1836);
   private static final Pattern GENERAL_SQL_ERROR = Pattern.compile("HY000");
 
   /** With {@code rejectDataErrors}, a data error is the record's unless more is known. */
@@ -112,9 +113,7 @@ public enum FailureCause {
             .anyMatch(
                 cause ->
                     classNames(cause).anyMatch(OPTIMISTIC_LOCKS.asMatchPredicate())
-                        || hasSqlState(cause, GENERAL_SQL_ERROR)
-                            && ((SQLException) cause).getErrorCode()
-                                == RECORD_HAS_CHANGED_IN_MARIADB)
+                        || hasVendorCode(cause, RECORD_HAS_CHANGED_IN_MARIADB))
         && causes(thrown).noneMatch(FailureCause::isRefusedMerge);
   }
 
@@ -203,7 +202,8 @@ public enum FailureCause {
         .filter(
             cause ->
                 classNames(cause).anyMatch(OUTAGES::contains)
-                    || hasSqlState(cause, TRANSIENT_SQL_STATES))
+                    || hasSqlState(cause, TRANSIENT_SQL_STATES)
+                    || hasVendorCode(cause, READ_ONLY_IN_MYSQL))
         .findFirst();
   }
 
@@ -225,6 +225,12 @@ public enum FailureCause {
   private static boolean hasSqlState(Throwable cause, Pattern states) {
     return isSqlException(cause)
         && states.matcher(String.valueOf(((SQLException) cause).getSQLState())).matches();
+  }
+
+  /** MySQL and MariaDB have only a general state for these errors. */
+  private static boolean hasVendorCode(Throwable cause, Set<Integer> codes) {
+    return hasSqlState(cause, GENERAL_SQL_ERROR)
+        && codes.contains(((SQLException) cause).getErrorCode());
   }
 
   private static boolean isSqlException(Throwable cause) {

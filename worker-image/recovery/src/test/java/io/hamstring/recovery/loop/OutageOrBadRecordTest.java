@@ -56,6 +56,9 @@ class OutageOrBadRecordTest {
             new UncheckedIOException(new UnknownHostException("registry")),
             new SQLException("no connection", "08006"),
             new CompletionException(new SQLException("deadlock", "40P01")),
+            new SQLException("cannot execute INSERT in a read-only transaction", "25006"),
+            new SQLException("MySQL is running with the --read-only option", "HY000", 1290),
+            new IllegalStateException(new SQLException("Running in read-only mode", "HY000", 1836)),
             new SQLTransientConnectionException("the pool is empty"))
         .flatMap(thrown -> Stream.of(Arguments.of(thrown, 0), Arguments.of(thrown, 8)));
   }
