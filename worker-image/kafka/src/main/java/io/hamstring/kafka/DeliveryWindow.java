@@ -1,8 +1,11 @@
 package io.hamstring.kafka;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
  * Keeps a fast sender from running far ahead of the broker. The client's buffer limits only the
@@ -18,10 +21,19 @@ final class DeliveryWindow {
   private static final int MAX_MARKS = 4;
 
   private final ArrayDeque<Future<?>> marks = new ArrayDeque<>();
+  private final Duration limit;
   private long bytes;
 
-  /** Notes a record, and waits for a much earlier one. The delivery timeout ends the wait. */
-  void sent(int size, Future<?> delivery) {
+  DeliveryWindow(Duration limit) {
+    this.limit = limit;
+  }
+
+  /**
+   * Notes a record, and waits for a much earlier one.
+   *
+   * @throws TimeoutException if that one has neither arrived nor failed within the limit
+   */
+  void sent(int size, Future<?> delivery) throws TimeoutException {
     bytes += size + OVERHEAD;
     if (bytes < BYTES_PER_MARK) {
       return;
@@ -33,9 +45,9 @@ final class DeliveryWindow {
     }
   }
 
-  private static void await(Future<?> delivery) {
+  private void await(Future<?> delivery) throws TimeoutException {
     try {
-      delivery.get();
+      delivery.get(limit.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException failed) {
       // The record's callback reports it.
     } catch (InterruptedException closing) {

@@ -194,6 +194,8 @@ public class KafkaClientFactory implements ClientFactory {
     var output =
         new KafkaTransactionalProducer(
             producer,
+            new NetworkThread(clientProperties.incarnation().instanceId()),
+            settings.timeouts(),
             authorizationHints(),
             commitRetry,
             partitions -> checkInputTopics(partitions, commitRetry.callTimeout()),

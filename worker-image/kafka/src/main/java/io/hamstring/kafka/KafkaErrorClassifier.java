@@ -150,6 +150,7 @@ final class KafkaErrorClassifier {
     return kind != FailureKind.RECORD_REJECTED
         && kind != FailureKind.COMMIT_REFUSED
         && !isMissingPartition(failure)
+        && !isAbortedTransaction(failure)
         && !(failure instanceof TopicAuthorizationException)
         // The neighbours of a rejected record, in its batch and in the following ones.
         && !String.valueOf(failure.getMessage()).startsWith("Failed to append record because")

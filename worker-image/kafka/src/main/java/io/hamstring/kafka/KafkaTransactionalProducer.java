@@ -1,7 +1,10 @@
 package io.hamstring.kafka;
 
+import io.hamstring.contract.DurationFormat;
 import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.settings.WorkerSettings.Timeouts;
 import io.hamstring.kafka.internals.CoordinatorBackOff;
+import io.hamstring.kafka.runtime.TimeLimit;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.GroupMembership;
 import io.hamstring.recovery.client.KafkaCallException;
@@ -17,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -52,7 +56,16 @@ final class KafkaTransactionalProducer implements ProducerClient {
   private final UnaryOperator<OutputRecord> routing;
   private final WriteProblems writeProblems;
   private final Metric throttleTime;
-  private final DeliveryWindow deliveryWindow = new DeliveryWindow();
+  private final NetworkThread networkThread;
+  private final Duration closeLimit;
+
+  /**
+   * The client enforces the delivery timeout only while its thread runs and has no request to a
+   * coordinator pending. Brokers before 4.0 let it repeat one for ever if a partition is gone.
+   */
+  private final Duration deliveryLimit;
+
+  private final DeliveryWindow deliveryWindow;
   private CommitRetry.Window retries;
   private boolean hasRecords;
 
@@ -68,8 +81,13 @@ final class KafkaTransactionalProducer implements ProducerClient {
   private TransactionWrites writes = new TransactionWrites();
   private TransactionAdmin transactionAdmin;
 
+  /** Why this producer cannot be used again, or null. */
+  private String defect;
+
   KafkaTransactionalProducer(
       Producer<byte[], byte[]> producer,
+      NetworkThread networkThread,
+      Timeouts timeouts,
       AuthorizationHints authorizationHints,
       CommitRetry commitRetry,
       Consumer<Set<Partition>> inputCheck,
@@ -77,6 +95,10 @@ final class KafkaTransactionalProducer implements ProducerClient {
       WriteProblems writeProblems,
       Runnable closeMetrics) {
     this.producer = producer;
+    this.networkThread = networkThread;
+    this.closeLimit = timeouts.transactionApi();
+    this.deliveryLimit = timeouts.message().plus(timeouts.transactionApi());
+    this.deliveryWindow = new DeliveryWindow(deliveryLimit);
     this.authorizationHints = authorizationHints;
     this.closeMetrics = closeMetrics;
     this.commitRetry = commitRetry;
@@ -125,11 +147,15 @@ final class KafkaTransactionalProducer implements ProducerClient {
     var record = routing.apply(output);
     hasRecords = true;
     try {
+      var produced = toProducerRecord(record);
+      writes.sending(record.topic());
       var delivery =
           producer.send(
-              toProducerRecord(record),
+              produced,
               new DeliveryCallback(record.topic(), record.source(), failedDelivery, writes));
       deliveryWindow.sent(record.size(), delivery);
+    } catch (TimeoutException unanswered) {
+      throw diagnosed(deliveriesStalled());
     } catch (RuntimeException failure) {
       throw diagnosed(toFailedCall(KafkaOperation.SEND, failure));
     }
@@ -171,11 +197,32 @@ final class KafkaTransactionalProducer implements ProducerClient {
 
   @Override
   public void flush() {
-    call(KafkaOperation.SEND, producer::flush);
+    call(
+        KafkaOperation.SEND,
+        () -> {
+          if (!TimeLimit.run(deliveryLimit, producer::flush)) {
+            throw deliveriesStalled();
+          }
+        });
     var first = failedDelivery.get();
     if (first != null) {
       throw diagnosed(deliveryFailure(first));
     }
+  }
+
+  private KafkaCallException deliveriesStalled() {
+    defect =
+        endOfNetworkThread()
+            .orElse(
+                "the producer has neither delivered nor failed its records for %s within %s, so it is replaced. This happens if no broker answers, if a topic was recreated with fewer partitions, or if an interceptor blocks"
+                    .formatted(writes.unansweredTopics(), DurationFormat.format(deliveryLimit)));
+    return new KafkaCallException(FailureKind.TRANSPORT_LOST, defect, null);
+  }
+
+  private Optional<String> endOfNetworkThread() {
+    return networkThread
+        .failure()
+        .map(error -> "the producer is replaced, because its network thread has ended: " + error);
   }
 
   @Override
@@ -207,23 +254,49 @@ final class KafkaTransactionalProducer implements ProducerClient {
 
   @Override
   public void abortTransaction() {
+    if (defect != null) {
+      // The client would first wait for the same records.
+      throw new KafkaCallException(FailureKind.PRODUCER_LOST, defect, null);
+    }
     call(KafkaOperation.ABORT, producer::abortTransaction);
   }
 
   @Override
   public void close(Duration timeout) {
     try {
-      producer.close(Duration.ZERO);
+      // Whatever its timeout is, the client waits until its thread has ended.
+      if (!TimeLimit.run(closeLimit, () -> producer.close(Duration.ZERO))) {
+        LOG.warn(
+            "the network thread of a closed producer has not ended within {}; the worker goes on without it",
+            DurationFormat.format(closeLimit));
+      }
     } catch (RuntimeException failure) {
       LOG.debug("closing the producer", failure);
     } finally {
       closeMetrics.run();
+    }
+    writes.unansweredTopics().forEach(this::suspectAllPartitions);
+  }
+
+  /** Only its answer names the partition of a record. A closed client still has its metadata. */
+  private void suspectAllPartitions(String topic) {
+    try {
+      producer
+          .partitionsFor(topic)
+          .forEach(found -> writes.mayHaveWritten(new Partition(topic, found.partition())));
+    } catch (RuntimeException unknown) {
+      LOG.warn("cannot check that the last transaction ends in {}: {}", topic, unknown.toString());
     }
   }
 
   /** Reports the failed delivery if there is one, because it is the cause of later failures. */
   private KafkaCallException toFailedCall(KafkaOperation operation, RuntimeException failure) {
     var classified = authorizationHints.toFailedCall(operation, failure);
+    var end = endOfNetworkThread();
+    if (end.isPresent() && KafkaErrorClassifier.isTimeout(failure)) {
+      defect = end.get();
+      return new KafkaCallException(classified.kind(), defect, failure);
+    }
     var first = failedDelivery.get();
     if (first == null
         || classified.kind() == FailureKind.COMMIT_IN_DOUBT
@@ -309,8 +382,10 @@ final class KafkaTransactionalProducer implements ProducerClient {
     public void onCompletion(RecordMetadata metadata, Exception failure) {
       if (failure == null) {
         writes.acknowledged(metadata);
-      } else if (!KafkaErrorClassifier.isAbortedTransaction(failure)) {
-        writes.failed(metadata, failure);
+        return;
+      }
+      writes.failed(metadata, failure);
+      if (!KafkaErrorClassifier.isAbortedTransaction(failure)) {
         first.accumulateAndGet(
             new FailedDelivery(topic, source, failure), FailedDelivery::moreRelevant);
       }

@@ -3,17 +3,31 @@ package io.hamstring.kafka;
 import static io.hamstring.recovery.client.TransactionAdmin.UNACKNOWLEDGED;
 
 import io.hamstring.stage.Partition;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.clients.producer.RecordMetadata;
 
-/** Collects the partitions that one transaction has written to. Thread-safe. */
+/**
+ * Collects the partitions that one transaction has written to. Used by the thread that sends; the
+ * answers may come from another one.
+ */
 final class TransactionWrites {
 
   private final Map<Partition, Long> firstOffsets = new ConcurrentHashMap<>();
+  private final Set<String> topics = new HashSet<>();
+  private final AtomicLong answers = new AtomicLong();
+  private long sent;
 
   /** Saves the look-up for all but the first record of a batch. For the client's own thread. */
   private RecordMetadata latest;
+
+  void sending(String topic) {
+    topics.add(topic);
+    sent++;
+  }
 
   /** The client acknowledges the records of a partition in their order. */
   void acknowledged(RecordMetadata record) {
@@ -26,12 +40,23 @@ final class TransactionWrites {
           record.offset(),
           (first, later) -> first == UNACKNOWLEDGED ? later : first);
     }
+    answers.incrementAndGet();
   }
 
   void failed(RecordMetadata record, Exception failure) {
     if (record != null && record.partition() >= 0 && KafkaErrorClassifier.mayBeWritten(failure)) {
-      firstOffsets.putIfAbsent(partitionOf(record), UNACKNOWLEDGED);
+      mayHaveWritten(partitionOf(record));
     }
+    answers.incrementAndGet();
+  }
+
+  void mayHaveWritten(Partition partition) {
+    firstOffsets.putIfAbsent(partition, UNACKNOWLEDGED);
+  }
+
+  /** The topics in which records without an answer may be. */
+  Set<String> unansweredTopics() {
+    return answers.get() < sent ? Set.copyOf(topics) : Set.of();
   }
 
   Map<Partition, Long> firstOffsets() {

@@ -95,6 +95,8 @@ class CommitRetryTest {
     var producer =
         new KafkaTransactionalProducer(
             client,
+            new NetworkThread("none"),
+            Timeouts.DEFAULT,
             new AuthorizationHints("user", "group", "id"),
             retry,
             partitions -> {},

@@ -2,10 +2,13 @@ package io.hamstring.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 
 class DeliveryWindowTest {
@@ -13,8 +16,8 @@ class DeliveryWindowTest {
   private final List<Integer> awaited = new ArrayList<>();
 
   @Test
-  void aSenderWaitsOnlyForMuchEarlierRecordsAndIgnoresTheirFailure() {
-    var window = new DeliveryWindow();
+  void aSenderWaitsOnlyForMuchEarlierRecordsAndIgnoresTheirFailure() throws TimeoutException {
+    var window = new DeliveryWindow(Duration.ofMinutes(1));
 
     for (int number = 0; number < 6_000; number++) {
       window.sent(100, new FailedDelivery(number));
@@ -31,7 +34,7 @@ class DeliveryWindowTest {
     }
 
     @Override
-    public Void get() throws ExecutionException {
+    public Void get(long timeout, TimeUnit unit) throws ExecutionException {
       awaited.add(number);
       throw new ExecutionException("not delivered", null);
     }

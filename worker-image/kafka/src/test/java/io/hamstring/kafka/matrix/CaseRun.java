@@ -12,6 +12,7 @@ import io.hamstring.kafka.OutputAudit;
 import io.hamstring.kafka.RecordFeed;
 import io.hamstring.kafka.matrix.MatrixCase.Client;
 import io.hamstring.kafka.matrix.MatrixCase.Fault;
+import io.hamstring.kafka.matrix.MatrixCase.Release;
 import io.hamstring.kafka.matrix.MatrixCase.Setup;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Phaser;
+import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.AbortTransactionSpec;
 import org.apache.kafka.clients.admin.TransactionState;
@@ -39,6 +41,7 @@ final class CaseRun {
   private final MatrixBrokers brokers;
   private final FaultyNetwork network;
   private final Phaser outage;
+  private final Semaphore endOfCase = new Semaphore(0);
 
   /**
    * @param outage its first phase ends when a broker has left, and the second when it is back
@@ -59,7 +62,14 @@ final class CaseRun {
     if (tested.setup() == Setup.SECURED) {
       client.putAll(brokers.admit(group, in, out));
     }
-    if (tested.fault() == Fault.LOST_MARKER) {
+    if (!Fault.OF_REQUESTS.contains(tested.fault())) {
+      client.put("interceptor.classes", FaultyInterceptor.class.getName());
+    }
+    if (tested.fault() == Fault.FEWER_PARTITIONS) {
+      // The key of the records then belongs to the last one.
+      two.kafka.addPartitions(out, 3);
+    }
+    if (tested.fault().losesLeader()) {
       client.put("transaction.timeout.ms", "600000");
       client.put("delivery.timeout.ms", "20000");
     }
@@ -74,7 +84,7 @@ final class CaseRun {
       var settings = new Program.Settings(relay.bootstrapServers(), group, in, out, client, folder);
       try (var program = ClientLoader.start(tested.client(), settings)) {
         awaitReport(program, "the first records", report -> report.counters().recordsIn() > 0);
-        suffer(program, out);
+        suffer(program, feed, out);
         long before = program.report().counters().recordsIn();
         awaitReport(
             program, "a commit after the fault", report -> report.counters().recordsIn() > before);
@@ -84,22 +94,65 @@ final class CaseRun {
         }
         awaitReport(program, "all outputs", report -> audit.lost(feed.acknowledged()) == 0);
       }
+    } finally {
+      endOfCase.release();
     }
     assertThat(audit.duplicated()).as("doubled records").isZero();
     assertThat(audit.outOfOrder()).as("records out of order").isZero();
     assertOwnRequests();
   }
 
-  private void suffer(Program program, String out) throws Exception {
+  private void suffer(Program program, RecordFeed feed, String out) throws Exception {
+    switch (tested.fault()) {
+      case FEWER_PARTITIONS -> {
+        feed.pauseWhile(() -> recreateWithOnePartition(program, feed, out));
+        // Newer transactions do not register their partitions, so any timeout may be first.
+        awaitRecovery(program, tested.release() == Release.KAFKA_3_9 ? "fewer partitions" : "");
+      }
+      case DEAD_SENDER -> {
+        program.atNextAcknowledgement(CaseRun::missClass);
+        awaitRecovery(program, "NoClassDefFoundError: org/example/Tracer");
+      }
+      case BLOCKED_SENDER -> {
+        program.atNextAcknowledgement(endOfCase::acquireUninterruptibly);
+        awaitRecovery(program, "an interceptor blocks");
+      }
+      default -> loseRequests(program, out);
+    }
+  }
+
+  private void recreateWithOnePartition(Program program, RecordFeed feed, String out) {
+    int written = feed.drain().size();
+    awaitReport(program, "the old outputs", report -> report.counters().recordsIn() == written);
+    brokers.two.kafka.recreateTopic(out, 1);
+  }
+
+  private static void missClass() {
+    throw new NoClassDefFoundError("org/example/Tracer");
+  }
+
+  private static void awaitRecovery(Program program, String cause) {
+    awaitReport(
+        program,
+        "a recovery from " + cause,
+        report ->
+            report.live()
+                && report.recoveries().stream().anyMatch(one -> one.detail().contains(cause)));
+  }
+
+  private void loseRequests(Program program, String out) throws Exception {
     long aborts = program.report().counters().aborts();
     network.begin(tested.fault());
+    if (tested.fault() == Fault.LOST_MARKER_OF_DEAD_SENDER) {
+      program.atNextAcknowledgement(CaseRun::missClass);
+    }
     awaitReport(program, "the fault", report -> network.hasHit());
     if (tested.fault() == Fault.CUT) {
       waitFor("a program that stays live").during(CUT).until(() -> program.report().live());
     } else {
       awaitReport(program, "a failed transaction", report -> report.counters().aborts() > aborts);
     }
-    if (tested.fault() == Fault.LOST_MARKER) {
+    if (tested.fault().losesLeader()) {
       abortWithoutLeader(program, out);
     }
     network.repair();
@@ -159,7 +212,7 @@ final class CaseRun {
   }
 
   private void assertOwnRequests() {
-    if (tested.fault() != Fault.LOST_MARKER) {
+    if (!tested.fault().losesLeader()) {
       assertThat(network.ownRequests).as("no leader was away").doesNotContain(ApiKeys.END_TXN);
       if (!tested.canLoseMarkers()) {
         assertThat(network.ownRequests).isEmpty();

@@ -7,8 +7,10 @@ import java.io.IOException;
 /** Copies one topic to another with the library. */
 public final class CopyProgram implements Program {
   private final ExactlyOnceProcessor processor;
+  private final String outputTopic;
 
   public CopyProgram(Program.Settings settings) throws IOException {
+    outputTopic = settings.output();
     processor =
         ExactlyOnceProcessor.builder(settings.servers(), settings.group())
             .from(settings.input())
@@ -27,6 +29,11 @@ public final class CopyProgram implements Program {
               throw new IllegalStateException("the program has stopped: " + failure, failure);
             });
     return processor.report();
+  }
+
+  @Override
+  public void atNextAcknowledgement(Runnable fault) {
+    FaultyInterceptor.FAULTS_BY_TOPIC.put(outputTopic, fault);
   }
 
   @Override

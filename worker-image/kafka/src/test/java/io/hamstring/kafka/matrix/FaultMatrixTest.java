@@ -10,7 +10,6 @@ import io.hamstring.kafka.matrix.MatrixCase.Setup;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +54,7 @@ class FaultMatrixTest {
   /** The release that loses markers gets each fault with each client and each setup. */
   private static List<MatrixCase> pairs() {
     var cases = new ArrayList<MatrixCase>();
-    for (var fault : Fault.values()) {
+    for (var fault : Fault.OF_REQUESTS) {
       int row = fault.ordinal();
       for (int column = 0; column < CLIENTS.size(); column++) {
         cases.add(pair(fault, column, Release.KAFKA_4_4, row + column));
@@ -83,7 +82,7 @@ class FaultMatrixTest {
             .map(one -> List.<Enum<?>>of(one.fault(), one.client(), one.release(), one.setup()))
             .toList();
     var values =
-        Stream.of(List.of(Fault.values()), CLIENTS, List.of(Release.values()), SETUPS)
+        Stream.of(Fault.OF_REQUESTS, CLIENTS, List.of(Release.values()), SETUPS)
             .<Enum<?>>flatMap(List::stream)
             .toList();
     for (var one : values) {
@@ -118,9 +117,14 @@ class FaultMatrixTest {
       cases.add(onNewest(fault, Client.FUTURE, Setup.PLAIN));
       cases.add(onNewest(fault, Client.V4_4, Setup.NO_DESCRIBE));
     }
-    for (var fault : EnumSet.complementOf(EnumSet.of(Fault.LOST_MARKER))) {
-      cases.add(onNewest(fault, Client.V4_4, Setup.OTHER_PRODUCT));
+    Fault.OF_REQUESTS.stream()
+        .filter(fault -> !fault.losesLeader())
+        .forEach(fault -> cases.add(onNewest(fault, Client.V4_4, Setup.OTHER_PRODUCT)));
+    for (var fault : List.of(Fault.FEWER_PARTITIONS, Fault.DEAD_SENDER, Fault.BLOCKED_SENDER)) {
+      cases.add(new MatrixCase(fault, Client.V4_4, Release.KAFKA_3_9, Setup.PLAIN));
+      cases.add(onNewest(fault, Client.V4_1, Setup.PLAIN));
     }
+    cases.add(onNewest(Fault.LOST_MARKER_OF_DEAD_SENDER, Client.V4_4, Setup.PLAIN));
     return run(cases, Map.of());
   }
 
@@ -129,7 +133,7 @@ class FaultMatrixTest {
     var results = new LinkedHashMap<MatrixCase, CompletableFuture<Void>>();
     cases.stream()
         .filter(one -> SELECTED.matcher(one.toString()).find())
-        .sorted(Comparator.comparing(one -> one.fault() == Fault.LOST_MARKER))
+        .sorted(Comparator.comparing(one -> one.fault().losesLeader()))
         .collect(Collectors.groupingBy(MatrixCase::release))
         .forEach(
             (release, own) -> {

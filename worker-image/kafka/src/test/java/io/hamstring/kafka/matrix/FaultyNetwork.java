@@ -96,7 +96,7 @@ final class FaultyNetwork implements BrokerRelay.Interceptor {
           return broker.send(request);
         }
         case LOST_WRITE_ANSWERS, LOST_COMMIT_ANSWERS -> broker.send(request);
-        case CUT, LOST_MARKER -> {
+        default -> {
           // The request itself is lost.
         }
       }
@@ -132,6 +132,8 @@ final class FaultyNetwork implements BrokerRelay.Interceptor {
       // Nothing may end the transaction before its partition has lost the leader.
       case LOST_MARKER -> isCommit || (api == ApiKeys.INIT_PRODUCER_ID && !isLeaderAway);
       case LOST_COMMIT_ANSWERS, FENCED_COMMIT -> isCommit;
+      case LOST_MARKER_OF_DEAD_SENDER -> api == ApiKeys.INIT_PRODUCER_ID && !isLeaderAway;
+      case FEWER_PARTITIONS, DEAD_SENDER, BLOCKED_SENDER -> false;
     };
   }
 

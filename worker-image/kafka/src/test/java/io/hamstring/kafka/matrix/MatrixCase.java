@@ -1,5 +1,7 @@
 package io.hamstring.kafka.matrix;
 
+import java.util.List;
+
 /** One fault, with one client on one release of the brokers. */
 record MatrixCase(Fault fault, Client client, Release release, Setup setup) {
 
@@ -9,7 +11,22 @@ record MatrixCase(Fault fault, Client client, Release release, Setup setup) {
     CUT,
     FENCED_COMMIT,
     /** A transaction is aborted while the partition with its records has no leader. */
-    LOST_MARKER
+    LOST_MARKER,
+    /** The output topic is recreated without the partition that the producer writes to. */
+    FEWER_PARTITIONS,
+    /** An interceptor's error ends the producer's network thread. */
+    DEAD_SENDER,
+    /** An interceptor never returns on that thread. */
+    BLOCKED_SENDER,
+    /** Like {@link #LOST_MARKER}, for records whose acknowledgement has ended that thread. */
+    LOST_MARKER_OF_DEAD_SENDER;
+
+    static final List<Fault> OF_REQUESTS =
+        List.of(LOST_WRITE_ANSWERS, LOST_COMMIT_ANSWERS, CUT, FENCED_COMMIT, LOST_MARKER);
+
+    boolean losesLeader() {
+      return this == LOST_MARKER || this == LOST_MARKER_OF_DEAD_SENDER;
+    }
   }
 
   enum Client {

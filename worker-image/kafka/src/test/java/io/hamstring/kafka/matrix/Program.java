@@ -17,6 +17,9 @@ public interface Program extends AutoCloseable {
   /** Fails if the program has stopped. */
   WorkerReport report();
 
+  /** Runs the fault on the producer's network thread, when the next output is acknowledged. */
+  void atNextAcknowledgement(Runnable fault);
+
   @Override
   void close();
 }

@@ -1,0 +1,42 @@
+package io.hamstring.kafka;
+
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Objects;
+import java.util.Optional;
+import org.apache.kafka.clients.producer.KafkaProducer;
+
+/**
+ * Learns why the thread of a producer has ended. After an {@link Error}, the client only logs it,
+ * and all later calls wait in vain. Thread-safe.
+ */
+final class NetworkThread {
+
+  private volatile Throwable failure;
+
+  /** Call it on the thread that has just created the producer. */
+  NetworkThread(String clientId) {
+    var name = KafkaProducer.NETWORK_THREAD_PREFIX + " | " + clientId;
+    var threads = new Thread[2 * Thread.activeCount()];
+    Thread.enumerate(threads);
+    Arrays.stream(threads)
+        .filter(Objects::nonNull)
+        .filter(thread -> thread.getName().equals(name))
+        .max(Comparator.comparingLong(Thread::getId))
+        .ifPresent(this::watch);
+  }
+
+  private void watch(Thread thread) {
+    var logging = thread.getUncaughtExceptionHandler();
+    thread.setUncaughtExceptionHandler(
+        (ended, thrown) -> {
+          failure = thrown;
+          logging.uncaughtException(ended, thrown);
+        });
+  }
+
+  /** Empty while the thread runs, and if it was not found. */
+  Optional<Throwable> failure() {
+    return Optional.ofNullable(failure);
+  }
+}
