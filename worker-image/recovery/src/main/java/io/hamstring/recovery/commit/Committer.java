@@ -140,10 +140,11 @@ public final class Committer {
   private void transactionEnded(Transaction transaction, KafkaCallException failure) {
     var now = context.nanos();
     noteObstacle();
+    boolean isThrottled = isThrottled();
     transactions
         .sizeLimit()
-        .transactionEnded(transaction, failure == null, isThrottled(), timeouts, now);
-    copies.transactionEnded(transaction, failure == null, now);
+        .transactionEnded(transaction, failure == null, isThrottled, timeouts, now);
+    copies.transactionEnded(transaction, failure == null, isThrottled, now);
     if (failure != null) {
       transactionFailed(transaction, failure, now);
       return;

@@ -11,8 +11,8 @@ import java.util.Optional;
 
 /**
  * Decides which transactions carry slices of the copies of stores. A copy only saves time later, so
- * it gives way: slices shrink after a slow transaction, and pause after a failed one. Used by the
- * loop thread only.
+ * it gives way: slices shrink under a quota and after a slow transaction, and pause after a failed
+ * one. Used by the loop thread only.
  *
  * <p>It belongs to the worker, because most failures end the assignment of the partitions.
  */
@@ -85,16 +85,15 @@ final class CopySchedule {
         : partition.commits.nextKeyToCopy(context.copyLimits());
   }
 
-  void transactionEnded(Transaction ended, boolean isCommitted, long now) {
+  void transactionEnded(Transaction ended, boolean isCommitted, boolean isThrottled, long now) {
     var copied = ended.changelogs.copied();
     isRepeating = !isCommitted && (isRepeating || !copied.isEmpty());
-    if (copied.isEmpty()) {
-      return;
+    if (isThrottled) {
+      sliceDivisor = MAX_SLICE_DIVISOR;
+    } else if (!copied.isEmpty()) {
+      boolean wasSlow = now - ended.startedAt() > SLOW_TRANSACTION;
+      sliceDivisor = wasSlow ? MAX_SLICE_DIVISOR : Math.max(1, sliceDivisor - 1);
     }
-    sliceDivisor =
-        now - ended.startedAt() > SLOW_TRANSACTION
-            ? MAX_SLICE_DIVISOR
-            : Math.max(1, sliceDivisor - 1);
     for (var partition : copied) {
       pauses.compute(partition, (same, last) -> isCommitted ? null : pauseAfter(last, now));
     }

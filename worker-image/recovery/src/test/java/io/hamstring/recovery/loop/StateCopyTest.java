@@ -21,6 +21,7 @@ import io.hamstring.stage.StateStore;
 import io.hamstring.stage.StatefulStageProcessor;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -262,6 +263,29 @@ class StateCopyTest extends StateScenario {
 
     assertThat(Scenario.causes(worker)).containsExactly(FailureKind.TRANSPORT_LOST);
     assertThat(process("a")).containsExactly("a=2");
+  }
+
+  /** A whole slice takes less than a second here, so only the quota itself can shrink it. */
+  @Test
+  void copyUnderAQuotaHardlyDelaysRecords() {
+    process("a");
+    fill(400);
+    scenario.kafka.writeQuota(200_000);
+    scenario.kafka.whileWaiting(() -> worker.client.heartbeat());
+    age(0);
+    restart();
+    process("a");
+
+    var latencies = new ArrayList<Duration>();
+    while (mark().isEmpty() && latencies.size() < 1_000) {
+      long writtenAt = scenario.kafka.now();
+      process("a");
+      latencies.add(Duration.ofNanos(scenario.kafka.now() - writtenAt));
+    }
+
+    assertThat(mark()).isPresent();
+    assertThat(latencies.stream().sorted().toList().get(latencies.size() / 2))
+        .isLessThan(Duration.ofMillis(500));
   }
 
   private static String name(int key) {
