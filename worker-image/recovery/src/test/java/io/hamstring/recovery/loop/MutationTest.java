@@ -1,6 +1,7 @@
 package io.hamstring.recovery.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import io.hamstring.recovery.simulation.RebalanceProtocol;
 import java.io.ByteArrayOutputStream;
@@ -8,6 +9,7 @@ import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -16,6 +18,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
@@ -25,7 +29,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Checks that {@link StageSimulation} or another test detects each defect of {@link Mutant}. The
- * defect is compiled and loaded instead of the original class.
+ * defect is compiled and loaded instead of the original class. A defect counts as detected only if
+ * a check fails, and the same run passes without the defect.
  */
 @Tag("nightly")
 class MutationTest {
@@ -48,13 +53,44 @@ class MutationTest {
   void aTestDetectsTheDefect(Mutant mutant) throws Exception {
     compile(mutant);
 
-    Optional<String> detected;
-    try (var loader = new MutatedCore(folder.resolve("classes"))) {
-      detected = mutant.test == null ? simulate(loader) : runTest(loader, mutant);
-    }
+    var detection = firstFailure(mutant).orElseGet(() -> fail(mutant + " was not detected"));
 
-    assertThat(detected).as("%s was not detected", mutant).isPresent();
-    System.out.println(mutant + ": " + detected.orElseThrow());
+    if (!isFailedCheck(detection.failure())) {
+      fail(detection.check() + " broke before it detected " + mutant, detection.failure());
+    }
+    try (var original = new MutatedCore(Files.createDirectory(folder.resolve("no-classes")))) {
+      assertThat(detection.check().failureIn(original))
+          .as("%s without the defect", detection.check())
+          .isEmpty();
+    }
+    System.out.println(mutant + ": " + detection);
+  }
+
+  private record Detection(Check check, Throwable failure) {
+
+    @Override
+    public String toString() {
+      return check + ": " + failure.toString().lines().limit(2).collect(Collectors.joining(" "));
+    }
+  }
+
+  private Optional<Detection> firstFailure(Mutant mutant) throws Exception {
+    try (var mutated = new MutatedCore(folder.resolve("classes"))) {
+      for (var check : (mutant.test == null ? simulations() : testsOf(mutant)).toList()) {
+        var failure = check.failureIn(mutated);
+        if (failure.isPresent()) {
+          return Optional.of(new Detection(check, failure.get()));
+        }
+      }
+      return Optional.empty();
+    }
+  }
+
+  /** The core checks its own rules too. Each loader has a {@link SimulationError} of its own. */
+  private static boolean isFailedCheck(Throwable failure) {
+    return failure instanceof AssertionError
+        || failure instanceof IllegalStateException
+        || failure.getClass().getName().equals(SimulationError.class.getName());
   }
 
   private void compile(Mutant mutant) throws IOException {
@@ -77,58 +113,65 @@ class MutationTest {
     assertThat(result).as(() -> errors.toString()).isZero();
   }
 
-  private static Optional<String> simulate(MutatedCore loader) throws Exception {
-    var protocols = loader.loadClass(RebalanceProtocol.class.getName());
-    var run =
-        loader.loadClass(StageSimulation.class.getName()).getMethod("run", protocols, long.class);
-    for (long seed = 0; seed < SEEDS; seed++) {
-      for (var protocol : protocols.getEnumConstants()) {
-        var detected = failure(run, null, protocol, seed);
-        if (detected.isPresent()) {
-          return Optional.of(protocol + ", seed " + seed + ": " + detected.get());
+  private static Stream<Check> simulations() {
+    return LongStream.range(0, SEEDS)
+        .boxed()
+        .flatMap(
+            seed ->
+                Stream.of(RebalanceProtocol.values())
+                    .map(
+                        protocol ->
+                            new Check(StageSimulation.class, "run", List.of(protocol, seed))));
+  }
+
+  /** The test of a defect, with each protocol if it has this parameter. */
+  private static Stream<Check> testsOf(Mutant mutant) {
+    var parameters = methodOf(mutant.test, mutant.testMethod).getParameterTypes();
+    Stream<List<Object>> arguments =
+        parameters.length == 0
+            ? Stream.of(List.of())
+            : Stream.of(parameters[0].getEnumConstants()).map(List::<Object>of);
+    return arguments.map(each -> new Check(mutant.test, mutant.testMethod, each));
+  }
+
+  private static Method methodOf(Class<?> type, String name) {
+    return Stream.of(type.getDeclaredMethods())
+        .filter(each -> each.getName().equals(name))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** One run of a test or of the simulation. */
+  private record Check(Class<?> type, String method, List<Object> arguments) {
+
+    Optional<Throwable> failureIn(ClassLoader core) throws ReflectiveOperationException {
+      var loaded = core.loadClass(type.getName());
+      var test = methodOf(loaded, method);
+      test.setAccessible(true);
+      var target = Modifier.isStatic(test.getModifiers()) ? null : instanceOf(loaded);
+      var values = arguments.toArray();
+      for (int i = 0; i < values.length; i++) {
+        if (values[i] instanceof Enum<?> constant) {
+          values[i] = test.getParameterTypes()[i].getEnumConstants()[constant.ordinal()];
         }
       }
-    }
-    return Optional.empty();
-  }
-
-  /** Runs the test of a defect, with each protocol if it has this parameter. */
-  private static Optional<String> runTest(MutatedCore loader, Mutant mutant) throws Exception {
-    var type = loader.loadClass(mutant.test.getName());
-    var method =
-        Stream.of(type.getDeclaredMethods())
-            .filter(each -> each.getName().equals(mutant.testMethod))
-            .findFirst()
-            .orElseThrow();
-    var constructor = type.getDeclaredConstructor();
-    constructor.setAccessible(true);
-    method.setAccessible(true);
-    if (method.getParameterCount() == 0) {
-      return failure(method, constructor.newInstance());
-    }
-    for (var protocol : method.getParameterTypes()[0].getEnumConstants()) {
-      var detected = failure(method, constructor.newInstance(), protocol);
-      if (detected.isPresent()) {
-        return detected;
+      try {
+        test.invoke(target, values);
+        return Optional.empty();
+      } catch (InvocationTargetException failed) {
+        return Optional.of(failed.getCause());
       }
     }
-    return Optional.empty();
-  }
 
-  private static Optional<String> failure(Method method, Object target, Object... arguments)
-      throws IllegalAccessException {
-    try {
-      method.invoke(target, arguments);
-      return Optional.empty();
-    } catch (InvocationTargetException failed) {
-      return Optional.of(
-          failed
-              .getCause()
-              .toString()
-              .lines()
-              .filter(line -> !line.isBlank())
-              .findFirst()
-              .orElse(""));
+    private static Object instanceOf(Class<?> test) throws ReflectiveOperationException {
+      var constructor = test.getDeclaredConstructor();
+      constructor.setAccessible(true);
+      return constructor.newInstance();
+    }
+
+    @Override
+    public String toString() {
+      return type.getSimpleName() + "." + method + arguments;
     }
   }
 
