@@ -161,7 +161,7 @@ public final class Transaction {
    * Adds a position without a batch. Only allowed before the producer thread gets the transaction.
    */
   public void add(PartitionState partitionState, CommittedOffset offset) {
-    changesOffsets |= !partitionState.commits.isStored(offset);
+    changesOffsets |= !partitionState.offset.isStored(offset);
 
     var update = partitionState.commits.changelogUpdate();
     add(

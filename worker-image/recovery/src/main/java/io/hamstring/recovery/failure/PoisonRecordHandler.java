@@ -115,7 +115,7 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
   public boolean passesRejections(PartitionState partition) {
     return canGiveUp(partition)
         && isTopicAvailable()
-        && !partition.failures().separatesDeadLetterAt(partition.commits.stateOffset());
+        && !partition.failures().separatesDeadLetterAt(partition.offset.stateOffset());
   }
 
   @Override

@@ -139,10 +139,10 @@ public final class AssignedPartitions {
   }
 
   private void rememberOffset(PartitionState state) {
-    if (state.commits.committed() != null) {
+    if (state.offset.committed() != null) {
       formerOffsets.put(
           state.partition,
-          new KnownOffset(state.commits.committed().offset(), state.crashTracker.topicId()));
+          new KnownOffset(state.offset.committed().offset(), state.offset.topicId()));
     }
   }
 

@@ -53,7 +53,7 @@ public final class CallAdmission {
     if (reach == 0) {
       return null;
     }
-    long end = partition.isReplaying() ? partition.commits.committed().offset() : Long.MAX_VALUE;
+    long end = partition.isReplaying() ? partition.offset.committed().offset() : Long.MAX_VALUE;
     if (!settings.hasKeyLanes() && !partition.queue().isEmpty()) {
       end = Math.min(end, partition.failures().nextFailingAfter(partition.queue().peek()));
     }

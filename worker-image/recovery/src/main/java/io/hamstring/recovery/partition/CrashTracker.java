@@ -35,7 +35,6 @@ public final class CrashTracker {
   private final String process;
   private final Supplier<String> version;
   private final int maxAttempts;
-  private OffsetMetadata stored = OffsetMetadata.NONE;
   private int crashes;
   private int failedAttempts;
   private long recordOffset;
@@ -46,6 +45,7 @@ public final class CrashTracker {
 
   private long suspectUntil;
   private boolean startCommitted;
+  private boolean isAttemptCommitted;
   private boolean chosen;
 
   /**
@@ -58,10 +58,8 @@ public final class CrashTracker {
   }
 
   /** Starts at a committed offset, in a log whose readable records end before {@code end}. */
-  void continueFrom(OffsetMetadata found, long offset, long end) {
-    var mark = found.crashMark();
+  void continueFrom(CrashMark mark, long offset, long end) {
     int crashed = mark.owner().isEmpty() || isOwn(mark) ? 0 : 1;
-    stored = found;
     crashes = offset >= end ? 0 : Math.min(MAX_CRASHES, mark.crashes() + crashed);
     failedAttempts = crashes == 0 ? 0 : mark.failedAttempts() + (mark.isAttempting() ? crashed : 0);
     triedBy = failedAttempts == 0 ? List.of() : mark.triedBy();
@@ -73,6 +71,7 @@ public final class CrashTracker {
     suspectUntil = end;
     recordOffset = mark.recordOffset() < 0 ? offset : mark.recordOffset();
     startCommitted = false;
+    isAttemptCommitted = false;
   }
 
   /** Attempts belong to one record, which may have been deleted or passed since. */
@@ -102,17 +101,8 @@ public final class CrashTracker {
     return mark.owner().equals(process);
   }
 
-  /** The topic ID of the committed offset, or empty if it is unknown. */
-  String topicId() {
-    return stored.topicId();
-  }
-
   String version() {
     return version.get();
-  }
-
-  OffsetMetadata stored() {
-    return stored;
   }
 
   /** Whether the next records may have crashed a worker. */
@@ -141,16 +131,12 @@ public final class CrashTracker {
 
   /** Whether a crash could count against the next record. */
   boolean isAttempting() {
-    return chosen || isAttemptCommitted();
-  }
-
-  private boolean isAttemptCommitted() {
-    return startCommitted && stored.crashMark().isAttempting();
+    return chosen || isAttemptCommitted;
   }
 
   /** If so, this comes before the output is written, which can fail for other reasons. */
   boolean mustWithdrawAttempt() {
-    return !chosen && isAttemptCommitted();
+    return !chosen && isAttemptCommitted;
   }
 
   boolean hasNoAttemptsLeft() {
@@ -172,31 +158,31 @@ public final class CrashTracker {
   }
 
   boolean mayProcess() {
-    boolean mayTry = chosen && isAttemptCommitted();
+    boolean mayTry = chosen && isAttemptCommitted;
     return startCommitted && (!isSuspect() || mayTry || hasNoAttemptsLeft());
   }
 
-  /** The metadata that must be committed before a batch can start, if any. */
-  Optional<OffsetMetadata> metadataToCommit() {
-    return !startCommitted || chosen != isAttemptCommitted()
-        ? Optional.of(startMetadata())
+  /** The mark that must be committed before a batch can start, if any. */
+  Optional<CrashMark> markToCommit() {
+    return !startCommitted || chosen != isAttemptCommitted
+        ? Optional.of(startMark())
         : Optional.empty();
   }
 
-  /** The metadata while the offset stays where it is. */
-  OffsetMetadata startMetadata() {
-    return stored.with(mark(process, chosen));
+  /** The mark while the offset stays where it is. */
+  CrashMark startMark() {
+    return mark(process, chosen);
   }
 
-  /** The metadata of a later offset. */
-  OffsetMetadata metadataAt(long offset) {
+  /** The mark of a later offset. */
+  CrashMark markAt(long offset) {
     boolean isPassed = offset >= suspectUntil || suspectRecords <= 0;
-    return stored.with(new CrashMark(process, isPassed ? 0 : crashes, 0, false, -1));
+    return new CrashMark(process, isPassed ? 0 : crashes, 0, false, -1);
   }
 
-  /** The metadata for a normal revocation. It keeps the crashes of earlier owners. */
-  OffsetMetadata metadataOnRevocation() {
-    return stored.with(mark("", false));
+  /** The mark for a normal revocation. It keeps the crashes of earlier owners. */
+  CrashMark markOnRevocation() {
+    return mark("", false);
   }
 
   boolean hasCommittedStart() {
@@ -207,13 +193,12 @@ public final class CrashTracker {
     suspectRecords -= count;
   }
 
-  void committed(OffsetMetadata committed) {
-    stored = committed;
-    var mark = committed.crashMark();
+  void committed(CrashMark mark) {
     if (isOwn(mark)) {
       startCommitted = true;
       crashes = Math.min(crashes, mark.crashes());
       failedAttempts = Math.min(failedAttempts, mark.failedAttempts());
     }
+    isAttemptCommitted = startCommitted && mark.isAttempting();
   }
 }

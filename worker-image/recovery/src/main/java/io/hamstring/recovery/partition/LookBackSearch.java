@@ -31,7 +31,7 @@ public final class LookBackSearch {
     this.partition = partition;
     this.wanted = wanted;
     this.floor = partition.checkpoint.replayLimits().floor();
-    this.end = partition.commits.committed().offset();
+    this.end = partition.offset.committed().offset();
     readFrom(end - (long) FIRST_OFFSETS_PER_RECORD * wanted, consumer);
   }
 

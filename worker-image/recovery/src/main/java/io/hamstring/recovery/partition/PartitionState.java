@@ -27,6 +27,7 @@ public final class PartitionState {
   private final Instant assignedAt;
   final CrashTracker crashTracker;
   final FetchRetry fetchRetry = new FetchRetry();
+  public final GroupOffset offset;
   public final StateCheckpoint checkpoint;
   public final PositionCommits commits;
   public final GivenUpSeries series;
@@ -68,17 +69,18 @@ public final class PartitionState {
     this.callSize = callSize;
     this.crashTracker = crashTracker;
     this.checkpoint = checkpoint;
+    this.offset = new GroupOffset(settings.group(), partition);
     this.lifecycle = new PartitionLifecycle(partition);
     this.lanes = new Lanes(queue, failures, settings);
     this.outcomes = new OrderedOutcomes(this, settings, callSize);
     this.load = new PartitionLoad(queue, lanes, uncommitted, settings.hasKeyLanes());
     this.admission = new CallAdmission(this, settings, lifecycle, callSize);
-    this.commits = new PositionCommits(this, settings.group(), crashTracker);
+    this.commits = new PositionCommits(this, offset, crashTracker);
     this.series =
         new GivenUpSeries(
             settings.maxConsecutive(partition),
             crashTracker::version,
-            () -> crashTracker.stored().series(),
+            () -> offset.metadata().series(),
             uncommitted);
   }
 
@@ -90,8 +92,8 @@ public final class PartitionState {
         partition.number(),
         epoch,
         assignedAt,
-        offset(position),
-        offset(commits.committed()),
+        offsetOf(position),
+        offsetOf(offset.committed()),
         load.queued() - started,
         started,
         paused,
@@ -101,7 +103,7 @@ public final class PartitionState {
         waiting());
   }
 
-  private static long offset(Position position) {
+  private static long offsetOf(Position position) {
     return position == null ? -1 : position.offset();
   }
 
@@ -133,7 +135,7 @@ public final class PartitionState {
   /** Whether it has all that it needs to process records and to accept their results. */
   boolean isActive() {
     return (hasState() || isReplaying())
-        && commits.committed() != null
+        && offset.committed() != null
         && !isWaiting()
         && !commits.changelogIsBehind();
   }
@@ -149,9 +151,10 @@ public final class PartitionState {
    * @param end where the readable records end; the start is committed while they are fetched
    */
   void continueFrom(Position committedAt, OffsetMetadata offsetMetadata, long end) {
-    commits.continueFrom(committedAt, end);
+    offset.continueFrom(committedAt, offsetMetadata);
+    commits.continueUpTo(end);
     position = position == null ? committedAt : position;
-    crashTracker.continueFrom(offsetMetadata, committedAt.offset(), end);
+    crashTracker.continueFrom(offsetMetadata.crashMark(), committedAt.offset(), end);
     located();
     if (failures.isRewoundTo(committedAt.offset())) {
       forgetFailures();
@@ -162,8 +165,8 @@ public final class PartitionState {
   /** Starts from {@code chosen} after this position has been committed. */
   void startAt(Position chosen, OffsetMetadata offsetMetadata) {
     queue.clear();
-    crashTracker.continueFrom(offsetMetadata, chosen.offset(), chosen.offset());
-    commits.startAt(chosen);
+    crashTracker.continueFrom(offsetMetadata.crashMark(), chosen.offset(), chosen.offset());
+    offset.startAt(chosen, offsetMetadata);
     position = chosen;
     located();
     forgetFailures();
@@ -188,14 +191,14 @@ public final class PartitionState {
 
   private void dropRecordsThatWereGivenUp() {
     var givenUp = checkpoint.replayLimits().skipped().stream();
-    queue.drop(givenUp.filter(offset -> offset < commits.committed().offset()).toList());
+    queue.drop(givenUp.filter(skipped -> skipped < offset.committed().offset()).toList());
   }
 
   /** Ends the replay when all records before the committed offset were processed. */
   public void endReplayIfDone() {
     if (isReplaying()
         && (queue.isEmpty() ? position.offset() : queue.peek().offset())
-            >= commits.committed().offset()) {
+            >= offset.committed().offset()) {
       lifecycle.advanceTo(PartitionPhase.RUNNING);
     }
   }
@@ -228,8 +231,8 @@ public final class PartitionState {
 
   /** The partition is no longer assigned. It is released when its running calls have returned. */
   void unassigned() {
-    if (!isNew() && commits.committed() != null) {
-      failures.suspend(commits.committed().offset(), lifecycle.reason(WaitSource.RECORD));
+    if (!isNew() && offset.committed() != null) {
+      failures.suspend(offset.committed().offset(), lifecycle.reason(WaitSource.RECORD));
     }
     callSize.suspend();
     queue.clear();
@@ -274,10 +277,10 @@ public final class PartitionState {
     waitFor(WaitSource.OFFSET, new PartitionWait(reason, -1, null, now));
   }
 
-  public void waitForDeadLetterTopic(long offset, String detail, Instant now) {
+  public void waitForDeadLetterTopic(long recordOffset, String detail, Instant now) {
     waitFor(
         WaitSource.DEAD_LETTER_TOPIC,
-        new PartitionWait(WaitReason.DEAD_LETTER_TOPIC, offset, detail, now));
+        new PartitionWait(WaitReason.DEAD_LETTER_TOPIC, recordOffset, detail, now));
   }
 
   public void deadLetterTopicFound() {
@@ -458,7 +461,7 @@ public final class PartitionState {
     }
     lanes.started(call, waitsForService(), now);
     queue.restartWait();
-    var committed = commits.inputPosition();
+    var committed = offset.inputPosition();
     return new Batch(partition, call.records, committed.topicId(), committed, mayReject);
   }
 
@@ -525,7 +528,7 @@ public final class PartitionState {
     var last = records.get(size - 1);
     long end = last instanceof UnreadableRecords none ? none.endOffset() : last.offset() + 1;
     return new InFlightBatch(
-        new Batch(partition, records, crashTracker.topicId()),
+        new Batch(partition, records, offset.topicId()),
         epoch,
         size == queue.size() ? position : new Position(end, last.leaderEpoch()),
         isReplaying(),
@@ -581,14 +584,18 @@ public final class PartitionState {
   public void batchCommitted(InFlightBatch inFlightBatch, Object newStageState) {
     checkpoint.commit(newStageState);
     uncommitted.removeFirst(inFlightBatch);
-    commits.batchCommitted(inFlightBatch);
+    offset.batchCommitted(inFlightBatch);
+    crashTracker.recordsCommitted(inFlightBatch.batch().size());
+    commits.batchCommitted();
   }
 
   public void offsetCommitted(CommittedOffset to) {
-    commits.offsetCommitted(to);
+    offset.offsetCommitted(to);
+    crashTracker.committed(offset.metadata().crashMark());
+    commits.offsetCommitted();
     checkpoint.offsetCommitted(to);
     var blockedAt = lifecycle.reason(WaitSource.RECORD);
-    if (blockedAt != null && commits.committed().offset() > blockedAt.offset()) {
+    if (blockedAt != null && offset.committed().offset() > blockedAt.offset()) {
       lifecycle.endWait(WaitSource.RECORD);
       failures.unblocked();
     }
@@ -609,7 +616,7 @@ public final class PartitionState {
   public long shrinkState(UnaryOperator<StateSnapshot> shrink) {
     boolean isAtRest =
         hasState()
-            && commits.committed() != null
+            && offset.committed() != null
             && !isWaiting()
             && lanes.isEmpty()
             && uncommitted.isEmpty();

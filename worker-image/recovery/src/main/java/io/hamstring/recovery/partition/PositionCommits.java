@@ -1,15 +1,13 @@
 package io.hamstring.recovery.partition;
 
 import io.hamstring.recovery.client.CommittedOffset;
-import io.hamstring.recovery.client.Position;
 import io.hamstring.recovery.context.CopyLimits;
 import io.hamstring.stage.InputPosition;
 import java.util.Optional;
 
 /**
- * Holds the committed offset of a partition, and says what it has to commit: an offset without a
- * batch, the metadata of each offset, and the changes of its state. Other packages can only ask it.
- * Used by the loop thread only.
+ * Says what a partition has to commit: an offset without a batch, the metadata of each offset, and
+ * the changes of its state. Other packages can only ask it. Used by the loop thread only.
  */
 public final class PositionCommits {
 
@@ -17,17 +15,8 @@ public final class PositionCommits {
   private static final int BACKLOG = 100;
 
   private final PartitionState partition;
-  private final String group;
+  private final GroupOffset offset;
   private final CrashTracker crashTracker;
-
-  /** Null until the group has an offset that this worker can use. */
-  private Position committed;
-
-  /** Describes {@link #committed} to the stage; null until that is needed. */
-  private InputPosition inputPosition;
-
-  /** Where a partition without a usable offset starts, until that is committed; otherwise null. */
-  private Position start;
 
   /**
    * Whether the committed offset has to be committed again: so that it does not expire, or for a
@@ -40,56 +29,28 @@ public final class PositionCommits {
 
   private boolean hasCommittedBatch;
 
-  PositionCommits(PartitionState partition, String group, CrashTracker crashTracker) {
+  PositionCommits(PartitionState partition, GroupOffset offset, CrashTracker crashTracker) {
     this.partition = partition;
-    this.group = group;
+    this.offset = offset;
     this.crashTracker = crashTracker;
   }
 
-  void continueFrom(Position committedAt, long end) {
-    committed = committedAt;
-    startNotCommitted = end > committedAt.offset();
-  }
-
-  void startAt(Position chosen) {
-    start = chosen;
-  }
-
-  /** Null until the group has an offset that this worker can use. */
-  public Position committed() {
-    return committed;
-  }
-
-  /** The offset to which the committed state belongs. */
-  public long stateOffset() {
-    return (committed == null ? start : committed).offset();
-  }
-
-  /** The topic ID of the committed offset, or empty if it is unknown. */
-  public String topicId() {
-    return crashTracker.topicId();
+  /** Continues at the committed offset, in a log whose readable records end before {@code end}. */
+  void continueUpTo(long end) {
+    startNotCommitted = end > offset.committed().offset();
   }
 
   /** What the group has committed. The start must be known. */
   public InputPosition inputPosition() {
-    if (inputPosition == null) {
-      inputPosition = crashTracker.stored().positionAt(group, partition.partition, stateOffset());
-    }
-    return inputPosition;
+    return offset.inputPosition();
   }
 
-  void offsetCommitted(CommittedOffset to) {
-    committed = to.position();
-    inputPosition = null;
-    crashTracker.committed(OffsetMetadata.parse(to.metadata()));
-    start = null;
+  void offsetCommitted() {
     startNotCommitted = false;
     refreshDue = false;
   }
 
-  void batchCommitted(InFlightBatch batch) {
-    committed = batch.nextPosition();
-    crashTracker.recordsCommitted(batch.batch().size());
+  void batchCommitted() {
     hasCommittedBatch = true;
   }
 
@@ -104,15 +65,15 @@ public final class PositionCommits {
    */
   public Optional<CommittedOffset> offsetToCommit() {
     if (crashTracker.mustWithdrawAttempt()) {
-      return Optional.of(atCommitted(crashTracker.startMetadata()));
+      return Optional.of(atCommitted(crashTracker.startMark()));
     }
     if (changelogIsBehind()) {
       return partition.load().hasUncommittedBatches()
           ? Optional.empty()
-          : Optional.of(storedOffset());
+          : Optional.of(offset.stored());
     }
     var changed = changedOffset();
-    return changed.isEmpty() && refreshDue ? Optional.of(storedOffset()) : changed;
+    return changed.isEmpty() && refreshDue ? Optional.of(offset.stored()) : changed;
   }
 
   /** Whether the end of an attempt has to be committed before any output. */
@@ -121,21 +82,12 @@ public final class PositionCommits {
   }
 
   /** The metadata of a later offset. */
-  public OffsetMetadata metadataAt(long offset) {
-    return crashTracker.metadataAt(offset);
+  public OffsetMetadata metadataAt(long later) {
+    return offset.metadata().with(crashTracker.markAt(later));
   }
 
-  private CommittedOffset storedOffset() {
-    return atCommitted(crashTracker.stored());
-  }
-
-  private CommittedOffset atCommitted(OffsetMetadata metadata) {
-    return new CommittedOffset(committed, metadata.encoded());
-  }
-
-  /** Whether a commit of this offset would change nothing. */
-  public boolean isStored(CommittedOffset offset) {
-    return storedOffset().equals(offset);
+  private CommittedOffset atCommitted(CrashMark mark) {
+    return offset.with(offset.committed(), mark);
   }
 
   void requestRefresh() {
@@ -143,14 +95,15 @@ public final class PositionCommits {
   }
 
   private boolean mayCommitAgain() {
-    return committed != null && !partition.isReplaying();
+    return offset.committed() != null && !partition.isReplaying();
   }
 
   private Optional<CommittedOffset> changedOffset() {
-    if (start != null) {
+    var start = offset.uncommittedStart();
+    if (start.isPresent()) {
       // A start is not delayed for long, because the next one could be at a later offset.
       return partition.hasState() || partition.isStoppedByState()
-          ? Optional.of(new CommittedOffset(start, crashTracker.startMetadata().encoded()))
+          ? Optional.of(offset.with(start.get(), crashTracker.startMark()))
           : Optional.empty();
     }
     if (!partition.hasState()
@@ -159,23 +112,22 @@ public final class PositionCommits {
       return Optional.empty();
     }
     if (hasRecords()) {
-      return crashTracker.metadataToCommit().map(this::atCommitted);
+      return crashTracker.markToCommit().map(this::atCommitted);
     }
     var position = partition.position();
-    return position.offset() != committed.offset() || changelogUpdate() != null
-        ? Optional.of(
-            new CommittedOffset(position, crashTracker.metadataAt(position.offset()).encoded()))
+    return position.offset() != offset.committed().offset() || changelogUpdate() != null
+        ? Optional.of(offset.with(position, crashTracker.markAt(position.offset())))
         : Optional.empty();
   }
 
   /** Whether the partition cannot continue before an offset is committed. */
   public boolean awaitsOwnCommit() {
-    return start != null
+    return offset.uncommittedStart().isPresent()
         || changelogIsBehind()
         || (partition.hasState()
             && partition.isActive()
             && hasRecords()
-            && crashTracker.metadataToCommit().isPresent());
+            && crashTracker.markToCommit().isPresent());
   }
 
   /**
@@ -186,7 +138,7 @@ public final class PositionCommits {
     return partition.load().hasUncommittedBatches()
         && (!hasCommittedBatch
             || partition.phase() == PartitionPhase.DRAINING
-            || partition.failures().separatesDeadLetterAt(committed.offset())
+            || partition.failures().separatesDeadLetterAt(offset.committed().offset())
             || partition.admission.isAtLimit());
   }
 
@@ -205,7 +157,7 @@ public final class PositionCommits {
     boolean hasBacklog =
         !hasCommittedBatch || crashTracker.followsCrash() || partition.load().queued() >= BACKLOG;
     return mayCommitAgain() && (leavesGroup || (crashTracker.hasCommittedStart() && hasBacklog))
-        ? Optional.of(atCommitted(crashTracker.metadataOnRevocation()))
+        ? Optional.of(atCommitted(crashTracker.markOnRevocation()))
         : Optional.empty();
   }
 
@@ -228,7 +180,7 @@ public final class PositionCommits {
 
   private boolean mayCopy() {
     return partition.hasState()
-        && committed != null
+        && offset.committed() != null
         && !partition.isStoppedByState()
         && partition.intake() == Intake.ALL;
   }
@@ -240,17 +192,17 @@ public final class PositionCommits {
 
   boolean changelogIsBehind() {
     return partition.hasState()
-        && committed != null
+        && offset.committed() != null
         && !partition.isStoppedByState()
         && partition.checkpoint.mustCatchUp();
   }
 
   /** Adds the metadata of the committed state to an offset that is committed without a batch. */
-  public CommittedOffset withState(CommittedOffset offset) {
+  public CommittedOffset withState(CommittedOffset next) {
     if (!partition.hasState()) {
-      return partition.checkpoint.describe(offset, null, null, -1);
+      return partition.checkpoint.describe(next, null, null, -1);
     }
     var state = partition.checkpoint.described(!partition.isStoppedByState());
-    return partition.checkpoint.describe(offset, state, null, -1);
+    return partition.checkpoint.describe(next, state, null, -1);
   }
 }

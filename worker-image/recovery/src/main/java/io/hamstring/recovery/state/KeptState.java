@@ -13,8 +13,8 @@ import io.hamstring.recovery.partition.PartitionState;
 record KeptState(Object state, String topicId, long offset, ChangelogTail changelog, long since) {
 
   boolean belongsTo(PartitionState partition) {
-    return offset == partition.commits.stateOffset()
-        && topicId.equals(partition.commits.topicId())
+    return offset == partition.offset.stateOffset()
+        && topicId.equals(partition.offset.topicId())
         && partition.checkpoint.foundState().mark().map(mark -> mark.matches(state)).orElse(true);
   }
 }

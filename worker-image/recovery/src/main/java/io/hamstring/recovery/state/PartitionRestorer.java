@@ -116,7 +116,7 @@ final class PartitionRestorer {
       use(proven.get());
       return Optional.empty();
     }
-    var mismatch = new StateMismatch(partition.commits.stateOffset(), found, logged);
+    var mismatch = new StateMismatch(partition.offset.stateOffset(), found, logged);
     boolean isOfEarlierInput =
         mismatch.offset() == 0
             && logged.totals().entries() > 0
@@ -158,8 +158,8 @@ final class PartitionRestorer {
     needsLookBack =
         lookBack > 0
             && partition.checkpoint.hadOffset()
-            && partition.commits.committed() != null
-            && partition.checkpoint.replayLimits().floor() < partition.commits.committed().offset();
+            && partition.offset.committed() != null
+            && partition.checkpoint.replayLimits().floor() < partition.offset.committed().offset();
     if (!needsLookBack) {
       use(partition.checkpoint.latestState());
     }

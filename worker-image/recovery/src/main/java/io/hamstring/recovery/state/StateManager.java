@@ -157,8 +157,8 @@ public final class StateManager {
     return Optional.of(
         new KeptState(
             partition.checkpoint.committedState(),
-            partition.commits.topicId(),
-            partition.commits.stateOffset(),
+            partition.offset.topicId(),
+            partition.offset.stateOffset(),
             gone.changelog.tailIfUpToDate(),
             now));
   }

@@ -140,7 +140,7 @@ final class StateReporter {
   PartitionWait waiting(
       PartitionState partition, WaitCause cause, String detail, PartitionWait previous) {
     var since = previous == null ? context.now() : previous.since();
-    return PartitionWait.of(cause, partition.commits.stateOffset(), detail, since);
+    return PartitionWait.of(cause, partition.offset.stateOffset(), detail, since);
   }
 
   /** Logs a problem once. */

@@ -253,7 +253,7 @@ class TransactionBuilderTest {
     assertThat(open.batches()).hasSize(2);
     transactionBuilder.transactionCommitted(0);
     assertThat(transactionBuilder.isEmpty()).isTrue();
-    assertThat(assignedPartitions.find(FIRST).orElseThrow().commits.committed())
+    assertThat(assignedPartitions.find(FIRST).orElseThrow().offset.committed())
         .isEqualTo(Position.at(31));
   }
 

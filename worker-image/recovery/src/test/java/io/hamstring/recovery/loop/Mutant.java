@@ -79,8 +79,8 @@ enum Mutant {
   THE_CURRENT_POSITION_IS_COMMITTED_AS_START(
       new Edit(
           "partition/PositionCommits",
-          "new CommittedOffset(start,",
-          "new CommittedOffset(partition.position(),")),
+          "offset.with(start.get(),",
+          "offset.with(partition.position(),")),
   THE_CHANGELOG_IS_NOT_WRITTEN(
       StateRestoreTest.class,
       "nextOwnerContinuesTheCounts",
@@ -108,7 +108,7 @@ enum Mutant {
   STATE_IS_NOT_KEPT(
       LookBackTest.class,
       "workerThatJoinsAgainKeepsItsState",
-      new Edit("state/KeptState", "offset == partition.commits.stateOffset()", "offset < 0")),
+      new Edit("state/KeptState", "offset == partition.offset.stateOffset()", "offset < 0")),
   A_REJECTED_RECORD_ENDS_THE_LOOK_BACK(
       LookBackTest.class,
       "rejectedRecordDoesNotCutItOff",

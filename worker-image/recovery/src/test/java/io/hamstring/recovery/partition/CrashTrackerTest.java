@@ -12,14 +12,14 @@ class CrashTrackerTest {
   @Test
   void processingStartsAfterTheStartIsCommitted() {
     var fresh = new CrashTracker("a", () -> "v1", MAX_ATTEMPTS);
-    fresh.continueFrom(OffsetMetadata.NONE, 0, END);
+    fresh.continueFrom(CrashMark.NONE, 0, END);
     assertThat(fresh.mayProcess()).isFalse();
 
-    fresh.committed(fresh.metadataToCommit().orElseThrow());
+    fresh.committed(fresh.markToCommit().orElseThrow());
 
     assertThat(fresh.mayProcess()).isTrue();
     assertThat(fresh.isSuspect()).isFalse();
-    assertThat(fresh.metadataToCommit()).isEmpty();
+    assertThat(fresh.markToCommit()).isEmpty();
   }
 
   @Test
@@ -31,7 +31,7 @@ class CrashTrackerTest {
 
     assertThat(last.hasNoAttemptsLeft()).isTrue();
     assertThat(last.mayProcess()).isTrue();
-    assertThat(last.metadataToCommit()).as("no further try").isEmpty();
+    assertThat(last.markToCommit()).as("no further try").isEmpty();
   }
 
   @Test
@@ -54,51 +54,42 @@ class CrashTrackerTest {
 
   @Test
   void anOwnerThatLeavesHasNotCrashed() {
-    assertThat(started("next", afterCrashes(0).metadataOnRevocation()).followsCrash()).isFalse();
+    assertThat(started("next", afterCrashes(0).markOnRevocation()).followsCrash()).isFalse();
   }
 
   @Test
   void theSuspicionEndsAfterAllRecordsThatTheCrashedWorkerMayHaveProcessed() {
     var suspect = afterCrashes(3);
     suspect.recordsCommitted(49);
-    suspect.committed(suspect.metadataAt(50));
+    suspect.committed(suspect.markAt(50));
     assertThat(suspect.isSuspect()).isTrue();
 
     suspect.recordsCommitted(1);
-    suspect.committed(suspect.metadataAt(51));
+    suspect.committed(suspect.markAt(51));
 
     assertThat(suspect.followsCrash()).isFalse();
     assertThat(suspect.mayProcess()).isTrue();
   }
 
-  @Test
-  void theNextMetadataFollowsTheLatestMetadata() {
-    var crashTracker = started("a", OffsetMetadata.NONE.withTopic("c", "id", 3));
-
-    crashTracker.committed(crashTracker.metadataAt(8).afterPoison(7));
-
-    assertThat(crashTracker.metadataAt(9).encoded())
-        .isEqualTo("cluster=c topic=id of=3 from=8 owner=a");
-  }
-
   /** The owner after workers that crashed as soon as they could process records. */
   private static CrashTracker afterCrashes(int count) {
     return started(
-        "worker-" + count, count == 0 ? OffsetMetadata.NONE : attempt(afterCrashes(count - 1)));
+        "worker-" + count, count == 0 ? CrashMark.NONE : attempt(afterCrashes(count - 1)));
   }
 
-  private static CrashTracker started(String process, OffsetMetadata found) {
+  private static CrashTracker started(String process, CrashMark found) {
     var crashTracker = new CrashTracker(process, () -> "v1", MAX_ATTEMPTS);
     crashTracker.continueFrom(found, 0, END);
-    crashTracker.committed(crashTracker.metadataToCommit().orElseThrow());
+    crashTracker.committed(crashTracker.markToCommit().orElseThrow());
     return crashTracker;
   }
 
-  private static OffsetMetadata attempt(CrashTracker crashTracker) {
+  /** Returns the mark that is committed while the next record is processed. */
+  private static CrashMark attempt(CrashTracker crashTracker) {
     if (crashTracker.isSuspect()) {
       crashTracker.choose();
-      crashTracker.committed(crashTracker.metadataToCommit().orElseThrow());
+      crashTracker.committed(crashTracker.markToCommit().orElseThrow());
     }
-    return crashTracker.stored();
+    return crashTracker.startMark();
   }
 }

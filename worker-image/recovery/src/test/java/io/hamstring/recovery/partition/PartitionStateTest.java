@@ -39,6 +39,17 @@ class PartitionStateTest {
   }
 
   @Test
+  void theNextMetadataFollowsTheLatestMetadata() {
+    partition.continueFrom(Position.at(0), OffsetMetadata.NONE.withTopic("c", "id", 3), 1_000);
+    var latest = partition.commits.metadataAt(8).afterPoison(7);
+
+    partition.offsetCommitted(new CommittedOffset(Position.at(8), latest.encoded()));
+
+    assertThat(partition.commits.metadataAt(9).encoded())
+        .isEqualTo("cluster=c topic=id of=3 from=8 owner=pod_1");
+  }
+
+  @Test
   void noStartIsCommittedWithoutRecords() {
     partition.continueFrom(Position.at(7), OffsetMetadata.NONE, 7);
     partition.stateRestored(null);

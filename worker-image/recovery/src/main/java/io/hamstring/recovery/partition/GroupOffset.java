@@ -1,0 +1,100 @@
+package io.hamstring.recovery.partition;
+
+import io.hamstring.recovery.client.CommittedOffset;
+import io.hamstring.recovery.client.Position;
+import io.hamstring.stage.InputPosition;
+import io.hamstring.stage.Partition;
+import java.util.Optional;
+
+/**
+ * The offset that the group has committed for an assigned partition, with its metadata. Other
+ * packages can only ask it. Used by the loop thread only.
+ */
+public final class GroupOffset {
+
+  private final String group;
+  private final Partition partition;
+
+  private Position committed;
+
+  /** Where a partition without a usable offset starts, until that is committed; otherwise null. */
+  private Position start;
+
+  private OffsetMetadata metadata = OffsetMetadata.NONE;
+
+  /** Describes the offset to the stage; null until that is needed. */
+  private InputPosition inputPosition;
+
+  GroupOffset(String group, Partition partition) {
+    this.group = group;
+    this.partition = partition;
+  }
+
+  void continueFrom(Position found, OffsetMetadata foundMetadata) {
+    committed = found;
+    metadata = foundMetadata;
+  }
+
+  void startAt(Position chosen, OffsetMetadata firstMetadata) {
+    start = chosen;
+    metadata = firstMetadata;
+  }
+
+  void batchCommitted(InFlightBatch batch) {
+    committed = batch.nextPosition();
+  }
+
+  void offsetCommitted(CommittedOffset to) {
+    committed = to.position();
+    metadata = OffsetMetadata.parse(to.metadata());
+    start = null;
+    inputPosition = null;
+  }
+
+  /** Null until the group has an offset that this worker can use. */
+  public Position committed() {
+    return committed;
+  }
+
+  /** Where the partition starts, as long as that is not committed. */
+  Optional<Position> uncommittedStart() {
+    return Optional.ofNullable(start);
+  }
+
+  /** The offset to which the committed state belongs. */
+  public long stateOffset() {
+    return (committed == null ? start : committed).offset();
+  }
+
+  OffsetMetadata metadata() {
+    return metadata;
+  }
+
+  /** The topic ID of the committed offset, or empty if it is unknown. */
+  public String topicId() {
+    return metadata.topicId();
+  }
+
+  /** What the group has committed. The start must be known. */
+  public InputPosition inputPosition() {
+    if (inputPosition == null) {
+      inputPosition = metadata.positionAt(group, partition, stateOffset());
+    }
+    return inputPosition;
+  }
+
+  /** The committed offset as it is. */
+  CommittedOffset stored() {
+    return new CommittedOffset(committed, metadata.encoded());
+  }
+
+  /** Whether a commit of this offset would change nothing. */
+  public boolean isStored(CommittedOffset offset) {
+    return stored().equals(offset);
+  }
+
+  /** An offset that differs from the committed one only in its position and its crash mark. */
+  CommittedOffset with(Position position, CrashMark mark) {
+    return new CommittedOffset(position, metadata.with(mark).encoded());
+  }
+}
