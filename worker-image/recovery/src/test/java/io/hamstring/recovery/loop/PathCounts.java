@@ -27,6 +27,7 @@ public final class PathCounts {
     SLOW_CALL_IS_ASKED_TO_STOP,
     TRIAL_BLOCKS_A_RECORD,
     LIMIT_BLOCKS_A_RECORD,
+    SEND_NEVER_RETURNS,
     STANDBY,
     REWIND
   }

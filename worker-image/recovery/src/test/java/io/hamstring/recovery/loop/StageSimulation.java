@@ -241,6 +241,9 @@ public final class StageSimulation implements SimulatedStage.Programs {
       worker.isOnTrial = false;
       worker.client.hasNewMetadata = true;
     }
+    if (random.nextInt(1_500) == 0) {
+      stage.workers().get(random.nextInt(stage.workers().size())).client.stallsNextSend = true;
+    }
     if (workload.isStateless() && random.nextInt(STEPS_WITH_FAULTS) == 0) {
       stage.restartAround(
           () -> rewind(new Partition(SimulatedKafka.TOPIC, random.nextInt(PARTITIONS))));
@@ -293,6 +296,7 @@ public final class StageSimulation implements SimulatedStage.Programs {
             ? CorePath.FREED_RECORD_IS_READ_AGAIN
             : CorePath.QUEUE_IS_CUT_FOR_MEMORY);
     worker.client.repeatedReads = 0;
+    paths.countIf(worker.client.stalledSends > 0, CorePath.SEND_NEVER_RETURNS);
     var partitions = worker.processingLoop.partitions();
     for (var partition : partitions.all()) {
       boolean isDraining = TestPartitions.phase(partition) == PartitionPhase.DRAINING;

@@ -53,6 +53,12 @@ public final class SimulatedClientFactory implements ClientFactory {
   /** Whether the metadata has changed since the offsets were last read. */
   public boolean hasNewMetadata;
 
+  /** Whether Kafka's client never returns from the next send, so that only our limit ends it. */
+  public boolean stallsNextSend;
+
+  /** How many sends have not returned. */
+  public int stalledSends;
+
   boolean waitedForRecords;
 
   SimulatedClientFactory(SimulatedKafka kafka, Incarnation incarnation, List<String> inputs) {
@@ -71,6 +77,7 @@ public final class SimulatedClientFactory implements ClientFactory {
   public void stopFaults() {
     faults = Faults.NONE;
     cutOff = false;
+    stallsNextSend = false;
   }
 
   /** Disconnects the worker from all brokers, or connects it again. */
@@ -195,6 +202,13 @@ public final class SimulatedClientFactory implements ClientFactory {
     if (happens(faults.fencedProducer())) {
       kafka.transactions.init(incarnation.transactionalId());
     }
+  }
+
+  boolean takeStalledSend() {
+    boolean stalls = stallsNextSend;
+    stallsNextSend = false;
+    stalledSends += stalls ? 1 : 0;
+    return stalls;
   }
 
   boolean losesCommitResponse() {

@@ -12,11 +12,18 @@ import io.hamstring.stage.OutputRecord;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** A transactional producer. */
 final class SimulatedProducer implements ProducerClient {
+
+  /** The timeouts {@code message} and {@code transactionApi} together. */
+  private static final Duration SEND_LIMIT = Duration.ofSeconds(35);
+
+  private static final String STALLED = "a send has not returned";
 
   private final SimulatedClientFactory client;
   private final SimulatedKafka kafka;
@@ -24,6 +31,7 @@ final class SimulatedProducer implements ProducerClient {
   private final int epoch;
   private final Map<Partition, Long> firstOffsets = new HashMap<>();
   private boolean commitInDoubt;
+  private boolean isStalled;
   private long bytes;
   private long start;
   private KafkaCallException undelivered;
@@ -39,6 +47,7 @@ final class SimulatedProducer implements ProducerClient {
   public void beginTransaction() {
     CommitInvariants.check(
         !commitInDoubt, "a producer with an unknown commit result is used again");
+    CommitInvariants.check(!isStalled, "a producer whose send has not returned is used again");
     bytes = 0;
     firstOffsets.clear();
     start = kafka.now();
@@ -76,11 +85,33 @@ final class SimulatedProducer implements ProducerClient {
       undelivered = first(timedOut());
       return;
     }
+    if (client.takeStalledSend()) {
+      throw stall(partition, record);
+    }
     long offset = kafka.transactions.send(id, epoch, partition, record);
     firstOffsets.merge(
         partition,
         offset,
         (first, later) -> first == TransactionAdmin.UNACKNOWLEDGED ? later : first);
+  }
+
+  /** The client never answers, so the record may be in any partition of its topic, or in none. */
+  private KafkaCallException stall(Partition partition, OutputRecord record) {
+    if (kafka.random.nextBoolean()) {
+      kafka.transactions.send(id, epoch, partition, record);
+    }
+    isStalled = true;
+    var topics = new HashSet<>(Set.of(record.topic()));
+    firstOffsets.keySet().forEach(written -> topics.add(written.topic()));
+    kafka
+        .topics
+        .partitions(topics)
+        .forEach(unknown -> firstOffsets.putIfAbsent(unknown, TransactionAdmin.UNACKNOWLEDGED));
+    for (long end = kafka.now() + SEND_LIMIT.toNanos(); kafka.now() < end; ) {
+      kafka.advanceTime(Duration.ofMillis(100));
+      kafka.runOtherActivity();
+    }
+    return new KafkaCallException(FailureKind.TRANSPORT_LOST, STALLED, null);
   }
 
   private static KafkaCallException timedOut() {
@@ -139,6 +170,9 @@ final class SimulatedProducer implements ProducerClient {
     CommitInvariants.check(
         !commitInDoubt, "a transaction is aborted although its commit was not answered");
     kafka.runOtherActivity();
+    if (isStalled) {
+      throw new KafkaCallException(FailureKind.PRODUCER_LOST, STALLED, null);
+    }
     if (client.isCutOff()) {
       throw new KafkaCallException(FailureKind.PRODUCER_LOST, "the abort was not answered", null);
     }
