@@ -36,6 +36,8 @@ public record WorkerProblem(Kind kind, String detail, Instant since) {
      * off, the brokers are down, or it only waits for a rebalance.
      */
     NO_BROKER_ANSWERS,
+    /** Several fetches in a row from one broker have timed out, although it accepts connections. */
+    FETCHES_TIME_OUT,
     /**
      * The worker writes nothing, because its last transaction may still be open in a partition, and
      * it cannot tell which marker would be right.
