@@ -15,10 +15,12 @@ import io.hamstring.operator.kafka.TopicProvisioner.TopicFailure.Operation;
 import io.hamstring.operator.kafka.TopicWarning;
 import io.hamstring.operator.spec.RequiredTopic;
 import io.hamstring.operator.telemetry.ClusterConnectivity;
+import io.hamstring.operator.telemetry.CommitMetadata;
 import io.hamstring.operator.telemetry.FencingStatus;
 import io.hamstring.operator.telemetry.GroupMembers;
 import io.hamstring.operator.telemetry.GroupMembers.GroupMember;
 import io.hamstring.operator.telemetry.MaybeUnknownLong;
+import io.hamstring.operator.telemetry.OffsetOrigins;
 import io.hamstring.operator.telemetry.Partition;
 import io.hamstring.operator.telemetry.PartitionOffsets;
 import io.hamstring.operator.telemetry.SharedName;
@@ -57,6 +59,7 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 
 /**
  * One poll of a Kafka cluster. It uses a few batched requests, so its cost depends on the number of
@@ -288,6 +291,7 @@ final class ClusterPoll {
           connectivity,
           stage.offsetReset(),
           new TreeMap<>(),
+          OffsetOrigins.UNKNOWN,
           new TreeMap<>(),
           List.of(),
           GroupMembers.unknown(connectivity.detail()),
@@ -309,6 +313,7 @@ final class ClusterPoll {
             : new ClusterConnectivity(ClusterConnectivity.State.INCOMPATIBLE, problem),
         stage.offsetReset(),
         offsets,
+        originsOf(stage),
         topicProblems(stage),
         missingPermissions(stage),
         membersOf(stage.group()),
@@ -350,6 +355,38 @@ final class ClusterPoll {
                         lastStableOffsets.numberOf(partition, ListOffsetsResultInfo::offset),
                         logEnds.numberOf(partition, ListOffsetsResultInfo::offset))));
     return offsets;
+  }
+
+  /** Kafka leaves out the offsets of a topic that the operator may not describe. */
+  private OffsetOrigins originsOf(StagePollConfig stage) {
+    var group = stage.group();
+    if (committed.failureOf(group).isPresent() && !isMissing(committed, group)
+        || stage.inputs().stream()
+            .flatMap(topic -> topics.failureOf(topic).stream())
+            .anyMatch(AdminErrorClassifier::isNotAuthorized)) {
+      return OffsetOrigins.UNKNOWN;
+    }
+    var topicIds = new HashMap<String, String>();
+    stage.inputs().stream()
+        .flatMap(topic -> topics.of(topic).stream())
+        .filter(topic -> topic.topicId() != null && !Uuid.ZERO_UUID.equals(topic.topicId()))
+        .forEach(topic -> topicIds.put(topic.name(), topic.topicId().toString()));
+    var metadata = new HashMap<Partition, CommitMetadata>();
+    // Most partitions have equal values, and the latest poll of each stage stays in memory.
+    var shared = new HashMap<CommitMetadata, CommitMetadata>();
+    committed
+        .of(group)
+        .orElse(Map.of())
+        .forEach(
+            (partition, offset) -> {
+              if (offset != null && stage.inputs().contains(partition.topic())) {
+                metadata.put(
+                    new Partition(partition.topic(), partition.partition()),
+                    shared.computeIfAbsent(
+                        CommitMetadata.parse(offset.metadata()), first -> first));
+              }
+            });
+    return new OffsetOrigins(clusterId, topicIds, metadata);
   }
 
   private MaybeUnknownLong committedOffset(String group, TopicPartition partition) {

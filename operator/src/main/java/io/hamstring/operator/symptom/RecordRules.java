@@ -11,14 +11,13 @@ import io.hamstring.contract.report.WorkerReport.PartitionReport;
 import io.hamstring.operator.telemetry.ContainerEnd;
 import io.hamstring.operator.telemetry.Partition;
 import io.hamstring.operator.telemetry.WorkerObservation;
-import io.hamstring.operator.telemetry.WorkerRecovery;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Symptoms of records that a stage lost, rejects or cannot process. */
+/** Symptoms of records that a stage rejects or cannot process. */
 final class RecordRules {
 
   /** Fewer invalid records are normal. */
@@ -28,31 +27,6 @@ final class RecordRules {
   private static final int MIN_RECORDS = 100;
 
   private RecordRules() {}
-
-  static ObservedCondition dataLoss(StageEvidence evidence) {
-    return DatabaseRules.lostDeliveries(evidence).orElseGet(() -> lossInKafka(evidence));
-  }
-
-  private static ObservedCondition lossInKafka(StageEvidence evidence) {
-    var losses =
-        evidence.recoveriesWithin(evidence.thresholds().recordWindow(), FailureKind.OFFSETS_LOST);
-    if (losses.isEmpty()) {
-      return OffsetRules.vanishedOffsets(evidence)
-          .or(() -> OffsetRules.deletedBeforeFirstRead(evidence))
-          .orElseGet(() -> evidence.healthyIfAllReported(SymptomType.DATA_LOSS));
-    }
-    var latest = losses.stream().max(Comparator.comparing(WorkerRecovery::startedAt)).orElseThrow();
-    return evidence.alert(
-        ProblemReason.OFFSETS_LOST,
-        losses.size(),
-        "stage %s: %s reported at %s that the log no longer contains the next records to read%s%s;"
-            + " these records are lost to this stage. Compare the topic's retention with the lag,"
-            + " and check whether the topic was deleted or had an unclean leader election",
-        latest.pod(),
-        latest.startedAt(),
-        latest.detail() == null ? "" : " (" + latest.detail() + ")",
-        losses.size() == 1 ? "" : "; " + losses.size() + " times in total");
-  }
 
   static ObservedCondition deadLetterUnavailable(StageEvidence evidence) {
     var waiting = evidence.partitionsWaitingFor(SymptomType.DEAD_LETTER_UNAVAILABLE);

@@ -41,7 +41,7 @@ public final class SymptomEvaluator {
           entry(SymptomType.WRITES_DELAYED, KafkaRules::writesDelayed),
           entry(SymptomType.RETENTION_RISK, RetentionRules::retentionRisk),
           entry(SymptomType.BLOCKED_BY_TRANSACTION, ProgressRules::blockedByTransaction),
-          entry(SymptomType.DATA_LOSS, RecordRules::dataLoss),
+          entry(SymptomType.DATA_LOSS, DataLossRules::dataLoss),
           entry(SymptomType.DEAD_LETTER_UNAVAILABLE, RecordRules::deadLetterUnavailable),
           entry(SymptomType.POISON_RECORDS, RecordRules::poisonRecords),
           entry(SymptomType.RECORDS_REJECTED, RecordRules::recordsRejected),
@@ -92,8 +92,7 @@ public final class SymptomEvaluator {
     if (window.latest().lag().isComplete()) {
       conditions.replaceAll((type, unknown) -> type.healthy());
     }
-    OffsetRules.vanishedOffsets(evidence)
-        .or(() -> OffsetRules.deletedWhileStopped(evidence))
+    DataLossRules.whileStopped(evidence)
         .ifPresent(loss -> conditions.put(SymptomType.DATA_LOSS, loss));
     RetentionRules.anyRisk(evidence)
         .ifPresent(risk -> conditions.put(SymptomType.RETENTION_RISK, risk));

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * @param countersByProcess the last reported counters of each worker process
  * @param recoveries recoveries of all workers, including those that no longer exist
  * @param newestRecovery the newest recovery, however old, or null
+ * @param needsChangelog whether the stage is known to have a store that no look-back refills
  */
 public record ObservationWindow(
     Instant startedAt,
@@ -31,6 +32,8 @@ public record ObservationWindow(
     WorkerRecovery newestRecovery,
     CommitProgress commits,
     OffsetHistory offsets,
+    KafkaHistory kafka,
+    boolean needsChangelog,
     MembershipHistory memberships,
     BacklogHistory backlog) {
 
@@ -55,6 +58,8 @@ public record ObservationWindow(
             null,
             CommitProgress.of(memory),
             OffsetHistory.of(memory),
+            KafkaHistory.of(memory),
+            memory.needsChangelog(),
             MembershipHistory.of(memory),
             BacklogHistory.EMPTY)
         .plus(span, observation);
@@ -100,6 +105,8 @@ public record ObservationWindow(
             .orElse(null),
         commits.plus(earlier, current),
         offsets.plus(observation),
+        kafka.plus(current),
+        observation.origins().needsChangelog().orElse(needsChangelog),
         memberships.plus(earlier, completed, recent, span),
         backlog.plus(observation));
   }
@@ -156,6 +163,8 @@ public record ObservationWindow(
         newestRecovery,
         commits.withoutWorkers(),
         offsets,
+        kafka,
+        needsChangelog,
         memberships,
         BacklogHistory.EMPTY);
   }
@@ -223,7 +232,9 @@ public record ObservationWindow(
             offsets.unusedSince(),
             offsets.unusedSince() == null ? null : offsets.id(),
             commits.stallToPersist(latest.at()),
-            Map.of())
+            Map.of(),
+            kafka.toPersist(latest),
+            needsChangelog)
         .with(memberships.losses());
   }
 

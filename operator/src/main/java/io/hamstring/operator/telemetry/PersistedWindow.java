@@ -19,6 +19,8 @@ import java.util.Map;
  * @param offsetsId identifies the unused offsets, or null
  * @param stall the partition that has waited longest, or null if none has waited for long
  * @param lossDetails by entry of {@code losses}; earlier releases have stored none
+ * @param offsets where the group has had offsets, or null
+ * @param needsChangelog whether the stage is known to have a store that no look-back refills
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record PersistedWindow(
@@ -28,7 +30,9 @@ public record PersistedWindow(
     Instant unusedSince,
     String offsetsId,
     Stall stall,
-    Map<String, LossDetail> lossDetails) {
+    Map<String, LossDetail> lossDetails,
+    Offsets offsets,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean needsChangelog) {
 
   /** A few incidents in a stage with many workers must not fill the status. */
   private static final int MAX_LOSSES = 100;
@@ -45,6 +49,14 @@ public record PersistedWindow(
   /** A partition whose records wait, and whose committed offset has not moved since. */
   public record Stall(String topic, int partition, long committed, Instant since) {}
 
+  /**
+   * @param id the {@link StageRetention#offsetsId}
+   * @param cluster the ID of the Kafka cluster
+   * @param sum null while the stage has workers
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record Offsets(String id, String cluster, ReachedOffset sum) {}
+
   public static final PersistedWindow EMPTY = new PersistedWindow(null, List.of(), null);
 
   public PersistedWindow {
@@ -53,13 +65,18 @@ public record PersistedWindow(
   }
 
   public PersistedWindow(Instant noCommitSince, List<String> losses, Long committedSum) {
-    this(noCommitSince, losses, committedSum, null, null, null, null);
+    this(noCommitSince, losses, committedSum, null, null, null, null, null, false);
   }
 
   /** Whether there is nothing to remember. */
   @JsonIgnore
   public boolean isEmpty() {
-    return noCommitSince == null && losses.isEmpty() && unusedSince == null && stall == null;
+    return noCommitSince == null
+        && losses.isEmpty()
+        && unusedSince == null
+        && stall == null
+        && offsets == null
+        && !needsChangelog;
   }
 
   /** The same with the losses of the latest incidents only. */
@@ -91,7 +108,9 @@ public record PersistedWindow(
         unusedSince,
         offsetsId,
         stall,
-        details);
+        details,
+        offsets,
+        needsChangelog);
   }
 
   List<MembershipLoss> readLosses() {

@@ -32,6 +32,7 @@ public record StageObservation(
     ClusterConnectivity cluster,
     OffsetReset offsetReset,
     SortedMap<Partition, PartitionOffsets> partitions,
+    OffsetOrigins origins,
     SortedMap<String, TopicProblem> topicProblems,
     List<String> missingPermissions,
     GroupMembers group,
@@ -49,6 +50,7 @@ public record StageObservation(
         cluster,
         offsetReset,
         partitions,
+        origins,
         topicProblems,
         missingPermissions,
         group,
@@ -64,6 +66,10 @@ public record StageObservation(
   Map<String, WorkerObservation> workersByPod() {
     return workers.stream()
         .collect(Collectors.toMap(WorkerObservation::pod, worker -> worker, (a, b) -> a));
+  }
+
+  boolean hasStartedWorker() {
+    return workers.stream().anyMatch(WorkerObservation::hasStarted);
   }
 
   /** The last reports of all workers that have ever answered. */

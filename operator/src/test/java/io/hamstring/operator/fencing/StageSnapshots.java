@@ -11,6 +11,7 @@ import io.hamstring.operator.telemetry.FencingStatus;
 import io.hamstring.operator.telemetry.GroupMembers;
 import io.hamstring.operator.telemetry.GroupMembers.GroupMember;
 import io.hamstring.operator.telemetry.MaybeUnknownLong;
+import io.hamstring.operator.telemetry.OffsetOrigins;
 import io.hamstring.operator.telemetry.Partition;
 import io.hamstring.operator.telemetry.PartitionOffsets;
 import io.hamstring.operator.telemetry.PipelineKey;
@@ -260,6 +261,7 @@ final class StageSnapshots {
             ClusterConnectivity.REACHABLE,
             OffsetReset.EARLIEST,
             partitions,
+            OffsetOrigins.UNKNOWN,
             new TreeMap<>(),
             List.of(),
             groupKnown ? GroupMembers.of(members) : GroupMembers.unknown("no answer in time"),

@@ -2,6 +2,8 @@ package io.hamstring.operator.symptom;
 
 import static io.hamstring.operator.telemetry.StageObservations.T0;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.hamstring.operator.spec.Mappers;
 import io.hamstring.operator.spec.Pipeline.AlertSettings;
 import io.hamstring.operator.symptom.SymptomEvaluator.MonitoredStage;
 import io.hamstring.operator.telemetry.ObservationWindow;
@@ -14,6 +16,8 @@ import java.util.Map;
 
 /** Observes a stage for tests, and evaluates its symptoms with the default thresholds. */
 final class ObservedStage {
+
+  private static final ObjectMapper JSON = Mappers.acrossReleases().build();
 
   private final SymptomThresholds thresholds;
   private final MonitoredStage stage;
@@ -89,7 +93,7 @@ final class ObservedStage {
   }
 
   void restartOperator() {
-    memory = window.toPersistedWindow();
+    memory = JSON.convertValue(JSON.valueToTree(window.toPersistedWindow()), PersistedWindow.class);
     window = null;
   }
 }

@@ -130,6 +130,7 @@ class ObservationWindowTest {
             ClusterConnectivity.REACHABLE,
             OffsetReset.LATEST,
             StageObservations.at(0).partition(0, 5, 5).partition(1, -1, 50).build().partitions(),
+            OffsetOrigins.UNKNOWN,
             new TreeMap<>(),
             List.of(),
             GroupMembers.of(List.of()),

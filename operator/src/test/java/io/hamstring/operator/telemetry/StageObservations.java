@@ -39,6 +39,7 @@ public final class StageObservations {
   private final List<SharedName> sharedNames = new ArrayList<>();
   private StageChangelogs changelogs = StageChangelogs.NOTHING_FOUND;
   private StageRetention retention = StageRetention.UNKNOWN;
+  private OffsetOrigins origins = OffsetOrigins.UNKNOWN;
   private ClusterConnectivity cluster = ClusterConnectivity.REACHABLE;
   private StageTransactions transactions = StageTransactions.NONE;
   private FencingStatus fencing = FencingStatus.NOTHING_FOUND;
@@ -53,6 +54,11 @@ public final class StageObservations {
 
   public StageObservations retention(StageRetention known) {
     retention = known;
+    return this;
+  }
+
+  public StageObservations origins(OffsetOrigins found) {
+    origins = found;
     return this;
   }
 
@@ -78,6 +84,14 @@ public final class StageObservations {
             MaybeUnknownLong.of(start),
             MaybeUnknownLong.of(end),
             MaybeUnknownLong.of(end)));
+    return this;
+  }
+
+  public StageObservations withoutLeader(int number, long committed) {
+    var nothing = MaybeUnknownLong.unknown("no leader");
+    partitions.put(
+        new Partition("in", number),
+        new PartitionOffsets(MaybeUnknownLong.of(committed), nothing, nothing, nothing));
     return this;
   }
 
@@ -165,6 +179,7 @@ public final class StageObservations {
         cluster,
         OffsetReset.EARLIEST,
         partitions,
+        origins,
         problems,
         refusals,
         GroupMembers.of(members),

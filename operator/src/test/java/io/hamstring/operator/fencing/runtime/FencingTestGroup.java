@@ -22,6 +22,7 @@ import io.hamstring.operator.telemetry.FencingStatus;
 import io.hamstring.operator.telemetry.GroupMembers;
 import io.hamstring.operator.telemetry.GroupMembers.GroupMember;
 import io.hamstring.operator.telemetry.MaybeUnknownLong;
+import io.hamstring.operator.telemetry.OffsetOrigins;
 import io.hamstring.operator.telemetry.Partition;
 import io.hamstring.operator.telemetry.PartitionOffsets;
 import io.hamstring.operator.telemetry.PipelineKey;
@@ -281,6 +282,7 @@ final class FencingTestGroup implements AutoCloseable {
                     partitionOffsets,
                     new Partition(input(), 1),
                     partitionOffsets)),
+            OffsetOrigins.UNKNOWN,
             new TreeMap<>(),
             List.of(),
             members(description),

@@ -15,6 +15,10 @@ public enum ReportPhrase {
   WEBHOOK("the webhook at "),
   WEBHOOK_SETTING("config.webhook."),
   MISSING_MARKER("follow TransactionMarkerMissing in the runbook"),
+  /** A partition continues at the end of a truncated log, which may have new records already. */
+  LOG_END("the log ends there"),
+  /** A partition continues where a truncated log differs from what it has read. */
+  LOG_DIVERGENCE("the log was truncated there"),
   /** Written by the stage API and {@code sidecar.py}, which cannot use this class. */
   NO_OUTPUT_TOPIC("the stage has no output topic"),
   /** Python's own text for the exception. */

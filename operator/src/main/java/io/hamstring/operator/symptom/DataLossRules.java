@@ -1,0 +1,128 @@
+package io.hamstring.operator.symptom;
+
+import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.report.ReportPhrase;
+import io.hamstring.operator.telemetry.HistoryLoss;
+import io.hamstring.operator.telemetry.WorkerRecovery;
+import java.util.Comparator;
+import java.util.Optional;
+
+/** Chooses the cause of {@code DataLoss}, and describes a history that Kafka has lost. */
+final class DataLossRules {
+
+  private DataLossRules() {}
+
+  /** A worker takes another cluster for recreated topics, but knows more about a truncated log. */
+  static ObservedCondition dataLoss(StageEvidence evidence) {
+    var recent = evidence.window().kafka().loss().filter(loss -> isRecent(evidence, loss));
+    return DatabaseRules.lostDeliveries(evidence)
+        .or(
+            () ->
+                recent
+                    .filter(loss -> loss.kind() == HistoryLoss.Kind.CLUSTER_REPLACED)
+                    .map(loss -> alertOf(evidence, loss)))
+        .or(() -> reportedByWorkers(evidence))
+        .or(() -> recent.map(loss -> alertOf(evidence, loss)))
+        .or(() -> OffsetRules.vanishedOffsets(evidence))
+        .or(() -> OffsetRules.deletedBeforeFirstRead(evidence))
+        .orElseGet(() -> evidence.healthyIfAllReported(SymptomType.DATA_LOSS));
+  }
+
+  /** A stopped stage keeps a lost history for as long as a person can still choose its offsets. */
+  static Optional<ObservedCondition> whileStopped(StageEvidence evidence) {
+    return evidence
+        .window()
+        .kafka()
+        .loss()
+        .filter(loss -> loss.isUntouched() || isRecent(evidence, loss))
+        .map(loss -> alertOf(evidence, loss))
+        .or(() -> OffsetRules.vanishedOffsets(evidence))
+        .or(() -> OffsetRules.deletedWhileStopped(evidence));
+  }
+
+  private static boolean isRecent(StageEvidence evidence, HistoryLoss loss) {
+    return !evidence.hasLasted(loss.at(), evidence.thresholds().recordWindow());
+  }
+
+  private static ObservedCondition alertOf(StageEvidence evidence, HistoryLoss loss) {
+    return switch (loss.kind()) {
+      case CLUSTER_REPLACED ->
+          evidence.alert(
+              ProblemReason.CLUSTER_REPLACED,
+              1,
+              "stage %s: the Kafka cluster at its address has the ID %s instead of %s, and lacks"
+                  + " the group's offsets%s; its state and its unread records may be gone too."
+                  + " Check that the address leads to the right cluster, and see ClusterReplaced"
+                  + " in the runbook",
+              loss.clusterId(),
+              loss.formerClusterId(),
+              loss.falls().isEmpty() ? "" : " (" + formerOffsets(loss) + ")");
+      case LOG_TRUNCATED ->
+          evidence.alert(
+              ProblemReason.LOG_TRUNCATED,
+              loss.falls().size(),
+              "stage %s: the log ends before the offset that the stage had reached (%s), so Kafka"
+                  + " was restored or has lost records. Start the workers before the producers, so"
+                  + " that they skip no new record, and see LogTruncated in the runbook",
+              falls(loss));
+      case OFFSETS_WENT_BACK ->
+          evidence.alert(
+              ProblemReason.OFFSETS_WENT_BACK,
+              loss.falls().size(),
+              "stage %s: the committed offsets went back while it had no workers (%s), so Kafka"
+                  + " was restored or has lost commits, and results can repeat. Check whether the"
+                  + " output still has them, and see OffsetsWentBack in the runbook",
+              falls(loss));
+    };
+  }
+
+  private static String formerOffsets(HistoryLoss loss) {
+    return StageEvidence.listed(
+        loss.falls().stream().map(fall -> fall.former() + " in " + fall.place()).toList());
+  }
+
+  private static String falls(HistoryLoss loss) {
+    return StageEvidence.listed(
+        loss.falls().stream()
+            .map(
+                fall ->
+                    "%s at %d instead of %d".formatted(fall.place(), fall.found(), fall.former()))
+            .toList());
+  }
+
+  /** Of several losses, the message has the latest one whose records can still be read. */
+  private static Optional<ObservedCondition> reportedByWorkers(StageEvidence evidence) {
+    var losses =
+        evidence.recoveriesWithin(evidence.thresholds().recordWindow(), FailureKind.OFFSETS_LOST);
+    return losses.stream()
+        .max(
+            Comparator.comparing((WorkerRecovery loss) -> ReportPhrase.LOG_END.isIn(loss.detail()))
+                .thenComparing(WorkerRecovery::startedAt))
+        .map(
+            shown ->
+                evidence.alert(
+                    ProblemReason.OFFSETS_LOST,
+                    losses.size(),
+                    "stage %s: %s reported at %s that the log no longer contains the next records"
+                        + " to read%s%s"
+                        + effectAndAction(shown.detail()),
+                    shown.pod(),
+                    shown.startedAt(),
+                    shown.detail() == null ? "" : " (" + shown.detail() + ")",
+                    losses.size() == 1 ? "" : "; " + losses.size() + " times in total"));
+  }
+
+  private static String effectAndAction(String detail) {
+    if (ReportPhrase.LOG_END.isIn(detail)) {
+      return ". New records may have been skipped. To process them, add a fromTime request with the"
+          + " time of the truncation, which repeats the stage's results since then and clears its"
+          + " state; see OffsetsLost in the runbook";
+    }
+    if (ReportPhrase.LOG_DIVERGENCE.isIn(detail)) {
+      return ". The stage has skipped nothing there, but has results of records that Kafka no"
+          + " longer has. Check for an unclean leader election, and see OffsetsLost in the runbook";
+    }
+    return "; these records are lost to this stage. Compare the topic's retention with the lag,"
+        + " and check whether the topic was deleted or had an unclean leader election";
+  }
+}

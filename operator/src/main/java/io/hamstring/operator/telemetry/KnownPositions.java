@@ -1,0 +1,91 @@
+package io.hamstring.operator.telemetry;
+
+import io.hamstring.operator.telemetry.HistoryLoss.Fall;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.ToLongFunction;
+
+/**
+ * The offsets that a stage has reached in one Kafka cluster. Immutable.
+ *
+ * @param byPlace by the name of the partition; after a restart of the operator only their sum
+ */
+record KnownPositions(Map<String, ReachedOffset> byPlace) {
+
+  static final KnownPositions NONE = new KnownPositions(Map.of());
+
+  private static final String ALL = "all partitions together";
+
+  /** {@code sum} may be null. */
+  static KnownPositions ofSum(ReachedOffset sum) {
+    return sum == null ? NONE : new KnownPositions(Map.of(ALL, sum));
+  }
+
+  ReachedOffset sum() {
+    return isSum() ? byPlace.get(ALL) : ReachedOffset.sumOf(byPlace.values());
+  }
+
+  private boolean isSum() {
+    return byPlace.containsKey(ALL);
+  }
+
+  /** The positions of a poll, in the order of the partitions, for the places that are known. */
+  Map<String, GroupPosition> comparableIn(StageObservation poll) {
+    var found = positionsIn(poll);
+    if (isSum()) {
+      return Map.of(ALL, GroupPosition.sumOf(found.values()));
+    }
+    found.keySet().retainAll(byPlace.keySet());
+    return found;
+  }
+
+  private static Map<String, GroupPosition> positionsIn(StageObservation poll) {
+    var found = new LinkedHashMap<String, GroupPosition>();
+    poll.partitions()
+        .keySet()
+        .forEach(one -> found.put(one.toString(), GroupPosition.of(poll, one)));
+    return found;
+  }
+
+  /** The places whose position fulfills the condition, with their {@code number} now. */
+  List<Fall> falls(
+      Map<String, GroupPosition> found,
+      BiPredicate<GroupPosition, ReachedOffset> condition,
+      ToLongFunction<GroupPosition> number) {
+    return found.entrySet().stream()
+        .filter(one -> condition.test(one.getValue(), byPlace.get(one.getKey())))
+        .map(
+            one ->
+                new Fall(
+                    one.getKey(),
+                    byPlace.get(one.getKey()).offset(),
+                    number.applyAsLong(one.getValue())))
+        .toList();
+  }
+
+  /**
+   * The positions of a poll. The former ones stay where the poll has no log, as while a restored
+   * broker starts.
+   *
+   * @param undecided further places that keep their former position
+   */
+  KnownPositions after(StageObservation poll, Set<String> undecided) {
+    var found = positionsIn(poll);
+    var mayLackTopics = found.isEmpty() || !poll.topicProblems().isEmpty();
+    if (isSum()) {
+      var isIncomplete = !GroupPosition.sumOf(found.values()).logEnd().isKnown();
+      return isIncomplete || undecided.contains(ALL) ? this : NONE.after(poll, Set.of());
+    }
+    var next = new LinkedHashMap<>(mayLackTopics ? byPlace : Map.of());
+    found.forEach(
+        (place, position) -> {
+          var stays = undecided.contains(place) || !position.logEnd().isKnown();
+          next.put(
+              place, stays ? byPlace.getOrDefault(place, position.reached()) : position.reached());
+        });
+    return new KnownPositions(next);
+  }
+}
