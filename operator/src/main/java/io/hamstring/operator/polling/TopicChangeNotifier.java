@@ -17,7 +17,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Notifies each pipeline of what happened to its topics. One poll at a time uses it. */
+/**
+ * Notifies each pipeline of what happened to its topics and offsets. One poll at a time uses it.
+ */
 final class TopicChangeNotifier {
 
   private static final int MAX_NAMES = 3;
@@ -71,6 +73,7 @@ final class TopicChangeNotifier {
     var current = new HashSet<Notification>();
     for (var pipeline : pipelines) {
       pipeline.stageKeys().stream().flatMap(this::emptyStores).forEach(current::add);
+      pipeline.stageKeys().stream().flatMap(this::copiedOffsets).forEach(current::add);
       var ownChangelogs =
           pipeline.stageKeys().stream()
               .flatMap(stage -> changelogs.namesOf(stage).stream())
@@ -114,6 +117,25 @@ final class TopicChangeNotifier {
                             loss.partition(),
                             loss.at(),
                             loss.detail())));
+  }
+
+  /** An exact move and a failover look the same, so this has no condition. */
+  private Stream<Notification> copiedOffsets(StageKey stage) {
+    return store.of(stage).stream()
+        .flatMap(
+            window ->
+                window.kafka().copy().stream()
+                    .filter(copy -> copy.seenAt().plus(RECENT).isAfter(window.latest().at())))
+        .map(
+            copy ->
+                new Notification(
+                    stage.pipeline(),
+                    "OffsetsFromAnotherCluster",
+                    ("stage %s: its offsets in the Kafka cluster %s come from the cluster %s, so"
+                            + " records are processed again unless the copy was complete. After a"
+                            + " failover, check its results for duplicates, and see"
+                            + " OffsetsFromAnotherCluster in the runbook")
+                        .formatted(stage.stage(), copy.clusterId(), copy.formerClusterId())));
   }
 
   private static String names(List<TopicWarning> warnings) {
