@@ -165,6 +165,10 @@ public record Replay(
     return with(new Extent(records, moves, withoutBody()));
   }
 
+  Replay withMoreRecords(long more) {
+    return with(new Extent(records() + more, moves(), withoutBody()));
+  }
+
   private Replay with(Extent other) {
     return new Replay(stage, id, action, fingerprint, phase, since, message, isIdReused, other);
   }

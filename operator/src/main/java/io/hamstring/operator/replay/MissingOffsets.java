@@ -1,0 +1,73 @@
+package io.hamstring.operator.replay;
+
+import io.hamstring.operator.spec.ReplayRequest.Action;
+import io.hamstring.operator.telemetry.CommitMetadata;
+import io.hamstring.operator.telemetry.Partition;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Says where a request lets a stage begin in partitions without an offset, and how many records it
+ * reads there. The stage may have processed all of them before its offsets were lost.
+ *
+ * @param committed the group's offsets
+ */
+record MissingOffsets(Map<Partition, StageGroup.Offset> committed) {
+
+  private static final Set<Action> MOVING =
+      Set.of(Action.FROM_BEGINNING, Action.FROM_TIME, Action.FROM_OFFSETS);
+
+  private static final int MAX_NAMED = 3;
+
+  /** The replay, whose records reach to the end of the log in these partitions. */
+  Replay counted(Replay replay, StageGroup group) {
+    var starts = startsOf(replay);
+    if (starts.isEmpty()) {
+      return replay;
+    }
+    var logs =
+        group.logs(starts.stream().map(move -> move.partition().topic()).distinct().toList());
+    return replay.withMoreRecords(
+        starts.stream()
+            .mapToLong(move -> logs.get(move.partition()).end() - Math.max(move.from(), move.to()))
+            .filter(records -> records > 0)
+            .sum());
+  }
+
+  /** Words that follow the {@link ReplayEffect}; empty if each partition has an offset. */
+  String describe(Replay replay) {
+    var starts = startsOf(replay);
+    if (starts.isEmpty()) {
+      return "";
+    }
+    var isHeldBack =
+        replay.action() == Action.FROM_TIME
+            && starts.stream().anyMatch(move -> move.to() == move.from());
+    return "; without an offset of its workers, the stage begins at "
+        + starts.stream()
+            .limit(MAX_NAMED)
+            .map(move -> "offset " + move.to() + " of " + move.partition())
+            .collect(Collectors.joining(", "))
+        + (starts.size() > MAX_NAMED ? " and " + (starts.size() - MAX_NAMED) + " more" : "")
+        + (isHeldBack
+            ? "; fromTime skips no record, so to do that, use kafka-consumer-groups.sh --reset-offsets"
+            : "");
+  }
+
+  private List<Replay.Move> startsOf(Replay replay) {
+    return MOVING.contains(replay.action())
+        ? replay.moves().stream().filter(move -> hadNoOffset(move.partition(), replay)).toList()
+        : List.of();
+  }
+
+  /** An interrupted operator may have committed the request's offset already. */
+  private boolean hadNoOffset(Partition partition, Replay replay) {
+    if (!committed.containsKey(partition)) {
+      return true;
+    }
+    var metadata = CommitMetadata.parse(committed.get(partition).metadata());
+    return metadata.request().equals(replay.id()) && !metadata.isOfWorker();
+  }
+}
