@@ -6,6 +6,7 @@ import io.hamstring.contract.report.ReportPhrase;
 import io.hamstring.contract.report.SinkFailure;
 import io.hamstring.contract.report.WaitKind;
 import io.hamstring.contract.report.WorkerProblem;
+import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.operator.telemetry.ContainerEnd;
 import io.hamstring.operator.telemetry.MaybeUnknownLong;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Symptoms of records that wait although workers should process them. */
 final class ProgressRules {
@@ -257,10 +259,28 @@ final class ProgressRules {
             () ->
                 failureWithoutCommit(evidence)
                     .map(last -> causeOfFailure(evidence, last.pod(), last.cause(), last.detail())))
+        .or(() -> longCall(evidence, reports.stream()))
         .orElseGet(
             () ->
                 "the workers report no error; %s shows what they do"
                     .formatted(evidence.stage().logsCommand(reports.get(0).pod())));
+  }
+
+  /** Quotes the oldest long call of these workers. */
+  private static Optional<String> longCall(StageEvidence evidence, Stream<WorkerReport> reports) {
+    return reports
+        .flatMap(
+            report ->
+                report.diagnostics().problem(WorkerProblem.Kind.LONG_CALL).stream()
+                    .map(call -> Map.entry(report.pod(), call)))
+        .min(Map.Entry.comparingByValue(Comparator.comparing(WorkerProblem::since)))
+        .map(
+            oldest ->
+                "%s reports that %s. Find out what it waits for; %s shows more"
+                    .formatted(
+                        oldest.getKey(),
+                        oldest.getValue().detail(),
+                        evidence.stage().logsCommand(oldest.getKey())));
   }
 
   private static String causeOfWait(Partition partition, PartitionWait wait) {
@@ -332,19 +352,6 @@ final class ProgressRules {
   private static ObservedCondition stalledAlert(
       StageEvidence evidence, Map.Entry<Partition, Instant> oldest, int all) {
     var partition = oldest.getKey();
-    var wait = evidence.waits().get(partition);
-    var cause =
-        wait != null && WaitKind.of(wait) == WaitKind.LEADER
-            ? "the leader of the partition does not answer; check the brokers"
-            : evidence.latest().group().members().stream()
-                .filter(member -> member.assignedPartitions().contains(partition))
-                .findFirst()
-                .map(owner -> owner.instanceId().isEmpty() ? owner.memberId() : owner.instanceId())
-                .map(
-                    owner ->
-                        "the consumer group assigns it to %s: check that worker, then the conditions GhostMember and BlockedByTransaction"
-                            .formatted(owner))
-                .orElse("the consumer group assigns it to nobody");
     return evidence.alert(
         ProblemReason.PARTITION_NOT_PROCESSED,
         all,
@@ -354,7 +361,32 @@ final class ProgressRules {
         evidence.timeSince(oldest.getValue()),
         evidence.latest().lagOf(partition),
         all > 1 ? ", nor in " + (all - 1) + " more" : "",
-        cause);
+        causeOfStall(evidence, partition));
+  }
+
+  private static String causeOfStall(StageEvidence evidence, Partition partition) {
+    var wait = evidence.waits().get(partition);
+    if (wait != null && WaitKind.of(wait) == WaitKind.LEADER) {
+      return "the leader of the partition does not answer; check the brokers";
+    }
+    var owners =
+        evidence.freshReports().stream()
+            .filter(
+                report ->
+                    report.partitions().stream().map(Partition::of).anyMatch(partition::equals));
+    return longCall(evidence, owners).orElseGet(() -> assignmentOf(evidence, partition));
+  }
+
+  private static String assignmentOf(StageEvidence evidence, Partition partition) {
+    return evidence.latest().group().members().stream()
+        .filter(member -> member.assignedPartitions().contains(partition))
+        .findFirst()
+        .map(owner -> owner.instanceId().isEmpty() ? owner.memberId() : owner.instanceId())
+        .map(
+            owner ->
+                "the consumer group assigns it to %s: check that worker, then the conditions GhostMember and BlockedByTransaction"
+                    .formatted(owner))
+        .orElse("the consumer group assigns it to nobody");
   }
 
   static ObservedCondition blockedByTransaction(StageEvidence evidence) {

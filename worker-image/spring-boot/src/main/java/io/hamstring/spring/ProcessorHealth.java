@@ -64,6 +64,11 @@ final class ProcessorHealth implements CompositeHealthContributor {
           "if this is the right database, and its failover or restore is complete, restart all instances once with hamstring.continue-from-database="
               + report.stage());
     }
+    // A long call need not be a fault, so it changes no status.
+    report
+        .diagnostics()
+        .problem(WorkerProblem.Kind.LONG_CALL)
+        .ifPresent(call -> health.withDetail("longCall", call.detail()));
     return health
         .withDetail("state", report.state())
         .withDetail("partitions", report.partitions().stream().map(ProcessorHealth::name).toList())
@@ -77,7 +82,9 @@ final class ProcessorHealth implements CompositeHealthContributor {
       waits.add(describe(recovery.cause(), recovery.detail()));
     }
     for (var problem : report.diagnostics().problems()) {
-      waits.add(describe(problem.kind(), problem.detail()));
+      if (problem.kind() != WorkerProblem.Kind.LONG_CALL) {
+        waits.add(describe(problem.kind(), problem.detail()));
+      }
     }
     for (var partition : report.partitions()) {
       var wait = partition.waiting();

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -57,6 +58,9 @@ class ProcessorHealthTest {
       writeOneOrder(kafka);
       var availability = context.getBean(ApplicationAvailability.class);
 
+      var answer = new CompletableFuture<Void>();
+      start(context, "slow", (record, output) -> answer.join());
+
       start(context, "waits", (record, output) -> output.reject("it has no customer"));
       awaitHealth(context, "waits", "WAITING", "orders-0 at offset 0", "it has no customer");
       assertThat(availability.getLivenessState()).isEqualTo(LivenessState.CORRECT);
@@ -76,6 +80,10 @@ class ProcessorHealthTest {
       start(context, "fails", (record, output) -> {});
       awaitHealth(context, "fails", "UP", "orders-0");
       assertThat(live(context, "fails")).isOne();
+
+      awaitHealth(
+          context, "slow", "UP", "offset 0 of orders-0 has run for", "ProcessorHealthTest.");
+      answer.complete(null);
     }
   }
 

@@ -42,6 +42,11 @@ public record WorkerProblem(Kind kind, String detail, Instant since) {
      * The worker writes nothing, because its last transaction may still be open in a partition, and
      * it cannot tell which marker would be right.
      */
-    TRANSACTION_NOT_ENDED
+    TRANSACTION_NOT_ENDED,
+    /**
+     * A call has run for ten seconds or more, which need not be a fault. The detail has its age and
+     * its top frames.
+     */
+    LONG_CALL
   }
 }

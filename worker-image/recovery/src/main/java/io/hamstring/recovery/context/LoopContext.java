@@ -8,6 +8,7 @@ import io.hamstring.recovery.plan.Moment;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -55,6 +56,9 @@ public interface LoopContext {
 
   /** Processes a batch on a pool thread. Returns an action that interrupts it. */
   Runnable submitBatch(Runnable batch);
+
+  /** Lets other threads read the stack of the calling thread later. */
+  Supplier<List<StackTraceElement>> stackOfThisThread();
 
   /** Sends a request to the brokers, on a thread that only waits for such answers. */
   void submitRequest(Runnable request);

@@ -7,6 +7,7 @@ import io.hamstring.contract.report.WorkerRole;
 import io.hamstring.recovery.plan.OngoingRecovery;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
+import java.util.List;
 
 /** An event that the worker logs. */
 public sealed interface WorkerEvent {
@@ -32,6 +33,9 @@ public sealed interface WorkerEvent {
   /** A call with records from {@code offset} on is interrupted, because its time is over. */
   record CallCancelled(Partition partition, long offset, int records, Duration deadline)
       implements WorkerEvent {}
+
+  /** A call of the stage takes long. It may be blocked on the same output that the log uses. */
+  record CallIsLong(String description, List<StackTraceElement> stack) implements WorkerEvent {}
 
   record OffsetJumped(OffsetJump jump) implements WorkerEvent {}
 

@@ -5,22 +5,14 @@ import io.hamstring.contract.RemoteFailure;
 import io.hamstring.contract.report.ReportPhrase;
 import io.hamstring.recovery.partition.RecordFailure;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Explains why a record is tried beyond its attempts or blocks at the limit, and what a user can
  * do.
  */
 final class FailureReport {
-
-  private static final Pattern JDK = Pattern.compile("(java|javax|jdk|sun|com\\.sun)\\..*");
-
-  /** The packages that call the user's code, or that it calls. */
-  private static final Pattern OURS =
-      Pattern.compile("io\\.hamstring\\.(formats|jdbc|kafka|recovery|spring|stage)\\..*");
 
   private FailureReport() {}
 
@@ -84,36 +76,8 @@ final class FailureReport {
       return remote.remoteLocation();
     }
     return FailureCause.causes(thrown)
-        .flatMap(cause -> usersFrame(cause).stream())
+        .flatMap(cause -> StackFrames.usersFrame(List.of(cause.getStackTrace())).stream())
         .reduce((outer, inner) -> inner)
         .map(frame -> frame.getFileName() + ":" + frame.getLineNumber());
-  }
-
-  /**
-   * The class that we call is the user's. So are those of the same organization, unlike libraries.
-   */
-  private static Optional<StackTraceElement> usersFrame(Throwable thrown) {
-    var frames =
-        Stream.of(thrown.getStackTrace())
-            .filter(
-                frame -> frame.getLineNumber() > 0 && !JDK.matcher(frame.getClassName()).matches())
-            .dropWhile(FailureReport::isOurs)
-            .toList();
-    int called = (int) frames.stream().takeWhile(frame -> !isOurs(frame)).count();
-    if (called == frames.size()) {
-      return Optional.empty();
-    }
-    var user = organizationOf(frames.get(called - 1));
-    return frames.stream().filter(frame -> organizationOf(frame).equals(user)).findFirst();
-  }
-
-  private static boolean isOurs(StackTraceElement frame) {
-    return OURS.matcher(frame.getClassName()).matches();
-  }
-
-  /** The first two parts of its package. */
-  private static String organizationOf(StackTraceElement frame) {
-    var parts = frame.getClassName().split("\\.");
-    return Stream.of(parts).limit(Math.min(2, parts.length - 1)).collect(Collectors.joining("."));
   }
 }

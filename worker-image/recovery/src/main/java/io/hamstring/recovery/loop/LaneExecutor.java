@@ -1,5 +1,6 @@
 package io.hamstring.recovery.loop;
 
+import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.recovery.commit.AuditTrail;
 import io.hamstring.recovery.commit.TransactionBuilder;
@@ -16,6 +17,7 @@ import io.hamstring.recovery.partition.PartitionSettings;
 import io.hamstring.recovery.partition.PartitionState;
 import io.hamstring.recovery.state.StateManager;
 import io.hamstring.stage.Partition;
+import java.util.Optional;
 
 /**
  * Runs the stage's processor on the records of all partitions, with one call at a time in each
@@ -43,6 +45,7 @@ final class LaneExecutor implements RunningBatches {
   private final RateLimit rateLimit;
   private final ResultMemory memory;
   private final RunningCalls running;
+  private final LongCalls longCalls;
   private final CallResults results;
   private boolean stoppedEarly;
 
@@ -56,7 +59,9 @@ final class LaneExecutor implements RunningBatches {
       AuditTrail auditTrail,
       PoisonRecordHandler poisonRecords,
       FailurePolicy policy,
-      ProcessorOutage outage) {
+      ProcessorOutage outage,
+      LongCalls longCalls) {
+    this.longCalls = longCalls;
     this.caller = caller;
     this.context = caller.context();
     this.settings = partitions.settings;
@@ -95,6 +100,13 @@ final class LaneExecutor implements RunningBatches {
   /** Asks slow calls to stop, and interrupts those whose time is over. */
   void enforceLimits(long now) {
     running.enforceLimits(now, policy::callCancelled);
+    if (running.size() > 0) {
+      longCalls.logIfLong(running.oldest(), now);
+    }
+  }
+
+  Optional<WorkerProblem> problem() {
+    return Optional.ofNullable(running.oldest()).flatMap(longCalls::problem);
   }
 
   /** Passes on results that have waited for earlier records. */
@@ -167,7 +179,9 @@ final class LaneExecutor implements RunningBatches {
     }
     Runnable task =
         () -> {
+          call.stack = context.stackOfThisThread();
           var outcome = caller.call(call, batch, state, maxBytes, passesRejections);
+          call.stack = null;
           context.post(() -> callEnded(name, call, running.ended(call, outcome)));
         };
     running.started(call, context.submitBatch(task));

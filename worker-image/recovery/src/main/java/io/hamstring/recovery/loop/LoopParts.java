@@ -141,7 +141,8 @@ final class LoopParts {
             auditTrail,
             poisonRecords,
             policy,
-            outage);
+            outage,
+            new LongCalls(context, events));
     processing =
         new ProcessingStep(
             context,
@@ -219,6 +220,7 @@ final class LoopParts {
                         committer.problem().stream(),
                         policy.problem().stream(),
                         poller.problem().stream(),
+                        executor.problem().stream(),
                         deliveryCheck.problem().stream())
                     .flatMap(Function.identity())
                     .toList());

@@ -1,6 +1,7 @@
 package io.hamstring.recovery.loop;
 
 import io.hamstring.contract.names.Incarnation;
+import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerRole;
 import io.hamstring.contract.settings.WorkerSettings;
@@ -17,7 +18,9 @@ import io.hamstring.recovery.plan.RecoveryState;
 import io.hamstring.stage.OffsetStoringProcessor;
 import io.hamstring.stage.StageProcessor;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Reads, processes and writes records exactly once, and recovers from failures. The thread that
@@ -38,6 +41,7 @@ public final class ProcessingLoop implements Runnable {
   private WorkerRole reportedRole;
   private boolean isStopped;
   private volatile long lastIterationAt;
+  private volatile Supplier<List<StackTraceElement>> loopStack;
   private volatile boolean failed;
 
   /**
@@ -103,8 +107,15 @@ public final class ProcessingLoop implements Runnable {
     return parts.shutdownController.hasAbandonedBatch();
   }
 
+  /** The loop's latest report. If the loop itself is blocked, this adds where. */
   public WorkerReport report() {
-    return parts.report.latest(isLive());
+    var report = parts.report.latest(isLive());
+    if (report.diagnostics().problem(WorkerProblem.Kind.LONG_CALL).isPresent()) {
+      return report;
+    }
+    return StackSample.ifLong(loopStack, context.nanos() - lastIterationAt, () -> "the loop's call")
+        .map(sample -> report.with(report.ready(), List.of(sample.asProblem(context.now()))))
+        .orElse(report);
   }
 
   /** Asks the worker to finish its batches, leave its group and stop. Returns at once. */
@@ -160,12 +171,14 @@ public final class ProcessingLoop implements Runnable {
         runOnce();
       }
     } finally {
+      loopStack = null;
       parts.stateManager.close();
     }
     parts.report.publish();
   }
 
   void start() {
+    loopStack = context.stackOfThisThread();
     parts.recoveryTracker.handle(new RecoveryEvent.Started(context.moment()));
   }
 

@@ -68,10 +68,13 @@ final class RunningCalls {
     }
   }
 
+  /** The call that has run longest, or null. */
+  Call oldest() {
+    return calls.isEmpty() ? null : calls.keySet().iterator().next();
+  }
+
   /** How far the longest call is over the deadline; negative if none is. */
   long nanosOverdue(long now) {
-    return calls.isEmpty()
-        ? -1
-        : now - calls.keySet().iterator().next().startedAt() - deadline.toNanos();
+    return calls.isEmpty() ? -1 : now - oldest().startedAt() - deadline.toNanos();
   }
 }

@@ -2,10 +2,12 @@ package io.hamstring.recovery.partition;
 
 import io.hamstring.stage.InputRecord;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * Consecutive records of one lane that the stage gets in one turn of a thread. They stay in their
- * queue until their outcome is accepted. Used by the loop thread, except for {@link #shouldStop}.
+ * queue until their outcome is accepted. Used by the loop thread, except for {@link #shouldStop}
+ * and {@link #stack}.
  */
 public final class Call {
 
@@ -45,6 +47,9 @@ public final class Call {
 
   /** The start of the latest successful call that was known when it started. */
   public long successBefore;
+
+  /** The stack of the thread that runs it now, or null. That thread sets it. */
+  public volatile Supplier<List<StackTraceElement>> stack;
 
   private volatile boolean shouldStop;
 

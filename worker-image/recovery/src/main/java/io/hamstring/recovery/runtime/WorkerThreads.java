@@ -7,6 +7,7 @@ import io.hamstring.recovery.plan.BackOffPolicy;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -17,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * The threads of a worker: a pool for batches, one thread that owns the producer, one that reads
@@ -158,6 +160,11 @@ public final class WorkerThreads implements LoopContext, AutoCloseable {
     var interruptibleTask = new InterruptibleTask(batch);
     processing.execute(interruptibleTask);
     return interruptibleTask::interrupt;
+  }
+
+  @Override
+  public Supplier<List<StackTraceElement>> stackOfThisThread() {
+    return new ThreadStack(Thread.currentThread());
   }
 
   @Override

@@ -11,6 +11,7 @@ import io.hamstring.recovery.context.LoopContext;
 import io.hamstring.recovery.context.WorkerEvent;
 import io.hamstring.recovery.plan.BackOffPolicy;
 import io.hamstring.recovery.plan.RecoveryStep;
+import io.hamstring.recovery.runtime.ThreadStack;
 import io.hamstring.recovery.simulation.SimulatedClientFactory;
 import io.hamstring.recovery.simulation.SimulatedKafka;
 import io.hamstring.stage.Partition;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Runs the real processing loop step by step, without threads. */
 final class SimulatedWorker implements LoopContext {
@@ -67,6 +69,8 @@ final class SimulatedWorker implements LoopContext {
 
   final List<WorkerEvent.RecordFailed> loggedFailures = new ArrayList<>();
   final List<WorkerEvent.CallCancelled> loggedCancellations = new ArrayList<>();
+
+  final List<WorkerEvent.CallIsLong> loggedLongCalls = new ArrayList<>();
 
   final List<String> loggedStateProblems = new ArrayList<>();
 
@@ -289,11 +293,18 @@ final class SimulatedWorker implements LoopContext {
       loggedFailures.add(failure);
     } else if (event instanceof WorkerEvent.CallCancelled cancelled) {
       loggedCancellations.add(cancelled);
+    } else if (event instanceof WorkerEvent.CallIsLong call) {
+      loggedLongCalls.add(call);
     } else if (event instanceof WorkerEvent.StateProblem problem) {
       loggedStateProblems.add(problem.detail());
     } else if (event instanceof WorkerEvent.RoleChanged change) {
       roles.add(change.role());
     }
+  }
+
+  @Override
+  public Supplier<List<StackTraceElement>> stackOfThisThread() {
+    return new ThreadStack(Thread.currentThread());
   }
 
   @Override

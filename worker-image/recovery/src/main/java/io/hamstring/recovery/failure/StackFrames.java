@@ -1,0 +1,66 @@
+package io.hamstring.recovery.failure;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the frames of a stack that tell a user where their code is. */
+public final class StackFrames {
+
+  private static final Pattern JDK = Pattern.compile("(java|javax|jdk|sun|com\\.sun)\\..*");
+
+  /** The packages that call the user's code, or that it calls. */
+  private static final Pattern OURS =
+      Pattern.compile("io\\.hamstring\\.(formats|jdbc|kafka|recovery|spring|stage)\\..*");
+
+  private StackFrames() {}
+
+  /** The top frame, the first two outside the JDK, and the user's own, in one line. */
+  public static String summary(List<StackTraceElement> stack) {
+    var outsideJdk = stack.stream().filter(frame -> !isInJdk(frame)).limit(2);
+    return Stream.of(stack.stream().limit(1), outsideJdk, usersFrame(stack).stream())
+        .flatMap(frames -> frames)
+        .distinct()
+        .map(StackFrames::shortForm)
+        .collect(Collectors.joining(", called from "));
+  }
+
+  /**
+   * The class that we call is the user's. So are those of the same organization, unlike libraries.
+   */
+  static Optional<StackTraceElement> usersFrame(List<StackTraceElement> stack) {
+    var frames =
+        stack.stream()
+            .filter(frame -> frame.getLineNumber() > 0 && !isInJdk(frame))
+            .dropWhile(StackFrames::isOurs)
+            .toList();
+    int called = (int) frames.stream().takeWhile(frame -> !isOurs(frame)).count();
+    if (called == frames.size()) {
+      return Optional.empty();
+    }
+    var user = organizationOf(frames.get(called - 1));
+    return frames.stream().filter(frame -> organizationOf(frame).equals(user)).findFirst();
+  }
+
+  private static String shortForm(StackTraceElement frame) {
+    var type = frame.getClassName();
+    var method = type.substring(type.lastIndexOf('.') + 1) + "." + frame.getMethodName();
+    return frame.getLineNumber() > 0 ? method + ":" + frame.getLineNumber() : method;
+  }
+
+  private static boolean isInJdk(StackTraceElement frame) {
+    return JDK.matcher(frame.getClassName()).matches();
+  }
+
+  private static boolean isOurs(StackTraceElement frame) {
+    return OURS.matcher(frame.getClassName()).matches();
+  }
+
+  /** The first two parts of its package. */
+  private static String organizationOf(StackTraceElement frame) {
+    var parts = frame.getClassName().split("\\.");
+    return Stream.of(parts).limit(Math.min(2, parts.length - 1)).collect(Collectors.joining("."));
+  }
+}
