@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -75,6 +76,24 @@ class SchemaCacheTest {
     registry.handleWith(exchange -> RecordedRegistry.send(exchange, status, "<html>"));
 
     assertThat(failureOf(1)).matches(RegistryException::isOutage).hasMessageContaining(cause);
+  }
+
+  @Test
+  void aRequestThatEndsWithAnErrorIsRepeated() {
+    var isShortOfMemory = new AtomicBoolean(true);
+    RegistryClient.Secrets password =
+        file -> {
+          if (isShortOfMemory.getAndSet(false)) {
+            throw new OutOfMemoryError("Cannot reserve direct buffer memory");
+          }
+          return "secret";
+        };
+    var settings = new Registry(registry.url(), null, "user", "password", List.of());
+    cache.close();
+    cache = new SchemaCache(new RegistryClient(settings, password), SchemaCache.DEFAULT_PATIENCE);
+
+    assertThat(failureOf(1)).matches(RegistryException::isOutage).hasMessageContaining("memory");
+    await().until(() -> failureOf(1) == null);
   }
 
   @Test

@@ -141,7 +141,8 @@ public final class SchemaCache implements AutoCloseable {
       load.result.complete(parsed);
     } catch (RegistryException failure) {
       load.fail(failure);
-    } catch (InterruptedException | RuntimeException | LinkageError failure) {
+    } catch (InterruptedException | RuntimeException | Error failure) {
+      // Only a load that has failed is repeated.
       load.fail(RegistryException.outage(client.name() + " cannot be used: " + failure));
     }
     evict();
