@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * Creates the pool of a stage. It reads the credentials for each new connection, so a changed
@@ -21,6 +22,8 @@ record ConnectionPool(SqlStageSettings settings, Path secretsFolder) {
 
   /** A connection that is dead must leave time to open another. */
   private static final Duration VALIDATION_TIMEOUT = Duration.ofSeconds(2);
+
+  private static final String SOCKET_TIMEOUT = "socketTimeout";
 
   /** It connects only when it is used. */
   HikariDataSource open(Stage stage) {
@@ -35,6 +38,7 @@ record ConnectionPool(SqlStageSettings settings, Path secretsFolder) {
     config.setInitializationFailTimeout(-1);
     config.setConnectionTimeout(JdbcSink.CHECK_TIMEOUT.toMillis());
     config.setValidationTimeout(VALIDATION_TIMEOUT.toMillis());
+    socketTimeout().ifPresent(value -> config.addDataSourceProperty(SOCKET_TIMEOUT, value));
     // Options in the URL win over these.
     if (settings.url().startsWith(SqlStageSettings.POSTGRESQL_URL)) {
       config.addDataSourceProperty("ApplicationName", stage.group());
@@ -51,6 +55,26 @@ record ConnectionPool(SqlStageSettings settings, Path secretsFolder) {
           "sslrootcert", secretsFolder.resolve(settings.certificateFile()).toString());
     }
     return new HikariDataSource(config);
+  }
+
+  /**
+   * Limits each wait of a login, in the driver's unit. The pool opens one connection at a time, so
+   * a login without an answer would block all later ones. Transactions set their own limit. Other
+   * drivers get only JDBC's login timeout, which the pool derives from its own.
+   */
+  private Optional<String> socketTimeout() {
+    var url = settings.url();
+    // MySQL's driver would prefer our value to that of the URL.
+    if (url.contains(SOCKET_TIMEOUT + "=")) {
+      return Optional.empty();
+    }
+    long millis = settings.timeout().toMillis();
+    if (url.startsWith(SqlStageSettings.POSTGRESQL_URL)) {
+      return Optional.of(Long.toString((millis + 999) / 1_000));
+    }
+    return url.matches("jdbc:(mysql|mariadb):.*")
+        ? Optional.of(Long.toString(millis))
+        : Optional.empty();
   }
 
   private void requireDriver() {

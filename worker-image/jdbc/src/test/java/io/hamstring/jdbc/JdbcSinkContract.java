@@ -8,8 +8,10 @@ import static io.hamstring.jdbc.Payment.range;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.hamstring.broker.TcpRelay;
 import io.hamstring.stage.Batch;
 import io.hamstring.stage.DeliveryGap;
 import io.hamstring.stage.InputPosition;
@@ -26,17 +28,21 @@ import io.hamstring.stage.UndecidedFailureException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.net.SocketTimeoutException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -142,6 +148,34 @@ abstract class JdbcSinkContract {
     assertThatThrownBy(() -> sink.process(batch, null))
         .isInstanceOf(ProcessorUnavailableException.class)
         .hasMessageContainingAll(message);
+  }
+
+  /** The server falls silent in the first login, when the driver has sent this text. */
+  void assertConnectsAfterASilentLogin(String lastRequest) throws Exception {
+    var address = URI.create(database.url().substring("jdbc:".length())).getAuthority();
+    var isSilenced = new AtomicBoolean();
+    try (var relay = new TcpRelay(work -> new Thread(work).start()).forwardTo(address)) {
+      relay.onClientData(
+          data -> {
+            if (data.contains(lastRequest) && isSilenced.compareAndSet(false, true)) {
+              relay.dropData();
+            }
+          });
+      var url = database.url().replace(address, relay.address());
+      var config =
+          Map.<String, Object>of(
+              "url", url, "timeout", "5s", "statement", "INSERT INTO booked VALUES (:value)");
+      try (var stage = database.builtInStage(secrets, config)) {
+        await()
+            .pollInSameThread()
+            .atMost(Duration.ofSeconds(30))
+            .ignoreException(ProcessorUnavailableException.class)
+            .untilAsserted(stage::prepare);
+        deliver(stage, batch(position(0, 0), range(0, 2)));
+      }
+    }
+    assertThat(isSilenced).isTrue();
+    assertThat(booked()).containsExactly(0L, 1L);
   }
 
   @Test

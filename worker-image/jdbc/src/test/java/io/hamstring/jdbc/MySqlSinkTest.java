@@ -80,6 +80,20 @@ class MySqlSinkTest extends JdbcSinkContract {
     return Connection.TRANSACTION_REPEATABLE_READ;
   }
 
+  /** The driver's first query follows the handshake, which has a limit of its own. */
+  @Test
+  void aLoginWithoutAnAnswerIsRepeated() throws Exception {
+    database = TestDatabase.at(database.url() + "&" + withoutTls(), database.user());
+
+    assertConnectsAfterASilentLogin("sql_mode");
+  }
+
+  private String withoutTls() {
+    return product == Product.MYSQL
+        ? "sslMode=DISABLED&allowPublicKeyRetrieval=true"
+        : "sslMode=disable";
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

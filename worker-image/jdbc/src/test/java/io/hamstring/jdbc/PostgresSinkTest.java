@@ -58,6 +58,11 @@ class PostgresSinkTest extends SqlStageContract {
   }
 
   @Test
+  void aLoginWithoutAnAnswerIsRepeated() throws Exception {
+    assertConnectsAfterASilentLogin("client_encoding");
+  }
+
+  @Test
   void aDeadlockHidesNoCommitOfTheWriter() throws Exception {
     var sink =
         newSink(

@@ -53,6 +53,24 @@ class SqlStageSettingsTest {
         .hasMessageNotContaining("hunter2");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "jdbc:postgresql://127.0.0.1/shop, 91",
+    "jdbc:mysql://127.0.0.1/shop, 90500",
+    "jdbc:mariadb://127.0.0.1/shop, 90500",
+    "jdbc:mysql://127.0.0.1/shop?socketTimeout=0,",
+    "jdbc:h2:mem:shop,"
+  })
+  void theDriverGetsTheTimeoutInItsUnitUnlessTheUrlHasOne(String url, String socketTimeout) {
+    config.putAll(Map.of("url", url, "timeout", "90500ms"));
+    var stage = TestDatabase.stage(null, config);
+
+    try (var pool = new ConnectionPool(SqlStageSettings.of(stage), Path.of("")).open(stage)) {
+      assertThat(pool.getDataSourceProperties().getProperty("socketTimeout"))
+          .isEqualTo(socketTimeout);
+    }
+  }
+
   @Test
   void aMissingDriverIsNamedByTheWorkerOnly() {
     config.put("url", "jdbc:other://127.0.0.1/shop");
