@@ -78,7 +78,7 @@ components:
       properties:
         requestId: {type: string, description: The answer must contain the same value.}
         stage: {type: string}
-        topic: {type: string, description: The topic of the records.}
+        topic: {type: string, description: 'The topic of the records. For replayed dead letters, it is the dead-letter topic; see firstTopic.'}
         partition: {type: integer}
         outputTopics: {type: array, items: {type: string}, description: The topics to which the stage can write.}
         rejectDataErrors:
@@ -102,6 +102,13 @@ components:
         uniqueId: {type: string, description: 'An idempotency key for calls to other services: the ID of the topic, the partition and the offset. It is the same in each attempt, and no other record has it.'}
         offset: {type: integer, format: int64}
         timestamp: {type: integer, format: int64, description: Milliseconds since 1970.}
+        firstTopic:
+          type: string
+          nullable: true
+          description: >-
+            Only for a replayed dead letter: the input topic from which the record first came. Other records came from
+            the request's topic. It is null if the stage has several inputs, and the record has failed again in a replay
+            by a worker older than 0.4.0. Such a worker never sends this field.
         key: {type: string, nullable: true, description: The key as text. Null if the record has no key.}
         keyBase64: {type: string, format: byte, description: A key that is not valid UTF-8.}
         value: {nullable: true, description: The value as JSON. Null if the record has no value.}

@@ -54,13 +54,18 @@ class Record:
     key: TextOrBytes  # text if it is UTF-8, otherwise bytes; None if the record has no key
     value: Any  # parsed if it is JSON, otherwise bytes; None for a tombstone
     state: Any = None  # what set_state has last stored for this key, in the same form as the value
-    topic: str = ""
+    topic: str = ""  # for a replayed dead letter, the dead-letter topic
     timestamp: int = 0  # milliseconds since 1970
     unique_id: str = ""  # the same in each attempt: an idempotency key for calls to other systems
     headers: Sequence[Header] = ()  # names and values in their order; a name can occur several times
     type_name: str | None = None  # the name of the value's type in a schema registry, such as "bank.Withdrawn"
+    first_topic: str | None = ""  # the input topic from which it first came, also in a replay; None if that is unknown
     _value_bytes: bytes | None = field(default=None, init=False, repr=False, compare=False)
     _state_bytes: bytes | None = field(default=None, init=False, repr=False, compare=False)
+
+    def __post_init__(self) -> None:
+        if self.first_topic == "":
+            self.first_topic = self.topic
 
     @property
     def key_bytes(self) -> bytes | None:
@@ -368,7 +373,7 @@ class _Answer:
         headers = [_header_of(header) for header in item["headers"]] if item.get("headers") else []
         record = Record(
             key, _decode(value), state and _decode(state), self._topic, item["timestamp"], item["uniqueId"], headers,
-            item.get("typeName"),
+            item.get("typeName"), item.get("firstTopic", ""),
         )
         record._value_bytes = value
         record._state_bytes = state

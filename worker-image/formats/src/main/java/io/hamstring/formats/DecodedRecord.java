@@ -43,6 +43,11 @@ record DecodedRecord(
   }
 
   @Override
+  public Optional<String> firstTopic() {
+    return encoded.firstTopic();
+  }
+
+  @Override
   public long offset() {
     return encoded.offset();
   }

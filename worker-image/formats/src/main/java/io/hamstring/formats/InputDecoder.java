@@ -46,7 +46,7 @@ record InputDecoder(
       return raw(null);
     }
     var topic =
-        record instanceof MovedRecord moved ? moved.firstTopic() : record.partition().topic();
+        record instanceof MovedRecord moved ? moved.schemaTopic() : record.partition().topic();
     try {
       var schema = part.schemaOf(bytes, topic, schemas);
       var turn = large.toConvert(bytes.length);

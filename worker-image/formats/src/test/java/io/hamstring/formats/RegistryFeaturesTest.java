@@ -139,6 +139,7 @@ class RegistryFeaturesTest {
 
     var record = stage.read(V1, new Input("boxes", bytes, bytes, List.of()));
 
+    assertThat(record.firstTopic()).contains("boxes");
     assertThat(record.text()).isEqualTo(json("{'s':{'n':1}}"));
     assertThat(record.keyText()).isEqualTo(json("{'other':1}"));
     assertThat(stage.read(V1, bytes).text()).isEqualTo(json("{'other':1}"));

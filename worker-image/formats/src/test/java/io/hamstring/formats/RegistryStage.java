@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** Runs single records through a stage with a registry. Single quotes stand for double ones. */
@@ -37,11 +38,16 @@ final class RegistryStage implements AutoCloseable {
   private FormatProcessor<?> processor;
 
   /** A record of the topic {@code in}, which may have come from another one. */
-  record Input(String firstTopic, byte[] key, byte[] value, List<RecordHeader> headers)
+  record Input(String schemaTopic, byte[] key, byte[] value, List<RecordHeader> headers)
       implements MovedRecord {
 
     Input(byte[] key, byte[] value) {
       this(INPUT.topic(), key, value, List.of());
+    }
+
+    @Override
+    public Optional<String> firstTopic() {
+      return Optional.of(schemaTopic);
     }
 
     @Override

@@ -52,8 +52,9 @@ public record RecordSerde<K, V>(Serde<K> keySerde, Serde<V> valueSerde) {
     }
     var headers = newHeaders();
     record.headers().forEach(header -> headers.add(header.name(), header.value()));
+    var topic = record.firstTopic().orElse(record.partition().topic());
     try {
-      return serde.deserializer().deserialize(record.partition().topic(), headers, bytes);
+      return serde.deserializer().deserialize(topic, headers, bytes);
     } catch (RuntimeException failure) {
       if (!KafkaErrorClassifier.mayBeOfSchemaRegistry(failure)) {
         UnreadableInput.mark(failure);

@@ -7,6 +7,7 @@ import io.hamstring.recovery.failure.FailureCause;
 import io.hamstring.recovery.simulation.SimulatedRecord;
 import io.hamstring.stage.Partition;
 import io.hamstring.stage.ProcessorUnavailableException;
+import io.hamstring.stage.StageTestDriver;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,6 +18,7 @@ import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.SerializationException;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serdes;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -40,6 +42,17 @@ class RecordSerdeTest {
             new SerializationException("no schema", new IOException("status 500")),
             FailureCause.UNKNOWN),
         Arguments.of(new AuthenticationException("401"), FailureCause.UNKNOWN));
+  }
+
+  @Test
+  void aReplayedRecordIsReadAsOneOfItsFirstTopic() {
+    Deserializer<String> topicName = (topic, bytes) -> topic;
+    var values = Serdes.serdeFrom(Serdes.String().serializer(), topicName);
+    var dead = StageTestDriver.of((record, output) -> {}).input("dead");
+
+    var read = new RecordSerde<>(values, values).value(dead.replayedRecord("refunds", null, "1"));
+
+    assertThat(read).isEqualTo("refunds");
   }
 
   @ParameterizedTest

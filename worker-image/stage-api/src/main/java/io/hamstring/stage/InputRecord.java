@@ -10,7 +10,18 @@ import java.util.Optional;
  */
 public interface InputRecord {
 
+  /** Where the worker has read the record. For a replayed dead letter, see {@link #firstTopic}. */
   Partition partition();
+
+  /**
+   * The input topic from which the record first came. Use it to tell inputs apart, because a
+   * replayed dead letter has the dead-letter topic as its {@link #partition()}. It is empty only in
+   * a stage with several inputs, for a dead letter that failed again in a replay by a worker older
+   * than 0.4.0.
+   */
+  default Optional<String> firstTopic() {
+    return Optional.of(partition().topic());
+  }
 
   long offset();
 

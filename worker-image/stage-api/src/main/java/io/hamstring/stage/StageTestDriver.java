@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -174,16 +175,14 @@ public final class StageTestDriver<S> {
   /** Creates the next record with a timestamp and headers. */
   public InputRecord record(
       String key, String value, Instant timestamp, List<RecordHeader> headers) {
-    return new Record(
-        partition, nextOffset++, timestamp.toEpochMilli(), bytes(key), bytes(value), headers, null);
+    return nextRecord(timestamp.toEpochMilli(), bytes(key), bytes(value), headers, null);
   }
 
   /**
    * Creates the next record from bytes, for keys and values that are not text. Both may be null.
    */
   public InputRecord binaryRecord(byte[] key, byte[] value) {
-    long timestamp = nextOffset + worker.clock.toMillis();
-    return new Record(partition, nextOffset++, timestamp, key, value, List.of(), null);
+    return nextRecord(nextTimestamp(), key, value, List.of(), null);
   }
 
   /**
@@ -191,9 +190,30 @@ public final class StageTestDriver<S> {
    * InputRecord#typeName()}.
    */
   public InputRecord typedRecord(String typeName, String key, String value) {
-    long timestamp = nextOffset + worker.clock.toMillis();
+    return nextRecord(nextTimestamp(), bytes(key), bytes(value), List.of(), typeName);
+  }
+
+  /**
+   * Creates the next record as a replayed dead letter. Call it on the {@link #input(String) driver}
+   * for the dead-letter topic.
+   *
+   * @param firstTopic its {@link InputRecord#firstTopic()}, or null if that is unknown
+   */
+  public InputRecord replayedRecord(String firstTopic, String key, String value) {
+    long timestamp = nextTimestamp();
+    var first = Optional.ofNullable(firstTopic);
     return new Record(
-        partition, nextOffset++, timestamp, bytes(key), bytes(value), List.of(), typeName);
+        partition, first, nextOffset++, timestamp, bytes(key), bytes(value), List.of(), null);
+  }
+
+  private long nextTimestamp() {
+    return nextOffset + worker.clock.toMillis();
+  }
+
+  private InputRecord nextRecord(
+      long timestamp, byte[] key, byte[] value, List<RecordHeader> headers, String typeName) {
+    var first = Optional.of(partition.topic());
+    return new Record(partition, first, nextOffset++, timestamp, key, value, headers, typeName);
   }
 
   /**
@@ -422,6 +442,7 @@ public final class StageTestDriver<S> {
 
   private record Record(
       Partition partition,
+      Optional<String> firstTopic,
       long offset,
       long timestamp,
       byte[] key,

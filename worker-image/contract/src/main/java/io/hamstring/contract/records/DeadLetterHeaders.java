@@ -19,6 +19,9 @@ public final class DeadLetterHeaders {
   public static final String PARTITION = PREFIX + "partition";
   public static final String OFFSET = PREFIX + "offset";
 
+  /** The input topic of a record that has failed again in a replay, if it is known. */
+  public static final String FIRST_TOPIC = PREFIX + "first-topic";
+
   /** The record that first failed. Only a stage of type {@code sql} writes it. */
   public static final String ORIGINAL = PREFIX + "original";
 

@@ -91,6 +91,10 @@ final class DeadLetters {
     addHeader(headers, DeadLetterHeaders.PREFIX + "message", shortened(reason));
     addHeader(headers, DeadLetterHeaders.PIPELINE, pipeline);
     addHeader(headers, DeadLetterHeaders.GROUP, group);
+    record
+        .firstTopic()
+        .filter(first -> !first.equals(record.partition().topic()))
+        .ifPresent(first -> addHeader(headers, DeadLetterHeaders.FIRST_TOPIC, first));
     if (namesOriginal) {
       var own =
           new OriginalRecord(group, record.topicId(), record.partition().number(), record.offset());

@@ -8,6 +8,7 @@ import io.hamstring.recovery.client.ConsumerClient;
 import io.hamstring.recovery.client.PollResult;
 import io.hamstring.recovery.client.Position;
 import io.hamstring.stage.InputRecord;
+import io.hamstring.stage.RecordHeader;
 import io.hamstring.stage.StageProcessor;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -116,7 +117,7 @@ public final class DeadLetterReplay {
         continue;
       }
       if (ReplayedRecord.text(record, DeadLetterHeaders.BODY).equals(DeadLetterHeaders.WHOLE)) {
-        replayed.add(ReplayedRecord.of(record, settings.stage().inputs()));
+        replayed.add(ReplayedRecord.of(record, settings.stage()));
       } else {
         var position = record.partition() + "@" + record.offset();
         LOG.warn(
@@ -127,6 +128,15 @@ public final class DeadLetterReplay {
       }
     }
     return replayed;
+  }
+
+  /**
+   * What a replay of a dead letter gives as {@link InputRecord#firstTopic()}.
+   *
+   * @param headers all headers of the dead letter, in their order
+   */
+  public static Optional<String> firstTopic(WorkerSettings settings, List<RecordHeader> headers) {
+    return ReplayedRecord.firstTopicOf(headers, settings.stage());
   }
 
   /**

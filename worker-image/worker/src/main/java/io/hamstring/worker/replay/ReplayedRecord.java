@@ -1,6 +1,7 @@
 package io.hamstring.worker.replay;
 
 import io.hamstring.contract.records.DeadLetterHeaders;
+import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.formats.MovedRecord;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.OriginalRecord;
@@ -15,20 +16,50 @@ import java.util.Optional;
  * and offset are those in the dead-letter topic, because the worker commits them.
  */
 record ReplayedRecord(
-    InputRecord deadLetter, List<RecordHeader> headers, long timestamp, String firstTopic)
+    InputRecord deadLetter,
+    List<RecordHeader> headers,
+    long timestamp,
+    Optional<String> firstTopic,
+    String schemaTopic)
     implements MovedRecord {
 
-  static ReplayedRecord of(InputRecord deadLetter, List<String> inputs) {
+  static ReplayedRecord of(InputRecord deadLetter, WorkerSettings.Stage stage) {
     var headers = deadLetter.headers();
-    int own = headers.stream().map(RecordHeader::name).toList().lastIndexOf(DeadLetterHeaders.BODY);
     var time = text(deadLetter, DeadLetterHeaders.TIMESTAMP);
-    // A record that has failed in a replay names only the dead-letter topic.
-    var topic = text(deadLetter, DeadLetterHeaders.TOPIC);
+    var firstTopic = firstTopicOf(headers, stage);
     return new ReplayedRecord(
         deadLetter,
-        List.copyOf(headers.subList(0, own)),
+        List.copyOf(headers.subList(0, firstAdded(headers))),
         time.matches("-?[0-9]{1,18}") ? Long.parseLong(time) : deadLetter.timestamp(),
-        inputs.contains(topic) ? topic : inputs.get(0));
+        firstTopic,
+        firstTopic.orElse(stage.inputs().get(0)));
+  }
+
+  /**
+   * A record that has failed in a replay has the dead-letter topic as its place. Workers before
+   * 0.4.0 did not name its first topic, which is then known only if the stage has one input.
+   */
+  static Optional<String> firstTopicOf(List<RecordHeader> headers, WorkerSettings.Stage stage) {
+    var inputs = stage.inputs();
+    return added(headers, DeadLetterHeaders.FIRST_TOPIC)
+        .or(
+            () ->
+                added(headers, DeadLetterHeaders.TOPIC)
+                    .filter(topic -> !topic.equals(stage.onPoison().deadLetterTopic())))
+        .or(() -> inputs.size() == 1 ? Optional.of(inputs.get(0)) : Optional.empty());
+  }
+
+  /** A header before those of this dead letter has come with the record, from another stage. */
+  private static Optional<String> added(List<RecordHeader> headers, String name) {
+    return headers.subList(firstAdded(headers), headers.size()).stream()
+        .filter(header -> header.name().equals(name) && header.value() != null)
+        .findFirst()
+        .map(header -> new String(header.value(), StandardCharsets.UTF_8));
+  }
+
+  private static int firstAdded(List<RecordHeader> headers) {
+    var names = headers.stream().map(RecordHeader::name).toList();
+    return Math.max(0, names.lastIndexOf(DeadLetterHeaders.BODY));
   }
 
   /** The text of the last header with this name; empty if there is none. */
@@ -37,14 +68,9 @@ record ReplayedRecord(
     return value == null ? "" : new String(value, StandardCharsets.UTF_8);
   }
 
-  /** A header before those of this dead letter has come with the record, from another stage. */
   @Override
   public Optional<OriginalRecord> original() {
-    var all = deadLetter.headers();
-    return all.subList(headers.size(), all.size()).stream()
-        .filter(header -> header.name().equals(DeadLetterHeaders.ORIGINAL))
-        .findFirst()
-        .flatMap(header -> OriginalRecord.parse(text(deadLetter, header.name())));
+    return added(deadLetter.headers(), DeadLetterHeaders.ORIGINAL).flatMap(OriginalRecord::parse);
   }
 
   @Override

@@ -107,6 +107,32 @@ class DeadLetterReplayTest {
         .containsExactly(null, new OriginalRecord("a: group", "id", 3, 4));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "in, in, , in",
+    "in refunds, refunds, , refunds",
+    "in refunds, dead, refunds, refunds",
+    "in refunds, dead, , ",
+    "in, dead, , in",
+    "in, dead, former-input, former-input"
+  })
+  void theFirstTopicIsKnownOrEmpty(String inputs, String topic, String named, String expected) {
+    var headers = new ArrayList<>(deadLetter(0, "a", topic, "whole").headers());
+    headers.add(0, header(DeadLetterHeaders.FIRST_TOPIC, "of-an-earlier-stage"));
+    if (named != null) {
+      headers.add(header(DeadLetterHeaders.FIRST_TOPIC, named));
+    }
+    var settings = SETTINGS.withInputs(List.of(inputs.split(" ")));
+    var stage = StageProcessor.of((record, output) -> {});
+    var polled = Map.of(DEAD, List.<InputRecord>of(new Stored(DEAD, 0, 0, headers)));
+
+    var replayed =
+        new DeadLetterReplay(settings, stage, DeadLetterRange.parse("5"), Instant.EPOCH)
+            .filter(new PollResult(polled, Map.of(), Map.of()));
+
+    assertThat(replayed.records().get(DEAD).get(0).firstTopic().orElse(null)).isEqualTo(expected);
+  }
+
   @Test
   void stageWithStateRefuses() {
     var stateful = replayOf(StatefulStageProcessor.of((record, store, output) -> {}));

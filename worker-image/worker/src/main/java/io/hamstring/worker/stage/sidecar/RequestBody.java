@@ -142,6 +142,10 @@ final class RequestBody {
     json.writeNumber(record.offset());
     json.writeFieldName(TIMESTAMP);
     json.writeNumber(record.timestamp());
+    var firstTopic = record.firstTopic().orElse(null);
+    if (!record.partition().topic().equals(firstTopic)) {
+      json.writeStringField("firstTopic", firstTopic);
+    }
     writeText(KEY, record.decodedKey());
     writeDocument(VALUE, record.value());
     if (record.typeName() != null) {

@@ -90,6 +90,25 @@ class GeneratedSidecarTest {
   }
 
   @Test
+  void aRecordHasItsFirstTopicAlsoInAReplayAndInAUnitTest() throws Exception {
+    var body =
+        """
+        in_test = sidecar.Record(None, 1, topic=record.topic)
+        output.send_text(None, f"{record.topic} {record.first_topic} {in_test.first_topic}")
+        """;
+    var in = StageTestDriver.of((record, output) -> {}).input("in", 3);
+    var records =
+        List.of(
+            in.record(null, "1"),
+            in.replayedRecord("refunds", null, "2"),
+            in.replayedRecord(null, null, "3"));
+    try (var python = PythonStage.of(folder, body)) {
+      assertThat(texts(python.processor(Map.of(), "out").process(batch(records), null)))
+          .containsExactly("in in in", "in refunds in", "in None in");
+    }
+  }
+
+  @Test
   void aValueIsWrittenAsItWasWhenItWasSent() throws Exception {
     var body =
         """

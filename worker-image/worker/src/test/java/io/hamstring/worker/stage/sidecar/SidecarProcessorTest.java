@@ -15,6 +15,7 @@ import io.hamstring.stage.ProcessorUnavailableException;
 import io.hamstring.stage.RecordHeader;
 import io.hamstring.stage.RecordRejectedException;
 import io.hamstring.stage.Result;
+import io.hamstring.stage.StageTestDriver;
 import io.hamstring.stage.UndecidedFailureException;
 import io.hamstring.support.Json;
 import io.hamstring.support.TestRecords;
@@ -89,6 +90,19 @@ class SidecarProcessorTest {
             "offset":9,"timestamp":1748779200009,"key":null,"value":null,\
             "headers":[]}]}\
             """);
+  }
+
+  @Test
+  void aReplayedRecordNamesItsFirstTopicOrNull() throws Exception {
+    sidecar.respondsWith(id -> dropping(id, 0, 1));
+    var dead = StageTestDriver.of((record, output) -> {}).input("in", 3);
+    var records =
+        List.of(dead.replayedRecord("refunds", null, "1"), dead.replayedRecord(null, null, "2"));
+
+    process(new Batch(records.get(0).partition(), records));
+
+    assertThat(sidecar.requests().get(0))
+        .containsSubsequence("\"firstTopic\":\"refunds\"", "\"firstTopic\":null");
   }
 
   @ParameterizedTest
