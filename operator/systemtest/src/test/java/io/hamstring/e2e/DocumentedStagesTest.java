@@ -2,15 +2,19 @@ package io.hamstring.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.stage.InputRecord;
+import io.hamstring.stage.RecordProcessor;
 import io.hamstring.stage.StageTestDriver;
 import io.hamstring.stage.StatefulRecordProcessor;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Compiles stages as the manual prints them, and checks what it says about their results. */
 class DocumentedStagesTest {
 
+  private static final String IMPORTS =
+      "import io.hamstring.stage.*; import java.nio.charset.*; import java.time.*; import java.util.*;\n";
   private static final Pattern EXPIRY_ROW =
       Pattern.compile("(?m)^\\| ([\\d-]+) ([\\d:]+) \\| (\\d+) \\|");
 
@@ -26,7 +32,7 @@ class DocumentedStagesTest {
   @Test
   void stageOfTheReadmeCountsTheOrdersOfEachCustomer() throws Exception {
     var page = Files.readString(Path.of("../../README.md"));
-    var stage = StageTestDriver.withState(compileFirstExample(page, "OrderCounter"));
+    var stage = StageTestDriver.withState(stateful(page, "OrderCounter"));
 
     stage.process(List.of(stage.record("ada", "{}")));
     stage.restart();
@@ -38,7 +44,7 @@ class DocumentedStagesTest {
   @Test
   void stageOfTheReadmeRejectsAnOrderWithoutAKeyAndIgnoresATombstone() throws Exception {
     var page = Files.readString(Path.of("../../README.md"));
-    var stage = StageTestDriver.withState(compileFirstExample(page, "OrderCounter"));
+    var stage = StageTestDriver.withState(stateful(page, "OrderCounter"));
 
     var result =
         stage.process(
@@ -55,7 +61,7 @@ class DocumentedStagesTest {
   void duplicatesAreDroppedAcrossARestartUntilTheirIdExpires() throws Exception {
     var page = Files.readString(Path.of("../../operator/docs/state.md"));
     var section = page.substring(page.indexOf("## Deduplication"));
-    var stage = StageTestDriver.withState(compileFirstExample(section, "Deduplicate"));
+    var stage = StageTestDriver.withState(stateful(section, "Deduplicate"));
     var noon = Instant.parse("2026-03-01T12:00:00Z");
 
     stage.process(List.of(stage.record("a", "first", noon)));
@@ -73,7 +79,7 @@ class DocumentedStagesTest {
   @Test
   void countsExpireAsTheTableShows() throws Exception {
     var page = Files.readString(Path.of("../../operator/docs/state.md"));
-    var stage = StageTestDriver.withState(compileFirstExample(page, "Count"));
+    var stage = StageTestDriver.withState(stateful(page, "Count"));
     var rows = EXPIRY_ROW.matcher(page).results().toList();
 
     assertThat(rows).isNotEmpty();
@@ -84,17 +90,78 @@ class DocumentedStagesTest {
     }
   }
 
-  private StatefulRecordProcessor compileFirstExample(String page, String name) throws Exception {
+  @Test
+  void ordersWaitForTheirCustomerAcrossARestartAndAReplay() throws Exception {
+    var page = Files.readString(Path.of("../../operator/docs/state.md"));
+    var merge = merge(page);
+    var orders = merge.input("orders");
+    var customers = merge.input("customers");
+    var replay = merge.input("invalid-inputs");
+    var stage =
+        StageTestDriver.withState(
+            stateful(page.substring(page.indexOf("### Look up")), "AddCustomer"));
+
+    for (int order = 1; order <= 11; order++) {
+      assertThat(pass(orders, orders.record("ada", "" + order), stage)).isEmpty();
+    }
+    assertThat(pass(orders, orders.record("ada", null), stage)).isEmpty();
+    assertThat(pass(orders, orders.record("ada/2", "12"), stage)).isEmpty();
+    stage.restart();
+
+    assertThat(pass(replay, replay.replayedRecord("customers", "ada", "\"old\""), stage))
+        .containsExactlyElementsOf(
+            IntStream.rangeClosed(1, 11).mapToObj(order -> full(order, "old")).toList());
+    assertThat(pass(customers, customers.record("ada", "\"new\""), stage)).isEmpty();
+    assertThat(pass(replay, replay.replayedRecord("orders", "ada", "13"), stage))
+        .containsExactly(full(13, "new"));
+    assertThat(stage.store().size()).as("ada, and the order of another customer").isEqualTo(2);
+  }
+
+  @Test
+  void theMergeRejectsARecordWhoseKeyOrFirstTopicIsUnknown() throws Exception {
+    var merge = merge(Files.readString(Path.of("../../operator/docs/state.md")));
+
+    var result =
+        merge.process(List.of(merge.record(null, "1"), merge.replayedRecord(null, "ada", "2")));
+
+    assertThat(result.rejectedRecords()).hasSize(2);
+  }
+
+  private StageTestDriver<Void> merge(String page) throws Exception {
+    var section = page.substring(page.indexOf("### Merge two topics"));
+    return StageTestDriver.of((RecordProcessor) compileFirstExample(section, "Merge"));
+  }
+
+  /** Passes a record through two stages, and returns the outputs of the second. */
+  private static List<String> pass(
+      StageTestDriver<?> first, InputRecord record, StageTestDriver<?> second) throws Exception {
+    var sent = first.process(List.of(record)).outputs().get(0);
+    var key = new String(sent.key(), StandardCharsets.UTF_8);
+    var result =
+        second.process(List.of(second.record(key, sent.text(), Instant.EPOCH, sent.headers())));
+    assertThat(result.rejectedRecords()).isEmpty();
+    return result.outputs().stream().map(output -> output.text()).toList();
+  }
+
+  private static String full(int order, String customer) {
+    return "{\"order\": %d, \"customer\": \"%s\"}".formatted(order, customer);
+  }
+
+  private StatefulRecordProcessor stateful(String page, String name) throws Exception {
+    return (StatefulRecordProcessor) compileFirstExample(page, name);
+  }
+
+  private Object compileFirstExample(String page, String name) throws Exception {
     var example = page.split("```java\n", 2)[1].split("```", 2)[0];
     var source = folder.resolve(name + ".java");
-    Files.writeString(source, "import io.hamstring.stage.*; import java.time.*;\n" + example);
+    Files.writeString(source, IMPORTS + example);
     var api = StatefulRecordProcessor.class.getProtectionDomain().getCodeSource().getLocation();
     String[] arguments = {"-proc:none", "-cp", Path.of(api.toURI()).toString(), source.toString()};
     assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments)).isZero();
 
     URL[] classPath = {folder.toUri().toURL()};
     try (var loader = new URLClassLoader(classPath, getClass().getClassLoader())) {
-      return (StatefulRecordProcessor) loader.loadClass(name).getConstructor().newInstance();
+      return loader.loadClass(name).getConstructor().newInstance();
     }
   }
 }
