@@ -55,7 +55,7 @@ final class FailedFetches {
     var causes = KafkaErrorClassifier.causeChain(failure);
     return "the Kafka client cannot read the records: "
         + causes.get(causes.size() - 1)
-        + "; zstd and snappy need their native library and a writable folder for temporary files";
+        + "; zstd and snappy need their native library and a writable folder for temporary files, and then a restart";
   }
 
   /** Forgets partitions that were moved or reassigned. */

@@ -12,6 +12,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.security.auth.login.LoginException;
 import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.InvalidOffsetException;
@@ -64,6 +65,9 @@ final class KafkaErrorClassifier {
 
   private KafkaErrorClassifier() {}
 
+  /**
+   * @throws BrokenLibraryError if new clients would fail in the same way until Java restarts
+   */
   static KafkaCallException toFailedCall(KafkaOperation operation, Throwable failure) {
     for (var cause : causeChain(failure)) {
       // Kafka wraps exceptions that a rebalance listener throws.
@@ -71,7 +75,29 @@ final class KafkaErrorClassifier {
         return existing;
       }
     }
+    var broken = brokenLibrary(failure);
+    if (broken.isPresent()) {
+      throw new BrokenLibraryError(broken.get(), failure);
+    }
     return new KafkaCallException(kind(operation, failure), detail(operation, failure), failure);
+  }
+
+  /** Describes the class that the client could not load, if that is the failure. */
+  static Optional<String> brokenLibrary(Throwable failure) {
+    var causes = causeChain(failure);
+    if (causes.stream().noneMatch(LinkageError.class::isInstance)) {
+      return Optional.empty();
+    }
+    var name =
+        causes.stream()
+            .flatMap(cause -> Stream.of(cause.getStackTrace()))
+            .filter(frame -> frame.getMethodName().equals("<clinit>"))
+            .map(StackTraceElement::getClassName)
+            .findFirst()
+            .orElse("a class");
+    return Optional.of(
+        "the Kafka client cannot load %s until Java restarts: %s; zstd and snappy need their native library and a writable folder for temporary files"
+            .formatted(name, causes.get(causes.size() - 1)));
   }
 
   /** What has to be rebuilt after {@code failure}. */

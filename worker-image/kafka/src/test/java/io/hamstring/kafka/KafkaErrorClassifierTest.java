@@ -1,6 +1,8 @@
 package io.hamstring.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.hamstring.contract.FailureKind;
 import io.hamstring.recovery.client.KafkaCallException;
@@ -50,6 +52,29 @@ class KafkaErrorClassifierTest {
 
     assertThat(kind(KafkaOperation.POLL, own)).isEqualTo(FailureKind.MEMBERSHIP_LOST);
     assertThat(kind(KafkaOperation.POLL, foreign)).isEqualTo(FailureKind.INSTANCE_FENCED);
+  }
+
+  @Test
+  void aClassThatFailedToLoadEndsTheWorkerInsteadOfCountingAsAnOutage() {
+    for (int attempt = 0; attempt < 2; attempt++) {
+      // The client wraps whatever a codec throws.
+      var failure = new KafkaException(catchThrowable(Codec::new));
+
+      assertThatThrownBy(() -> KafkaErrorClassifier.toFailedCall(KafkaOperation.SEND, failure))
+          .isInstanceOf(Error.class)
+          .hasMessageContainingAll("cannot load " + Codec.class.getName(), "no such folder")
+          .hasCause(failure);
+    }
+  }
+
+  private static final class Codec {
+    static {
+      unpack();
+    }
+
+    private static void unpack() {
+      throw new IllegalStateException("no such folder");
+    }
   }
 
   @Test

@@ -15,6 +15,8 @@ import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +37,9 @@ public final class WorkerMain implements Callable<Integer> {
 
   private static final Logger LOG = LoggerFactory.getLogger(WorkerMain.class);
 
+  /** The log blocks while its pipe is full, and the process has to end nevertheless. */
+  private static final long LAST_LOG_SECONDS = 10;
+
   private final Map<String, String> variables;
 
   @Option(
@@ -50,11 +55,7 @@ public final class WorkerMain implements Callable<Integer> {
   }
 
   public static void main(String[] arguments) {
-    Thread.setDefaultUncaughtExceptionHandler(
-        (thread, failure) -> {
-          LOG.error("thread {} ended unexpectedly", thread.getName(), failure);
-          Runtime.getRuntime().halt(ExitCode.UNEXPECTED_ERROR.code());
-        });
+    Thread.setDefaultUncaughtExceptionHandler(WorkerMain::endAfter);
     AwsHttpClientChoice.apply(System.getenv());
     var commandLine = new CommandLine(new WorkerMain(System.getenv()));
     commandLine.getCommandSpec().version("hamstring-worker " + BuildInfo.CURRENT);
@@ -66,6 +67,20 @@ public final class WorkerMain implements Callable<Integer> {
                   return ExitCode.UNEXPECTED_ERROR.code();
                 })
             .execute(arguments));
+  }
+
+  private static void endAfter(Thread thread, Throwable failure) {
+    Runnable halt = () -> Runtime.getRuntime().halt(ExitCode.UNEXPECTED_ERROR.code());
+    try {
+      CompletableFuture.delayedExecutor(LAST_LOG_SECONDS, TimeUnit.SECONDS, Runnable::run)
+          .execute(halt);
+      if (failure instanceof Error) {
+        new PodEnvironment(System.getenv()).addToTerminationMessage(failure.toString());
+      }
+      LOG.error("thread {} ended unexpectedly", thread.getName(), failure);
+    } finally {
+      halt.run();
+    }
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.hamstring.worker.runtime;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hamstring.contract.names.Incarnation;
 import io.hamstring.contract.names.WorkerPodConstants;
 import io.hamstring.contract.records.DeadLetterRange;
@@ -97,6 +98,19 @@ public record PodEnvironment(Map<String, String> variables) {
     }
   }
 
+  /** Adds the problem that ends the worker to the termination message, if there is one. */
+  public void addToTerminationMessage(String problem) {
+    var file = Path.of(variables.getOrDefault(WorkerPodConstants.TERMINATION_LOG, ""));
+    try {
+      if (Files.isRegularFile(file)) {
+        var message = Json.line(Files.readAllBytes(file)).orElseGet(Json::object);
+        Files.write(file, withProblem(message, problem));
+      }
+    } catch (IOException failure) {
+      LOG.warn("cannot write the termination message to {}: {}", file, failure.toString());
+    }
+  }
+
   static byte[] terminationMessage(Incarnation incarnation, String problem) {
     var message = Json.object();
     if (incarnation != null) {
@@ -105,6 +119,10 @@ public record PodEnvironment(Map<String, String> variables) {
           .put("transactionalId", incarnation.transactionalId())
           .put("boot", incarnation.restart());
     }
+    return withProblem(message, problem);
+  }
+
+  private static byte[] withProblem(ObjectNode message, String problem) {
     if (problem != null) {
       message.put("problem", problem.substring(0, Math.min(MAX_PROBLEM_LENGTH, problem.length())));
     }
