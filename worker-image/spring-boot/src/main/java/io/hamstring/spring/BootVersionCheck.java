@@ -4,7 +4,7 @@ import org.springframework.boot.SpringBootVersion;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** Refuses an older Spring Boot, before the auto-configuration fails there with a missing class. */
+/** Refuses a Spring Boot in which the auto-configuration would miss a class or a method. */
 final class BootVersionCheck
     implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 
@@ -19,6 +19,19 @@ final class BootVersionCheck
           "hamstring-spring-boot-starter needs Spring Boot 4, but this application has "
               + version
               + ". Upgrade it, or replace the starter with hamstring-kafka and hamstring-jdbc and write only through the writer's connection: without the starter, JPA and JdbcTemplate do not join the sink's transaction");
+    }
+  }
+
+  /** Boot 4.4 removes this method, and its successor is new in 4.2. */
+  static void requireConsumerProperties(Class<?> kafkaProperties) {
+    try {
+      kafkaProperties.getMethod("buildConsumerProperties");
+    } catch (NoSuchMethodException removed) {
+      throw new IllegalStateException(
+          "hamstring-spring-boot-starter cannot read spring.kafka with Spring Boot "
+              + SpringBootVersion.getVersion()
+              + ", which no longer has KafkaProperties.buildConsumerProperties. Upgrade the starter, or use Spring Boot 4.0 to 4.2",
+          removed);
     }
   }
 }

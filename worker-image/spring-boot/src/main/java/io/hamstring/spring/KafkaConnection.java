@@ -32,6 +32,7 @@ final class KafkaConnection implements AutoCloseable {
   /** The details are null if the application has excluded Boot's configuration for Kafka. */
   @SuppressWarnings("removal") // Boot 4.2 deprecates buildConsumerProperties, but still has it.
   KafkaConnection(KafkaProperties properties, KafkaConnectionDetails details) {
+    BootVersionCheck.requireConsumerProperties(KafkaProperties.class);
     clientProperties.putAll(properties.getProperties());
     properties
         .buildConsumerProperties()
