@@ -271,7 +271,8 @@ final class KafkaGroupConsumer implements ConsumerClient {
         metadata.groupId(),
         metadata.generationId(),
         metadata.memberId(),
-        metadata.groupInstanceId().orElse(null));
+        metadata.groupInstanceId().orElse(null),
+        metadata);
   }
 
   @Override

@@ -175,7 +175,8 @@ final class KafkaTransactionalProducer implements ProducerClient {
         () -> {
           inputCheck.accept(offsets.keySet());
           producer.sendOffsetsToTransaction(
-              KafkaTypeConverter.toKafka(offsets), toGroupMetadata(groupMembership));
+              KafkaTypeConverter.toKafka(offsets),
+              (ConsumerGroupMetadata) groupMembership.clientMetadata());
         };
     call(KafkaOperation.SEND_OFFSETS, () -> retries.run(send));
   }
@@ -326,17 +327,6 @@ final class KafkaTransactionalProducer implements ProducerClient {
 
   private double batchSplits() {
     return (double) batchSplits.metricValue();
-  }
-
-  // Since 4.2 the client expects its own metadata object, but ours is passed between threads and
-  // compared.
-  @SuppressWarnings("removal")
-  private static ConsumerGroupMetadata toGroupMetadata(GroupMembership groupMembership) {
-    return new ConsumerGroupMetadata(
-        groupMembership.group(),
-        groupMembership.generation(),
-        groupMembership.memberId(),
-        Optional.ofNullable(groupMembership.instanceId()));
   }
 
   /**

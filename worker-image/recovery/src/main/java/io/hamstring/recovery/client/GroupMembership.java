@@ -1,16 +1,40 @@
 package io.hamstring.recovery.client;
 
+import java.util.Objects;
+
 /**
  * A group member as the group coordinator knows it; a transaction sends it with its offsets.
  *
  * @param generation generation or member epoch, -1 if unknown
  * @param memberId empty if unknown
  * @param instanceId static member ID, or null
+ * @param clientMetadata the consumer's own immutable object with these values, which its producer
+ *     needs; it is no part of the equality
  */
-public record GroupMembership(String group, int generation, String memberId, String instanceId) {
+public record GroupMembership(
+    String group, int generation, String memberId, String instanceId, Object clientMetadata) {
+
+  /** For clients that need no object of their own. */
+  public GroupMembership(String group, int generation, String memberId, String instanceId) {
+    this(group, generation, memberId, instanceId, null);
+  }
 
   /** Whether offsets can be committed with this membership. */
   public boolean isKnown() {
     return !memberId.isEmpty() && generation >= 0;
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof GroupMembership that
+        && group.equals(that.group)
+        && generation == that.generation
+        && memberId.equals(that.memberId)
+        && Objects.equals(instanceId, that.instanceId);
+  }
+
+  @Override
+  public int hashCode() {
+    return Objects.hash(group, generation, memberId, instanceId);
   }
 }
