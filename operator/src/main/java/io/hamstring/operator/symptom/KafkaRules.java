@@ -51,11 +51,20 @@ final class KafkaRules {
             FailureKind.COMMIT_IN_DOUBT);
     return cluster.isReachable()
         ? unavailablePartitions(evidence)
+            .or(() -> fetchesTimeOut(evidence))
             .orElseGet(
                 () ->
                     condition.withEndedReasons(
                         ProblemReason.OPERATOR_DISCONNECTED, ProblemReason.PARTITIONS_UNAVAILABLE))
         : condition;
+  }
+
+  private static Optional<ObservedCondition> fetchesTimeOut(StageEvidence evidence) {
+    return evidence.alertOfProblem(
+        WorkerProblem.Kind.FETCHES_TIME_OUT,
+        ProblemReason.WORKERS_DISCONNECTED,
+        "stage %s: records do not reach %s: %s; check the broker, and whether the network loses"
+            + " large packets (MTU)");
   }
 
   /** Other brokers answer, so the lag would only be unknown. */

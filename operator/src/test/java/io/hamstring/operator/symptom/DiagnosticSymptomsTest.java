@@ -39,6 +39,7 @@ class DiagnosticSymptomsTest {
         "TRIAL_FAILED",
         "DEAD_LETTERS_REFUSED",
         "DEAD_LETTERS_WITHOUT_BODY",
+        "LONG_CALL",
         "NO_BROKER_ANSWERS",
         "TRANSACTION_NOT_ENDED"
       })

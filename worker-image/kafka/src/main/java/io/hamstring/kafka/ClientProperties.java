@@ -116,6 +116,12 @@ record ClientProperties(
     return millis(Duration.ofMillis(wait + Math.max(10_000, Math.min(transfer, 30_000))));
   }
 
+  /** That of a consumer. For a value from a config provider, it assumes the default. */
+  static Duration requestTimeoutOf(Map<String, Object> properties) {
+    long millis = number(properties.get("request.timeout.ms"));
+    return Duration.ofMillis(millis > 0 ? millis : fetchTimeoutMillis(properties));
+  }
+
   /** The client reports a value that is no number. */
   private static long number(Object setting) {
     var text = String.valueOf(setting).trim();

@@ -337,6 +337,7 @@ public class KafkaClientFactory implements ClientFactory {
           pollSizeLimit,
           intValue(properties, ConsumerConfig.MAX_POLL_RECORDS_CONFIG),
           Math.max(1, (int) (MEMORY.keptResponses() / responseSize)),
+          ClientProperties.requestTimeoutOf(properties),
           authorizationHints(),
           waiting -> {
             if (departedInstances != null) {

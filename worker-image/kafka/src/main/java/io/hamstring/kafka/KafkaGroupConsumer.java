@@ -1,6 +1,7 @@
 package io.hamstring.kafka;
 
 import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.recovery.client.ConsumerClient;
 import io.hamstring.recovery.client.GroupMembership;
 import io.hamstring.recovery.client.KafkaCallException;
@@ -16,6 +17,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -55,6 +57,7 @@ final class KafkaGroupConsumer implements ConsumerClient {
   private final Runnable closeMetrics;
   private final CorruptBatches corruptBatches;
   private final FailedFetches failedFetches;
+  private final FetchTimeouts fetchTimeouts;
   private final InputTopicIds topicIds;
   private final PausedPartitions pausedPartitions;
   private final PollSizeLimit pollSizeLimit;
@@ -89,6 +92,7 @@ final class KafkaGroupConsumer implements ConsumerClient {
       PollSizeLimit pollSizeLimit,
       int maxPollRecords,
       int maxKeptResponses,
+      Duration requestTimeout,
       AuthorizationHints authorizationHints,
       UnstableOffsetListener unstableOffsets,
       Runnable closeMetrics) {
@@ -100,6 +104,7 @@ final class KafkaGroupConsumer implements ConsumerClient {
     this.corruptBatches = new CorruptBatches(consumer);
     this.pausedPartitions = new PausedPartitions(consumer, maxKeptResponses);
     this.failedFetches = new FailedFetches(consumer, pausedPartitions);
+    this.fetchTimeouts = new FetchTimeouts(requestTimeout, System.nanoTime());
     this.topicIds = topicIds;
     this.pollSizeLimit = pollSizeLimit;
     this.maxPollRecords = maxPollRecords;
@@ -217,6 +222,7 @@ final class KafkaGroupConsumer implements ConsumerClient {
 
   @Override
   public PollResult poll(Duration timeout) {
+    fetchTimeouts.update(consumer.metrics(), System.nanoTime());
     return failedFetches.update(pollClient(timeout));
   }
 
@@ -342,6 +348,11 @@ final class KafkaGroupConsumer implements ConsumerClient {
       lastResponseNanos = now;
     }
     return Duration.ofNanos(now - lastResponseNanos);
+  }
+
+  @Override
+  public Optional<WorkerProblem> problem() {
+    return fetchTimeouts.problem();
   }
 
   @Override

@@ -118,6 +118,7 @@ class PausedPartitionsTest {
             pollSizeLimit,
             8,
             1,
+            Duration.ofSeconds(30),
             AuthorizationHints.of(settings.settings(), TestWorkerSettings.incarnation("pod")),
             waiting -> {},
             () -> {});

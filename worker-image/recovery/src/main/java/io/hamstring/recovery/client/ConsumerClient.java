@@ -1,7 +1,9 @@
 package io.hamstring.recovery.client;
 
+import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -95,6 +97,11 @@ public interface ConsumerClient {
    */
   default Duration timeSinceLastResponse() {
     return Duration.ZERO;
+  }
+
+  /** Why records do not arrive although brokers answer and polls succeed, if that is so. */
+  default Optional<WorkerProblem> problem() {
+    return Optional.empty();
   }
 
   /** Leaves the group, even as a static member, and releases all resources. Never throws. */

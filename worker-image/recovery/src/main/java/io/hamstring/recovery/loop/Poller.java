@@ -128,7 +128,7 @@ final class Poller {
         && readAhead.pollIntervalNanos() > 0;
   }
 
-  /** The operator compares this with other workers, long before the own check has a result. */
+  /** The operator compares a silence with other workers, long before the own check has a result. */
   Optional<WorkerProblem> problem() {
     return consumerHolder
         .consumer()
@@ -139,7 +139,8 @@ final class Poller {
                 new WorkerProblem(
                     WorkerProblem.Kind.NO_BROKER_ANSWERS,
                     "no answer for " + silence.toSeconds() + " s",
-                    context.now().minus(silence)));
+                    context.now().minus(silence)))
+        .or(() -> consumerHolder.consumer().flatMap(ConsumerClient::problem));
   }
 
   /**

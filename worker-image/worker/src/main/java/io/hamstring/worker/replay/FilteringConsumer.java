@@ -1,5 +1,6 @@
 package io.hamstring.worker.replay;
 
+import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.recovery.client.ConsumerClient;
 import io.hamstring.recovery.client.GroupMembership;
 import io.hamstring.recovery.client.OffsetSnapshot;
@@ -8,6 +9,7 @@ import io.hamstring.recovery.client.Position;
 import io.hamstring.recovery.client.RebalanceListener;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
@@ -78,6 +80,11 @@ record FilteringConsumer(ConsumerClient consumer, UnaryOperator<PollResult> filt
   @Override
   public Duration timeSinceLastResponse() {
     return consumer.timeSinceLastResponse();
+  }
+
+  @Override
+  public Optional<WorkerProblem> problem() {
+    return consumer.problem();
   }
 
   @Override

@@ -1,0 +1,140 @@
+package io.hamstring.kafka;
+
+import io.hamstring.contract.DurationFormat;
+import io.hamstring.contract.report.WorkerProblem;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.apache.kafka.common.Metric;
+import org.apache.kafka.common.MetricName;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Notices that the fetches from a broker time out again and again. The client only connects again
+ * and repeats them, so this class compares its numbers of requests and responses for each broker.
+ *
+ * <p>A quota, a long wait for records and paused partitions also make a broker silent. But only
+ * after a timeout does the next silence begin at once, and with more unanswered requests. Not
+ * thread-safe.
+ */
+final class FetchTimeouts {
+
+  private static final Logger LOG = LoggerFactory.getLogger("io.hamstring.worker.recovery");
+
+  /** The connections for bootstrapping and to the coordinator have other numbers. */
+  private static final Pattern BROKER = Pattern.compile("node-(\\d{1,9})");
+
+  private static final int REPORTED_TIMEOUTS = 2;
+  private static final int SAMPLES_PER_TIMEOUT = 10;
+
+  private final Duration requestTimeout;
+  private final Map<String, Connection> connections = new TreeMap<>();
+  private long sampledAt;
+  private WorkerProblem problem;
+
+  FetchTimeouts(Duration requestTimeout, long now) {
+    this.requestTimeout = requestTimeout;
+    this.sampledAt = now;
+  }
+
+  /** Cheap enough for each poll, because most calls read no metric. */
+  void update(Map<MetricName, ? extends Metric> metrics, long now) {
+    if (now - sampledAt < requestTimeout.toNanos() / SAMPLES_PER_TIMEOUT) {
+      return;
+    }
+    sampledAt = now;
+    var responses = totals(metrics, "response-total");
+    totals(metrics, "request-total")
+        .forEach(
+            (broker, requests) ->
+                connections
+                    .computeIfAbsent(broker, any -> new Connection(now))
+                    .sample(requests, responses.getOrDefault(broker, 0L), now));
+    var failing =
+        connections.keySet().stream()
+            .filter(broker -> connections.get(broker).timeouts >= REPORTED_TIMEOUTS)
+            .toList();
+    if (failing.isEmpty()) {
+      problem = null;
+      return;
+    }
+    var detail =
+        "fetches from broker %s time out again and again after %s, although it accepts connections"
+            .formatted(String.join(", ", failing), DurationFormat.format(requestTimeout));
+    if (problem == null) {
+      LOG.warn("{}; check the broker, and whether the network loses large packets (MTU)", detail);
+    }
+    var since = problem().map(WorkerProblem::since).orElseGet(Instant::now);
+    problem = new WorkerProblem(WorkerProblem.Kind.FETCHES_TIME_OUT, detail, since);
+  }
+
+  private static Map<String, Long> totals(Map<MetricName, ? extends Metric> metrics, String total) {
+    var byBroker = new TreeMap<String, Long>();
+    metrics.forEach(
+        (name, metric) -> {
+          if (name.name().equals(total) && name.group().equals("consumer-node-metrics")) {
+            var broker = BROKER.matcher(name.tags().getOrDefault("node-id", ""));
+            if (broker.matches() && metric.metricValue() instanceof Double count) {
+              byBroker.put(broker.group(1), count.longValue());
+            }
+          }
+        });
+    return byBroker;
+  }
+
+  Optional<WorkerProblem> problem() {
+    return Optional.ofNullable(problem);
+  }
+
+  /** The series of timeouts of one broker. */
+  private final class Connection {
+    private long responses;
+    private long answeredAt;
+
+    /** The latest sample that was part of a silence. Half the timeout is a silence. */
+    private long silentAt;
+
+    private boolean isSilent;
+
+    /** At the beginning of the latest silence; negative if no series can continue from there. */
+    private long unanswered = -1;
+
+    private int timeouts;
+
+    Connection(long now) {
+      answeredAt = now;
+    }
+
+    void sample(long requests, long latestResponses, long now) {
+      long timeout = requestTimeout.toNanos();
+      if (latestResponses != responses) {
+        responses = latestResponses;
+        answeredAt = now;
+        isSilent = false;
+        if (now - silentAt > timeout) {
+          // That is longer than a new connection takes, so these are answers to fetches.
+          endSeries();
+        }
+      } else if (now - answeredAt > 2 * timeout) {
+        // The client has stopped asking, or this broker answers nothing at all.
+        endSeries();
+      } else if (now - answeredAt >= timeout / 2) {
+        silentAt = now;
+        if (!isSilent) {
+          isSilent = true;
+          timeouts = unanswered >= 0 && requests - responses > unanswered ? timeouts + 1 : 0;
+          unanswered = requests - responses;
+        }
+      }
+    }
+
+    private void endSeries() {
+      timeouts = 0;
+      unanswered = -1;
+    }
+  }
+}
