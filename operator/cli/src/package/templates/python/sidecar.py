@@ -17,6 +17,7 @@ import signal
 import socket
 import struct
 import sys
+import threading
 import time
 import traceback
 from binascii import a2b_base64, b2a_base64
@@ -102,7 +103,11 @@ class Record:
 
 
 class Output:
-    """What a stage makes of one record. A record for which it sends nothing is dropped."""
+    """What a stage makes of one record. A record for which it sends nothing is dropped.
+
+    Use it before your function returns. Later, a result is lost: that is logged once, and raises RuntimeError
+    unless another call of your function runs on that thread.
+    """
 
     def __init__(self, source: Record | None = None, has_topics: bool = True) -> None:
         self.rejection: str | None = None
@@ -110,6 +115,7 @@ class Output:
         self._has_topics = has_topics
         self._sent: list[tuple[str | None, TextOrBytes, bytes | None, int | None, Sequence[Header]]] = []
         self._state: tuple[bytes | None, str | None, float] | None = None  # also the time to live in ms
+        self._has_succeeded = False  # whether the function has returned without a failure or a rejection
 
     def send(
         self, key: TextOrBytes, value: Any, to: str | None = None, headers: Headers = (), timestamp: Time = None
@@ -131,6 +137,8 @@ class Output:
             key = _bytes_of(key, "a key") if not isinstance(key, str) else key.encode().decode()  # refuses surrogates
         millis = None if timestamp is None else _millis(timestamp)
         self._sent.append((to, key, _encode(value), millis, _header_list(headers) if headers else ()))
+        if self._has_succeeded:  # checked last, so that no send can slip between the check and the answer
+            _LOSSES.report("send a record")
 
     def send_text(
         self, key: TextOrBytes, text: str | None, to: str | None = None, headers: Headers = (), timestamp: Time = None
@@ -145,44 +153,87 @@ class Output:
         """
         duration, millis = (None, math.inf) if time_to_live is None else _duration(time_to_live)
         self._state = (_encode(value), duration, millis)
+        if self._has_succeeded:
+            _LOSSES.report("change the state")
 
     def reject(self, reason: str) -> None:
         """Sends the input record to the dead-letter topic, and discards its outputs and its change of the state."""
         self.rejection = reason
+        if self._has_succeeded:
+            _LOSSES.report("reject a record")
+
+    def _checked(self) -> Output:
+        """Fails a test that reads this output after a result was lost."""
+        if self._has_succeeded:
+            _LOSSES.fail_test()
+        return self
 
     @property
     def sent(self) -> list[tuple[str | None, TextOrBytes, Any]]:
         """For tests: the destination, key and value of each output. A value has the same form as Record.value."""
-        return [(to, key, _decode(value)) for to, key, value, *_ in self._sent]
+        return [(to, key, _decode(value)) for to, key, value, *_ in self._checked()._sent]
 
     @property
     def sent_bytes(self) -> list[tuple[str | None, bytes | None, bytes | None]]:
         """For tests: the same, exactly as it is written. Use it for text, bytes and decimals."""
-        return [(to, _bytes_of(key, "a key"), value) for to, key, value, *_ in self._sent]
+        return [(to, _bytes_of(key, "a key"), value) for to, key, value, *_ in self._checked()._sent]
 
     @property
     def stored_bytes(self) -> bytes | None:
         """For tests: the value that set_state has got, exactly as it is stored."""
-        return None if self._state is None else self._state[0]
+        state = self._checked()._state
+        return None if state is None else state[0]
 
     @property
     def sent_headers(self) -> list[list[Header]]:
         """For tests: the headers of each output."""
-        return [list(headers) for *_, headers in self._sent]
+        return [list(headers) for *_, headers in self._checked()._sent]
 
     @property
     def sent_timestamps(self) -> list[int | None]:
         """For tests: the timestamp of each output in milliseconds; None if it has that of the input record."""
-        return [millis for *_, millis, _ in self._sent]
+        return [millis for *_, millis, _ in self._checked()._sent]
 
     @property
     def state_change(self) -> dict[str, Any] | None:
         """For tests: the value that set_state has got, and its timeToLive if it has one."""
-        if self._state is None:
+        state = self._checked()._state
+        if state is None:
             return None
-        value, time_to_live, _ = self._state
+        value, time_to_live, _ = state
         return {"value": _decode(value), **({} if time_to_live is None else {"timeToLive": time_to_live})}
 
+
+class _Thread(threading.local):
+    is_in_call = False
+
+
+class _Losses:
+    """The results that have come after their function had returned."""
+
+    def __init__(self) -> None:
+        self._first = threading.Lock()  # never released
+        self._unseen: str | None = None  # the latest message that has failed no test yet
+
+    def report(self, action: str) -> None:
+        self._unseen = message = (
+            f"the stage has lost a result: it tried to {action} after its function had returned. Wait for your other"
+            " threads before you return, and keep no output for later. To overlap calls, see"
+            " operator/docs/concurrency.md"
+        )
+        if self._first.acquire(blocking=False):
+            print(f"ERROR {message}\n", end="", file=sys.stderr, flush=True)  # one write, which no thread can split
+        if not _THREAD.is_in_call:  # in a call, it would fail a record that is not at fault
+            raise RuntimeError(message)
+
+    def fail_test(self) -> None:
+        if self._unseen is not None and not _THREAD.is_in_call:
+            message, self._unseen = self._unseen, None
+            raise AssertionError(message)
+
+
+_THREAD = _Thread()
+_LOSSES = _Losses()
 
 Stage = Callable[[Record, Output], object]
 Batch = list[tuple[Record, Output]]  # records of one partition in their order, each with its own output
@@ -205,6 +256,15 @@ def serve_batches(stage: BatchStage) -> None:
     _serve(lambda request: _respond_to_batch(request, stage))
 
 
+def run_record(stage: Stage, record: Record) -> Output:
+    """For tests: returns the output of the record, and raises what the stage raises."""
+    _require_plain(stage)
+    output = Output(record)
+    _call(stage, (record, output), (output,))
+    _LOSSES.fail_test()
+    return output
+
+
 def run_batch(stage: BatchStage, records: Sequence[Record]) -> list[Output]:
     """For tests: returns the output of each record. It halves a batch after Rejected, and raises other exceptions."""
     _require_plain(stage)
@@ -216,6 +276,7 @@ def run_batch(stage: BatchStage, records: Sequence[Record]) -> list[Output]:
         if half:
             return run_batch(stage, records[:half]) + run_batch(stage, records[half:])
         batch[0][1].reject(str(rejection))
+    _LOSSES.fail_test()
     for _, output in batch:
         if output.rejection is not None:
             output._sent.clear()
@@ -226,6 +287,18 @@ def _require_plain(stage: Callable[..., object]) -> None:
     checks = (inspect.iscoroutinefunction, inspect.isgeneratorfunction, inspect.isasyncgenfunction)
     if any(check(function) for check in checks for function in (stage, type(stage).__call__)):
         raise TypeError(f"a call of {getattr(stage, '__name__', 'the stage')} would not run its code; {_WRITE_PLAIN}")
+
+
+def _call(stage: Callable[..., object], arguments: Sequence[object], outputs: Iterable[Output]) -> None:
+    was_in_call, _THREAD.is_in_call = _THREAD.is_in_call, True
+    try:
+        returned = stage(*arguments)
+    finally:
+        _THREAD.is_in_call = was_in_call
+    if returned is not None:
+        _require_finished(returned)
+    for output in outputs:
+        output._has_succeeded = output.rejection is None
 
 
 def _require_finished(returned: object) -> None:
@@ -311,7 +384,7 @@ def _respond_to_batch(request: dict[str, Any], stage: BatchStage) -> _Response:
 
 
 def _call_batch(stage: BatchStage, batch: Batch) -> None:
-    _require_finished(stage(list(batch)))  # the stage may sort or empty its list
+    _call(stage, (list(batch),), (output for _, output in batch))  # the stage may sort or empty its list
     if any(output._state is not None for _, output in batch):
         raise Unavailable("a batch function cannot call set_state; use serve, and set config.sidecar.state to true")
 
@@ -330,8 +403,7 @@ def answer(request: dict[str, Any], stage: Stage) -> dict[str, Any]:
         key = record.key
         output = Output(record, has_topics)
         try:
-            if (returned := stage(record, output)) is not None:
-                _require_finished(returned)
+            _call(stage, (record, output), (output,))
         except Rejected as rejection:
             output.reject(str(rejection))
         except Exception as failure:

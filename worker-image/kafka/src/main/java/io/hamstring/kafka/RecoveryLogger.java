@@ -95,6 +95,8 @@ public final class RecoveryLogger implements Consumer<WorkerEvent> {
           DurationFormat.format(cancelled.deadline()));
     } else if (event instanceof WorkerEvent.CallIsLong call) {
       stackLog.execute(() -> logStack(call));
+    } else if (event instanceof WorkerEvent.ResultLost lost) {
+      LOG.error("{}", lost.message());
     } else if (event instanceof WorkerEvent.RoleChanged taken) {
       LOG.atLevel(Level.INFO).addKeyValue("role", taken.role()).log("role changed");
     } else if (event instanceof WorkerEvent.RecoveryEnded ended) {

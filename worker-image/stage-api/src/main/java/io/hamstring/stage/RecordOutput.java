@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * Takes what a {@link RecordProcessor} makes of a record. Not thread-safe.
+ * Takes what a {@link RecordProcessor} makes of a record. Not thread-safe. Use it before the call
+ * returns: a send that is too late is logged as an error, and throws {@link IllegalStateException}
+ * unless another call runs on its thread.
  *
  * <p>Headers, timestamp and partition apply to the next {@code send}, as in {@code
  * output.header("type", "invoice").send(key, value)}. Each output gets the {@link TraceHeaders} of
@@ -108,6 +110,9 @@ public final class RecordOutput {
   }
 
   private void write(String topic, byte[] key, byte[] value) {
+    if (!result.accepts(StageCall.SEND, source)) {
+      return;
+    }
     var traced = TraceHeaders.addMissing(traceHeaders, headers);
     result.outputWithoutCopy(topic, key, value, TraceHeaders.passOn(source, traced), source);
     if (timestamp != null) {
@@ -136,6 +141,9 @@ public final class RecordOutput {
    * to discard them too.
    */
   public void reject(String reason) {
+    if (!result.accepts(StageCall.REJECT, source)) {
+      return;
+    }
     if (hasSent) {
       keptOutputs.warnOnce(source);
     }

@@ -37,7 +37,7 @@ public record Result<S>(
 
   /**
    * Builds a result and numbers its output records. It copies keys, values and headers, so a stage
-   * may reuse its arrays.
+   * may reuse its arrays. It is valid until the call that builds the result returns.
    */
   public static final class Builder {
 
@@ -49,6 +49,7 @@ public record Result<S>(
     private final List<RejectedRecord> rejectedRecords = new ArrayList<>();
     private final OrdinalCounter ordinalCounter = new OrdinalCounter(outputs);
     private byte[] latestValue;
+    private volatile StageCall call = StageCall.NONE;
 
     public Builder output(String topic, byte[] key, byte[] value, InputRecord source) {
       return output(topic, key, value, List.of(), source);
@@ -56,6 +57,9 @@ public record Result<S>(
 
     public Builder output(
         String topic, byte[] key, byte[] value, List<RecordHeader> headers, InputRecord source) {
+      if (!call.accepts(StageCall.SEND, source)) {
+        return this;
+      }
       return outputWithoutCopy(
           topic,
           OutputArrays.copy(key, source),
@@ -97,8 +101,11 @@ public record Result<S>(
         throw new IllegalArgumentException(
             "an output record for " + topic + " needs at least one source");
       }
-      int ordinal = ordinalCounter.next(sources);
       var first = sources.get(0);
+      if (!call.accepts(StageCall.SEND, first)) {
+        return this;
+      }
+      int ordinal = ordinalCounter.next(sources);
       outputs.add(
           new OutputRecord(
               topic,
@@ -113,13 +120,17 @@ public record Result<S>(
 
     /** Sets the timestamp of the latest output record, see {@link OutputRecord#timestamp()}. */
     public Builder timestamp(long millis) {
-      outputs.set(latest(), outputs.get(latest()).withTimestamp(millis));
+      if (call.accepts(StageCall.SEND)) {
+        outputs.set(latest(), outputs.get(latest()).withTimestamp(millis));
+      }
       return this;
     }
 
     /** Sets the partition to which the latest output record is written. */
     public Builder partition(int number) {
-      outputs.set(latest(), outputs.get(latest()).withPartition(number));
+      if (call.accepts(StageCall.SEND)) {
+        outputs.set(latest(), outputs.get(latest()).withPartition(number));
+      }
       return this;
     }
 
@@ -136,7 +147,9 @@ public record Result<S>(
      * @param rule the rule that decided, short and stable; it appears in the audit topic
      */
     public Builder withoutOutput(InputRecord record, RecordOutcome outcome, String rule) {
-      recordsWithoutOutput.add(new RecordWithoutOutput(record, outcome, rule));
+      if (call.accepts("drop a record", record)) {
+        recordsWithoutOutput.add(new RecordWithoutOutput(record, outcome, rule));
+      }
       return this;
     }
 
@@ -147,8 +160,15 @@ public record Result<S>(
 
     /** The same with an exception, whose type and stack trace the dead letter gets. */
     public Builder reject(InputRecord record, String reason, Throwable cause) {
-      rejectedRecords.add(new RejectedRecord(record, reason, cause));
+      if (call.accepts(StageCall.REJECT, record)) {
+        rejectedRecords.add(new RejectedRecord(record, reason, cause));
+      }
       return this;
+    }
+
+    /** See {@link StageCall#accepts(String, InputRecord)}. */
+    boolean accepts(String action, InputRecord record) {
+      return call.accepts(action, record);
     }
 
     /** Removes what was added for the latest input record. */
@@ -166,6 +186,9 @@ public record Result<S>(
 
     /** The result with the next state of the partition. */
     public <S> Result<S> build(S state) {
+      if (call == StageCall.NONE) {
+        call = StageCall.current();
+      }
       return new Result<>(outputs, recordsWithoutOutput, rejectedRecords, state);
     }
   }

@@ -8,6 +8,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
 /**
@@ -22,6 +24,8 @@ import java.util.stream.Stream;
  *   <li>It fails if a worker would refuse an output. If the test passes a {@link StageContext},
  *       these are outputs above 1 MB, and those for other {@link Destinations} than the context's.
  *   <li>It fails if a key of the store has lost bytes in {@link InputRecord#keyText()}.
+ *   <li>It fails if the stage sends a record or changes its state after its call has returned. If
+ *       another thread does that after {@code process}, the next use of the driver fails.
  *   <li>Each {@link #input(String) input} has its own offsets and its own state.
  * </ul>
  *
@@ -51,12 +55,20 @@ public final class StageTestDriver<S> {
   private static final class Worker<S> {
     private final Map<Partition, StageTestDriver<S>> inputs = new HashMap<>();
     private final OutputCheck outputCheck;
+    private final AtomicReference<String> lostResult = new AtomicReference<>();
+    private final CallGuard guard = new CallGuard(lostResult::set);
     private Duration clock = Duration.ZERO;
     private int changelogLimit = OutputCheck.MAX_RECORD_BYTES;
     private boolean checksRepetition = true;
 
     Worker(OutputCheck outputCheck) {
       this.outputCheck = outputCheck;
+    }
+
+    void requireNoLostResult() {
+      if (lostResult.get() != null) {
+        throw new AssertionError(lostResult.get());
+      }
     }
   }
 
@@ -242,6 +254,7 @@ public final class StageTestDriver<S> {
 
   /** A copy of the stage's state store, to look at its content. Changing it has no effect. */
   public StateStore store() {
+    worker.requireNoLostResult();
     if (state instanceof StateSnapshot snapshot) {
       return snapshot.open();
     }
@@ -259,8 +272,8 @@ public final class StageTestDriver<S> {
    * @throws ProcessorUnavailableException if the stage throws it; a worker would wait and process
    *     the same records again
    * @throws UndecidedFailureException if the stage throws it; a worker would wait at the record
-   * @throws AssertionError if a replay gives another result, a record disappears, or a worker would
-   *     refuse an output
+   * @throws AssertionError if a replay gives another result, a record disappears, a result comes
+   *     after its call, or a worker would refuse an output
    */
   public Result<S> process(List<InputRecord> records) throws Exception {
     for (var record : records) {
@@ -271,6 +284,7 @@ public final class StageTestDriver<S> {
       }
     }
     var result = processPart(records, forBatch(state));
+    worker.requireNoLostResult();
     var outputs = worker.outputCheck.routed(result.outputs());
     requireWholeKeys(state, result.state());
     state = result.state();
@@ -288,6 +302,7 @@ public final class StageTestDriver<S> {
    */
   @SuppressWarnings("unchecked")
   public void restart() throws Exception {
+    worker.requireNoLostResult();
     if (state instanceof StateSnapshot snapshot) {
       var changelog = new ArrayList<StateSnapshot.Change>();
       snapshot.changesSince(StateSnapshot.EMPTY, changelog::add);
@@ -313,7 +328,7 @@ public final class StageTestDriver<S> {
     var batch = new Batch(partition, records);
     PartialResult<S> partial;
     try {
-      partial = processor.processUntilFailure(batch, before);
+      partial = call(batch, () -> processor.processUntilFailure(batch, before));
     } catch (ProcessorUnavailableException
         | UndecidedFailureException
         | InterruptedException unavailable) {
@@ -342,13 +357,21 @@ public final class StageTestDriver<S> {
     return rest.isEmpty() ? result : joined(result, inHalves(rest, result.state()));
   }
 
+  private PartialResult<S> call(Batch batch, Callable<PartialResult<S>> code) throws Exception {
+    return worker.guard.run(batch, () -> false, code);
+  }
+
   private void check(Batch batch, S before, Result<S> result) throws Exception {
     requireAllRecords(List.copyOf(batch.records()), result);
     if (!worker.checksRepetition) {
       return;
     }
     var first = describe(result);
-    var second = describe(processor.process(batch, before));
+    var repeated =
+        call(
+            batch, () -> new PartialResult<>(processor.process(batch, before), batch.size(), null));
+    worker.requireNoLostResult();
+    var second = describe(repeated.result());
     if (!first.equals(second)) {
       throw new AssertionError(
           "processing the same batch again gives another result; first: %s, then: %s"

@@ -232,11 +232,12 @@ public final class StateSnapshot {
 
   /** A store that starts with this content. Writing to it does not change this snapshot. */
   public StateStore open() {
-    return open(List.of());
+    return new StateStore(this, new LossyKeys(List.of()), StageCall.NONE);
   }
 
+  /** The store for the call that runs on this thread. */
   StateStore open(List<? extends InputRecord> batch) {
-    return new StateStore(this, new LossyKeys(batch));
+    return new StateStore(this, new LossyKeys(batch), StageCall.current());
   }
 
   public Totals totals() {

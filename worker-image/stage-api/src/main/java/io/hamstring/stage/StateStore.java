@@ -11,17 +11,19 @@ import java.util.function.BiConsumer;
  * an expired entry that the store has already removed.
  *
  * <p>Arrays are copied, and texts are UTF-8. A store is valid only during the call that received
- * it. Not thread-safe.
+ * it; a later change is an error, like a late send to a {@link RecordOutput}. Not thread-safe.
  */
 public final class StateStore {
 
   private final LossyKeys lossyKeys;
+  private final StageCall call;
   private StateSnapshot content;
   private InputRecord current;
   private boolean currentIsTooLate;
   private boolean full;
 
-  StateStore(StateSnapshot content, LossyKeys lossyKeys) {
+  StateStore(StateSnapshot content, LossyKeys lossyKeys, StageCall call) {
+    this.call = call;
     this.lossyKeys = lossyKeys;
     this.content = content;
   }
@@ -139,7 +141,9 @@ public final class StateStore {
 
   public void delete(byte[] key) {
     var stored = storedKey(key);
-    content = content.without(stored);
+    if (call.accepts(StageCall.CHANGE_STATE)) {
+      content = content.without(stored);
+    }
   }
 
   public void delete(String key) {
@@ -149,7 +153,9 @@ public final class StateStore {
   /** Deletes a key that is still of use, to stay below a size. A metric counts these keys. */
   public void evict(byte[] key) {
     var rest = content.without(StateEntry.keyOfStage(key));
-    content = rest == content ? rest : rest.withEviction();
+    if (call.accepts(StageCall.CHANGE_STATE)) {
+      content = rest == content ? rest : rest.withEviction();
+    }
   }
 
   /** Counts events that arrived later than the stage allows. A metric shows their number. */
@@ -245,6 +251,9 @@ public final class StateStore {
   }
 
   private void write(StateEntry entry) {
+    if (!call.accepts(StageCall.CHANGE_STATE)) {
+      return;
+    }
     var changed = content.with(entry);
     long lacking = lackingBytes(changed);
     if (lacking > 0) {

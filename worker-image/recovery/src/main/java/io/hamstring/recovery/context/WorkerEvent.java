@@ -37,6 +37,9 @@ public sealed interface WorkerEvent {
   /** A call of the stage takes long. It may be blocked on the same output that the log uses. */
   record CallIsLong(String description, List<StackTraceElement> stack) implements WorkerEvent {}
 
+  /** The stage has sent a record or changed its state after its call had returned. */
+  record ResultLost(String message) implements WorkerEvent {}
+
   record OffsetJumped(OffsetJump jump) implements WorkerEvent {}
 
   record StateLost(StateReport.Loss loss) implements WorkerEvent {}

@@ -32,6 +32,7 @@ import io.hamstring.recovery.partition.PartitionSettings;
 import io.hamstring.recovery.partition.StartOffsetResolver;
 import io.hamstring.recovery.state.ChangelogAbortHandler;
 import io.hamstring.recovery.state.StateManager;
+import io.hamstring.stage.CallGuard;
 import io.hamstring.stage.StageProcessor;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -129,6 +130,9 @@ final class LoopParts {
             settings,
             new StageCaller(
                 processor,
+                new CallGuard(
+                    message ->
+                        context.post(() -> events.accept(new WorkerEvent.ResultLost(message)))),
                 context,
                 partitionSettings,
                 onPoison.rejectDataErrors(),

@@ -47,6 +47,7 @@ final class RunningCalls {
 
   /** Removes a call and returns its outcome, which is a timeout if it was interrupted. */
   CallOutcome ended(Call call, CallOutcome outcome) {
+    call.isCancelled = false;
     if (calls.remove(call) != null) {
       return outcome;
     }
@@ -62,6 +63,7 @@ final class RunningCalls {
       }
       running.getKey().askToStop();
       if (age >= deadline.toNanos() && running.getValue() != null) {
+        running.getKey().isCancelled = true;
         onCancel.accept(running.getKey(), deadline);
         running.setValue(null).run();
       }

@@ -11,6 +11,7 @@ import io.hamstring.recovery.partition.CallOutcome;
 import io.hamstring.recovery.partition.JoinedResult;
 import io.hamstring.recovery.partition.PartitionSettings;
 import io.hamstring.stage.Batch;
+import io.hamstring.stage.CallGuard;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.ProcessorUnavailableException;
 import io.hamstring.stage.RejectedRecord;
@@ -30,6 +31,7 @@ import java.util.function.BooleanSupplier;
  */
 record StageCaller(
     StageProcessor<Object> processor,
+    CallGuard guard,
     LoopContext context,
     PartitionSettings settings,
     boolean rejectDataErrors,
@@ -75,7 +77,7 @@ record StageCaller(
     int from = 0;
     while (true) {
       int to = from + batchSize(all.records(), from, maxOutputBytes);
-      var last = attempt(part(all, from, to), state, shouldStop);
+      var last = attempt(call, part(all, from, to), state, shouldStop);
       if (passesRejections && all.size() > 1 && isRejection(last)) {
         last = withRejection(last, all.records().get(from + last.records()), state);
       }
@@ -144,14 +146,18 @@ record StageCaller(
             all.mayReject());
   }
 
-  private Attempt attempt(Batch batch, Object state, BooleanSupplier shouldStop) {
+  private Attempt attempt(Call call, Batch batch, Object state, BooleanSupplier shouldStop) {
     try {
       if (batch.records().get(0) instanceof UnreadableRecords unreadable) {
         var failure = new IllegalStateException(unreadable.reason());
         UnreadableInput.mark(failure);
         throw failure;
       }
-      var partial = processor.processUntilStopped(batch, state, shouldStop);
+      var partial =
+          guard.run(
+              batch,
+              () -> call.isCancelled,
+              () -> processor.processUntilStopped(batch, state, shouldStop));
       boolean hasStopped =
           partial.failure() == null && partial.records() > 0 && partial.records() < batch.size();
       var result =

@@ -6,8 +6,8 @@ import java.util.function.Supplier;
 
 /**
  * Consecutive records of one lane that the stage gets in one turn of a thread. They stay in their
- * queue until their outcome is accepted. Used by the loop thread, except for {@link #shouldStop}
- * and {@link #stack}.
+ * queue until their outcome is accepted. Used by the loop thread, except for {@link #shouldStop},
+ * {@link #isCancelled} and {@link #stack}.
  */
 public final class Call {
 
@@ -50,6 +50,9 @@ public final class Call {
 
   /** The stack of the thread that runs it now, or null. That thread sets it. */
   public volatile Supplier<List<StackTraceElement>> stack;
+
+  /** Whether it still runs although its time is over, so that its outcome will be a timeout. */
+  public volatile boolean isCancelled;
 
   private volatile boolean shouldStop;
 

@@ -1,0 +1,112 @@
+package io.hamstring.stage;
+
+import java.util.HashSet;
+import java.util.Set;
+
+/**
+ * One call of a stage for a batch, which decides whether a result still arrives. The output of a
+ * record takes results until the whole batch has ended. Any thread may ask.
+ */
+final class StageCall {
+
+  static final String SEND = "send a record";
+  static final String REJECT = "reject a record";
+  static final String CHANGE_STATE = "change the state";
+
+  /** For code that runs outside a {@link CallGuard}. It never ends. */
+  static final StageCall NONE = new StageCall(null, null, null);
+
+  private static final ThreadLocal<StageCall> RUNNING = ThreadLocal.withInitial(() -> NONE);
+
+  private final Partition partition;
+  private final CallGuard guard;
+
+  /** The call that ran on this thread before, which is {@link #NONE} unless calls are nested. */
+  private final StageCall outer;
+
+  /** Null while the call runs. */
+  private volatile Failures failures;
+
+  /** The records that have no result to lose: the rejected ones, and all from an offset on. */
+  private record Failures(Set<Long> rejected, long from) {
+
+    static final Failures NO_RECORD = new Failures(Set.of(), Long.MAX_VALUE);
+    static final Failures ALL_RECORDS = new Failures(Set.of(), Long.MIN_VALUE);
+
+    static Failures of(Batch batch, PartialResult<?> partial) {
+      if (partial == null || partial.result() == null) {
+        return ALL_RECORDS;
+      }
+      var rejections = partial.result().rejectedRecords();
+      if (partial.failure() == null && rejections.isEmpty()) {
+        return NO_RECORD;
+      }
+      var rejected = new HashSet<Long>();
+      rejections.forEach(rejection -> rejected.add(rejection.record().offset()));
+      int done = partial.records();
+      boolean hasRest = done >= 0 && done < batch.size();
+      return new Failures(rejected, hasRest ? batch.records().get(done).offset() : Long.MAX_VALUE);
+    }
+
+    boolean include(InputRecord record) {
+      return record.offset() >= from || rejected.contains(record.offset());
+    }
+  }
+
+  private StageCall(Partition partition, CallGuard guard, StageCall outer) {
+    this.partition = partition;
+    this.guard = guard;
+    this.outer = outer;
+  }
+
+  /** The call that runs on this thread, or {@link #NONE}. */
+  static StageCall current() {
+    return RUNNING.get();
+  }
+
+  static StageCall begin(Partition partition, CallGuard guard) {
+    var call = new StageCall(partition, guard, current());
+    RUNNING.set(call);
+    return call;
+  }
+
+  /** Ends the call with its result, which is null if it has thrown or timed out. */
+  void end(Batch batch, PartialResult<?> result) {
+    RUNNING.set(outer);
+    failures = Failures.of(batch, result);
+  }
+
+  /**
+   * Whether a result for this record still arrives. Otherwise it reports the loss, unless the
+   * record has failed.
+   *
+   * @throws IllegalStateException after a loss, unless another call runs on this thread
+   */
+  boolean accepts(String action, InputRecord record) {
+    var ended = failures;
+    if (ended != null && !ended.include(record)) {
+      lose(action);
+    }
+    return ended == null;
+  }
+
+  /**
+   * The same for a change that names no record. It may be for a record that has failed, so it is
+   * reported only if none has.
+   */
+  boolean accepts(String action) {
+    var ended = failures;
+    if (Failures.NO_RECORD.equals(ended)) {
+      lose(action);
+    }
+    return ended == null;
+  }
+
+  /** An exception in a running call would fail a record that is not at fault. */
+  private void lose(String action) {
+    var message = guard.reportLoss(action, partition);
+    if (current() == NONE) {
+      throw new IllegalStateException(message);
+    }
+  }
+}
