@@ -47,7 +47,9 @@ class ReleasedPythonProjectTest {
     "e1d08bc8, false",
     "e1d08bc8, true",
     "72e81e18, false",
-    "72e81e18, true"
+    "72e81e18, true",
+    "5ad05b9d, false",
+    "5ad05b9d, true"
   })
   void itsStageContinuesWithItsState(String release, boolean isRenewed) throws Exception {
     var released = Path.of("src/test/resources/released", release, "python-project");
