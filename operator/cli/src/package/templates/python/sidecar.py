@@ -529,7 +529,7 @@ def _location(failure: Exception) -> str:
 
 
 def _try_later(failure: Exception) -> int | None:
-    """The status with which a service has said "try later" to urllib, requests or httpx."""
+    """The status with which a service has said "try later" to urllib, requests, httpx or gRPC."""
     for cause in _causes(failure):
         name = type(cause).__name__
         status = getattr(getattr(cause, "response", None), "status_code", None)
@@ -537,6 +537,8 @@ def _try_later(failure: Exception) -> int | None:
             status = getattr(cause, "code", None)
         elif name == "MaxRetryError" and (retried := re.search(r"too many (\d+) error responses", str(cause))):
             status = int(retried[1])
+        elif _grpc_status(cause)[0] == "RESOURCE_EXHAUSTED":
+            status = 429
         if status in (429, 502, 503, 504):
             return int(status)
     return None
@@ -613,9 +615,9 @@ def _grpc_status(cause: Any) -> tuple[str, str]:
     return "", ""
 
 
-def _classes(cause: BaseException, *packages: str) -> set[str]:
+def _classes(value: object, *packages: str) -> set[str]:
     """The names of its classes that are in these packages, which a project need not have."""
-    return {kind.__name__ for kind in type(cause).__mro__ if kind.__module__.partition(".")[0] in packages}
+    return {kind.__name__ for kind in type(value).__mro__ if kind.__module__.partition(".")[0] in packages}
 
 
 def _causes(failure: BaseException | None) -> Iterator[BaseException]:
@@ -629,9 +631,23 @@ def _refuse(constant: str) -> NoReturn:
     raise ValueError(f"{constant} is not JSON")
 
 
+def _without_numpy(value: Any) -> Any:
+    """Turns numpy's numbers, booleans and arrays into Python's. Not its times, which would become bare numbers."""
+    if _classes(value, "numpy") & {"generic", "ndarray"} and value.dtype.kind in "biufUO":
+        return (value.astype(float) if value.dtype.kind == "f" else value).tolist()  # Python has no longer float
+    return value
+
+
+def _serializable(value: Any) -> Any:
+    plain = _without_numpy(value)
+    if plain is value:
+        raise TypeError(f"Object of type {type(value).__name__} is not JSON serializable")
+    return plain
+
+
 def _json_encoder() -> Callable[[Any, int], Iterable[str]]:
     """json.dumps builds an encoder for each value, which takes longer than encoding a small one."""
-    plain = json.JSONEncoder(separators=(",", ":"), allow_nan=False)
+    plain = json.JSONEncoder(separators=(",", ":"), allow_nan=False, default=_serializable)
     internals: Any = json.encoder
     try:
         quote = internals.encode_basestring_ascii
@@ -647,7 +663,7 @@ _PARSE_EXACTLY = json.JSONDecoder(parse_constant=_refuse, parse_float=Decimal).r
 _JSON_STARTS = frozenset(b' \t\r\n-{["0123456789tf')  # not null, which would look like a tombstone
 _DURATION = re.compile(r"(?:(\d+)d)?(?:(\d+)h)?(?:(\d+)m)?(?:(\d+)s)?(?:(\d+)ms)?", re.ASCII)
 _WORKER_DURATION = re.compile(r"(\d{1,5}h)?(\d{1,5}m)?(\d{1,6}s)?(\d{1,9}ms)?")
-_TRANSIENT_SQL_STATES = re.compile(r"(?!08P01|40002)(08...|40...|53...|55P03|57P0.)")  # the same as in the worker
+_TRANSIENT_SQL_STATES = re.compile(r"(?!08P01|40002)(08...|25006|40...|53...|55P03|57P0.)")  # as in the worker
 _LOST_BY_SQLALCHEMY = re.compile(r"Can't reconnect|Connection is closed|was: \(\S+(OperationalError|Shutdown)\)")
 _WRITE_PLAIN = "write it without async and yield, pass results to output.send, and run coroutines with asyncio.run"
 _MAX_MESSAGE = 1_000
@@ -672,13 +688,14 @@ def _encode(value: Any) -> bytes | None:
 
 
 def _with_decimals(value: Any) -> str:
-    """Python's encoder cannot write a Decimal as a number."""
+    """Python's encoder cannot write a Decimal as a number, or a number of numpy as a name."""
+    value = _without_numpy(value)
     if isinstance(value, Decimal):
         return str(value) if value.is_finite() else _refuse(str(value))
     if isinstance(value, dict):
         # The encoder turns each name into text: {"name":0} without its brace and its value.
-        fields = ("".join(_JSON({name: 0}, 0))[1:-2] + _with_decimals(item) for name, item in value.items())
-        return "{" + ",".join(fields) + "}"
+        names = ("".join(_JSON({_without_numpy(name): 0}, 0))[1:-2] for name in value)
+        return "{" + ",".join(name + _with_decimals(item) for name, item in zip(names, value.values())) + "}"
     if isinstance(value, (list, tuple)):
         return "[" + ",".join(map(_with_decimals, value)) + "]"
     return "".join(_JSON(value, 0))
@@ -730,7 +747,7 @@ def _header_list(headers: Headers) -> list[Header]:
 
 
 def _millis(given: int | datetime) -> int:
-    millis = given
+    millis = given if type(given) is int else _without_numpy(given)
     if isinstance(given, datetime) and given.utcoffset() is not None:
         millis = round(given.timestamp() * 1_000_000) // 1_000
     if type(millis) is not int or not 0 <= millis < 2**63:

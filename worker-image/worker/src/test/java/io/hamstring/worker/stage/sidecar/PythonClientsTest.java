@@ -20,8 +20,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the exceptions of Debian's clients for PostgreSQL and gRPC mean. Each record is code. */
+/** Tests with Debian's numpy and its clients for PostgreSQL and gRPC. Each record is code. */
 @Tag("slow")
 class PythonClientsTest {
 
@@ -49,7 +50,11 @@ class PythonClientsTest {
           channel = grpc.insecure_channel(f"127.0.0.1:{port}", [("grpc.enable_http_proxy", 0)])
           rpc = channel.unary_unary("/tests/Run")
 
-      sidecar.serve(lambda record, output: exec(record.text, globals()))
+      def process(record, output):
+          globals().update(output=output)
+          exec(record.text, globals())
+
+      sidecar.serve(process)
       """;
 
   @TempDir private static Path folder;
@@ -61,7 +66,7 @@ class PythonClientsTest {
   static void start() throws Exception {
     assumeTrue(
         PostgresServer.programs().isPresent()
-            && Stream.of("grpc", "psycopg", "psycopg2", "sqlalchemy")
+            && Stream.of("grpc", "numpy", "psycopg", "psycopg2", "sqlalchemy")
                 .allMatch(name -> Files.exists(Path.of("/usr/lib/python3/dist-packages", name))),
         "run .ci/tools");
     postgres = new PostgresServer("secret").with("fsync", "off");
@@ -113,6 +118,7 @@ class PythonClientsTest {
           SELECT pg_terminate_backend(pg_backend_pid())        | OUTAGE
           DO $$ BEGIN RAISE deadlock_detected; END $$          | OUTAGE
           DO $$ BEGIN RAISE lock_not_available; END $$         | OUTAGE
+          SET TRANSACTION READ ONLY; CREATE TABLE t ()         | OUTAGE
           SET statement_timeout = 50; SELECT pg_sleep(60)      | UNDECIDED
           DO $$ BEGIN RAISE protocol_violation; END $$         | UNKNOWN
           DO $$ BEGIN RAISE program_limit_exceeded; END $$     | UNKNOWN
@@ -143,20 +149,57 @@ class PythonClientsTest {
 
     assertEndsAs(FailureCause.UNKNOWN, "rpc(b'call.abort(grpc.StatusCode.NOT_FOUND, str())')");
     assertEndsAs(FailureCause.UNKNOWN, "raise grpc.RpcError()");
+    assertEndsAs(
+        FailureCause.TIMEOUT, "rpc(b'call.abort(grpc.StatusCode.RESOURCE_EXHAUSTED, str())')");
     assertEndsAs(FailureCause.UNDECIDED, "rpc(b'threading.Event().wait()', timeout=0.1)");
     assertEndsAs(FailureCause.OUTAGE, "rpc(b'server.stop(0); threading.Event().wait()')");
     assertEndsAs(FailureCause.OUTAGE, "rpc(b'pass')");
     assertEndsAs(FailureCause.OUTAGE, "channel.close(); rpc(b'pass')");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          numpy.int64(2**53 + 1)                                 | 9007199254740993
+          [numpy.float32(0.5), numpy.bool_(1), numpy.uint8(7)]   | [0.5,true,7]
+          dict(a=numpy.arange(4).reshape(2, 2))                  | {"a":[[0,1],[2,3]]}
+          {numpy.int32(1): [Decimal('0.10'), numpy.ones(1)]}     | {"1":[0.10,[1.0]]}
+          numpy.array([numpy.int8(1), None], dtype=object)       | [1,null]
+          numpy.array([0.5], dtype=numpy.longdouble)             | [0.5]
+          """)
+  void valuesOfNumpyBecomeJson(String value, String json) throws Exception {
+    var code =
+        "import numpy; from decimal import Decimal; output.send(None, %s, timestamp=numpy.int64(7))";
+
+    assertThat(stage.process(batchAt(0, code.formatted(value)), null).outputs())
+        .singleElement()
+        .returns(json, OutputRecord::text)
+        .returns(7L, OutputRecord::timestamp);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"numpy.float32('nan')", "numpy.datetime64(1, 'ns')", "numpy.cdouble(1)"})
+  void valuesOfNumpyThatJsonLacksAreRefused(String value) throws Exception {
+    var result = stage.process(batchAt(0, "import numpy; output.send(None, " + value + ")"), null);
+
+    assertThat(result.rejectedRecords()).singleElement().asString().contains("JSON");
+  }
+
   @Test
-  void theExampleOfTheManualContinuesAfterAnOutage() throws Exception {
+  void theExampleOfTheManualContinuesAfterAnOutageAndAFailover() throws Exception {
     var page = Files.readString(Path.of("../../operator/docs/python.md"));
     int start = page.indexOf("import os");
     postgres.query("postgres", "CREATE TABLE prices AS SELECT 'book' AS item, 700 AS cents");
+    postgres.query("postgres", "CREATE TABLE sales (id text PRIMARY KEY, cents int)");
     var order = batchAt(0, "{\"item\": \"book\"}");
     try (var example = startPython(page.substring(start, page.indexOf("```", start)));
         var prices = example.rejectingDataErrors()) {
+      // A session keeps this setting, like a connection to a former primary.
+      postgres.query("template1", "ALTER DATABASE postgres SET default_transaction_read_only = on");
+      var readOnly = prices.processUntilStopped(order, null, () -> false).failure();
+      postgres.query("template1", "ALTER DATABASE postgres RESET default_transaction_read_only");
       prices.process(order, null);
 
       postgres.stop();
@@ -164,7 +207,9 @@ class PythonClientsTest {
       var refused = prices.processUntilStopped(order, null, () -> false).failure();
       postgres.start();
 
-      assertThat(List.of(lost, refused)).map(FailureCause::of).containsOnly(FailureCause.OUTAGE);
+      assertThat(List.of(readOnly, lost, refused))
+          .map(FailureCause::of)
+          .containsOnly(FailureCause.OUTAGE);
       assertThat(prices.process(order, null).outputs())
           .extracting(OutputRecord::text)
           .containsExactly("{\"item\":\"book\",\"cents\":700}");
