@@ -4,6 +4,7 @@ import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.DatabaseFailure;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport;
+import java.util.List;
 import java.util.Optional;
 
 /** Symptoms of a stage that writes to a SQL database. */
@@ -35,18 +36,24 @@ final class DatabaseRules {
                     remedyFor(failure)));
   }
 
+  /** Whether the database or Kafka has gone back. */
   static Optional<ObservedCondition> lostDeliveries(StageEvidence evidence) {
-    var details =
-        evidence.freshReports().stream()
-            .flatMap(
-                report ->
-                    report
-                        .diagnostics()
-                        .problem(WorkerProblem.Kind.DELIVERIES_LOST)
-                        .map(problem -> report.pod() + " reports: " + problem.detail())
-                        .stream())
-            .sorted()
-            .toList();
+    return aheadOfKafka(evidence).or(() -> behindKafka(evidence));
+  }
+
+  /** One worker's detail is enough, because its remedy mends all partitions. */
+  private static Optional<ObservedCondition> aheadOfKafka(StageEvidence evidence) {
+    var details = detailsOf(evidence, WorkerProblem.Kind.DATABASE_AHEAD);
+    return details.stream()
+        .findFirst()
+        .map(
+            detail ->
+                evidence.alert(
+                    ProblemReason.DATABASE_AHEAD, details.size(), "stage %s: %s", detail));
+  }
+
+  private static Optional<ObservedCondition> behindKafka(StageEvidence evidence) {
+    var details = detailsOf(evidence, WorkerProblem.Kind.DELIVERIES_LOST);
     if (details.isEmpty()) {
       return Optional.empty();
     }
@@ -54,6 +61,19 @@ final class DatabaseRules {
     var message = "stage %s: " + "%s; ".repeat(shown.size()) + REPLAY;
     return Optional.of(
         evidence.alert(ProblemReason.DELIVERIES_LOST, details.size(), message, shown.toArray()));
+  }
+
+  private static List<String> detailsOf(StageEvidence evidence, WorkerProblem.Kind kind) {
+    return evidence.freshReports().stream()
+        .flatMap(
+            report ->
+                report
+                    .diagnostics()
+                    .problem(kind)
+                    .map(problem -> report.pod() + " reports: " + problem.detail())
+                    .stream())
+        .sorted()
+        .toList();
   }
 
   /** Such a stage filters nothing else. */

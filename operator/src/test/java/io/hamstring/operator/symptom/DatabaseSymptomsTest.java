@@ -78,6 +78,20 @@ class DatabaseSymptomsTest {
   }
 
   @Test
+  void aDatabaseThatIsAheadOfKafkaIsALossWithTheWorkersRemedy() {
+    var detail = "the log of 100%s-0 has ended at offset 3. Reset the rows";
+    var ahead = reporting("w-1", WorkerProblem.Kind.DATABASE_AHEAD, detail);
+    stage.see(0, caughtUp(0, lost("w-0", "it lacks 3 to 9"), ahead));
+
+    var condition = stage.verdict(SymptomType.DATA_LOSS);
+    assertThat(condition.reason()).isEqualTo("DatabaseAhead");
+    assertThat(condition.message()).contains("w-1", detail).doesNotContain("fromDatabase");
+
+    stage.see(10, caughtUp(10, Report.of("w-0", 1), Report.of("w-1", 1)));
+    assertThat(stage.verdict(SymptomType.DATA_LOSS).status()).isEqualTo(ConditionStatus.FALSE);
+  }
+
+  @Test
   void anotherErrorWithTheSameReasonReplacesTheMessage() {
     var conditions = new ArrayList<ObservedCondition>();
     for (var table : List.of("orders", "orders", "items")) {
@@ -109,7 +123,11 @@ class DatabaseSymptomsTest {
   }
 
   private static Report lost(String pod, String detail) {
-    var problem = new WorkerProblem(WorkerProblem.Kind.DELIVERIES_LOST, detail, T0);
+    return reporting(pod, WorkerProblem.Kind.DELIVERIES_LOST, detail);
+  }
+
+  private static Report reporting(String pod, WorkerProblem.Kind kind, String detail) {
+    var problem = new WorkerProblem(kind, detail, T0);
     return Report.of(pod, 1)
         .diagnostics(new Diagnostics(List.of(problem), List.of(), Duration.ZERO));
   }

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * Runs a stage on the JSON of its records, and encodes its outputs. A call ends before the first
@@ -261,6 +262,13 @@ public class FormatProcessor<S> implements StageProcessor<S> {
     public List<DeliveryGap> findGaps(List<InputPosition> positions)
         throws ProcessorUnavailableException {
       return storing.findGaps(positions);
+    }
+
+    @Override
+    public Optional<String> findTruncatedLogs(
+        List<InputPosition> positions, Supplier<Map<Partition, Long>> highWatermarks)
+        throws ProcessorUnavailableException {
+      return storing.findTruncatedLogs(positions, highWatermarks);
     }
   }
 }

@@ -8,6 +8,7 @@ import io.hamstring.stage.InputPosition;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.OffsetStoringProcessor;
 import io.hamstring.stage.PartialResult;
+import io.hamstring.stage.Partition;
 import io.hamstring.stage.ProcessorUnavailableException;
 import io.hamstring.stage.RecordConflictException;
 import io.hamstring.stage.RecordObserver;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -322,6 +324,21 @@ public final class JdbcSink implements OffsetStoringProcessor {
     return check(positions, false).stream()
         .map(gap -> new DeliveryGap(gap.partition(), gap.from()))
         .toList();
+  }
+
+  /** It stores where such a log ends. New records then wait until a user resets the row. */
+  @Override
+  public Optional<String> findTruncatedLogs(
+      List<InputPosition> positions, Supplier<Map<Partition, Long>> highWatermarks)
+      throws ProcessorUnavailableException {
+    try {
+      var truncations = new TruncationCheck(dataSource, tables).run(positions, highWatermarks);
+      return truncations.isEmpty()
+          ? Optional.empty()
+          : Optional.of(Truncation.describe(truncations));
+    } catch (SQLException failure) {
+      throw SqlFailures.unavailable(failure);
+    }
   }
 
   private List<Gap> check(List<InputPosition> positions, boolean passesGivenUp)

@@ -30,6 +30,11 @@ record PartitionKey(String group, String topicId, int number) {
     return new PartitionKey(group, topicId + ":dead", number);
   }
 
+  /** The key of the offsets that Kafka no longer had. */
+  PartitionKey gone() {
+    return new PartitionKey(group, topicId + ":gone", number);
+  }
+
   /** Workers of different releases must get the same name. */
   String lockName() {
     return topicId + "-" + number + " in " + group;

@@ -136,7 +136,8 @@ final class PartitionWriter {
     }
     var seen = tables.offsets().read(connection, key);
     if (seen.filter(row -> end <= row.nextOffset()).isPresent()
-        || Gap.between(seen, position, Math.min(end, deliveredOffset(position))).isPresent()) {
+        || Gap.between(seen, position, Math.min(end, deliveredOffset(position, seen)))
+            .isPresent()) {
       return;
     }
     var row = lockRow(connection, position, end);
@@ -193,7 +194,7 @@ final class PartitionWriter {
   private StoredOffset requireRow(
       Connection connection, Optional<StoredOffset> row, InputPosition position, long offset)
       throws ProcessorUnavailableException, SQLException {
-    long delivered = Math.min(offset, deliveredOffset(position));
+    long delivered = Math.min(offset, deliveredOffset(position, row));
     var gap = Gap.between(row, position, delivered);
     if (gap.isPresent()) {
       throw new ProcessorUnavailableException(Gap.describe(List.of(gap.get())), null);
@@ -206,11 +207,13 @@ final class PartitionWriter {
     return StoredOffset.resetTo(start, position.rewind());
   }
 
-  private long deliveredOffset(InputPosition position) {
+  /** What this process has written before a rewind or a truncation no longer counts. */
+  private long deliveredOffset(InputPosition position, Optional<StoredOffset> row) {
     var own = written;
-    return Math.max(
-        position.deliveredOffset(),
-        own.rewindNumber() == position.rewind().number() ? own.nextOffset() : 0);
+    boolean isCurrent =
+        own.rewindNumber() == position.rewind().number()
+            && row.filter(StoredOffset::isReset).isEmpty();
+    return Math.max(position.deliveredOffset(), isCurrent ? own.nextOffset() : 0);
   }
 
   private static InputRecord last(List<? extends InputRecord> records) {
@@ -295,15 +298,36 @@ final class PartitionWriter {
     /** Takes the records that the row has passed, and says what has become of them. */
     private Delivery repeatOutcomes(Connection connection, StoredOffset row)
         throws SQLException, ProcessorUnavailableException {
-      end = (int) records.stream().takeWhile(row::hasPassed).count();
-      var rejections = List.<Rejection>of();
+      long logEnd = requireOldRecord(connection, row);
+      end =
+          (int)
+              records.stream()
+                  .takeWhile(record -> row.hasPassed(record) && record.offset() < logEnd)
+                  .count();
+      var rejections = new ArrayList<Rejection>();
       if (row.lastRejection() >= first) {
-        rejections = unapplied.uncommitted(connection, first, last(taken()).offset());
+        rejections.addAll(unapplied.uncommitted(connection, first, last(taken()).offset()));
         EndedTransactionException.requireNoneIn(
             rejections, position.partition().toString(), tables);
       }
+      // If a worker's own offset has gone back, Kafka has lost the later dead letters too.
+      if (position.deliveredOffset() > 0 && records.get(0).original().isEmpty()) {
+        rejections.addAll(unapplied.committed(connection, first, last(taken()).offset()));
+      }
       leaveOut(taken());
       return new Delivery(rejections, leftOut);
+    }
+
+    /** Returns the offset from which records are new although the row has passed them. */
+    private long requireOldRecord(Connection connection, StoredOffset row)
+        throws SQLException, ProcessorUnavailableException {
+      var truncation = new TruncationMarks(tables, key).find(connection, position, row);
+      long logEnd = truncation.map(Truncation::logEnd).orElse(Long.MAX_VALUE);
+      if (records.get(0).offset() >= logEnd) {
+        throw new ProcessorUnavailableException(
+            Truncation.describe(List.of(truncation.orElseThrow())), null);
+      }
+      return logEnd;
     }
 
     private void advanceFrom(StoredOffset row, Transaction transaction) throws SQLException {

@@ -6,13 +6,16 @@ import io.hamstring.stage.DeliveryGap;
 import io.hamstring.stage.InputPosition;
 import io.hamstring.stage.OffsetStoringProcessor;
 import io.hamstring.stage.PartialResult;
+import io.hamstring.stage.Partition;
 import io.hamstring.stage.ProcessorUnavailableException;
 import io.hamstring.stage.Result;
 import io.hamstring.stage.StageContext;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** The stage of type {@code sql}: a {@link JdbcSink} with a pool of its own. */
 final class SqlStage implements OffsetStoringProcessor {
@@ -76,6 +79,13 @@ final class SqlStage implements OffsetStoringProcessor {
   public List<DeliveryGap> findGaps(List<InputPosition> positions)
       throws ProcessorUnavailableException {
     return sink.findGaps(positions);
+  }
+
+  @Override
+  public Optional<String> findTruncatedLogs(
+      List<InputPosition> positions, Supplier<Map<Partition, Long>> highWatermarks)
+      throws ProcessorUnavailableException {
+    return sink.findTruncatedLogs(positions, highWatermarks);
   }
 
   @Override

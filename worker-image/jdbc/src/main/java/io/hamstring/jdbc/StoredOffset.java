@@ -22,6 +22,11 @@ record StoredOffset(long nextOffset, int leaderEpoch, long rewindNumber, long la
     return new StoredOffset(offset, -1, rewind.number(), Long.MAX_VALUE);
   }
 
+  /** This row, prepared for a user who moves it back. */
+  StoredOffset reset() {
+    return at(nextOffset, Long.MAX_VALUE);
+  }
+
   boolean isReset() {
     return lastRejection == Long.MAX_VALUE;
   }

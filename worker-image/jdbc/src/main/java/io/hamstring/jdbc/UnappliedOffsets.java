@@ -47,6 +47,11 @@ final class UnappliedOffsets {
     reasons.headMap(nextOffset).clear();
   }
 
+  /** Those among these offsets whose dead letters Kafka once had. */
+  List<Rejection> committed(Connection connection, long first, long last) throws SQLException {
+    return tables.rejections().find(connection, key.committed(), first, last);
+  }
+
   /** Those among these offsets whose dead letters Kafka may lack. */
   List<Rejection> uncommitted(Connection connection, long first, long last) throws SQLException {
     return tables.rejections().find(connection, key, first, last);
@@ -65,6 +70,7 @@ final class UnappliedOffsets {
     if (row.isReset() || offset < row.nextOffset()) {
       tables.rejections().remove(connection, key, repeatedFrom, Long.MAX_VALUE);
       tables.rejections().remove(connection, key.committed(), repeatedFrom, Long.MAX_VALUE);
+      new TruncationMarks(tables, key).remove(connection);
     }
     long committed = position.committedOffset();
     var settled = new ArrayList<Rejection>();

@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(60)
 @ParameterizedClass
 @EnumSource(Product.class)
-class MySqlSinkTest extends JdbcSinkContract {
+class MySqlSinkTest extends TruncatedLogContract {
 
   private static final Batch FIRST = batch(position(0, 0), range(0, 2));
   private static final Batch SECOND = batch(position(2, 2), range(2, 4));

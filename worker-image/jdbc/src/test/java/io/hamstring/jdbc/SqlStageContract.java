@@ -11,7 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** What also holds in the databases that run the stage of type {@code sql}. */
-abstract class SqlStageContract extends JdbcSinkContract {
+abstract class SqlStageContract extends TruncatedLogContract {
 
   @Test
   void theBuiltInStageBindsValuesAndRejectsBadRecords() throws Exception {

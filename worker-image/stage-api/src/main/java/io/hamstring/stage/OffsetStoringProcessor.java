@@ -2,8 +2,10 @@ package io.hamstring.stage;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 
 /**
  * A stage that stores its offsets in another system, in the same transaction as its results, so
@@ -41,5 +43,21 @@ public interface OffsetStoringProcessor extends StageProcessor<Void> {
       }
     }
     return gaps;
+  }
+
+  /**
+   * Looks for stored offsets beyond the end of their log, as after a restore of Kafka. New records
+   * reuse such offsets, so the stage would leave them out. The worker calls it like {@link
+   * #findLostDeliveries}, and at once when it gets a partition or an offset goes back. By default,
+   * it finds nothing.
+   *
+   * @param highWatermarks asks the leaders at each call, and leaves out those that do not answer
+   * @return what is ahead and what the user can do, or empty if nothing is
+   * @throws ProcessorUnavailableException if the other system cannot be asked
+   */
+  default Optional<String> findTruncatedLogs(
+      List<InputPosition> positions, Supplier<Map<Partition, Long>> highWatermarks)
+      throws ProcessorUnavailableException {
+    return Optional.empty();
   }
 }

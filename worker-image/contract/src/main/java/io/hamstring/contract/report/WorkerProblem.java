@@ -31,6 +31,8 @@ public record WorkerProblem(Kind kind, String detail, Instant since) {
     DEAD_LETTERS_WITHOUT_BODY,
     /** The system in which the stage stores its offsets has lost records that were delivered. */
     DELIVERIES_LOST,
+    /** That system has offsets beyond the end of their log. The detail has the remedy. */
+    DATABASE_AHEAD,
     /**
      * The consumer has had no answer for several seconds. The worker cannot know whether it is cut
      * off, the brokers are down, or it only waits for a rebalance.

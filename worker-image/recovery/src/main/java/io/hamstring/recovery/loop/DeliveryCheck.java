@@ -2,8 +2,12 @@ package io.hamstring.recovery.loop;
 
 import io.hamstring.contract.report.DeliveryReport;
 import io.hamstring.contract.report.WorkerProblem;
+import io.hamstring.recovery.client.ConsumerClient;
+import io.hamstring.recovery.client.KafkaCallException;
+import io.hamstring.recovery.client.OffsetSnapshot;
 import io.hamstring.recovery.context.LoopContext;
 import io.hamstring.recovery.partition.AssignedPartitions;
+import io.hamstring.recovery.partition.PartitionState;
 import io.hamstring.stage.DeliveryGap;
 import io.hamstring.stage.InputPosition;
 import io.hamstring.stage.OffsetStoringProcessor;
@@ -15,22 +19,31 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Supplier;
 
 /**
- * Regularly asks a stage that stores its own offsets whether the other system has lost deliveries.
- * Without it, a loss would stay unnoticed while no records arrive. Used by the loop thread only.
+ * Regularly asks a stage that stores its own offsets whether the other system has lost deliveries,
+ * or is ahead of Kafka. Without it, neither would be noticed while no records arrive. Used by the
+ * loop thread only.
  */
 final class DeliveryCheck {
 
   private static final Duration INTERVAL = Duration.ofSeconds(10);
+  private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(5);
 
   /** Null for other stages. */
   private final OffsetStoringProcessor processor;
 
   private final LoopContext context;
   private final AssignedPartitions partitions;
+
+  /** The latest committed offsets that the check knows. */
+  private final Map<PartitionState, Long> offsets = new HashMap<>();
+
   private boolean isRunning;
   private long nextAt;
   private WorkerProblem problem;
@@ -43,10 +56,15 @@ final class DeliveryCheck {
     this.nextAt = context.nanos();
   }
 
-  void startIfDue(long now) {
-    if (processor == null || isRunning || now - nextAt < 0) {
+  void startIfDue(ConsumerClient consumer, long now) {
+    if (processor == null || isRunning) {
       return;
     }
+    boolean isUrgent = followOffsets();
+    if (!isUrgent && now - nextAt < 0) {
+      return;
+    }
+    offsets.keySet().retainAll(Set.copyOf(partitions.all()));
     var positions =
         partitions.all().stream()
             .filter(state -> !state.isNew())
@@ -54,22 +72,63 @@ final class DeliveryCheck {
             .toList();
     if (!positions.isEmpty()) {
       isRunning = true;
-      // Such a stage has no changelog, so the thread for restores is free.
+      // The consumer takes each request for all partitions that still wait for their offsets.
+      var assigned = partitions.partitions();
       var at = context.now();
-      context.submitRestore(() -> check(positions, at));
+      // Such a stage has no changelog, so the thread for restores is free.
+      context.submitRestore(
+          () -> check(positions, () -> highWatermarks(consumer, assigned, positions), at));
     }
   }
 
+  /**
+   * Whether a partition is new, or its offset has gone back. The end of a truncated log must be
+   * seen before new records hide it.
+   */
+  private boolean followOffsets() {
+    boolean isUrgent = false;
+    for (var state : partitions.all()) {
+      if (!state.isNew()) {
+        long offset = state.commits.inputPosition().committedOffset();
+        var former = offsets.put(state, offset);
+        isUrgent |= former == null || offset < former;
+      }
+    }
+    return isUrgent;
+  }
+
   /** Runs on another thread. A failure keeps the last answer, and the next batch reports it. */
-  private void check(List<InputPosition> positions, Instant at) {
+  private void check(
+      List<InputPosition> positions, Supplier<Map<Partition, Long>> highWatermarks, Instant at) {
     try {
+      var ahead = processor.findTruncatedLogs(positions, highWatermarks);
       var lost = processor.findLostDeliveries(positions);
       var gaps = lost.isEmpty() ? List.<DeliveryGap>of() : processor.findGaps(positions);
       var checked = reportOf(positions, gaps, at);
-      context.post(() -> answered(lost.orElse(null), checked));
+      context.post(() -> answered(ahead, lost, checked));
     } catch (ProcessorUnavailableException | RuntimeException unanswered) {
       context.post(this::ended);
     }
+  }
+
+  /** The log of a recreated topic says nothing about the offsets of the former one. */
+  private static Map<Partition, Long> highWatermarks(
+      ConsumerClient consumer, Set<Partition> assigned, List<InputPosition> positions) {
+    OffsetSnapshot snapshot;
+    try {
+      snapshot = consumer.readOffsets(assigned, LEADER_TIMEOUT);
+    } catch (KafkaCallException unanswered) {
+      return Map.of();
+    }
+    var ends = new HashMap<Partition, Long>();
+    for (var position : positions) {
+      var partition = position.partition();
+      var range = snapshot.ranges().get(partition);
+      if (range != null && snapshot.topic(partition.topic()).id().equals(position.topicId())) {
+        ends.put(partition, range.highWatermark());
+      }
+    }
+    return ends;
   }
 
   private static DeliveryReport reportOf(
@@ -90,12 +149,19 @@ final class DeliveryCheck {
     return new DeliveryReport(at, checked);
   }
 
-  private void answered(String lost, DeliveryReport checked) {
+  private void answered(Optional<String> ahead, Optional<String> lost, DeliveryReport checked) {
     report = checked;
-    var since = problem == null ? context.now() : problem.since();
     problem =
-        lost == null ? null : new WorkerProblem(WorkerProblem.Kind.DELIVERIES_LOST, lost, since);
+        ahead
+            .map(detail -> problemOf(WorkerProblem.Kind.DATABASE_AHEAD, detail))
+            .or(() -> lost.map(detail -> problemOf(WorkerProblem.Kind.DELIVERIES_LOST, detail)))
+            .orElse(null);
     ended();
+  }
+
+  private WorkerProblem problemOf(WorkerProblem.Kind kind, String detail) {
+    boolean continues = problem != null && problem.kind() == kind;
+    return new WorkerProblem(kind, detail, continues ? problem.since() : context.now());
   }
 
   private void ended() {

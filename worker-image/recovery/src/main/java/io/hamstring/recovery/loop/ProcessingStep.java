@@ -54,7 +54,7 @@ record ProcessingStep(
       return;
     }
     poisonRecords.checkDeadLetterTopic(now);
-    deliveryCheck.startIfDue(now);
+    deliveryCheck.startIfDue(consumer, now);
     executor.collectResults(now);
     if (partitions.scheduler.intake() == Intake.ALL) {
       partitions.scheduler.chooseSuspect(executor.isIdle(), now);

@@ -9,21 +9,30 @@ import io.hamstring.contract.settings.WorkerSettings.RecordLimits;
 import io.hamstring.stage.Batch;
 import io.hamstring.stage.InputPosition;
 import io.hamstring.stage.OffsetStoringProcessor;
+import io.hamstring.stage.Partition;
 import io.hamstring.stage.RecordOutcome;
 import io.hamstring.stage.Result;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what a stage learns that stores its offsets in another system. */
 class StoredOffsetsTest {
 
+  private static final Partition FIRST = new Partition(Scenario.IN, 0);
+
   private final List<Batch> batches = new ArrayList<>();
   private final List<InputPosition> checked = new ArrayList<>();
   private final Scenario scenario = Scenario.of(new Sink(), "a", "b", "filtered", "filtered");
+  private final List<Long> logEnds = new ArrayList<>();
   private String lost;
+  private String ahead;
 
   @Test
   void theNextOwnerLearnsWhereTheDeliveriesEnd() {
@@ -81,6 +90,28 @@ class StoredOffsetsTest {
     assertThat(worker.processingLoop.report().diagnostics().problems()).isEmpty();
   }
 
+  @ParameterizedTest(name = "the worker outlives it: {0}")
+  @ValueSource(booleans = {true, false})
+  void theStageSeesTheEndOfATruncatedLogBeforeTheNextRegularCheck(boolean isOutlived) {
+    var worker = scenario.start("pod");
+    scenario.runUntilNoLag();
+    logEnds.clear();
+
+    scenario.kafka.truncate(FIRST, 1);
+    ahead = "the database is ahead";
+    var owner = isOutlived ? worker : scenario.killAndRestart(worker);
+    scenario.runFor(Duration.ofSeconds(3));
+    var during = owner.processingLoop.report().diagnostics();
+    ahead = null;
+    scenario.runFor(Duration.ofSeconds(15));
+
+    assertThat(logEnds).containsOnly(1L);
+    assertThat(during.problem(WorkerProblem.Kind.DATABASE_AHEAD))
+        .map(WorkerProblem::detail)
+        .contains("the database is ahead");
+    assertThat(owner.processingLoop.report().diagnostics().problems()).isEmpty();
+  }
+
   @Test
   void recordsOfARecreatedTopicNeverComeWithTheOldId() {
     var worker = scenario.start("pod");
@@ -123,6 +154,13 @@ class StoredOffsetsTest {
     public Optional<String> findLostDeliveries(List<InputPosition> positions) {
       checked.addAll(positions);
       return Optional.ofNullable(lost);
+    }
+
+    @Override
+    public Optional<String> findTruncatedLogs(
+        List<InputPosition> positions, Supplier<Map<Partition, Long>> highWatermarks) {
+      Optional.ofNullable(highWatermarks.get().get(FIRST)).ifPresent(logEnds::add);
+      return Optional.ofNullable(ahead);
     }
   }
 }

@@ -1,0 +1,98 @@
+package io.hamstring.jdbc;
+
+import io.hamstring.stage.InputPosition;
+import io.hamstring.stage.Partition;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds the rows that are ahead of their logs, and stores where those logs end.
+ *
+ * <p>It asks the leaders after it has read the rows, because a row that is read later may have
+ * passed newer records. It asks twice, because a former leader can give an outdated answer.
+ */
+record TruncationCheck(DataSource dataSource, SinkTables tables) {
+
+  private static final Logger LOG = LoggerFactory.getLogger(JdbcSink.class);
+
+  /** A row that has passed records which the group still has to read. */
+  private record RowAhead(InputPosition position, StoredOffset row, Optional<Truncation> known) {
+
+    /** The end of its log, if that is lower than the database knows. */
+    Optional<Long> lowerEndIn(Map<Partition, Long> highWatermarks) {
+      long knownEnd = known.map(Truncation::logEnd).orElse(row.nextOffset());
+      return Optional.ofNullable(highWatermarks.get(position.partition()))
+          .filter(end -> end < knownEnd);
+    }
+  }
+
+  /** Returns the new truncations, and those that an earlier check has stored. */
+  List<Truncation> run(List<InputPosition> positions, Supplier<Map<Partition, Long>> highWatermarks)
+      throws SQLException {
+    var rows = inTransaction(transaction -> rowsAhead(transaction.connection(), positions));
+    var first = rows.isEmpty() ? Map.<Partition, Long>of() : highWatermarks.get();
+    boolean isSuspect = rows.stream().anyMatch(ahead -> ahead.lowerEndIn(first).isPresent());
+    var second = isSuspect ? highWatermarks.get() : Map.<Partition, Long>of();
+    var truncations = new ArrayList<Truncation>();
+    for (var ahead : rows) {
+      // New records may have arrived between the answers.
+      var end =
+          ahead
+              .lowerEndIn(first)
+              .flatMap(one -> ahead.lowerEndIn(second).map(other -> Math.min(one, other)));
+      var found =
+          end.isEmpty()
+              ? ahead.known()
+              : inTransaction(transaction -> store(transaction.connection(), ahead, end.get()));
+      found.ifPresent(truncations::add);
+    }
+    return truncations;
+  }
+
+  private List<RowAhead> rowsAhead(Connection connection, List<InputPosition> positions)
+      throws SQLException {
+    var rows = new ArrayList<RowAhead>();
+    for (var position : positions) {
+      var key = PartitionKey.of(position);
+      var row = tables.offsets().read(connection, key).map(read -> read.after(position.rewind()));
+      if (row.isPresent() && row.get().nextOffset() > position.committedOffset()) {
+        var known = new TruncationMarks(tables, key).find(connection, position, row.get());
+        rows.add(new RowAhead(position, row.get(), known));
+      }
+    }
+    return rows;
+  }
+
+  /** It stores nothing if the row has moved since, because the log has then gone on. */
+  private Optional<Truncation> store(Connection connection, RowAhead ahead, long logEnd)
+      throws SQLException {
+    var position = ahead.position();
+    var key = PartitionKey.of(position);
+    var row = tables.offsets().lock(connection, key).map(locked -> locked.after(position.rewind()));
+    if (!row.equals(Optional.of(ahead.row()))) {
+      return Optional.empty();
+    }
+    new TruncationMarks(tables, key).store(connection, ahead.row(), logEnd);
+    var truncation = new Truncation(position, logEnd, ahead.row().nextOffset());
+    LOG.error("{}", Truncation.describe(List.of(truncation)));
+    return Optional.of(truncation);
+  }
+
+  private <T> T inTransaction(Transaction.Work<T, SQLException> work) throws SQLException {
+    return Transaction.run(
+        dataSource,
+        JdbcSink.CHECK_TIMEOUT,
+        transaction -> {
+          transaction.dialect().beginCheck(transaction.session());
+          return work.run(transaction);
+        });
+  }
+}

@@ -1,0 +1,44 @@
+package io.hamstring.jdbc;
+
+import io.hamstring.stage.InputPosition;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Optional;
+
+/**
+ * Stores a {@link Truncation} for later owners, as a range in the table of rejections. A new column
+ * would need a permission that the sink's user may lack.
+ *
+ * <p>The range counts only while its row {@linkplain StoredOffset#isReset is reset} and stands at
+ * the range's end. So it ends when a user moves the row, or when a worker of any release advances
+ * it. The manual's statement relies on this format.
+ */
+record TruncationMarks(SinkTables tables, PartitionKey key) {
+
+  private static final String REASON = "Kafka no longer had these offsets";
+
+  Optional<Truncation> find(Connection connection, InputPosition position, StoredOffset row)
+      throws SQLException {
+    if (!row.isReset()) {
+      return Optional.empty();
+    }
+    long last = row.nextOffset() - 1;
+    return tables.rejections().find(connection, key.gone(), last, last).stream()
+        .filter(range -> range.lastOffset() == last)
+        .map(range -> new Truncation(position, range.firstOffset(), row.nextOffset()))
+        .findFirst();
+  }
+
+  /** Replaces an earlier one. The row must be locked. */
+  void store(Connection connection, StoredOffset row, long logEnd) throws SQLException {
+    remove(connection);
+    tables
+        .rejections()
+        .add(connection, key.gone(), new Rejection(logEnd, row.nextOffset() - 1, REASON));
+    tables.offsets().update(connection, key, row.reset());
+  }
+
+  void remove(Connection connection) throws SQLException {
+    tables.rejections().remove(connection, key.gone(), 0, Long.MAX_VALUE);
+  }
+}

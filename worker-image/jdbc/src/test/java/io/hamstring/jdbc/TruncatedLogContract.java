@@ -1,0 +1,233 @@
+package io.hamstring.jdbc;
+
+import static io.hamstring.jdbc.Payment.afterDeadLetter;
+import static io.hamstring.jdbc.Payment.batch;
+import static io.hamstring.jdbc.Payment.position;
+import static io.hamstring.jdbc.Payment.range;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import io.hamstring.stage.InputPosition;
+import io.hamstring.stage.InputPosition.Rewind;
+import io.hamstring.stage.ProcessorUnavailableException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * What holds in every database after Kafka has gone back. The row is at 6, and the log ends at 3.
+ * New records have their offset plus 100 as their value.
+ */
+abstract class TruncatedLogContract extends JdbcSinkContract {
+
+  private static final String AHEAD =
+      "the log of payments-0 has ended at offset 3 while its row is at 6";
+
+  /** It stands for a leader that does not answer. */
+  private static final long NO_ANSWER = -1;
+
+  private JdbcSink sinkAtSix() throws Exception {
+    var sink = newSink();
+    deliver(sink, batch(position(0, 0), range(0, 6)));
+    return sink;
+  }
+
+  /** The leader gives these answers, and then repeats the last one. */
+  private static Optional<String> compare(JdbcSink sink, InputPosition position, long... answers)
+      throws ProcessorUnavailableException {
+    var next = new ArrayDeque<>(LongStream.of(answers).boxed().toList());
+    return sink.findTruncatedLogs(
+        List.of(position),
+        () -> {
+          long end = next.size() > 1 ? next.remove() : next.element();
+          return end == NO_ANSWER ? Map.of() : Map.of(Payment.PARTITION, end);
+        });
+  }
+
+  /** The records of the log after the restore. */
+  private static List<Payment> newLog(long first, long end) {
+    return LongStream.range(first, end)
+        .mapToObj(offset -> Payment.of(offset, "" + (offset < 3 ? offset : offset + 100)))
+        .toList();
+  }
+
+  private static String statementOfManual(int index) throws IOException {
+    var manual = Files.readString(Path.of("../../operator/docs/sql.md"));
+    return Pattern.compile("```sql\n(.*?);\n```", Pattern.DOTALL)
+        .matcher(manual.substring(manual.indexOf("## After a restore of Kafka")))
+        .results()
+        .toList()
+        .get(index)
+        .group(1)
+        .replace("hamstring_default_bank_balances", "balances");
+  }
+
+  private void resetToStoredEnds() throws IOException, SQLException {
+    database.execute(statementOfManual(0));
+  }
+
+  private void resetToThree() throws IOException, SQLException {
+    database.execute(statementOfManual(1).replace("420", "3").replace("840", "6"));
+  }
+
+  @Test
+  void newRecordsBelowTheRowWaitUntilItIsReset() throws Exception {
+    assertThat(compare(sinkAtSix(), position(1, 1), 3, 4).orElseThrow()).contains(AHEAD);
+
+    var next = newSink();
+    var partial = next.processUntilFailure(batch(position(1, 1), newLog(1, 8)), null);
+
+    assertThat(delivered(partial.result())).containsExactly(1L, 2L);
+    assertThat(partial.failure())
+        .isInstanceOf(ProcessorUnavailableException.class)
+        .hasMessageContainingAll(AHEAD, "group balances", "sql.md#after-a-restore-of-kafka");
+    assertThat(compare(next, position(3, 3), 8).orElseThrow()).contains(AHEAD);
+
+    resetToStoredEnds();
+    assertThat(compare(next, position(3, 3), 8)).isEmpty();
+    deliver(next, batch(position(3, 3), newLog(3, 6)));
+    resetToStoredEnds();
+    deliver(newSink(), batch(position(3, 3), newLog(3, 8)));
+
+    assertThat(booked()).containsExactly(0L, 1L, 2L, 3L, 4L, 5L, 103L, 104L, 105L, 106L, 107L);
+    assertThat(database.rows("SELECT * FROM hamstring_rejections")).isEmpty();
+  }
+
+  @Test
+  void aWorkerThatHasOutlivedTheRestoreContinuesBehindAMarker() throws Exception {
+    var sink = sinkAtSix();
+    compare(sink, position(3, 3), 3);
+
+    resetToStoredEnds();
+    deliver(sink, batch(position(3, 3), newLog(4, 5)));
+
+    assertThat(booked()).containsExactly(0L, 1L, 2L, 3L, 4L, 5L, 104L);
+  }
+
+  @Test
+  void recordsThatCameBeforeTheWorkerAreAppliedFromTheUsersOffset() throws Exception {
+    var sink = sinkAtSix();
+    compare(sink, position(3, 3), 5);
+    deliver(sink, batch(position(3, 3), newLog(3, 5)));
+
+    resetToThree();
+    assertThat(sink.findGaps(List.of(position(5, 5))))
+        .singleElement()
+        .matches(gap -> gap.resumeOffset().orElseThrow() == 3);
+    deliver(newSink(), batch(position(3, 3), newLog(3, 7)));
+
+    assertThat(booked()).containsExactly(0L, 1L, 2L, 3L, 4L, 5L, 103L, 104L, 105L, 106L);
+  }
+
+  @ParameterizedTest(name = "a worker has seen the end: {0}")
+  @ValueSource(booleans = {true, false})
+  void rejectionsOutlastTheRestoreOnlyWithTheirRecords(boolean isSeen) throws Exception {
+    var old = List.of(Payment.of(0, "0"), Payment.of(1, "-1"), Payment.of(2, "2"));
+    var sink = newSink();
+    deliver(sink, batch(position(0, 0), old));
+    deliver(sink, batch(position(0, 0), List.of(Payment.of(3, "-1"), Payment.of(4, "4"))));
+    deliver(sink, batch(afterDeadLetter(5, 5, 4), range(5, 6)));
+
+    if (isSeen) {
+      compare(newSink(), position(1, 1), 3);
+      resetToStoredEnds();
+    } else {
+      resetToThree();
+    }
+    var repeated = deliver(newSink(), batch(position(1, 1), old.subList(1, 3)));
+    deliver(newSink(), batch(position(3, 3), newLog(3, 5)));
+    var afterCrash = deliver(newSink(), batch(position(3, 3), newLog(3, 5)));
+
+    assertThat(rejected(repeated)).containsExactly(1L);
+    assertThat(delivered(afterCrash)).containsExactly(3L, 4L);
+    assertThat(booked()).containsExactly(0L, 2L, 4L, 5L, 103L, 104L);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"6, 6", "3, 6", "6, 3", "3, -1", "-1, 3"})
+  void oneLowAnswerProvesNothing(long first, long second) throws Exception {
+    assertThat(compare(sinkAtSix(), position(1, 1), first, second)).isEmpty();
+
+    var afterCrash = deliver(newSink(), batch(position(1, 1), range(1, 7)));
+
+    assertThat(delivered(afterCrash)).containsExactly(1L, 2L, 3L, 4L, 5L, 6L);
+    assertThat(booked()).containsExactly(0L, 1L, 2L, 3L, 4L, 5L, 6L);
+  }
+
+  @ParameterizedTest(name = "the leader answers {0}")
+  @ValueSource(longs = {5, 6})
+  void aRowThatAdvancesDuringTheCheckIsNotAhead(long end) throws Exception {
+    var sink = sinkAtSix();
+    var later = batch(position(6, 6), range(6, 8));
+
+    var found =
+        sink.findTruncatedLogs(
+            List.of(position(1, 1)),
+            () -> {
+              assertThatCode(() -> deliver(sink, later)).doesNotThrowAnyException();
+              return Map.of(Payment.PARTITION, end);
+            });
+
+    assertThat(found).isEmpty();
+    assertThat(database.rows("SELECT next_offset FROM hamstring_offsets")).containsExactly("8");
+  }
+
+  @Test
+  void aSecondRestoreLowersTheEnd() throws Exception {
+    var sink = sinkAtSix();
+    compare(sink, position(1, 1), 5);
+
+    assertThat(compare(sink, position(1, 1), 3).orElseThrow()).contains(AHEAD);
+    assertWaits(newSink(), batch(position(3, 3), newLog(3, 4)), AHEAD);
+  }
+
+  @Test
+  void aHigherEpochContinuesByItself() throws Exception {
+    var sink = sinkAtSix();
+    compare(sink, position(3, 3), 3);
+    var records = newLog(3, 6).stream().map(record -> record.inEpoch(1)).toList();
+
+    deliver(sink, batch(position(3, 3), records));
+    deliver(newSink(), batch(position(3, 3), records));
+
+    assertThat(compare(sink, position(3, 3), 6)).isEmpty();
+    assertThat(booked()).containsExactly(0L, 1L, 2L, 3L, 4L, 5L, 103L, 104L, 105L);
+  }
+
+  @Test
+  void aRequestedRewindAlsoEndsTheWait() throws Exception {
+    var sink = sinkAtSix();
+    compare(sink, position(3, 3), 3);
+    var rewound = position(2, 2, new Rewind(1_000, 2));
+
+    assertThat(compare(sink, rewound, 4)).isEmpty();
+    deliver(sink, batch(rewound, newLog(2, 4)));
+
+    assertThat(booked()).containsExactly(0L, 1L, 2L, 2L, 3L, 4L, 5L, 103L);
+  }
+
+  /** Such a worker advances the row, and leaves the stored end in its table. */
+  @Test
+  void theEndNoLongerCountsAfterAWorkerOfAnEarlierReleaseHasWritten() throws Exception {
+    var sink = sinkAtSix();
+    compare(sink, position(3, 3), 3);
+    database.execute("UPDATE hamstring_offsets SET leader_epoch = 1, last_rejection = -1");
+
+    resetToStoredEnds();
+
+    assertThat(compare(sink, position(3, 3), 6)).isEmpty();
+    assertThat(delivered(deliver(sink, batch(position(3, 3), range(3, 6))))).hasSize(3);
+    assertThat(booked()).containsExactly(0L, 1L, 2L, 3L, 4L, 5L);
+  }
+}

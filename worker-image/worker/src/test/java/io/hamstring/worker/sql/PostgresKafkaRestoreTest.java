@@ -1,0 +1,119 @@
+package io.hamstring.worker.sql;
+
+import static io.hamstring.worker.sql.Bank.patiently;
+import static io.hamstring.worker.sql.Bank.payment;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hamstring.broker.BrokerProcess;
+import io.hamstring.contract.report.WorkerProblem;
+import io.hamstring.jdbc.JdbcSink;
+import io.hamstring.kafka.ExactlyOnceProcessor;
+import io.hamstring.kafka.TestKafka;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Restores the broker's folder from a snapshot while the library runs. Both histories begin with a
+ * start of the broker, so they have the same leader epochs. Account N has partition N.
+ */
+@Tag("nightly")
+class PostgresKafkaRestoreTest {
+
+  @TempDir Path folder;
+
+  private Bank bank;
+
+  @Test
+  void newRecordsWaitForTheManualsStatementAndAreThenAppliedOnce() throws Exception {
+    try (var server = Bank.startPostgres();
+        var kafka = TestKafka.start(folder.resolve("kafka"))) {
+      bank = Bank.open(kafka, server, 2);
+      var snapshot = folder.resolve("snapshot");
+      pay(5, 1);
+      try (var processor = start()) {
+        bank.awaitCommitted(10);
+        takeSnapshot(kafka.broker(), snapshot);
+        pay(4, 10);
+        bank.awaitCommitted(18);
+        assertThat(ahead(processor)).isEmpty();
+
+        restore(kafka.broker(), snapshot);
+
+        patiently()
+            .untilAsserted(
+                () ->
+                    assertThat(ahead(processor).orElse(""))
+                        .contains(
+                            bank.payments() + "-0 has ended at offset 5 while its row is at 9",
+                            bank.payments() + "-1 has ended at offset 5 while its row is at 9"));
+      }
+
+      pay(6, 100);
+      try (var processor = start()) {
+        patiently().until(() -> processor.report().recovery().detail().contains("ahead of Kafka"));
+        assertThat(bank.balance(0)).isEqualTo(5 + 40);
+
+        server.query(bank.name(), statementOfManual());
+
+        bank.awaitCommitted(22);
+        patiently().until(() -> processor.report().diagnostics().problems().isEmpty());
+      }
+      assertThat(bank.balance(0)).isEqualTo(5 + 40 + 600);
+      assertThat(bank.balance(1)).isEqualTo(5 + 40 + 600);
+    }
+  }
+
+  private ExactlyOnceProcessor start() throws IOException {
+    return ExactlyOnceProcessor.builder(bank.kafka().broker().bootstrapServers(), bank.name())
+        .from(bank.payments())
+        .stateFolder(folder.resolve("state"))
+        .startBatches(JdbcSink.ofRecords(bank.dataSource(), new SqlReplaysTest.Book()));
+  }
+
+  /** Pays into both accounts. A new producer has no sequence numbers that Kafka has forgotten. */
+  private void pay(int count, long cents) {
+    for (int account = 0; account < 2; account++) {
+      var values = Collections.nCopies(count, payment(account, cents));
+      bank.kafka().writeBatch(bank.payments(), account, values.toArray(String[]::new));
+    }
+  }
+
+  private static Optional<String> ahead(ExactlyOnceProcessor processor) {
+    return processor
+        .report()
+        .diagnostics()
+        .problem(WorkerProblem.Kind.DATABASE_AHEAD)
+        .map(WorkerProblem::detail);
+  }
+
+  private static void takeSnapshot(BrokerProcess broker, Path snapshot) throws IOException {
+    broker.stop();
+    try (var files = Files.walk(broker.dataFolder())) {
+      for (var file : files.toList()) {
+        Files.copy(file, snapshot.resolve(broker.dataFolder().relativize(file)));
+      }
+    }
+    broker.start();
+  }
+
+  private void restore(BrokerProcess broker, Path snapshot) throws IOException {
+    broker.kill();
+    Files.move(broker.dataFolder(), folder.resolve("lost"));
+    Files.move(snapshot, broker.dataFolder());
+    broker.start();
+  }
+
+  private String statementOfManual() throws IOException {
+    var manual = Files.readString(Path.of("../../operator/docs/sql.md"));
+    int start = manual.indexOf("UPDATE", manual.indexOf("## After a restore of Kafka"));
+    return manual
+        .substring(start, manual.indexOf(';', start))
+        .replace("hamstring_default_bank_balances", bank.name());
+  }
+}
