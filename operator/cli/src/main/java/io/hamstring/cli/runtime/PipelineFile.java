@@ -15,6 +15,7 @@ import io.hamstring.operator.spec.SecretKeyReference;
 import io.hamstring.operator.spec.SpecResolver;
 import io.hamstring.operator.yaml.YamlDocument;
 import io.hamstring.operator.yaml.YamlReader;
+import io.hamstring.recovery.failure.OutputLimit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,6 +39,8 @@ public record PipelineFile(Path path, YamlDocument document, List<ConfigObject> 
   static final String DATABASE = "hamstring";
 
   static final String CLICKHOUSE_SECRET = "local-clickhouse";
+
+  private static final long DEFAULT_REQUEST_BYTES = 1 << 20;
 
   /**
    * Reads a file that contains exactly one HamstringPipeline.
@@ -155,6 +158,12 @@ public record PipelineFile(Path path, YamlDocument document, List<ConfigObject> 
         .filter(stage -> List.of("custom", "sql").contains(stage.path("type").asText()))
         .flatMap(stage -> stage.at("/inputs/topics").valueStream())
         .anyMatch(input -> topic == null || input.asText().equals(topic));
+  }
+
+  /** The size up to which the workers can write a record. */
+  OutputLimit outputLimit() {
+    return new OutputLimit(
+        object().at("/spec/kafka/producerConfig/max.request.size").asLong(DEFAULT_REQUEST_BYTES));
   }
 
   boolean writesMonitoringRows() {

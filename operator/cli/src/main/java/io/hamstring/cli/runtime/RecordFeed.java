@@ -1,5 +1,6 @@
 package io.hamstring.cli.runtime;
 
+import io.hamstring.cli.traffic.LogFile;
 import io.hamstring.cli.watch.KafkaConnection;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -79,6 +80,9 @@ public final class RecordFeed implements AutoCloseable {
                     "true",
                     "linger.ms",
                     "5",
+                    // The files were checked against the pipeline's own limit.
+                    "max.request.size",
+                    Integer.toString(LogFile.MAX_JSON_LINE_BYTES),
                     "compression.type",
                     compressionType,
                     "client.id",

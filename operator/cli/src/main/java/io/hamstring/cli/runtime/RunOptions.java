@@ -241,7 +241,8 @@ public final class RunOptions {
             new CheckedFile(
                 input,
                 inputFormat == InputFormat.RECORDS
-                    ? new CheckedLog(LogFile.countRecords(input.path()), List.of(), false)
+                    ? new CheckedLog(
+                        LogFile.countRecords(input.path(), file.outputLimit()), List.of(), false)
                     : CheckedLog.of(input.path(), collectors),
                 file.isReadByOwnStage(input.topic())));
       }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.hamstring.broker.RecordJson;
 import io.hamstring.dns.format.DnsmasqReplies;
 import io.hamstring.dns.format.ZeekColumns;
+import io.hamstring.recovery.failure.OutputLimit;
 import io.hamstring.support.Json;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.ZipException;
@@ -28,11 +30,15 @@ public final class LogFile {
   /** The longest line that fits into a Kafka record by the broker's defaults, in bytes. */
   static final int MAX_LINE_BYTES = 900_000;
 
+  /** The longest line of {@link RecordJson}, in which one byte of a value can take six. */
+  public static final int MAX_JSON_LINE_BYTES = 16 << 20;
+
   /** A small gzip file can hold gigabytes of empty or oversized lines. */
   private static final int MAX_SKIPPED_BYTES = 64 << 20;
 
   private final Path path;
   private final boolean isDnsLog;
+  private final int maxLineBytes;
   private final TextFileInput input;
   private final DnsmasqReplies replies = new DnsmasqReplies();
   private final byte[] buffer = new byte[1 << 16];
@@ -49,7 +55,12 @@ public final class LogFile {
   private ZeekColumns columns;
 
   LogFile(Path path, boolean isDnsLog) throws IOException {
+    this(path, isDnsLog, MAX_LINE_BYTES);
+  }
+
+  private LogFile(Path path, boolean isDnsLog, int maxLineBytes) throws IOException {
     this.isDnsLog = isDnsLog;
+    this.maxLineBytes = maxLineBytes;
     this.path = path;
     this.input = TextFileInput.open(path);
   }
@@ -75,18 +86,25 @@ public final class LogFile {
    */
   public static Stream<ProducerRecord<byte[], byte[]>> records(Path path, String topic)
       throws IOException {
-    var file = new LogFile(path, false);
+    return records(path, topic, new OutputLimit(Long.MAX_VALUE));
+  }
+
+  private static Stream<ProducerRecord<byte[], byte[]>> records(
+      Path path, String topic, OutputLimit limit) throws IOException {
+    var file = new LogFile(path, false, MAX_JSON_LINE_BYTES);
     return Stream.generate(file::nextWithoutSkipping)
         .takeWhile(line -> line.length > 0)
         .onClose(file::close)
         .filter(line -> !new String(line, UTF_8).isBlank())
-        .map(line -> file.record(topic, line));
+        .map(line -> file.record(topic, line, limit));
   }
 
   private byte[] nextWithoutSkipping() {
     var next = nextLine();
     if (oversized > 0) {
-      throw failure(": " + oversizedLines().orElseThrow());
+      throw failure(
+          ": line %d is longer than %d bytes; write one record per line, or leave this one out"
+              .formatted(firstOversized, maxLineBytes));
     }
     if (next.length == 0 && input.isCut()) {
       throw damaged();
@@ -98,17 +116,38 @@ public final class LogFile {
     return next;
   }
 
-  private ProducerRecord<byte[], byte[]> record(String topic, byte[] json) {
+  private ProducerRecord<byte[], byte[]> record(String topic, byte[] json, OutputLimit limit) {
     try {
-      return RecordJson.parse(topic, json);
+      var record = RecordJson.parse(topic, json);
+      long size = sizeOf(record);
+      if (limit.isExceededBy(size)) {
+        throw failure(
+            ": line %d: the record has %d bytes, which is too much for a request of %d; raise max.request.size in spec.kafka.producerConfig"
+                .formatted(number, size, limit.maxRequestBytes()));
+      }
+      return record;
     } catch (IllegalArgumentException e) {
       throw failure(": line " + number + ": " + e.getMessage());
     }
   }
 
-  /** Reads a whole file of records, so that errors are found before anything is fed. */
-  public static long countRecords(Path path) throws IOException {
-    try (var records = records(path, "unused")) {
+  private static long sizeOf(ProducerRecord<byte[], byte[]> record) {
+    var headers =
+        Stream.of(record.headers().toArray())
+            .flatMap(header -> Stream.of(header.key().getBytes(UTF_8), header.value()));
+    return Stream.concat(Stream.of(record.key(), record.value()), headers)
+        .filter(Objects::nonNull)
+        .mapToLong(bytes -> bytes.length)
+        .sum();
+  }
+
+  /**
+   * Reads a whole file of records, so that errors are found before anything is fed.
+   *
+   * @param limit that of the pipeline's workers, so it admits whatever they have written
+   */
+  public static long countRecords(Path path, OutputLimit limit) throws IOException {
+    try (var records = records(path, "unused", limit)) {
       long count = records.count();
       if (count == 0) {
         throw new IOException(path + " is empty");
@@ -236,7 +275,7 @@ public final class LogFile {
       while (length > 0 && text[length - 1] == '\r') {
         length--;
       }
-      if (text.length > MAX_LINE_BYTES) {
+      if (text.length > maxLineBytes) {
         firstOversized = oversized++ == 0 ? number : firstOversized;
       } else if (length > 0) {
         return length == text.length ? text : Arrays.copyOf(text, length);
@@ -253,7 +292,7 @@ public final class LogFile {
       while (end < limit && buffer[end] != '\n') {
         end++;
       }
-      if (line.size() <= MAX_LINE_BYTES) {
+      if (line.size() <= maxLineBytes) {
         line.write(buffer, position, end - position);
       }
       position = end + 1;

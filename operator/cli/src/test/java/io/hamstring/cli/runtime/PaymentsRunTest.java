@@ -165,6 +165,19 @@ class PaymentsRunTest {
   }
 
   @Test
+  void aRecordThatIsTooLargeForThePipelineIsReportedBeforeAnyConnection() throws IOException {
+    var large = Files.writeString(folder.resolve("large"), line("x".repeat(1 << 20), 1));
+    var options = new String[] {"--input=payment=" + large, "--input-format=records"};
+
+    assertThat(run(options).text())
+        .contains("line 1: the record has 1048577 bytes", "raise max.request.size");
+
+    var raised = "producerConfig: {max.request.size: '2000000'}\n    topics: {partitions";
+    Files.writeString(pipeline, PIPELINE.replace("topics: {partitions", raised));
+    assertThat(run(options).text()).as("the next check").contains("names the topic 'payment'");
+  }
+
+  @Test
   void anUnknownTopicIsReportedWithTheKnownOnes() {
     var result = run(payments.replace("=payments=", "=payment="), "--input-format=records");
 

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hamstring.broker.RecordJson;
+import io.hamstring.recovery.failure.OutputLimit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Random;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -68,7 +70,7 @@ class RecordJsonTest {
   void anInvalidRecordIsReportedWithItsLine(String line, String reason) throws IOException {
     var file = Files.writeString(folder.resolve("in"), "{\"value\": 1}\n\n" + line);
 
-    assertThatThrownBy(() -> LogFile.countRecords(file))
+    assertThatThrownBy(() -> LogFile.countRecords(file, new OutputLimit(1 << 20)))
         .hasMessageStartingWith(file + ": line 3: " + reason);
   }
 
@@ -114,6 +116,18 @@ class RecordJsonTest {
       assertThat(read.key()).isEqualTo(written.key());
       assertThat(read.value()).isEqualTo(written.value());
       assertThat(read.headers()).containsExactlyInAnyOrderElementsOf(written.headers());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(bytes = {-1, 1, '"', 'x'})
+  void aLargeValueCanBeFedAgainHoweverItIsEscaped(byte content) throws IOException {
+    var value = new byte[1_000_000];
+    Arrays.fill(value, content);
+    var line = RecordJson.format(new ConsumerRecord<>("t", 0, 0, null, value));
+
+    try (var records = LogFile.records(Files.writeString(folder.resolve("in"), line), "t")) {
+      assertThat(records.toList().get(0).value()).isEqualTo(value);
     }
   }
 
