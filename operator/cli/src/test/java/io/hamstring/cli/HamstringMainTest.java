@@ -38,6 +38,10 @@ class HamstringMainTest {
             processor: {container: {image: registry.example/shop/check:1}}
       """;
 
+  /** Its stage may have any settings. */
+  private static final String JAVA_PIPELINE =
+      PIPELINE.replaceFirst("processor: .*", "processor: {className: org.example.Check}");
+
   private static final Path HAMSTRING_CONFIG =
       Path.of("../../operator/src/test/resources/io/hamstring/operator/convert/shipped.yaml");
 
@@ -84,6 +88,79 @@ class HamstringMainTest {
     var result = hamstring(PIPELINE.replace(right, wrong), "validate", "-");
 
     assertThat(result.out()).startsWith("standard input").contains(message);
+    assertThat(result.code()).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          onPoison: {deadLetterTopic: x, maxConsecutive:100} | spec.stages[0].onPoison.maxConsecutive:100: is ignored, because no space follows its colon; write maxConsecutive: 100
+          onPoison: {deadLetterTopic: x, maxConsecutive 100} | is unknown and has no value, so it is ignored; did you mean maxConsecutive?
+          onPoison: {deadLetterTopic: x, y2}                 | the fields here are
+          replica:                                           | spec.stages[0].replica: is unknown and has no value, so it is ignored; did you mean replicas?
+          batch: {timeout:1.5s}                              | write timeout: 1.5s
+          config: {limits: [{max.rate:0.5}]}                 | write max.rate: 0.5
+          config: {rate=5}                                   | has no value, so it is ignored; write it as name: value
+          config: {hosts: a:1, b:2}                          | or put quotes around a value with a comma
+          """)
+  void aKeyThatIsIgnoredGetsAWarning(String line, String warning) {
+    var pipeline = JAVA_PIPELINE.replace("replicas: 1", line);
+
+    var lenient = hamstring(pipeline, "validate", "-");
+
+    assertThat(lenient.out()).startsWith("standard input:12: warning: ").contains(warning);
+    assertThat(lenient.out()).hasLineCount(2).endsWith("is valid, but has warnings\n");
+    assertThat(lenient.code()).isZero();
+    assertThat(hamstring(pipeline, "validate", "--strict", "-").code()).isEqualTo(1);
+  }
+
+  @Test
+  void keysThatAreIgnoredOutsideOfTheSpecGetWarningsToo() {
+    var pipeline =
+        PIPELINE.replace("labels: {team: shop}", "labels: {team:shop}\n  label:") + "spek:\n";
+
+    assertThat(hamstring(pipeline, "validate", "-").out())
+        .containsSubsequence(
+            "write team: shop", ":6: warning: metadata.label: is unknown", ":17: warning: spek");
+  }
+
+  @Test
+  void knownFieldsAndOwnSettingsMayHaveNoValue() {
+    var pipeline =
+        JAVA_PIPELINE
+                .replace("replicas: 1", "replicas:\n      onPoison: ~\n      config: {mine: null}")
+                .replace("labels: {team: shop}", "creationTimestamp: null\n  labels: {team: }")
+            + "status: {conditions: null}\n";
+
+    assertThat(hamstring(pipeline, "validate", "--strict", "-").code()).isZero();
+  }
+
+  /** A slash stands for a line break. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          '      name: a/      type: custom'                                | dash
+          '    - name: a/      type: custom/      name: b'                  | line 11: spec.stages[0].name is also set in line 9; if the next item of a list begins here, add its dash
+          '    - name: a/      type: custom/    name: b/    type: custom'   | line 11: a dash is missing
+          '    - name: a/      type: custom/    name: b/      type: custom' | line 11: a dash is missing
+          '      name: a/      type: custom/    - name: b'                  | line 11: an earlier item of this list lacks its dash
+          '    name: a/    type: custom/    - name: b'                      | line 11: an earlier item of this list lacks its dash
+          '    - name: a/    -name: b/      type: custom'                   | line 10: put a space after the dash
+          '    - name: a/      replicas:1/      type: custom'               | line 10: put a space after the colon
+          '    - name: a/      replicas:1'                                  | line 10: put a space after the colon
+          '    - name:a/      # comment/      type: custom'                 | line 9: put a space after the colon
+          '    - name: a/      batch:/        size:5'                       | must be of type object; put a space after the colon
+          """)
+  void aForgottenDashOrSpaceIsNamed(String stages, String message) {
+    var start = PIPELINE.substring(0, PIPELINE.indexOf("    - name"));
+
+    var result = hamstring(start + stages.replace('/', '\n') + "\n", "validate", "-");
+
+    assertThat(result.out()).contains(message);
     assertThat(result.code()).isEqualTo(1);
   }
 

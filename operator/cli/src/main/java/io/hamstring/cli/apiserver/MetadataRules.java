@@ -14,7 +14,7 @@ final class MetadataRules {
   private static final String KEY = "(" + SUBDOMAIN + "/)?" + SHORT_NAME;
   private static final String SHORT_NAME_RULE =
       "use at most 63 letters, digits and '-', '_' or '.', with a letter or digit at each end";
-  private static final Set<String> FIELDS =
+  static final Set<String> FIELDS =
       Set.of(
           "annotations",
           "creationTimestamp",

@@ -7,6 +7,7 @@ import io.hamstring.cli.apiserver.ApiException.FieldError;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,6 +20,9 @@ public final class ResourceValidator {
 
   private static final Set<String> ROOT_FIELDS =
       Set.of("apiVersion", "kind", "metadata", "spec", "status");
+
+  /** Between braces, a comma ends the value, and what follows becomes a field. */
+  private static final String OR_QUOTES = "(or put quotes around a value with a comma)";
 
   private final String apiVersion;
   private final JsonNode schema;
@@ -54,6 +58,42 @@ public final class ResourceValidator {
     return problems;
   }
 
+  /**
+   * A warning for a field without a value, if it seems to be a mistake. Kubernetes drops such a
+   * field in silence.
+   *
+   * @param prefix the path of the field's object with a final dot, or empty
+   */
+  public Optional<String> warningAboutEmpty(String prefix, String name) {
+    var known = fieldsAt(prefix);
+    var parts = name.split(":", 2);
+    String reason;
+    if (parts.length == 2 && (known.isEmpty() || known.contains(parts[0]))) {
+      reason =
+          "is ignored, because no space follows its colon; write %s: %s%s"
+              .formatted(parts[0], parts[1], known.isEmpty() ? " " + OR_QUOTES : "");
+    } else if (known.isEmpty() && name.matches("(?s).*[=\\s].*")) {
+      reason = "has no value, so it is ignored; write it as name: value " + OR_QUOTES;
+    } else if (!known.isEmpty() && !known.contains(name)) {
+      reason =
+          "is unknown and has no value, so it is ignored; "
+              + (prefix.startsWith("spec.") ? alternatives(known, name) : "remove it")
+              + (parts.length == 2 ? " " + OR_QUOTES : "");
+    } else {
+      return Optional.empty();
+    }
+    return Optional.of(prefix + name + ": " + reason);
+  }
+
+  /** None if the object takes any name. */
+  private Collection<String> fieldsAt(String prefix) {
+    return switch (prefix) {
+      case "" -> ROOT_FIELDS;
+      case "metadata." -> MetadataRules.FIELDS;
+      default -> Json.names(schemaOf(prefix).path("properties"));
+    };
+  }
+
   /** The problems of the metadata of any kind of object, each as {@code field: explanation}. */
   public static List<String> metadataProblems(JsonNode metadata) {
     return MetadataRules.problems(metadata);
@@ -61,8 +101,10 @@ public final class ResourceValidator {
 
   private String alternatives(String field) {
     int dot = field.lastIndexOf('.');
-    var given = field.substring(dot + 1);
-    var known = Json.names(schemaOf(field.substring(0, dot)).path("properties"));
+    return alternatives(fieldsAt(field.substring(0, dot + 1)), field.substring(dot + 1));
+  }
+
+  private String alternatives(Collection<String> known, String given) {
     var similar = only(known.stream().filter(name -> isSimilar(name, given)));
     var elsewhere = only(pathsBelow("spec").filter(path -> path.endsWith("." + given)));
     if (similar.isPresent()) {
@@ -101,13 +143,13 @@ public final class ResourceValidator {
     var field = schemaOf(error.field());
     var values = field.path("enum").valueStream().map(JsonNode::asText).toList();
     var message = error.message();
+    var value = resource.at("/" + error.field().replace("]", "").replaceAll("[.\\[]", "/"));
     if (message.startsWith("Required")) {
       return "is missing; "
           + (values.isEmpty() ? "add it" : "set it to one of " + String.join(", ", values));
     }
     if (message.endsWith("should match " + field.get("pattern"))) {
       var pattern = field.path("pattern").asText();
-      var value = resource.at("/" + error.field().replace("]", "").replaceAll("[.\\[]", "/"));
       return TextForm.of(pattern).map(form -> form.explain(value, pattern)).orElse(message);
     }
     boolean needsText = message.endsWith("must be of type string");
@@ -116,8 +158,13 @@ public final class ResourceValidator {
           .map(remedy -> "must be a duration with a unit; " + remedy)
           .orElse(message + "; write one value in quotes");
     }
-    return message.endsWith("must be of type array")
-        ? message + "; write a list, such as [a, b]"
+    if (message.endsWith("must be of type array")) {
+      return value.isObject()
+          ? "must be a list; put a dash and a space before the first field of each item"
+          : message + "; write a list, such as [a, b]";
+    }
+    return message.endsWith("must be of type object") && value.asText().matches("\\w+:[^\\s/].*")
+        ? message + "; put a space after the colon"
         : message;
   }
 

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A HamstringPipeline read from a YAML file, with the changes that the local run needs.
@@ -83,7 +84,8 @@ public record PipelineFile(Path path, YamlDocument document, List<ConfigObject> 
     configObjects.forEach(object -> problems.addAll(object.problems(path.toString())));
     if (!problems.isEmpty()) {
       throw new IOException(
-          problems.stream()
+          // A warning can explain why a field is missing.
+          Stream.concat(problems.stream(), findings.warnings().stream())
               .map("%n  %s"::formatted)
               .collect(Collectors.joining("", "the pipeline is not valid", "")));
     }

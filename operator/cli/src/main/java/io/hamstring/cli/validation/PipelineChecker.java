@@ -23,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Checks pipelines as the API server and the operator will, except for what only a cluster knows,
@@ -83,7 +84,26 @@ public final class PipelineChecker {
       }
     }
     return new Findings(
-        locate(problems, file, document, ""), locate(warnings, file, document, "warning: "));
+        locate(problems, file, document, ""),
+        Stream.concat(
+                emptyFieldWarnings(file, document),
+                locate(warnings, file, document, "warning: ").stream())
+            .toList());
+  }
+
+  /** Their names can have colons and spaces, so a message does not reveal its path. */
+  private Stream<String> emptyFieldWarnings(String file, YamlDocument document) {
+    return document.emptyFields().stream()
+        .flatMap(
+            field ->
+                crd.warningAboutEmpty(field.prefix(), field.name()).stream()
+                    .map(
+                        warning ->
+                            "%s:%d: warning: %s"
+                                .formatted(
+                                    file,
+                                    document.lineOf(field.prefix() + field.name()),
+                                    PrintableText.of(warning))));
   }
 
   private SpecResolution resolve(JsonNode written) {

@@ -54,6 +54,7 @@ class PipelineMistakesTest {
           '{timeout:'    | '{onPoison:'      | is unknown; did you mean spec.stages[].onPoison?
           '{timeout:'    | '{name:'          | is unknown; the fields here are size, timeout
           50ms           | 5 seconds         | :12: spec.stages[0].batch.timeout: Invalid value: use a whole number and a unit
+          ' "kafka:9092"' | kafka:9092       | :5: warning: spec.kafka.bootstrapServers:kafka:9092: is ignored, because no space follows its colon
           [checked]      | checked           | must be of type array; write a list
           name: second   | name: no          | :15: spec.stages[1].name: Invalid value: false: must be of type string; write
           ' batch:'      | batch:            | line 12:

@@ -102,18 +102,22 @@ public final class YamlReader {
       while (composer.checkNode()) {
         for (var node : objects(composer.getNode())) {
           var tree = new Tree();
-          documents.add(new YamlDocument(tree.convert(node, "", 0), tree.lines));
+          documents.add(new YamlDocument(tree.convert(node, "", 0), tree.lines, tree.emptyFields));
           limits.endDocument();
         }
       }
     } catch (YamlLimits.ExceededException e) {
       throw new IOException(file + " is too large: " + e.getMessage(), e);
     } catch (MarkedYAMLException e) {
-      throw new IOException(
-          "%s is not valid YAML: line %d: %s"
-              .formatted(
-                  file, e.getProblemMark().getLine() + 1, explain(e, SECRET.matcher(text).find())),
-          e);
+      var reason =
+          SyntaxMistake.behind(e, text)
+              .map(mistake -> mistake.line() + ": " + mistake.remedy())
+              .orElseGet(
+                  () ->
+                      (e.getProblemMark().getLine() + 1)
+                          + ": "
+                          + explain(e, SECRET.matcher(text).find()));
+      throw new IOException(file + " is not valid YAML: line " + reason, e);
     } catch (YAMLException e) {
       throw new IOException(file + " is not valid YAML: " + e.getMessage(), e);
     }
@@ -160,6 +164,7 @@ public final class YamlReader {
   private final class Tree {
 
     private final Map<String, Integer> lines = new HashMap<>();
+    private final List<YamlDocument.EmptyField> emptyFields = new ArrayList<>();
 
     JsonNode convert(Node node, String path, int depth) throws IOException {
       limits.countValue(node.getStartMark(), path, depth);
@@ -182,10 +187,14 @@ public final class YamlReader {
       for (var field : fields(mapping, prefix, depth).entrySet()) {
         var path = prefix + field.getKey();
         lines.put(path, line(field.getValue().getKeyNode()));
-        object.set(field.getKey(), convert(field.getValue().getValueNode(), path, depth + 1));
+        var value = convert(field.getValue().getValueNode(), path, depth + 1);
+        if (value.isNull()) {
+          emptyFields.add(new YamlDocument.EmptyField(prefix, field.getKey()));
+        } else {
+          object.set(field.getKey(), value);
+        }
       }
-      // A field without a value counts as absent.
-      return object.removeNulls();
+      return object;
     }
 
     /** The mapping's own fields, and those that it merges in. The parser's merges have no limit. */
@@ -206,9 +215,10 @@ public final class YamlReader {
         var name = String.valueOf(scalar(key));
         var earlier = fields.put(name, field);
         if (earlier != null && dialect == Dialect.KUBECTL) {
-          int line = line(earlier.getKeyNode());
           throw invalid(
-              key, prefix + name + " is also set in line " + line + "; remove one of them");
+              key,
+              "%s is also set in line %d; if the next item of a list begins here, add its dash, and otherwise remove one of them"
+                  .formatted(prefix + name, line(earlier.getKeyNode())));
         }
       }
       for (var source : merged) {

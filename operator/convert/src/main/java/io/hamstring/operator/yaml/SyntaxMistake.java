@@ -1,0 +1,76 @@
+package io.hamstring.operator.yaml;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.yaml.snakeyaml.error.MarkedYAMLException;
+
+/**
+ * A forgotten dash or space, which the parser reports in other words and often in the next line.
+ *
+ * @param line from 1
+ * @param remedy quotes nothing of the file
+ */
+record SyntaxMistake(int line, String remedy) {
+
+  private static final Pattern DASH_WITHOUT_SPACE = Pattern.compile(" *-[A-Za-z]\\w*: .*");
+  private static final Pattern COLON_WITHOUT_SPACE = Pattern.compile("( *(?:- +)?)[\\w./-]+:\\S.*");
+  private static final Pattern FIELD = Pattern.compile("( *)\\w[\\w./-]*:( .*)?");
+  private static final Pattern BLANK_OR_COMMENT = Pattern.compile("\\s*(#.*)?");
+
+  /** Empty if the error has another cause. */
+  static Optional<SyntaxMistake> behind(MarkedYAMLException error, String text) {
+    var problem = String.valueOf(error.getProblem());
+    var lines = List.of(text.split("\\R", -1));
+    if (problem.equals("could not find expected ':'")) {
+      int key = error.getContextMark().getLine();
+      return Optional.of(missingSpace(key, "colon"))
+          .filter(mistake -> COLON_WITHOUT_SPACE.matcher(lines.get(key)).matches());
+    }
+    int index = error.getProblemMark().getLine();
+    if (DASH_WITHOUT_SPACE.matcher(lines.get(index)).matches()) {
+      return Optional.of(missingSpace(index, "dash"));
+    }
+    return inLineBefore(index, lines).or(() -> missingDash(index, error.getContext(), problem));
+  }
+
+  /** Without its space, the first field of an object is valid until the second one follows. */
+  private static Optional<SyntaxMistake> inLineBefore(int index, List<String> lines) {
+    int before = index - 1;
+    while (before >= 0 && BLANK_OR_COMMENT.matcher(lines.get(before)).matches()) {
+      before--;
+    }
+    var field = FIELD.matcher(lines.get(index));
+    if (before < 0 || !field.matches()) {
+      return Optional.empty();
+    }
+    if (DASH_WITHOUT_SPACE.matcher(lines.get(before)).matches()) {
+      return Optional.of(missingSpace(before, "dash"));
+    }
+    var joined = COLON_WITHOUT_SPACE.matcher(lines.get(before));
+    return joined.matches() && joined.end(1) == field.end(1)
+        ? Optional.of(missingSpace(before, "colon"))
+        : Optional.empty();
+  }
+
+  private static SyntaxMistake missingSpace(int index, String sign) {
+    return new SyntaxMistake(index + 1, "put a space after the " + sign);
+  }
+
+  private static Optional<SyntaxMistake> missingDash(int index, String context, String problem) {
+    if ("while parsing a block collection".equals(context) && problem.endsWith("'?'")) {
+      return Optional.of(
+          new SyntaxMistake(
+              index + 1,
+              "a dash is missing before this item of a list; add '- ', or correct the line's indentation"));
+    }
+    if ("while parsing a block mapping".equals(context)
+        && (problem.endsWith("'-'") || problem.endsWith("'<block sequence start>'"))) {
+      return Optional.of(
+          new SyntaxMistake(
+              index + 1,
+              "an earlier item of this list lacks its dash; add '- ' there, or correct this line's indentation"));
+    }
+    return Optional.empty();
+  }
+}
