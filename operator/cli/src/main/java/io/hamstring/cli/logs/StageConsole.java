@@ -5,11 +5,15 @@ import io.hamstring.contract.PrintableText;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
 /** Prints the lines and exceptions of one stage, within limits. Not thread-safe. */
 final class StageConsole {
+
+  /** Java and Python log this when a stage sends or changes its state after its call. */
+  static final String LOST_RESULT = "the stage has lost a result: ";
 
   private static final int MAX_LINES = 100;
   private static final int MAX_EXCEPTIONS = 20;
@@ -19,6 +23,7 @@ final class StageConsole {
   private final Consumer<String> out;
   private final Set<List<String>> shownOrigins = new HashSet<>();
   private long lines;
+  private String lostResult;
 
   StageConsole(String stage, Consumer<String> out) {
     this.stage = stage;
@@ -26,6 +31,9 @@ final class StageConsole {
   }
 
   void line(String text, Path log) {
+    if (lostResult == null && text.contains(LOST_RESULT)) {
+      lostResult = printable(text.substring(text.indexOf(LOST_RESULT)));
+    }
     lines++;
     if (lines <= MAX_LINES) {
       print(text);
@@ -51,10 +59,16 @@ final class StageConsole {
     }
   }
 
+  /** The first report of a result that came too late. */
+  Optional<String> lostResult() {
+    return Optional.ofNullable(lostResult).map(text -> "stage " + stage + ": " + text);
+  }
+
   private void print(String text) {
-    out.accept(
-        stage
-            + " | "
-            + PrintableText.of(Ascii.truncate(text, MAX_LENGTH, "…").replace("\t", "    ")));
+    out.accept(stage + " | " + printable(text));
+  }
+
+  private static String printable(String text) {
+    return PrintableText.of(Ascii.truncate(text, MAX_LENGTH, "…").replace("\t", "    "));
   }
 }

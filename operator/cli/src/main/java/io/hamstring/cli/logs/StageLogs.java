@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** Follows the logs of the stages that run the user's code. Not thread-safe. */
 public final class StageLogs {
 
-  private final Map<String, StageConsole> consoles = new HashMap<>();
+  private final Map<String, StageConsole> consoles = new LinkedHashMap<>();
   private final Map<String, String> sidecarByStage = new HashMap<>();
 
   /** A log outlives its pod. */
@@ -53,6 +53,11 @@ public final class StageLogs {
     for (var log : pod.logsOf(WorkerPodConstants.CONTAINER)) {
       tails.computeIfAbsent(log, file -> new LogTail(file, new WorkerLogParser(console, file)));
     }
+  }
+
+  /** A line for each stage that has sent a result or changed its state after its call. */
+  public List<String> lostResults() {
+    return consoles.values().stream().flatMap(console -> console.lostResult().stream()).toList();
   }
 
   /** The logs of a stage's sidecars, without empty files. */

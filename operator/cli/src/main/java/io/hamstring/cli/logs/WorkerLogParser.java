@@ -45,7 +45,7 @@ record WorkerLogParser(StageConsole console, Path log) implements Consumer<Strin
           isOfUser || message.startsWith("the record at") || message.startsWith(FAILED_START));
     } else if (message.startsWith(FAILED_START)) {
       console.exception(List.of(message), List.of(message), log);
-    } else if (isOfUser) {
+    } else if (isOfUser || message.startsWith(StageConsole.LOST_RESULT)) {
       console.line(entry.path("level").asText() + " " + message, log);
     }
   }

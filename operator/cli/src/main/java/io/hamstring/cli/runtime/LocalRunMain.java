@@ -233,6 +233,7 @@ public final class LocalRunMain implements Callable<Integer> {
       }
       cluster.database().ifPresent(local -> local.addSecret(entries));
       AuditReport report;
+      List<String> warnings;
       try (var run = new PipelineRun(options, cluster, file, progressDisplay, sink, userKafka)) {
         printAddresses(cluster, file, run);
         if (sink != null) {
@@ -241,6 +242,7 @@ public final class LocalRunMain implements Callable<Integer> {
         cluster.database().ifPresent(local -> out.println("postgres    " + local.address()));
         run.create(entries);
         report = feedAndAudit(cluster, run, input, sink, registry);
+        warnings = run.warnings();
       } catch (RuntimeException e) {
         if (cluster.isShuttingDown()) {
           return ExitStatus.INTERRUPTED;
@@ -249,6 +251,7 @@ public final class LocalRunMain implements Callable<Integer> {
       }
       // The run no longer follows the logs, in which a worker announces its dump.
       writeArchives(cluster, file);
+      warnings.forEach(warning -> out.println("warning     " + warning));
       out.println(report.summary());
       return report.exactlyOnce() ? ExitStatus.OK : ExitStatus.FAILED;
     } catch (IOException | IllegalStateException e) {

@@ -26,6 +26,7 @@ import io.hamstring.cli.watch.RegistryRecords;
 import io.hamstring.cli.watch.ReplayProgress;
 import io.hamstring.cli.watch.RunStart;
 import io.hamstring.cli.watch.StateFiles;
+import io.hamstring.cli.watch.WorkerWaits;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.settings.WorkerSettings.Stage;
 import java.io.IOException;
@@ -87,6 +88,7 @@ final class PipelineRun implements AutoCloseable {
   private PipelineSettings settings;
   private RunStart start = RunStart.EMPTY;
   private Duration duration;
+  private List<String> stageWarnings = List.of();
   private int failedPolls;
 
   /** Uses the ClickHouse server {@code sink} and {@code userKafka} if they are not null. */
@@ -202,6 +204,7 @@ final class PipelineRun implements AutoCloseable {
                 : new StateFiles(asWorker(), settings.stages(), options.output)) {
       watch(feed, total, outputs, files, state);
       duration = feed.elapsed();
+      stageWarnings = new WorkerWaits(cluster.client(), file.namespace()).warnings();
       var scope = AuditScope.EVERYTHING;
       if (userKafka != null) {
         progressDisplay.print("stopping the workers …");
@@ -221,6 +224,12 @@ final class PipelineRun implements AutoCloseable {
   /** The time from the start of the feed until all input was processed. */
   Duration duration() {
     return duration;
+  }
+
+  /** What can make the results wrong although the audit finds each record once. */
+  List<String> warnings() {
+    logs.poll(cluster.kubelet().pods());
+    return Stream.concat(logs.lostResults().stream(), stageWarnings.stream()).toList();
   }
 
   /** The connection with which the run reads offsets and results. */

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Says what the workers of a local run wait for, earlier than the operator's conditions do. */
+/** Says what the workers of a local run wait for and warn of, earlier than the operator does. */
 public record WorkerWaits(KubernetesClient client, String namespace) {
 
   private static final Set<String> CANNOT_START =
@@ -136,6 +136,25 @@ public record WorkerWaits(KubernetesClient client, String namespace) {
         .map(PrintableText::of)
         .distinct()
         .toList();
+  }
+
+  /** A line for each warning of a stage. The status of a short run may not have them yet. */
+  public List<String> warnings() {
+    return pods()
+        .flatMap(
+            pod ->
+                warningsIn(reportOf(pod).path("diagnostics"))
+                    .map(warning -> "stage %s: %s".formatted(stageOf(pod), warning)))
+        .map(PrintableText::of)
+        .distinct()
+        .toList();
+  }
+
+  private static Stream<String> warningsIn(JsonNode diagnostics) {
+    return Stream.concat(
+            diagnostics.at("/state/warnings").valueStream().map(one -> one.path("detail")),
+            diagnostics.path("warnings").valueStream())
+        .map(JsonNode::asText);
   }
 
   private static String describe(Pod pod, JsonNode partition) {

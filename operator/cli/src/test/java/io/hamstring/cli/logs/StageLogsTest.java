@@ -140,6 +140,27 @@ class StageLogsTest {
     assertThat(String.join("\n", shown)).contains("org.yaml.Parser", "relocate");
   }
 
+  @Test
+  void aLostResultOfASidecarIsKeptAlsoAfterManyPrints() throws IOException {
+    append("processor-0.log", "more\n".repeat(500));
+    assertThat(logs.lostResults()).isEmpty();
+
+    append("processor-0.log", "ERROR the stage has lost a result: first\n");
+    append("processor-1.log", "ERROR the stage has lost a result: second\n");
+
+    assertThat(logs.lostResults()).containsExactly("stage a: the stage has lost a result: first");
+  }
+
+  @Test
+  void aLostResultOfAWorkerIsShownAndKept() throws IOException {
+    var message = "the stage has lost a result: send was called late";
+
+    append("worker-0.log", entry("io.hamstring.worker.WorkerMain", message, null));
+
+    assertThat(shown).containsExactly("a | WARN " + message);
+    assertThat(logs.lostResults()).containsExactly("stage a: " + message);
+  }
+
   private static String entry(String logger, String message, Throwable thrown) {
     var event =
         new LoggingEvent(

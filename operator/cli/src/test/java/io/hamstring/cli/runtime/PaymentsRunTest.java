@@ -105,6 +105,11 @@ class PaymentsRunTest {
 
       assertSucceeded(confirmed, 223);
       assertThat(confirmed.text())
+          .containsSubsequence(
+              "report: ",
+              "\nwarning     stage ledger: each of the input topics payments, refunds has its own state",
+              "\n223 records in ");
+      assertThat(confirmed.text())
           .as("a checkout has no such command")
           .doesNotContain("hamstring status -n");
       assertThat(state())
