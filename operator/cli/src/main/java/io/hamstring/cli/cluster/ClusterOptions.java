@@ -79,6 +79,7 @@ public final class ClusterOptions {
   public int run(Task task) throws InterruptedException {
     try {
       var config = Kubeconfig.read(kubeconfig, context, variables, pluginMessages);
+      context = config.getCurrentContext().getName();
       // A person is waiting.
       config.setRequestRetryBackoffLimit(1);
       if (namespace == null || namespace.isEmpty()) {
@@ -93,6 +94,11 @@ public final class ClusterOptions {
       note(explain(e));
     }
     return FAILED;
+  }
+
+  /** The name of the context that a task uses. */
+  public String context() {
+    return context;
   }
 
   /** The pipeline with this name, or without a name all pipelines of the namespace; never none. */

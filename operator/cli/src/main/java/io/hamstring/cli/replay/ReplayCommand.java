@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.cli.cluster.ClusterOptions;
 import io.hamstring.cli.cluster.StageArguments;
+import io.hamstring.cli.runtime.CleanUp;
 import io.hamstring.contract.DurationFormat;
 import io.hamstring.contract.PrintableText;
 import io.hamstring.operator.replay.Replay;
@@ -133,28 +134,25 @@ public final class ReplayCommand implements Callable<Integer> {
       return repeat(earlier.get(), request);
     }
     var dryRun = RequestOptions.dryRunOf(request);
-    client.update(current -> checkedEntry(current, dryRun));
-    try {
+    try (var withdrawal = new CleanUp(() -> withdraw(client, dryRun, before))) {
+      client.update(current -> checkedEntry(current, dryRun));
       var planned = awaitDryRun(client, dryRun);
       if (hasNoDeadLetters(planned.statusOf(dryRun.id()).orElseThrow())) {
-        withdraw(client, dryRun, before);
         say("No dead letter remains, so nothing was requested.");
         return ExitCode.OK;
       }
       preview(planned, dryRun);
       confirm();
-    } catch (IOException notWanted) {
-      withdraw(client, dryRun, before);
-      throw notWanted;
+      // The dry run is still there only if nobody has made another request since.
+      client.update(
+          current -> {
+            if (!current.asksFor(dryRun) && !current.asksFor(request)) {
+              throw vanished("");
+            }
+            return StageRequests.entryOf(request);
+          });
+      withdrawal.cancel();
     }
-    // The dry run is still there only if nobody has made another request since.
-    client.update(
-        current -> {
-          if (!current.asksFor(dryRun) && !current.asksFor(request)) {
-            throw vanished("");
-          }
-          return StageRequests.entryOf(request);
-        });
     say("Requested as %s. It continues if you end this command.".formatted(request.id()));
     if (follow(client, request).isEmpty()) {
       cluster.note(
@@ -215,9 +213,13 @@ public final class ReplayCommand implements Callable<Integer> {
     return dryRun.action() == ReplayRequest.Action.DEAD_LETTERS && dryRun.records() == 0;
   }
 
-  private void preview(StageRequests current, ReplayRequest dryRun) {
+  private void preview(StageRequests current, ReplayRequest dryRun) throws IOException {
     var effect = current.statusOf(dryRun.id()).orElseThrow().message();
     var metadata = current.resource().getMetadata();
+    var settings = stage.settingsIn(current.resource());
+    say(
+        "The pipeline is in the Kubernetes context %s, and uses Kafka at %s."
+            .formatted(cluster.context(), settings.kafka().bootstrapServers()));
     say(
         "Stage %s of pipeline %s in namespace %s %s."
             .formatted(stage.name(), metadata.getName(), metadata.getNamespace(), effect));
@@ -226,7 +228,8 @@ public final class ReplayCommand implements Callable<Integer> {
           "That number includes transaction markers and other stages' records; 'hamstring dead-letters' counts exactly.");
     }
     say("The stage's workers restart for this.");
-    RequestWarnings.of(dryRun, current).forEach(warning -> say("Warning: " + warning + "."));
+    RequestWarnings.of(dryRun, current, settings.stage().inputs())
+        .forEach(warning -> say("Warning: " + warning + "."));
   }
 
   private void confirm() throws IOException {

@@ -15,10 +15,29 @@ final class RequestWarnings {
 
   private RequestWarnings() {}
 
-  static List<String> of(ReplayRequest request, StageRequests current) {
-    return Stream.of(consequence(request), unprovenVersion(current), repetition(request, current))
+  static List<String> of(ReplayRequest dryRun, StageRequests current, List<String> inputs) {
+    return Stream.of(
+            consequence(dryRun),
+            lostState(current.statusOf(dryRun.id()).orElseThrow().message()),
+            severalInputs(dryRun, inputs),
+            unprovenVersion(current),
+            repetition(dryRun, current))
         .flatMap(Optional::stream)
         .toList();
+  }
+
+  /** Only the operator's message says it. A state that is filled again is not lost. */
+  private static Optional<String> lostState(String effect) {
+    return Optional.of(
+            "the stage loses any state of the partitions that move, such as its totals, and you cannot bring it back; only the records from the new offsets on fill it again")
+        .filter(warning -> effect.contains(" is cleared") && !effect.contains(", and filled"));
+  }
+
+  private static Optional<String> severalInputs(ReplayRequest request, List<String> inputs) {
+    return Optional.of(
+            "the stage has several inputs, but its code gets the dead-letter topic as each record's topic; if it tells the inputs apart, it must use firstTopic(), or first_topic in Python")
+        .filter(
+            warning -> request.action() == ReplayRequest.Action.DEAD_LETTERS && inputs.size() > 1);
   }
 
   private static Optional<String> consequence(ReplayRequest request) {

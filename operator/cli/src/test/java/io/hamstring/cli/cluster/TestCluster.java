@@ -8,7 +8,9 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.internal.KubeConfigUtils;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.cli.HamstringMain;
 import io.hamstring.cli.apiserver.LocalApiServer;
 import io.hamstring.cli.runtime.LocalRunMain;
 import io.hamstring.cli.validation.PipelineChecker;
@@ -19,6 +21,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.BiFunction;
@@ -67,6 +70,29 @@ public final class TestCluster implements AutoCloseable {
 
   public Path kubeconfig() {
     return kubeconfig;
+  }
+
+  /** The name of the current context. */
+  public String context() {
+    return KubeConfigUtils.parseConfig(kubeconfig.toFile()).getCurrentContext();
+  }
+
+  /** A command in a process of its own, with a small heap. */
+  public ProcessBuilder process(String... arguments) {
+    var process =
+        new ProcessBuilder(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-Xmx48m",
+            "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",
+            "-Dlogback.configurationFile=logback-local-run.xml",
+            "-Dhamstring.run.log=/dev/null",
+            "-cp",
+            System.getProperty("java.class.path"),
+            HamstringMain.class.getName());
+    process.command().addAll(List.of(arguments));
+    process.command().add("--kubeconfig=" + kubeconfig);
+    return process;
   }
 
   /** Creates a pipeline with the stages parse and count. */

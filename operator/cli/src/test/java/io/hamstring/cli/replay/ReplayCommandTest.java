@@ -2,6 +2,7 @@ package io.hamstring.cli.replay;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.client.dsl.Resource;
@@ -11,12 +12,15 @@ import io.hamstring.operator.replay.Replay;
 import io.hamstring.operator.spec.ReplayRequest;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -101,6 +105,67 @@ class ReplayCommandTest {
         "status: {stages: [{name: parse, versionState: Proven}, {name: count, versionState: Failed}]}");
     assertThat(replay(1, "n", "--action deadLetters")).doesNotContain("proven");
     assertThat(spec().has("replays")).isFalse();
+  }
+
+  @Test
+  void theQuestionNamesTheContextAndTheBroker() {
+    assertThat(replay(1, "n", REWIND))
+        .containsSubsequence("context " + cluster.context(), "Kafka at 127.0.0.1:9", "Continue?");
+  }
+
+  @Test
+  void warnsOfLostStateOnlyIfAPartitionMoves() {
+    var warning = "Warning: the stage loses";
+
+    assertThat(replay(1, "n", "--action fromTime --time 1970-01-01T00:00:30Z")).contains(warning);
+    assertThat(replay(1, "n", "--action fromTime --time 1970-01-01T00:00:42Z"))
+        .doesNotContain(warning);
+  }
+
+  @Test
+  void warnsOfTheTopicOfDeadLettersOnlyWithSeveralInputs() {
+    assertThat(replay(1, "n", "--action deadLetters"))
+        .containsPattern("Warning: the stage has several inputs.*firstTopic");
+
+    pipeline.edit(
+        resource -> {
+          resource.getSpec().stages.get(0).inputs.topics = List.of("in");
+          return resource;
+        });
+    assertThat(replay(1, "n", "--action deadLetters"))
+        .contains("Continue?")
+        .doesNotContain("several inputs");
+  }
+
+  /** Ctrl-C has the same effect, but a process that was started in the background ignores it. */
+  @Test
+  @Tag("slow")
+  void aSignalAtTheQuestionRemovesTheDryRun(@TempDir Path folder) throws IOException {
+    var output = folder.resolve("output");
+    var process =
+        cluster
+            .process("replay", "shop", "parse", "--action=fromBeginning")
+            .redirectErrorStream(true)
+            .redirectOutput(output.toFile())
+            .start();
+    try {
+      await()
+          .atMost(Duration.ofMinutes(2))
+          .until(
+              () -> {
+                operator.step();
+                return Files.readString(output).contains("Continue?");
+              });
+      assertThat(spec().findValuesAsText("dryRun")).containsExactly("true");
+
+      // Process.destroy would also close the standard input, which is an answer.
+      process.toHandle().destroy();
+
+      assertThat(process.onExit()).succeedsWithin(Duration.ofMinutes(1));
+      assertThat(spec().has("replays")).as(Files.readString(output)).isFalse();
+    } finally {
+      process.destroyForcibly();
+    }
   }
 
   @Test
