@@ -7,10 +7,7 @@ import io.hamstring.contract.records.DeadLetterHeaders;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /** Groups any number of dead letters by their exception, in bounded memory. */
@@ -18,20 +15,25 @@ final class ExceptionGroups {
 
   private static final int MAX_SHOWN = 50;
   private static final int MAX_KEPT = 1_000;
+  private static final int MAX_SHOWN_MESSAGES = 5;
+  private static final int MAX_KEPT_MESSAGES = 5_000;
   private static final int MAX_TEXT_LENGTH = 500;
 
-  private final Map<String, Group> groups = new HashMap<>();
+  private final MostFrequent<String, Group> groups = new MostFrequent<>(MAX_KEPT);
+
+  /** All groups share one limit, because most of them have few messages. */
+  private final MostFrequent<Message, Message> messages = new MostFrequent<>(MAX_KEPT_MESSAGES);
+
   private long total;
-  private boolean hasDroppedGroups;
+
+  private record Message(String exception, String text) {}
 
   void add(DeadLetter letter) {
     var exception = shortened(letter.exception());
-    // Reasons with an ID make a group each. They must not hide a frequent exception that follows.
-    if (groups.size() == MAX_KEPT && !groups.containsKey(exception)) {
-      largestFirst().stream().skip(MAX_KEPT / 2).forEach(rare -> groups.remove(rare.exception));
-      hasDroppedGroups = true;
-    }
-    groups.computeIfAbsent(exception, first -> new Group(first, !hasDroppedGroups)).add(letter);
+    var group = groups.add(exception, () -> new Group(exception));
+    group.add(letter);
+    var message = new Message(group.exception, shortened(letter.message()));
+    messages.add(message, () -> message);
     total++;
   }
 
@@ -39,10 +41,14 @@ final class ExceptionGroups {
   List<String> lines() {
     var lines = new ArrayList<String>();
     long others = total;
-    for (var group : largestFirst().stream().limit(MAX_SHOWN).toList()) {
-      lines.addAll(group.lines());
+    for (var entry : groups.largestFirst().stream().limit(MAX_SHOWN).toList()) {
+      var group = entry.value();
+      lines.add(group.exception.isEmpty() ? "(no exception)" : group.exception);
+      lines.add(row("count", entry.countText()));
+      lines.addAll(messageRows(group.exception, entry.count()));
+      lines.addAll(group.rows());
       lines.add("");
-      others -= group.count;
+      others -= entry.count();
     }
     if (others > 0) {
       lines.add("Not in these %d groups: %d".formatted(MAX_SHOWN, others));
@@ -50,12 +56,28 @@ final class ExceptionGroups {
     return lines.stream().map(PrintableText::of).toList();
   }
 
-  private List<Group> largestFirst() {
-    return groups.values().stream()
-        .sorted(
-            Comparator.<Group>comparingLong(group -> -group.count)
-                .thenComparing(group -> group.exception))
-        .toList();
+  /** None if the group has only the message of its example. */
+  private List<String> messageRows(String exception, long count) {
+    var shown =
+        messages.largestFirst().stream()
+            .filter(entry -> entry.value().exception().equals(exception))
+            .limit(MAX_SHOWN_MESSAGES)
+            .toList();
+    if (shown.isEmpty() || shown.get(0).count() >= count) {
+      return List.of();
+    }
+    var rows = new ArrayList<String>();
+    long others = count;
+    for (var entry : shown) {
+      var times = entry.countText() + (entry.count() == 1 ? " time: " : " times: ");
+      rows.add(row(rows.isEmpty() ? "messages" : "", times + entry.value().text()));
+      others -= entry.count();
+    }
+    if (others > 0) {
+      boolean isExact = shown.stream().allMatch(MostFrequent.Entry::isComplete);
+      rows.add(row("", (isExact ? "" : "up to ") + others + " more"));
+    }
+    return rows;
   }
 
   private static String shortened(String text) {
@@ -70,19 +92,15 @@ final class ExceptionGroups {
 
   private static final class Group {
     private final String exception;
-    private final boolean isComplete;
     private final List<String> example = new ArrayList<>();
-    private long count;
     private Instant first = Instant.MAX;
     private Instant last = Instant.MIN;
 
-    Group(String exception, boolean isComplete) {
+    Group(String exception) {
       this.exception = exception;
-      this.isComplete = isComplete;
     }
 
     void add(DeadLetter letter) {
-      count++;
       var time = letter.writtenAt();
       first = time.isBefore(first) ? time : first;
       if (!time.isBefore(last)) {
@@ -104,14 +122,12 @@ final class ExceptionGroups {
       }
     }
 
-    List<String> lines() {
-      var heading =
+    List<String> rows() {
+      var times =
           Stream.of(
-              exception.isEmpty() ? "(no exception)" : exception,
-              row("count", (isComplete ? "" : "at least ") + count),
               row("first", first.truncatedTo(ChronoUnit.SECONDS).toString()),
               row("last", last.truncatedTo(ChronoUnit.SECONDS).toString()));
-      return Stream.concat(heading, example.stream()).toList();
+      return Stream.concat(times, example.stream()).toList();
     }
   }
 }

@@ -32,9 +32,47 @@ class ExceptionGroupsTest {
     assertThat(groups.lines()).startsWith("x" + "😀".repeat(499) + "...");
   }
 
+  @Test
+  void aGroupListsItsMostFrequentMessages() {
+    IntStream.range(0, 4).forEach(i -> add("KeyError", "'customer'"));
+    IntStream.range(0, 300).forEach(i -> add("KeyError", "'cents'"));
+    add("rejected", "no amount");
+    add("rejected", "no amount");
+
+    assertThat(groups.lines())
+        .startsWith(
+            "KeyError",
+            "  count        304",
+            "  messages     300 times: 'cents'",
+            "               4 times: 'customer'")
+        .as("the example shows the only message")
+        .noneMatch(line -> line.contains("times: no amount"));
+  }
+
+  @Test
+  void messagesWithAnIdHideNoFrequentOne() {
+    add("rejected", "early");
+    add("rejected", "early");
+    IntStream.range(0, 20_000).forEach(i -> add("rejected", "order " + i));
+    IntStream.range(0, 20_000).forEach(i -> add("rejected", i % 100 == 0 ? "rare" : "item " + i));
+
+    assertThat(groups.lines())
+        .startsWith(
+            "rejected",
+            "  count        40002",
+            "  messages     at least 200 times: rare",
+            "               2 times: early")
+        .contains("               up to 39797 more");
+  }
+
   private void add(String exception) {
+    add(exception, "");
+  }
+
+  private void add(String exception, String message) {
     var record = new ConsumerRecord<byte[], byte[]>("dead", 0, 0, null, null);
     record.headers().add("hamstring-dead-letter-exception", exception.getBytes(UTF_8));
+    record.headers().add("hamstring-dead-letter-message", message.getBytes(UTF_8));
     groups.add(new DeadLetter(record));
   }
 }

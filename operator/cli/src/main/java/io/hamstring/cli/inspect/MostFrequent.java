@@ -1,0 +1,67 @@
+package io.hamstring.cli.inspect;
+
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * Counts keys in bounded memory. At the limit it forgets the rarer half, so that texts with an ID
+ * do not hide a frequent one that follows.
+ *
+ * @param <K> what is counted
+ * @param <V> what else is remembered about a key
+ */
+final class MostFrequent<K, V> {
+
+  private final int limit;
+  private final Map<K, Entry<V>> entries = new LinkedHashMap<>();
+  private boolean hasForgotten;
+
+  /**
+   * What is known about a key.
+   *
+   * @param isComplete false if the key may have been forgotten before
+   */
+  record Entry<V>(V value, long count, boolean isComplete) {
+
+    String countText() {
+      return (isComplete ? "" : "at least ") + count;
+    }
+  }
+
+  MostFrequent(int limit) {
+    this.limit = limit;
+  }
+
+  /** Counts the key, and returns its value. */
+  V add(K key, Supplier<V> firstValue) {
+    if (entries.size() == limit && !entries.containsKey(key)) {
+      entries.entrySet().stream()
+          .sorted(Map.Entry.comparingByValue(byFallingCount()))
+          .skip(limit / 2)
+          .map(Map.Entry::getKey)
+          .toList()
+          .forEach(entries::remove);
+      hasForgotten = true;
+    }
+    return entries
+        .compute(
+            key,
+            (same, entry) ->
+                entry == null
+                    ? new Entry<>(firstValue.get(), 1, !hasForgotten)
+                    : new Entry<>(entry.value(), entry.count() + 1, entry.isComplete()))
+        .value();
+  }
+
+  /** Of equal counts, the one that began earlier comes first. */
+  List<Entry<V>> largestFirst() {
+    return entries.values().stream().sorted(byFallingCount()).toList();
+  }
+
+  private Comparator<Entry<V>> byFallingCount() {
+    return Comparator.comparingLong(entry -> -entry.count());
+  }
+}
