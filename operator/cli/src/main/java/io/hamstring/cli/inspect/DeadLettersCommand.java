@@ -2,7 +2,6 @@ package io.hamstring.cli.inspect;
 
 import io.hamstring.cli.cluster.ClusterOptions;
 import io.hamstring.cli.cluster.StageArguments;
-import io.hamstring.contract.DurationFormat;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.operator.replay.ProcessedDeadLetters;
 import io.hamstring.operator.replay.ReplayStatuses;
@@ -11,9 +10,6 @@ import io.hamstring.worker.replay.DeadLetterReplay;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
-import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -23,10 +19,8 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.TypeConversionException;
 
 /** The command {@code hamstring dead-letters}. */
 @Command(
@@ -52,10 +46,10 @@ public final class DeadLettersCommand implements Callable<Integer> {
 
   @Option(
       names = "--since",
-      paramLabel = "AGE|TIME",
+      paramLabel = "AGE|DATE|TIME",
       converter = SinceConverter.class,
       description =
-          "Only records that were given up since then, such as 30m, 48h or 2026-03-01T00:00:00Z.")
+          "Only records that were given up since then, such as 30m, 2d, 2026-03-01 (in UTC) or 2026-03-01T12:00:00Z.")
   private Instant since;
 
   @Option(
@@ -88,7 +82,7 @@ public final class DeadLettersCommand implements Callable<Integer> {
           }
           var processed =
               new ProcessedDeadLetters(stage.name(), ReplayStatuses.in(resource.getStatus()));
-          kafka.read(settings, cluster::note, reader -> show(reader, settings, processed));
+          kafka.read(settings, cluster, reader -> show(reader, settings, processed));
           return ExitCode.OK;
         });
   }
@@ -157,22 +151,5 @@ public final class DeadLettersCommand implements Callable<Integer> {
               : offset.offset());
     }
     return starts;
-  }
-
-  /** Parses an age or a time. */
-  static final class SinceConverter implements ITypeConverter<Instant> {
-    @Override
-    public Instant convert(String text) {
-      if (text.matches(DurationFormat.PATTERN)) {
-        return Instant.now().minus(DurationFormat.parse(text)).truncatedTo(ChronoUnit.SECONDS);
-      }
-      try {
-        return Instant.ofEpochMilli(
-            Math.max(0, OffsetDateTime.parse(text).toInstant().toEpochMilli()));
-      } catch (DateTimeParseException | ArithmeticException invalid) {
-        throw new TypeConversionException(
-            "write an age such as 30m or 48h, or a time such as 2026-03-01T00:00:00Z");
-      }
-    }
   }
 }

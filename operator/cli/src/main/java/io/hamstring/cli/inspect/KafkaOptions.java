@@ -1,26 +1,35 @@
 package io.hamstring.cli.inspect;
 
 import com.google.common.base.Throwables;
+import io.hamstring.cli.cluster.ClusterOptions;
 import io.hamstring.cli.watch.KafkaConnection;
 import io.hamstring.contract.settings.WorkerSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.config.SaslConfigs;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.security.oauthbearer.ClientJwtValidator;
 import picocli.CommandLine.Option;
 
 /** The options for the connection to Kafka. They have the names that Kafka's own tools use. */
 final class KafkaOptions {
+
+  private static final List<String> ASSERTION_FILES =
+      List.of(
+          SaslConfigs.SASL_OAUTHBEARER_ASSERTION_FILE,
+          SaslConfigs.SASL_OAUTHBEARER_ASSERTION_PRIVATE_KEY_FILE,
+          SaslConfigs.SASL_OAUTHBEARER_ASSERTION_TEMPLATE_FILE);
 
   @Option(
       names = "--bootstrap-server",
@@ -46,9 +55,12 @@ final class KafkaOptions {
    *
    * @throws IOException with the cause and its remedy
    */
-  void read(WorkerSettings settings, Consumer<String> notes, Task task) throws IOException {
+  void read(WorkerSettings settings, ClusterOptions cluster, Task task) throws IOException {
     var kafka = connection(settings);
-    try (var reader = new TopicReader(kafka, notes)) {
+    cluster.note(
+        "reading from Kafka at %s for pipeline %s/%s in the Kubernetes context %s"
+            .formatted(kafka, settings.namespace(), settings.pipeline(), cluster.context()));
+    try (var reader = new TopicReader(kafka, cluster::note)) {
       task.run(reader);
     } catch (KafkaException failure) {
       throw new IOException(explain(failure, kafka), failure);
@@ -69,7 +81,31 @@ final class KafkaOptions {
               .formatted(commandConfig, settings.kafka().bootstrapServers()));
     }
     properties.keySet().removeIf(name -> name.startsWith("group."));
+    allowTokenSource(properties);
+    // The default validator needs jose4j, which only brokers and Kafka's own tools have.
+    properties.putIfAbsent(
+        SaslConfigs.SASL_OAUTHBEARER_JWT_VALIDATOR_CLASS, ClientJwtValidator.class.getName());
     return new KafkaConnection(address, properties);
+  }
+
+  /** Kafka's client gets tokens only from the URLs and files in two lists, which begin empty. */
+  private static void allowTokenSource(Map<String, String> properties) {
+    var url = properties.getOrDefault(SaslConfigs.SASL_OAUTHBEARER_TOKEN_ENDPOINT_URL, "");
+    allow("urls", url);
+    if (url.startsWith("file:")) {
+      allow("files", url.replaceFirst("^file:(//)?", ""));
+    }
+    ASSERTION_FILES.forEach(name -> allow("files", properties.getOrDefault(name, "")));
+  }
+
+  private static void allow(String list, String source) {
+    if (!source.isBlank()) {
+      System.getProperties()
+          .merge(
+              "org.apache.kafka.sasl.oauthbearer.allowed." + list,
+              source.strip(),
+              (allowed, added) -> allowed + "," + added);
+    }
   }
 
   private Map<String, String> properties() throws IOException {

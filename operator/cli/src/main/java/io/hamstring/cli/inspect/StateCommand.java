@@ -1,7 +1,5 @@
 package io.hamstring.cli.inspect;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.hamstring.cli.cluster.ClusterOptions;
 import io.hamstring.cli.cluster.StageArguments;
 import io.hamstring.cli.watch.StateEntries;
@@ -9,10 +7,10 @@ import io.hamstring.contract.names.ChangelogTopics;
 import io.hamstring.contract.settings.WorkerSettings;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
@@ -38,7 +36,10 @@ public final class StateCommand implements Callable<Integer> {
   @Mixin private final KafkaOptions kafka = new KafkaOptions();
   @Mixin private final ClusterOptions cluster;
 
-  @Option(names = "--key", paramLabel = "TEXT", description = "Only this key of the state.")
+  @Option(
+      names = "--key",
+      paramLabel = "TEXT",
+      description = "Only this key: its text, or what the command prints as key or keyBase64.")
   private String key;
 
   public StateCommand(PrintStream out, ClusterOptions cluster) {
@@ -52,7 +53,7 @@ public final class StateCommand implements Callable<Integer> {
         client -> {
           var settings = stage.settingsIn(stage.pipelineIn(cluster, client));
           try {
-            kafka.read(settings, cluster::note, reader -> show(reader, settings.stage()));
+            kafka.read(settings, cluster, reader -> show(reader, settings.stage()));
           } catch (OutOfMemoryError full) {
             throw new IOException(
                 "the state of a partition is too large for this command; choose an entry with --key",
@@ -80,12 +81,11 @@ public final class StateCommand implements Callable<Integer> {
           "stage %s has stored no state, or --bootstrap-server names another Kafka"
               .formatted(stage.name()));
     }
-    var wanted = key == null ? null : key.getBytes(UTF_8);
+    Predicate<byte[]> isWanted = key == null ? any -> true : new WantedKey(key);
     for (var input : rangesByInput.entrySet()) {
       // The state of all workers together may not fit into memory.
       for (var range : input.getValue()) {
-        var entries =
-            new StateEntries(stage.name(), found -> wanted == null || Arrays.equals(found, wanted));
+        var entries = new StateEntries(stage.name(), isWanted);
         reader.read(range, record -> entries.apply(input.getKey(), record));
         entries.write(json::print);
       }

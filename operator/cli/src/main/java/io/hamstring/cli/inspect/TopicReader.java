@@ -10,11 +10,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -36,6 +38,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 final class TopicReader implements AutoCloseable {
 
   private static final Duration POLL_TIMEOUT = Duration.ofMillis(200);
+  private static final Duration TRANSACTION_WAIT = Duration.ofSeconds(2);
   private static final String REQUEST_MILLIS = "6000";
 
   private static final Map<String, String> SETTINGS =
@@ -51,6 +54,7 @@ final class TopicReader implements AutoCloseable {
   private final Admin admin;
   private final KafkaConsumer<byte[], byte[]> consumer;
   private final ReadProgress progress;
+  private final Consumer<String> notes;
 
   /** The offsets from {@code start} up to, but without, {@code end}. */
   record Range(TopicPartition partition, long start, long end) {}
@@ -62,6 +66,7 @@ final class TopicReader implements AutoCloseable {
   }
 
   TopicReader(KafkaConnection kafka, Consumer<String> notes) {
+    this.notes = notes;
     progress = new ReadProgress(notes, System::nanoTime);
     var settings = kafka.clientSettings(SETTINGS);
     // A slow login may need more, so the user's own limit counts.
@@ -108,7 +113,7 @@ final class TopicReader implements AutoCloseable {
         IntStream.range(0, topic.partitions().size())
             .mapToObj(number -> new TopicPartition(topic.name(), number))
             .toList();
-    var ends = consumer.endOffsets(partitions);
+    var ends = stableEnds(topic.name(), partitions);
     var starts = new HashMap<>(consumer.beginningOffsets(partitions));
     if (since != null) {
       consumer
@@ -129,6 +134,44 @@ final class TopicReader implements AutoCloseable {
             .toList();
     ranges.forEach(range -> progress.expect(range.end() - range.start()));
     return ranges;
+  }
+
+  /**
+   * The last stable offsets. A running stage nearly always has an open transaction, so only one
+   * that outlasts a short wait is worth a note.
+   */
+  private Map<TopicPartition, Long> stableEnds(String topic, List<TopicPartition> partitions) {
+    var latest =
+        partitions.stream().collect(Collectors.toMap(one -> one, one -> OffsetSpec.latest()));
+    var written = await(admin.listOffsets(latest).all());
+    long deadline = System.nanoTime() + TRANSACTION_WAIT.toNanos();
+    while (true) {
+      var ends = consumer.endOffsets(partitions);
+      ToLongFunction<TopicPartition> hidden = one -> written.get(one).offset() - ends.get(one);
+      var behind = partitions.stream().filter(one -> hidden.applyAsLong(one) > 0).toList();
+      if (behind.isEmpty()) {
+        return ends;
+      }
+      if (System.nanoTime() - deadline >= 0) {
+        noteOpenTransaction(topic, behind, behind.stream().mapToLong(hidden).sum());
+        return ends;
+      }
+      LockSupport.parkNanos(POLL_TIMEOUT.toNanos());
+    }
+  }
+
+  private void noteOpenTransaction(String topic, List<TopicPartition> partitions, long records) {
+    notes.accept(
+        ("an open transaction hides up to %d records in partition%s %s of %s, so the output can be"
+                + " incomplete; run the command again when it has ended. If it stays open,"
+                + " 'kafka-transactions.sh describe-producers' shows its producer")
+            .formatted(
+                records,
+                partitions.size() == 1 ? "" : "s",
+                partitions.stream()
+                    .map(one -> Integer.toString(one.partition()))
+                    .collect(Collectors.joining(", ")),
+                topic));
   }
 
   void read(Range range, RecordHandler handler) throws IOException {

@@ -10,7 +10,6 @@ import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.broker.BrokerOptions;
 import io.hamstring.broker.BrokerProcess;
 import io.hamstring.broker.BrokerSecurity;
-import io.hamstring.cli.HamstringMain;
 import io.hamstring.cli.cluster.TestCluster;
 import io.hamstring.cli.cluster.TestCluster.Result;
 import io.hamstring.cli.traffic.LogFile;
@@ -22,6 +21,7 @@ import java.net.ServerSocket;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -217,6 +217,82 @@ class KafkaCommandsTest {
   }
 
   @Test
+  void anOpenTransactionThatHidesRecordsIsNamed() throws Exception {
+    createTopic(name + "-changelog-in");
+    commit(letter(0, "E"));
+    producer.beginTransaction();
+    try (var other =
+        new KafkaProducer<>(
+            Map.<String, Object>of("bootstrap.servers", broker.internalServers()),
+            new ByteArraySerializer(),
+            new ByteArraySerializer())) {
+      producer.send(new ProducerRecord<>(dead, 0, null, BINARY)).get();
+      producer.send(entry("in", "kada", 5, BINARY)).get();
+      other.send(letter(2, "E")).get();
+
+      var export = deadLetters("-o json " + login("reader"));
+
+      assertThat(recordsIn(export)).hasSize(1);
+      assertThat(export.err())
+          .contains("an open transaction hides up to 2 records in partition 0 of " + dead);
+      assertThat(state("").err()).contains("in partition 1 of " + name + "-changelog-in");
+    } finally {
+      producer.abortTransaction();
+    }
+    commit(letter(4, "E"));
+
+    var later = deadLetters("-o json");
+
+    assertThat(recordsIn(later)).hasSize(3);
+    assertThat(later.err()).doesNotContain("open transaction");
+  }
+
+  @Test
+  void bothReadersNameTheContextAndTheBroker() throws IOException {
+    assertThat(List.of(deadLetters(login("reader")), state(login("reader"))))
+        .map(Result::err)
+        .allSatisfy(
+            err ->
+                assertThat(err)
+                    .contains(
+                        "context " + cluster.context(), "Kafka at " + broker.bootstrapServers()));
+  }
+
+  @Test
+  void sinceTakesDaysAndDates() throws IOException {
+    int now = (int) Instant.now().getEpochSecond();
+    commit(letter(86_399, "E"), letter(86_400, "E"), letter(now - 30 * 3_600, "E"));
+
+    assertThat(deadLetters("--since 1970-01-02").exitedWith(0))
+        .contains(" since 1970-01-02T00:00:00Z: 2\n");
+    assertThat(exportedValues("--since 1d")).isEmpty();
+    assertThat(exportedValues("--since 2d")).hasSize(1);
+    assertThat(exportedValues("--since 1d12h")).hasSize(1);
+    assertThat(exportedValues("--since 99999d")).hasSize(3);
+    assertThat(deadLetters("--since 2026-02-30").exitedWith(2)).contains("a date such as");
+  }
+
+  @Test
+  void aKeyIsFoundInTheFormInWhichItIsPrinted() throws Exception {
+    createTopic(name + "-changelog-in");
+    commit(
+        Stream.of(BINARY, new byte[] {0, 7}, bytes("a\"b\\"), bytes("abc"))
+            .map(
+                key ->
+                    new ProducerRecord<>(
+                        name + "-changelog-in",
+                        ByteBuffer.allocate(1 + key.length).put((byte) 'k').put(key).array(),
+                        entry("in", "", 5, bytes("v")).value())));
+
+    assertThat(state("--key AP/+").out()).hasLineCount(1).startsWith("{\"keyBase64\":\"AP/+\"");
+    assertThat(state("--key \\u0000\\u0007").out()).startsWith("{\"key\":\"\\u0000\\u0007\"");
+    assertThat(state("--key a\\\"b\\\\").out())
+        .hasLineCount(1)
+        .isEqualTo(state("--key a\"b\\").out());
+    assertThat(state("--key YWJj").out()).as("abc is printed as text").isEmpty();
+  }
+
+  @Test
   void anInvalidEditDoesNotHideTheDeadLetters() throws IOException {
     commit(letter(0, "E"));
     var memory =
@@ -317,19 +393,8 @@ class KafkaCommandsTest {
   }
 
   private Path inSmallHeap(String... arguments) throws IOException, InterruptedException {
-    var process =
-        new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-Xmx48m",
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
-            "-Dlogback.configurationFile=logback-local-run.xml",
-            "-Dhamstring.run.log=/dev/null",
-            "-cp",
-            System.getProperty("java.class.path"),
-            HamstringMain.class.getName());
-    process.command().addAll(List.of(arguments));
-    process.command().addAll(List.of(name, "parse", "--kubeconfig=" + cluster.kubeconfig()));
+    var process = cluster.process(arguments);
+    process.command().addAll(List.of(name, "parse"));
     var output = folder.resolve("output");
     var started = process.redirectOutput(output.toFile()).start();
     var errors = new String(started.getErrorStream().readAllBytes(), UTF_8);

@@ -1,0 +1,51 @@
+package io.hamstring.cli.inspect;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.hamstring.broker.RecordJson;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Selects a key by its text, or by the form in which a line of JSON has it. */
+final class WantedKey implements Predicate<byte[]> {
+
+  private final List<byte[]> readings;
+
+  WantedKey(String text) {
+    readings =
+        Stream.of(Optional.of(text.getBytes(UTF_8)), unescaped(text), decoded(text))
+            .flatMap(Optional::stream)
+            .toList();
+  }
+
+  @Override
+  public boolean test(byte[] key) {
+    return readings.stream().anyMatch(reading -> Arrays.equals(reading, key));
+  }
+
+  /** A small binary number is valid UTF-8, but no command line can hold its zero bytes. */
+  private static Optional<byte[]> unescaped(String text) {
+    try {
+      return Optional.of(new ObjectMapper().readValue('"' + text + '"', String.class))
+          .filter(value -> text.contains("\\"))
+          .map(value -> value.getBytes(UTF_8));
+    } catch (JsonProcessingException noJson) {
+      return Optional.empty();
+    }
+  }
+
+  private static Optional<byte[]> decoded(String text) {
+    try {
+      return Optional.of(Base64.getDecoder().decode(text))
+          .filter(key -> RecordJson.keyAndValue(key, null).path("keyBase64").asText().equals(text));
+    } catch (IllegalArgumentException noBase64) {
+      return Optional.empty();
+    }
+  }
+}
