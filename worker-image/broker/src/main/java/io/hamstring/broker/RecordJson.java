@@ -93,7 +93,8 @@ public final class RecordJson {
   }
 
   private static void renameFieldsOfTool(ObjectNode json) {
-    json.remove(List.of("topic", "tstype", "broker", "key_schema_id", "value_schema_id"));
+    json.remove(
+        List.of("topic", "firstTopic", "tstype", "broker", "key_schema_id", "value_schema_id"));
     // rpk leaves out the value of a tombstone.
     if (!json.has("value") && !json.has("valueBase64")) {
       json.set("value", json.remove("payload"));

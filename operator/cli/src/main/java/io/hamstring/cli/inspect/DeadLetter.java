@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.hamstring.broker.RecordJson;
 import io.hamstring.contract.records.DeadLetterHeaders;
+import io.hamstring.contract.settings.WorkerSettings;
+import io.hamstring.stage.RecordHeader;
+import io.hamstring.worker.replay.DeadLetterReplay;
 import java.time.Instant;
 import java.util.List;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -47,9 +50,13 @@ record DeadLetter(ConsumerRecord<byte[], byte[]> record) {
   }
 
   /** The record that has failed, as JSON. Only a dead letter with a body has it. */
-  String original() {
+  String original(WorkerSettings settings) {
     var headers = List.of(record.headers().toArray());
     int added = headers.stream().map(Header::key).toList().lastIndexOf(DeadLetterHeaders.BODY);
+    var firstTopic =
+        DeadLetterReplay.firstTopic(
+            settings,
+            headers.stream().map(one -> new RecordHeader(one.key(), one.value())).toList());
     return RecordJson.content(
             record.key(),
             record.value(),
@@ -58,6 +65,7 @@ record DeadLetter(ConsumerRecord<byte[], byte[]> record) {
         .put("topic", header(DeadLetterHeaders.TOPIC))
         .put("partition", number(DeadLetterHeaders.PARTITION, -1))
         .put("offset", number(DeadLetterHeaders.OFFSET, -1))
+        .put("firstTopic", firstTopic.orElse(null))
         .toString();
   }
 

@@ -108,7 +108,7 @@ public final class DeadLettersCommand implements Callable<Integer> {
             var letter = new DeadLetter(record);
             if (DeadLetterReplay.isOfStage(settings, letter::header)
                 && (since == null || !letter.writtenAt().isBefore(since))) {
-              add(letter, groups, json);
+              add(letter, settings, groups, json);
             }
           });
     }
@@ -125,13 +125,15 @@ public final class DeadLettersCommand implements Callable<Integer> {
     }
   }
 
-  private void add(DeadLetter letter, ExceptionGroups groups, JsonLines json) throws IOException {
+  private void add(
+      DeadLetter letter, WorkerSettings settings, ExceptionGroups groups, JsonLines json)
+      throws IOException {
     total++;
     withoutBody += letter.hasBody() ? 0 : 1;
     if (format == Format.TEXT) {
       groups.add(letter);
     } else if (letter.hasBody()) {
-      json.print(letter.original());
+      json.print(letter.original(settings));
     }
   }
 
