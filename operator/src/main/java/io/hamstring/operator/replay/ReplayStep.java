@@ -33,7 +33,7 @@ record ReplayStep(
   private static final int MAX_WITHOUT_BODY = 100;
 
   private static final String HAS_STATE =
-      "the stage has state, which belongs to its input partitions, so it cannot process dead letters again; use fromTime or fromOffsets";
+      "the stage has state, so it cannot process dead letters again, and a rewind would clear that state; to send the records to their input partitions again, see operator/docs/dead-letters.md#a-stage-with-state";
 
   /**
    * The replay after its next step.
@@ -64,20 +64,21 @@ record ReplayStep(
         var phase = replay.phase().isBeforeStart() ? Replay.Phase.PENDING : replay.phase();
         return replay.in(phase, failed.getMessage() + "; the operator tries again", now);
       }
-      return request != null && request.isDryRun() && replay.phase().isBeforeStart()
-          ? Replay.of(request, now)
-              .in(Replay.Phase.DRY_RUN, Replay.WOULD_FAIL + failed.getMessage(), now)
-          : replay.in(
-              Replay.Phase.FAILED,
-              failed.getMessage() + "; correct this, and give the request a new id",
-              now);
+      return refused(
+          replay, request, failed.getMessage(), "; correct this, and give the request a new id");
     }
+  }
+
+  private Replay refused(Replay replay, ReplayRequest request, String reason, String advice) {
+    return request != null && request.isDryRun() && replay.phase().isBeforeStart()
+        ? Replay.of(request, now).in(Replay.Phase.DRY_RUN, Replay.WOULD_FAIL + reason, now)
+        : replay.in(Replay.Phase.FAILED, reason + advice, now);
   }
 
   /** A request that cannot run stops no worker. */
   private Replay check(Replay replay, ReplayRequest request) {
     if (request.action() == ReplayRequest.Action.DEAD_LETTERS && workers.hasState()) {
-      throw ReplayException.permanent(HAS_STATE);
+      return refused(replay, request, HAS_STATE, "");
     }
     if (unfinishedRollout.isPresent() && needsFinishedRollout(request)) {
       return replay.in(
@@ -197,7 +198,7 @@ record ReplayStep(
 
   private Replay followDeadLetters(Replay replay) {
     if (workers.hasState()) {
-      throw ReplayException.permanent(HAS_STATE);
+      return replay.in(Replay.Phase.FAILED, HAS_STATE, now);
     }
     if (gapsFor(replay).isBehind()) {
       throw ReplayException.permanent(

@@ -261,7 +261,9 @@ class PipelineReplaysTest extends ReplayScenario {
 
     run("id: r, action: deadLetters");
 
-    assertThat(last().message()).contains("the stage has state");
+    assertThat(last().message())
+        .contains("the stage has state", "a rewind would clear")
+        .endsWith("dead-letters.md#a-stage-with-state");
     assertThat(wasStopped).isFalse();
   }
 

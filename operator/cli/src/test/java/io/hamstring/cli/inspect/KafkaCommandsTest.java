@@ -10,11 +10,13 @@ import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.broker.BrokerOptions;
 import io.hamstring.broker.BrokerProcess;
 import io.hamstring.broker.BrokerSecurity;
+import io.hamstring.broker.RecordJson;
 import io.hamstring.cli.cluster.TestCluster;
 import io.hamstring.cli.cluster.TestCluster.Result;
 import io.hamstring.cli.traffic.LogFile;
 import io.hamstring.cli.watch.KafkaConnection;
 import io.hamstring.operator.resources.AppliedSpec;
+import io.hamstring.support.Json;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -293,6 +295,69 @@ class KafkaCommandsTest {
   }
 
   @Test
+  void theExportNamesTheFirstTopicOnlyIfItIsKnown() throws IOException {
+    commit(
+        from("more", letter(0, "E")),
+        with(from(dead, letter(2, "E")), "first-topic", "more"),
+        from(dead, letter(4, "E")));
+
+    var export = deadLetters("-o json");
+
+    assertThat(export.out().lines())
+        .map(line -> Json.line(line).orElseThrow().path("firstTopic").toString())
+        .containsExactly("\"more\"", "\"more\"", "null");
+    assertThat(recordsIn(export)).hasSize(3);
+  }
+
+  @Test
+  void theSampleSendsSavedRecordsToTheirPartitionsAgain() throws Exception {
+    var input = name + "-in";
+    admin.createTopics(List.of(new NewTopic(input, 5, (short) 1))).all().get();
+    var headers = new RecordHeaders().add("trace", BINARY);
+    commit(
+        letterOf(new ProducerRecord<>("in", null, 7L, BINARY, BINARY, headers), 0, "E"),
+        letterOf(
+            new ProducerRecord<byte[], byte[]>("in", null, 8L, bytes("deleted"), null), 2, "E"),
+        with(letter(4, "E"), "partition", "1"),
+        with(from(dead, letter(6, "E")), "first-topic", "in"));
+    var saved =
+        deadLetters("-o json").out().replace("\"in\"", "\"" + input + "\"").lines().toList();
+
+    assertThat(sendAgain(saved).exitedWith(1)).contains("Nothing was sent", "line 4");
+    assertThat(sendAgain(saved.subList(0, 3)).exitedWith(0)).isEqualTo("Sent 3 records.\n");
+
+    var arrived = new ArrayList<String>();
+    try (var reader =
+        new TopicReader(KafkaConnection.plaintext(broker.internalServers()), note -> {})) {
+      for (var range : reader.ranges(reader.describe(input).orElseThrow(), partition -> 0, null)) {
+        reader.read(range, record -> arrived.add(RecordJson.format(record)));
+      }
+    }
+    assertThat(arrived)
+        .containsExactly(
+            "{\"key\":null,\"value\":\"order 4\",\"timestamp\":1,\"partition\":1,\"offset\":0}",
+            "{\"keyBase64\":\"AP/+\",\"valueBase64\":\"AP/+\",\"headersBase64\":{\"trace\":\"AP/+\"},\"timestamp\":7,\"partition\":4,\"offset\":0}",
+            "{\"key\":\"deleted\",\"value\":null,\"timestamp\":8,\"partition\":4,\"offset\":1}");
+  }
+
+  private static Result sendAgain(List<String> lines) throws IOException, InterruptedException {
+    var client = "bootstrap.servers=" + broker.internalServers();
+    var process =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                "../../samples/SendAgain.java",
+                Files.writeString(folder.resolve("client.properties"), client).toString(),
+                Files.write(folder.resolve("failed.jsonl"), lines).toString())
+            .redirectErrorStream(true)
+            .start();
+    var output = new String(process.getInputStream().readAllBytes(), UTF_8);
+    return new Result(process.waitFor(), output, "");
+  }
+
+  @Test
   void anInvalidEditDoesNotHideTheDeadLetters() throws IOException {
     commit(letter(0, "E"));
     var memory =
@@ -483,6 +548,12 @@ class KafkaCommandsTest {
       ProducerRecord<byte[], byte[]> letter, String header, String text) {
     letter.headers().add("hamstring-dead-letter-" + header, bytes(text));
     return letter;
+  }
+
+  private static ProducerRecord<byte[], byte[]> from(
+      String topic, ProducerRecord<byte[], byte[]> letter) {
+    letter.headers().remove("hamstring-dead-letter-topic");
+    return with(letter, "topic", topic);
   }
 
   private ProducerRecord<byte[], byte[]> entry(
