@@ -4,9 +4,11 @@ import static java.util.stream.Collectors.toMap;
 
 import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.spec.ReplayRequest;
+import io.hamstring.operator.telemetry.Partition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -103,14 +105,13 @@ record ReplayStep(
         throw ReplayException.temporary("no worker has reported which partitions wait");
       }
       group.requireOnlyOwnMembers();
-      var planned =
-          replay.with(
-              request.action() == ReplayRequest.Action.FROM_DATABASE
-                  ? planner.resume(
-                      gapsFor(replay).resumeOffsets(planner.startedPartitions()), history)
-                  : planner.plan(request, workers.waiting(), history));
+      var moves =
+          request.action() == ReplayRequest.Action.FROM_DATABASE
+              ? planner.resume(gapsFor(replay).resumeOffsets(planner.startedPartitions()), history)
+              : planner.plan(request, workers.waiting(), history);
+      var planned = new MissingOffsets(committed).counted(replay.with(moves), group);
       if (request.isDryRun()) {
-        return planned.in(Replay.Phase.DRY_RUN, "would " + effectOf(planned), now);
+        return planned.in(Replay.Phase.DRY_RUN, "would " + effectOf(planned, committed), now);
       }
       if (request.action() == ReplayRequest.Action.FROM_DATABASE && planned.moves().isEmpty()) {
         return planned.in(Replay.Phase.COMPLETED, "the database lacks no record", now);
@@ -165,8 +166,8 @@ record ReplayStep(
                   replay.moves().stream().collect(toMap(Replay.Move::partition, Replay.Move::to)),
                   history)
               : planner.plan(request, WaitingPartitions.asChecked(replay, request), history);
-      return replay
-          .with(moves)
+      return new MissingOffsets(planner.committed())
+          .counted(replay.with(moves), group)
           .in(Replay.Phase.COMMITTING, "the operator commits the offsets", now);
     }
   }
@@ -176,8 +177,10 @@ record ReplayStep(
       throw ReplayException.permanent(
           "the status has lost the request's partitions; update the CRD");
     }
+    Map<Partition, StageGroup.Offset> committed;
     try (var group = groups.get()) {
-      var offsets = new OffsetCommit(replay, group.stableOffsets()).offsets(stage, history);
+      committed = group.stableOffsets();
+      var offsets = new OffsetCommit(replay, committed).offsets(stage, history);
       if (!offsets.isEmpty()) {
         group.fenceWorkers();
         group.commit(offsets);
@@ -187,12 +190,12 @@ record ReplayStep(
         ? replay.in(
             Replay.Phase.RUNNING,
             "the workers "
-                + effectOf(replay)
+                + effectOf(replay, committed)
                 + "; they need a worker image of this release, and the permission to read that topic",
             now)
         : replay.in(
             Replay.Phase.COMPLETED,
-            "the offsets are committed, so that the workers " + effectOf(replay),
+            "the offsets are committed, so that the workers " + effectOf(replay, committed),
             now);
   }
 
@@ -225,7 +228,7 @@ record ReplayStep(
         now);
   }
 
-  private String effectOf(Replay replay) {
-    return ReplayEffect.of(replay, stage, workers);
+  private String effectOf(Replay replay, Map<Partition, StageGroup.Offset> committed) {
+    return ReplayEffect.of(replay, stage, workers) + new MissingOffsets(committed).describe(replay);
   }
 }

@@ -26,7 +26,7 @@ import java.util.TreeMap;
 
 /**
  * The operator's own replays, one step at a time. Each topic has 100 records, and the stage is at
- * offset 42.
+ * offset 42 of "in" and at the start of "more".
  */
 final class SteppedOperator implements PipelineReplays.Environment, StageGroup {
 
@@ -34,7 +34,8 @@ final class SteppedOperator implements PipelineReplays.Environment, StageGroup {
 
   private final Resource<HamstringPipeline> resource;
   private final PipelineReplays replays = new PipelineReplays(List.of());
-  private final Map<Partition, Offset> committed = new HashMap<>(Map.of(INPUT, new Offset(42, "")));
+  private final Map<Partition, Offset> committed =
+      new HashMap<>(Map.of(INPUT, new Offset(42, ""), new Partition("more", 0), new Offset(0, "")));
   private final List<Long> moves = new ArrayList<>();
   private boolean hasStranger;
   private long logStart;
@@ -96,6 +97,10 @@ final class SteppedOperator implements PipelineReplays.Environment, StageGroup {
     var logs = new TreeMap<Partition, Log>();
     topics.forEach(topic -> logs.put(new Partition(topic, 0), new Log("id", logStart, 100)));
     return logs;
+  }
+
+  public boolean hasTopic(String topic) {
+    return true;
   }
 
   /** A record's offset is its time in seconds. */
