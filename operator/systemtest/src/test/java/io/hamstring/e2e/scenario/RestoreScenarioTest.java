@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -31,14 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("nightly")
 class RestoreScenarioTest {
 
-  private static final Path MANUAL = Path.of("../../operator/docs/sql.md");
-  private static final Path TOOLS = Path.of("../../target/tools/bin").toAbsolutePath();
   private static final String PASSWORD = "secret";
   private static final String DATABASE = "postgres";
-
-  /** The command, with a user who agrees. */
-  private static final String HAMSTRING =
-      "hamstring() { \"$JAVA_HOME/bin/java\" -XX:TieredStopAtLevel=1 io.hamstring.cli.HamstringMain \"$@\" --timeout 3m <<<y; }\n";
 
   @TempDir Path folder;
 
@@ -49,7 +42,9 @@ class RestoreScenarioTest {
   /** The stage begins at offset 100. */
   @BeforeEach
   void start() throws Exception {
-    assumeTrue(PostgresServer.programs().isPresent() && Files.exists(TOOLS), "run .ci/tools first");
+    assumeTrue(
+        PostgresServer.programs().isPresent() && Files.exists(UserShell.TOOLS),
+        "run .ci/tools first");
     server = new PostgresServer(PASSWORD).with("fsync", "off");
     server.start();
     server.query(
@@ -105,49 +100,29 @@ class RestoreScenarioTest {
 
   /** The payment that was rejected has several dead letters, and is allowed before their replay. */
   private String followTheManual(String backup) throws Exception {
-    var steps = blocksOf("sh", "## After a restore");
-    run(steps.get(0));
+    var steps = ManualSection.of("sql.md", "## After a restore from a backup").blocks("sh");
+    var shell = new UserShell(cluster.cluster());
+    shell.run(steps.get(0));
     restore(backup);
-    run(steps.get(1));
-    var dryRun = run(steps.get(2));
+    shell.run(steps.get(1));
+    var dryRun = shell.run(steps.get(2));
     awaitBalance(100);
     pipeline.awaitConditionFalse("DataLoss");
     server.query(DATABASE, "ALTER TABLE accounts DROP CONSTRAINT covered");
-    run(steps.get(3));
+    shell.run(steps.get(3));
     assertThat(balance()).isEqualTo(100 - 1_000);
     return dryRun;
   }
 
   private void createTheManualsStage() throws IOException {
     var stage =
-        blocksOf("yaml", "# Writing")
+        ManualSection.of("sql.md", "# Writing to a SQL database")
+            .blocks("yaml")
             .get(0)
             .replace("jdbc:postgresql://bank-database:5432/bank", server.url(DATABASE))
             .replace("username: balances", "username: " + PostgresServer.USER)
             .replace("[payments]", "[" + pipeline.input() + "]");
     pipeline.create("stages:\n" + stage);
-  }
-
-  private static List<String> blocksOf(String language, String heading) throws IOException {
-    var manual = Files.readString(MANUAL);
-    return Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL)
-        .matcher(manual.substring(manual.indexOf(heading)))
-        .results()
-        .map(block -> block.group(1))
-        .toList();
-  }
-
-  private String run(String commands) throws IOException, InterruptedException {
-    var shell = new ProcessBuilder("bash", "-ec", HAMSTRING + commands).redirectErrorStream(true);
-    shell.environment().put("KUBECONFIG", cluster.cluster().kubeconfig().toString());
-    shell.environment().put("HOME", folder.toString());
-    shell.environment().put("PATH", TOOLS + ":" + System.getenv("PATH"));
-    shell.environment().put("JAVA_HOME", System.getProperty("java.home"));
-    shell.environment().put("CLASSPATH", System.getProperty("java.class.path"));
-    var process = shell.start();
-    var output = new String(process.getInputStream().readAllBytes(), UTF_8);
-    assertThat(process.waitFor()).as("%s%s", commands, output).isZero();
-    return output;
   }
 
   private void pay(int count, long cents) {
