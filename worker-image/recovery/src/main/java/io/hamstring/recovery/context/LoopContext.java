@@ -69,6 +69,11 @@ public interface LoopContext {
   /** Runs a task on the thread that owns the producer, in the order of the calls. */
   void submitToProducerThread(Runnable task);
 
+  /** The oldest running task of these three threads. Safe to call from any thread. */
+  default Optional<RunningTask> oldestTask() {
+    return Optional.empty();
+  }
+
   /** Adds an event. Safe to call from any thread. */
   void post(Runnable event);
 

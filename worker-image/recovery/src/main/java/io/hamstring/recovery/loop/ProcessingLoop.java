@@ -38,6 +38,7 @@ public final class ProcessingLoop implements Runnable {
 
   private final LoopContext context;
   private final LoopParts parts;
+  private final LongTasks longTasks;
   private WorkerRole reportedRole;
   private boolean isStopped;
   private volatile long lastIterationAt;
@@ -87,6 +88,7 @@ public final class ProcessingLoop implements Runnable {
             context,
             events,
             this::showLife);
+    this.longTasks = new LongTasks(context, events);
     this.reportedRole = parts.roleController.role();
     this.lastIterationAt = context.nanos();
     parts.report.publish();
@@ -107,13 +109,16 @@ public final class ProcessingLoop implements Runnable {
     return parts.shutdownController.hasAbandonedBatch();
   }
 
-  /** The loop's latest report. If the loop itself is blocked, this adds where. */
+  /**
+   * The loop's latest report. If the loop or a thread for its clients is blocked, this adds where.
+   */
   public WorkerReport report() {
     var report = parts.report.latest(isLive());
     if (report.diagnostics().problem(WorkerProblem.Kind.LONG_CALL).isPresent()) {
       return report;
     }
     return StackSample.ifLong(loopStack, context.nanos() - lastIterationAt, () -> "the loop's call")
+        .or(() -> longTasks.sample(context.nanos()))
         .map(sample -> report.with(report.ready(), List.of(sample.asProblem(context.now()))))
         .orElse(report);
   }
@@ -214,6 +219,7 @@ public final class ProcessingLoop implements Runnable {
   void runOnce() {
     lastIterationAt = context.nanos();
     parts.recoveryTracker.loopRuns();
+    longTasks.logIfLong(lastIterationAt);
     boolean handledEvents = context.hasEvents();
     for (var event = context.nextEvent(); event.isPresent(); event = context.nextEvent()) {
       event.get().run();

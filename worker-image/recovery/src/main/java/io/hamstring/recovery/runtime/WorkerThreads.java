@@ -3,12 +3,15 @@ package io.hamstring.recovery.runtime;
 import io.hamstring.contract.records.WorkerVersion;
 import io.hamstring.recovery.client.MemoryBudget;
 import io.hamstring.recovery.context.LoopContext;
+import io.hamstring.recovery.context.RunningTask;
 import io.hamstring.recovery.plan.BackOffPolicy;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -37,6 +40,7 @@ public final class WorkerThreads implements LoopContext, AutoCloseable {
   private final ExecutorService transaction =
       Executors.newSingleThreadExecutor(named("transaction"));
   private final LinkedBlockingQueue<Runnable> events = new LinkedBlockingQueue<>();
+  private final Queue<RunningTask> runningTasks = new ConcurrentLinkedQueue<>();
   private volatile Runnable onPost;
   private volatile WorkerVersion workerVersion = WorkerVersion.NONE;
   private volatile Predicate<Partition> mayGiveUpRecords = EVERYWHERE;
@@ -169,17 +173,34 @@ public final class WorkerThreads implements LoopContext, AutoCloseable {
 
   @Override
   public void submitRequest(Runnable request) {
-    requests.execute(request);
+    requests.execute(observed(request));
   }
 
   @Override
   public void submitRestore(Runnable restore) {
-    restores.execute(restore);
+    restores.execute(observed(restore));
   }
 
   @Override
   public void submitToProducerThread(Runnable task) {
-    transaction.execute(task);
+    transaction.execute(observed(task));
+  }
+
+  private Runnable observed(Runnable task) {
+    return () -> {
+      var running = new RunningTask(Thread.currentThread().getName(), nanos(), stackOfThisThread());
+      runningTasks.add(running);
+      try {
+        task.run();
+      } finally {
+        runningTasks.remove(running);
+      }
+    };
+  }
+
+  @Override
+  public Optional<RunningTask> oldestTask() {
+    return Optional.ofNullable(runningTasks.peek());
   }
 
   @Override

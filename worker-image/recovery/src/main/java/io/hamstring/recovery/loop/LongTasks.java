@@ -1,0 +1,52 @@
+package io.hamstring.recovery.loop;
+
+import io.hamstring.recovery.context.LoopContext;
+import io.hamstring.recovery.context.RunningTask;
+import io.hamstring.recovery.context.WorkerEvent;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Reports where the thread for the producer, for requests or for restores is, once a task takes
+ * long. Their waits for brokers have limits, but a plug-in of a client or a name server has none.
+ */
+final class LongTasks {
+
+  /** In an outage, a task can meet several timeouts in a row, and its recovery names the cause. */
+  private static final Duration LONG = Duration.ofMinutes(1);
+
+  private final LoopContext context;
+  private final Consumer<WorkerEvent> events;
+  private RunningTask logged;
+
+  LongTasks(LoopContext context, Consumer<WorkerEvent> events) {
+    this.context = context;
+    this.events = events;
+  }
+
+  /** Has the stack of a long task logged once. For the loop thread only. */
+  void logIfLong(long now) {
+    var task = context.oldestTask().orElse(null);
+    if (task != null && !task.equals(logged)) {
+      sample(task, now)
+          .ifPresent(
+              sample -> {
+                logged = task;
+                events.accept(new WorkerEvent.CallIsLong(sample.description(), sample.stack()));
+              });
+    }
+  }
+
+  /** Safe to call from any thread. */
+  Optional<StackSample> sample(long now) {
+    return context.oldestTask().flatMap(task -> sample(task, now));
+  }
+
+  private static Optional<StackSample> sample(RunningTask task, long now) {
+    long age = now - task.startedAt();
+    return age < LONG.toNanos()
+        ? Optional.empty()
+        : StackSample.ifLong(task.stack(), age, () -> "a call on the thread " + task.thread());
+  }
+}
