@@ -93,6 +93,10 @@ final class TrialRunner implements AutoCloseable {
     } catch (RuntimeException bug) {
       // Otherwise the executor would end the trial's updates without a word.
       LOG.error("cannot update the trial of the worker's version", bug);
+    } catch (Error fatal) {
+      // It ends the worker, as on any other thread.
+      var current = Thread.currentThread();
+      current.getUncaughtExceptionHandler().uncaughtException(current, fatal);
     }
     if (trial.isPassed()) {
       threads.setWorkerVersion(WorkerVersion.proven(pod.template()));
