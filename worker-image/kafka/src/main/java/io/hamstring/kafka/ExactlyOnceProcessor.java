@@ -58,9 +58,9 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
   private final RestartableLoop loop;
   private final Duration closeTimeout;
 
-  private ExactlyOnceProcessor(RestartableLoop loop, Timeouts timeouts) {
+  private ExactlyOnceProcessor(RestartableLoop loop, Duration closeTimeout) {
     this.loop = loop;
-    this.closeTimeout = timeouts.shutdown().plus(timeouts.transactionApi());
+    this.closeTimeout = closeTimeout;
   }
 
   /**
@@ -446,9 +446,11 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
               ? DatabaseResume.once(settings, (OffsetStoringProcessor) processor)
               : () -> {};
       var runs = new LibraryRuns(settings, processor, instance, metrics, beforeJoin);
+      var closeTimeout = settings.timeouts().shutdown().plus(settings.timeouts().transactionApi());
       var created =
           new ExactlyOnceProcessor(
-              new RestartableLoop(runs, runs::release, failureListener), settings.timeouts());
+              new RestartableLoop(runs, runs::release, closeTimeout, failureListener),
+              closeTimeout);
       starter.accept(created);
       return created;
     }

@@ -36,7 +36,7 @@ record InSyncReplicas(Admin admin) {
         return new InSyncReplicas(admin)
             .findShortage(properties.worker().stage().outputTopics(reader -> true));
       } finally {
-        admin.close(Duration.ZERO);
+        AdminClients.close(admin);
       }
     };
   }

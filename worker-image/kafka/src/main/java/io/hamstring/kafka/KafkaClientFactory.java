@@ -291,8 +291,7 @@ public class KafkaClientFactory implements ClientFactory {
     } catch (RuntimeException failure) {
       throw authorizationHints().toFailedCall(KafkaOperation.OPEN_CONSUMER, failure);
     } finally {
-      // Without a limit, it would wait until the brokers answer.
-      admin.close(Duration.ZERO);
+      AdminClients.close(admin);
     }
   }
 
@@ -346,7 +345,7 @@ public class KafkaClientFactory implements ClientFactory {
           },
           bindMetrics(new KafkaClientMetrics(consumer, clientTag("consumer"))));
     } catch (RuntimeException failure) {
-      admin.close(Duration.ZERO);
+      AdminClients.close(admin);
       throw authorizationHints().toFailedCall(KafkaOperation.OPEN_CONSUMER, failure);
     }
   }

@@ -342,7 +342,7 @@ final class KafkaTransactionAdmin implements TransactionAdmin {
   public void disconnect() {
     closeCoordinator();
     if (admin != null) {
-      admin.close(Duration.ZERO);
+      AdminClients.close(admin);
       admin = null;
     }
   }

@@ -3,7 +3,6 @@ package io.hamstring.kafka;
 import static io.hamstring.kafka.KafkaOffsetReader.await;
 
 import io.hamstring.contract.settings.ConnectTimeouts;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
@@ -62,7 +61,7 @@ final class LoginSpeed {
       return KafkaErrorClassifier.causeChain(failed).stream()
           .anyMatch(KafkaErrorClassifier::isTimeout);
     } finally {
-      admin.close(Duration.ZERO);
+      AdminClients.close(admin);
     }
   }
 }

@@ -101,7 +101,7 @@ public record PartitionHandover(Supplier<Admin> admins, String group, Duration t
       return Optional.empty();
     } finally {
       if (admin != null) {
-        admin.close(Duration.ZERO);
+        AdminClients.close(admin);
       }
     }
   }

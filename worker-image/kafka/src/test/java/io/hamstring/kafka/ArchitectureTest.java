@@ -44,6 +44,7 @@ class ArchitectureTest {
               not(
                   belongTo(
                       KafkaClientFactory.class,
+                      AdminClients.class,
                       KafkaOffsetReader.class,
                       KafkaTransactionAdmin.class,
                       BrokerReleases.class,

@@ -22,6 +22,9 @@ public final class LoopRun {
 
   private static final Duration REPORT_INTERVAL = Duration.ofSeconds(1);
 
+  /** The program's meter registry or its log may block. */
+  private static final Duration LAST_REPORT_LIMIT = Duration.ofSeconds(10);
+
   private final String name;
   private final ProcessingLoop loop;
   private final WorkerThreads workerThreads;
@@ -67,6 +70,7 @@ public final class LoopRun {
       // The last update follows the periodic ones, and precedes the meters of a successor.
       CompletableFuture.runAsync(update, updates)
           .whenComplete((updated, thrown) -> updates.shutdown())
+          .completeOnTimeout(null, LAST_REPORT_LIMIT.toMillis(), TimeUnit.MILLISECONDS)
           .join();
     }
   }

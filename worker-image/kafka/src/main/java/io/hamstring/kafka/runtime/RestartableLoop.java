@@ -1,19 +1,26 @@
 package io.hamstring.kafka.runtime;
 
+import io.hamstring.contract.DurationFormat;
 import io.hamstring.contract.report.WorkerReport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Starts, stops and closes a processor of the library. Each start gets a new {@link LoopRun}, after
  * the earlier one has ended. Safe to use from any thread.
  */
 public final class RestartableLoop {
+
+  private static final Logger LOG =
+      LoggerFactory.getLogger("io.hamstring.kafka.ExactlyOnceProcessor");
 
   /** Creates a run with new client IDs. */
   public interface Runs {
@@ -28,6 +35,7 @@ public final class RestartableLoop {
 
   private final Runs runs;
   private final Runnable release;
+  private final Duration releaseLimit;
   private final Consumer<Throwable> failureListener;
   private volatile LoopRun run;
   private volatile Goal goal = Goal.STOPPED;
@@ -38,11 +46,18 @@ public final class RestartableLoop {
 
   private OptionalLong closeDeadline = OptionalLong.empty();
 
-  /** Starts nothing yet. {@code release} runs once, when the last run has ended. */
-  public RestartableLoop(Runs runs, Runnable release, Consumer<Throwable> failureListener)
+  /**
+   * Starts nothing yet.
+   *
+   * @param release runs once, when the last run has ended
+   * @param releaseLimit how long the listener of a failure waits for that
+   */
+  public RestartableLoop(
+      Runs runs, Runnable release, Duration releaseLimit, Consumer<Throwable> failureListener)
       throws IOException {
     this.runs = runs;
     this.release = release;
+    this.releaseLimit = releaseLimit;
     this.failureListener = failureListener;
     this.run = runs.next();
   }
@@ -113,11 +128,33 @@ public final class RestartableLoop {
   private void runEnded() {
     if (followGoal() == Goal.CLOSED) {
       try {
-        release.run();
+        if (failure().isPresent()) {
+          releaseAfterFailure();
+        } else {
+          release.run();
+        }
       } finally {
         becomeInactive();
         failure().ifPresent(failureListener);
       }
+    }
+  }
+
+  /** A call that hangs may hold a lock that the processor's {@code close} needs. */
+  private void releaseAfterFailure() {
+    var releasing = new Thread(release, Thread.currentThread().getName() + "-close");
+    releasing.setDaemon(true);
+    releasing.start();
+    try {
+      TimeUnit.NANOSECONDS.timedJoin(releasing, TimeUnit.NANOSECONDS.convert(releaseLimit));
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    }
+    if (releasing.isAlive()) {
+      LOG.warn(
+          "the failed processor has not closed within {}, so its state folder stays locked; it is in {}",
+          DurationFormat.format(releaseLimit),
+          List.of(releasing.getStackTrace()));
     }
   }
 
