@@ -23,7 +23,8 @@ public enum Release {
   FOURTH("755dffd0"),
   FIFTH("3aeccc53"),
   SIXTH("e1d08bc8"),
-  SEVENTH("72e81e18");
+  SEVENTH("72e81e18"),
+  EIGHTH("5ad05b9d");
 
   private final Path folder;
 
