@@ -101,13 +101,15 @@ record KafkaOffsetReader(Admin admin, String group, List<String> topics) impleme
               });
     }
     var ranges = new HashMap<Partition, OffsetSnapshot.Range>();
+    var leaderEpochs = new HashMap<Partition, Integer>();
     for (var partition : partitions) {
       try {
         var name = KafkaTypeConverter.toKafka(partition);
         long start = await(starts.partitionResult(name)).offset();
         long end = await(ends.partitionResult(name)).offset();
-        long highWatermark = Math.max(end, await(highWatermarks.partitionResult(name)).offset());
-        ranges.put(partition, new OffsetSnapshot.Range(start, end, highWatermark));
+        var latest = await(highWatermarks.partitionResult(name));
+        ranges.put(partition, new OffsetSnapshot.Range(start, end, Math.max(end, latest.offset())));
+        latest.leaderEpoch().ifPresent(epoch -> leaderEpochs.put(partition, epoch));
       } catch (KafkaException unanswered) {
         if (!KafkaErrorClassifier.isTimeout(unanswered)
             && !KafkaErrorClassifier.isMissingOrForbiddenTopic(unanswered)) {
@@ -115,7 +117,7 @@ record KafkaOffsetReader(Admin admin, String group, List<String> topics) impleme
         }
       }
     }
-    return new OffsetSnapshot(await(cluster), found, committed, unstable, ranges);
+    return new OffsetSnapshot(await(cluster), found, committed, unstable, ranges, leaderEpochs);
   }
 
   /** Leaves out partitions without a leader. One that does not exist is empty. */

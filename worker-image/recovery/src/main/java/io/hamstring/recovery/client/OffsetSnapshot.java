@@ -13,13 +13,15 @@ import java.util.Set;
  *     offsets of all partitions of the group
  * @param unstable partitions whose offsets may be changed by a transaction that is still open
  * @param ranges the offsets that the requested partitions contain
+ * @param leaderEpochs the epochs of the leaders that have named the high watermarks, if known
  */
 public record OffsetSnapshot(
     String clusterId,
     Map<String, Topic> topics,
     Map<Partition, CommittedOffset> committed,
     Set<Partition> unstable,
-    Map<Partition, Range> ranges) {
+    Map<Partition, Range> ranges,
+    Map<Partition, Integer> leaderEpochs) {
 
   /**
    * @param id a recreated topic has another ID; empty if it is unknown
@@ -51,6 +53,11 @@ public record OffsetSnapshot(
 
   public Topic topic(String name) {
     return topics.getOrDefault(name, Topic.UNKNOWN);
+  }
+
+  /** The present epoch of the partition's leader, or -1. */
+  public int leaderEpoch(Partition partition) {
+    return leaderEpochs.getOrDefault(partition, -1);
   }
 
   /** Whether it is known where a partition has to be read from. */

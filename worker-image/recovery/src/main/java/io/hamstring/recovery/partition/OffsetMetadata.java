@@ -184,7 +184,7 @@ public record OffsetMetadata(
         && !topic.equals(topicId);
   }
 
-  private boolean isOfAnotherCluster(String cluster) {
+  boolean isOfAnotherCluster(String cluster) {
     return !clusterId.isEmpty() && !clusterId.equals(cluster);
   }
 

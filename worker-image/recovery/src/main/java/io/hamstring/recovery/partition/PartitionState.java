@@ -179,7 +179,7 @@ public final class PartitionState {
   }
 
   private void located() {
-    lifecycle.endWait(WaitSource.OFFSET);
+    endWaitForOffset();
     lifecycle.advanceTo(PartitionPhase.RESTORING);
   }
 
@@ -275,6 +275,10 @@ public final class PartitionState {
 
   void waitForOffset(WaitReason reason, Instant now) {
     waitFor(WaitSource.OFFSET, new PartitionWait(reason, -1, null, now));
+  }
+
+  void endWaitForOffset() {
+    lifecycle.endWait(WaitSource.OFFSET);
   }
 
   public void waitForDeadLetterTopic(long recordOffset, String detail, Instant now) {

@@ -34,7 +34,8 @@ import java.util.TreeSet;
  *
  * <p>The consumer would ask for all partitions at once, so one open transaction would stop all of
  * them. A log counts as truncated only by its high watermark or leader epoch, because an open
- * transaction holds the last stable offset back.
+ * transaction holds the last stable offset back. A leader with a higher epoch can tell the consumer
+ * where the log was truncated, and the partition continues there.
  */
 public final class StartOffsetResolver {
 
@@ -61,7 +62,9 @@ public final class StartOffsetResolver {
   private final RecoveryTracker recoveryTracker;
   private final ConsumerHolder consumerHolder;
   private final OffsetReset reset;
-  private final Map<Partition, Long> outOfRange = new TreeMap<>();
+
+  /** The position that the log lacks, or after a truncation, up to where the log is unchanged. */
+  private final Map<PartitionState, Long> outOfRange = new HashMap<>();
 
   /** The first known ID of each topic. */
   private final Map<String, String> firstTopicIds = new HashMap<>();
@@ -132,7 +135,11 @@ public final class StartOffsetResolver {
    * from a recreated topic, because a stage could pass them on under the old topic's ID.
    */
   public void polled(ConsumerClient consumer, PollResult result) {
-    outOfRange.putAll(result.outOfRange());
+    result
+        .outOfRange()
+        .forEach(
+            (partition, offset) ->
+                partitions.find(partition).ifPresent(state -> outOfRange.put(state, offset)));
     if (!partitions.settings.isBlocking()) {
       return;
     }
@@ -150,7 +157,7 @@ public final class StartOffsetResolver {
 
   /** Moves a partition back to records that it has read before. */
   public void readAgain(Partition partition, Position position) {
-    outOfRange.remove(partition);
+    partitions.find(partition).ifPresent(outOfRange::remove);
     consumerHolder.consumer().ifPresent(consumer -> consumer.seek(partition, position));
   }
 
@@ -281,13 +288,14 @@ public final class StartOffsetResolver {
     }
 
     StringJoiner apply() {
-      outOfRange.keySet().retainAll(partitions.partitions());
+      outOfRange.keySet().retainAll(partitions.all());
       for (var partitionState : List.copyOf(partitions.all())) {
         boolean isNew = partitionState.isNew();
         if (snapshot.isComplete(partitionState.partition)) {
-          var lostPosition = outOfRange.remove(partitionState.partition);
+          var lostPosition = outOfRange.remove(partitionState);
           if (isNew) {
-            start(partitionState);
+            // The consumer's position of a waiting partition is not used.
+            start(partitionState, partitionState.isWaiting() ? null : lostPosition);
             partitionState.checkpoint.found(
                 snapshot.committed().get(partitionState.partition), snapshot);
           } else if (lostPosition != null) {
@@ -317,13 +325,16 @@ public final class StartOffsetResolver {
           isUnstable ? WaitReason.UNSTABLE_OFFSET : WaitReason.LEADER, context.now());
     }
 
-    private void start(PartitionState partitionState) {
+    /**
+     * @param lostPosition what the consumer has said about the committed offset, or null
+     */
+    private void start(PartitionState partitionState, Long lostPosition) {
       var partition = partitionState.partition;
       var range = snapshot.ranges().get(partition);
       var topic = snapshot.topic(partition.topic());
       var committed = snapshot.committed().get(partition);
       if (committed != null) {
-        continueFrom(partitionState, committed, range, topic);
+        continueFrom(partitionState, committed, lostPosition);
       } else if (vanishedOffset(partition).isEmpty()
           && !topic.id().isEmpty()
           && !topic.id().equals(firstTopicIds.get(partition.topic()))) {
@@ -417,10 +428,10 @@ public final class StartOffsetResolver {
     }
 
     private void continueFrom(
-        PartitionState partitionState,
-        CommittedOffset committed,
-        OffsetSnapshot.Range range,
-        OffsetSnapshot.Topic topic) {
+        PartitionState partitionState, CommittedOffset committed, Long lostPosition) {
+      var partition = partitionState.partition;
+      var range = snapshot.ranges().get(partition);
+      var topic = snapshot.topic(partition.topic());
       var position = committed.position();
       var stored = OffsetMetadata.parse(committed.metadata());
       if (stored.isOfAnotherTopic(snapshot.clusterId(), topic.id())) {
@@ -428,44 +439,67 @@ public final class StartOffsetResolver {
         return;
       }
       var metadata = stored.inTopic(snapshot.clusterId(), topic.id(), topic.partitions());
-      if (position.offset() > range.highWatermark()) {
-        startAt(partitionState, range.highWatermark(), metadata);
-        reportLoss(partitionState, position.offset(), range.highWatermark());
+      boolean leaderKnows =
+          !stored.isOfAnotherCluster(snapshot.clusterId()) && hasLaterLeader(partition, position);
+      long unchanged = leaderKnows && lostPosition != null ? lostPosition : position.offset();
+      long to = range.nearest(unchanged);
+      boolean isTruncated = to < position.offset();
+      if (isTruncated && (!leaderKnows || lostPosition != null)) {
+        startAt(partitionState, to, metadata);
+        reportLoss(partition, position.offset(), to, to == unchanged);
         return;
       }
       if (partitionState.isWaiting()) {
-        consumer.seek(partitionState.partition, position);
+        consumer.seek(partition, position);
       }
-      partitionState.continueFrom(position, metadata, range.end());
+      // A look-back moves the consumer, and only fetched records show that it has asked before.
+      boolean mayHideTruncation =
+          partitions.settings.hasLookBack()
+              && partitionState.position() == null
+              && range.end() > position.offset();
+      if (leaderKnows && lostPosition == null && (isTruncated || mayHideTruncation)) {
+        // It stays new until the consumer has asked the leader about this position.
+        partitionState.endWaitForOffset();
+      } else {
+        partitionState.continueFrom(position, metadata, range.end());
+      }
+    }
+
+    /** A restored broker can use an epoch again, so only a higher one proves anything. */
+    private boolean hasLaterLeader(Partition partition, Position position) {
+      return position.leaderEpoch() >= 0
+          && snapshot.leaderEpoch(partition) > position.leaderEpoch();
     }
 
     private void moveIntoRange(PartitionState partitionState, long position) {
-      var range = snapshot.ranges().get(partitionState.partition);
-      long to = range.nearest(position);
-      // After a truncation, the client names the offset up to which the log is unchanged.
-      long from = Math.max(position, partitionState.position().offset());
-      consumer.seek(partitionState.partition, Position.at(to));
+      var partition = partitionState.partition;
+      var fetched = partitionState.position();
+      long to = snapshot.ranges().get(partition).nearest(position);
+      long from = Math.max(position, fetched.offset());
+      consumer.seek(partition, Position.at(to));
       partitionState.moveTo(Position.at(to));
       if (from != to) {
-        reportLoss(partitionState, from, to);
+        reportLoss(partition, from, to, to == position && hasLaterLeader(partition, fetched));
       }
     }
 
-    private void reportLoss(PartitionState partitionState, long position, long to) {
-      reportJump(
-          to > position ? Kind.RECORDS_DELETED : Kind.LOG_TRUNCATED,
-          partitionState.partition,
-          position,
-          to);
+    /**
+     * @param isDivergence whether the leader has said that the log is unchanged up to {@code to}
+     */
+    private void reportLoss(Partition partition, long from, long to, boolean isDivergence) {
+      reportJump(to > from ? Kind.RECORDS_DELETED : Kind.LOG_TRUNCATED, partition, from, to);
+      var truncation =
+          isDivergence
+              ? "the log was truncated there"
+              : "the log ends there, and new records before this offset may have been skipped";
       lostOffsets.add(
-          partitionState.partition
+          partition
               + " continues at offset "
               + to
               + " instead of "
-              + position
-              + (to > position
-                  ? ": " + (to - position) + " offsets no longer exist"
-                  : ": the log ends there"));
+              + from
+              + ": "
+              + (to > from ? (to - from) + " offsets no longer exist" : truncation));
     }
   }
 }

@@ -179,6 +179,11 @@ enum Mutant {
       LostOffsetsTest.class,
       "recordsFetchedBeforeAnOffsetBecameUnstableAreProcessedOnce",
       new Edit("partition/StartOffsetResolver", "partitionState.dropFetched();", "")),
+  A_TRUNCATED_LOG_CONTINUES_AT_ITS_END(
+      new Edit(
+          "partition/StartOffsetResolver",
+          "snapshot.leaderEpoch(partition) > position.leaderEpoch()",
+          "snapshot.leaderEpoch(partition) < 0")),
   FREED_RECORDS_ARE_NOT_READ_AGAIN(
       new Edit("commit/PendingBatches", "seek.accept(partition.partition, position)", "{}")),
   A_RECORD_OVERTAKES_ITS_KEY(

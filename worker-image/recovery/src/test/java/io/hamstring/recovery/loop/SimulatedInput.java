@@ -43,7 +43,12 @@ final class SimulatedInput {
   private final SimulatedKafka kafka;
   private final boolean hasBurst;
   private final List<List<Entry>> partitions = new ArrayList<>();
-  private int written;
+
+  /** The end of each partition. */
+  private final int[] written;
+
+  /** For how many more calls of {@link #writeUpTo} each partition gets no records. */
+  private final int[] pauses;
 
   SimulatedInput(
       SimulatedKafka kafka,
@@ -54,6 +59,8 @@ final class SimulatedInput {
       Random random) {
     this.kafka = kafka;
     this.hasBurst = hasBurst;
+    this.written = new int[partitionCount];
+    this.pauses = new int[partitionCount];
     for (int number = 0; number < partitionCount; number++) {
       partitions.add(
           create(
@@ -135,23 +142,50 @@ final class SimulatedInput {
 
   /** Writes the input up to this offset in each partition. */
   void writeUpTo(int end) {
-    for (; written < end; written++) {
-      for (int number = 0; number < partitions.size(); number++) {
-        write(new Partition(SimulatedKafka.TOPIC, number), partitions.get(number).get(written));
+    for (int number = 0; number < partitions.size(); number++) {
+      if (pauses[number]-- <= 0) {
+        writeUpTo(new Partition(SimulatedKafka.TOPIC, number), end);
       }
     }
   }
 
-  private void write(Partition partition, Entry entry) {
+  /** Writes all that is left. */
+  void writeRest() {
+    Arrays.fill(pauses, 0);
+    writeUpTo(partitions.get(0).size());
+  }
+
+  /**
+   * Lets an unclean election remove records that the group has passed. Their producer sends some of
+   * them again at once, and the others after a pause.
+   */
+  void truncate(Partition partition) {
+    var random = kafka.random();
+    int number = partition.number();
+    int end = written[number];
+    written[number] = random.nextInt((int) kafka.committed(partition));
+    kafka.electUncleanLeader(partition, written[number]);
+    writeUpTo(partition, random.nextInt(written[number], end + 1));
+    pauses[number] = 500;
+  }
+
+  private void writeUpTo(Partition partition, int end) {
+    while (written[partition.number()] < end) {
+      write(partition, written[partition.number()]++);
+    }
+  }
+
+  private void write(Partition partition, int offset) {
+    var entry = entry(partition, offset);
     if (entry.record() == null) {
       kafka.writeGap(partition);
     } else {
       kafka.write(partition, List.of(entry.record().text()));
     }
     if (entry.plant() == Plant.CORRUPT) {
-      kafka.corrupt(partition, written, written + 1);
+      kafka.corrupt(partition, offset, offset + 1);
     } else if (entry.plant() == null && entry.output() == null) {
-      kafka.expectNoOutput(partition, written);
+      kafka.expectNoOutput(partition, offset);
     }
   }
 

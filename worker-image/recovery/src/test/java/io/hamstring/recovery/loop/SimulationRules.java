@@ -87,6 +87,12 @@ final class SimulationRules {
     boolean reportsOutage =
         report.recovery() != null && report.recovery().cause() == FailureKind.PROCESSOR_UNAVAILABLE;
     require(!reportsOutage || program.hasSeenOutage(), () -> "an outage is reported without one");
+    for (var recovery : worker.endedRecoveries) {
+      require(
+          recovery.cause() != FailureKind.OFFSETS_LOST
+              || (simulation.wasInputTruncated() && recovery.detail().endsWith("truncated there")),
+          () -> "a wrong loss is reported: " + recovery.detail());
+    }
     for (var partition : worker.processingLoop.partitions().all()) {
       var wait = partition.report().waiting();
       boolean isReported =
@@ -127,6 +133,7 @@ final class SimulationRules {
   /** Whether all is committed, no memory is used and nothing is reported. */
   boolean isAtRest(SimulatedStage stage) {
     return simulation.kafka.lag() == 0
+        && !simulation.kafka.hasOutdatedOffset()
         && stage.usedMemory() == 0
         && stage.workers().stream()
             .map(worker -> worker.processingLoop.report())

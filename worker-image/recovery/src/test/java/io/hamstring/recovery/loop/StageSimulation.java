@@ -34,8 +34,9 @@ import java.util.function.Function;
 
 /**
  * Simulates all situations together: a {@link Workload} with slow calls, outages and bad records,
- * on workers that are killed, frozen, stopped, put on trial and rewound. Then the faults end. It
- * checks the {@link SimulationRules} after each step. The run depends only on protocol and seed.
+ * on workers that are killed, frozen, stopped, put on trial and rewound, and with logs that go
+ * back. Then the faults end. It checks the {@link SimulationRules} after each step. The run depends
+ * only on protocol and seed.
  */
 public final class StageSimulation implements SimulatedStage.Programs {
 
@@ -65,6 +66,7 @@ public final class StageSimulation implements SimulatedStage.Programs {
   private final Map<SimulatedWorker, SimulatedProgram<?>> programs = new IdentityHashMap<>();
   private SimulatedProgram<?> nextProgram;
   private boolean hasFaults = true;
+  private boolean wasInputTruncated;
 
   /** Whether a call may still hang; one does after the other faults have ended. */
   private boolean mayHang = true;
@@ -168,6 +170,7 @@ public final class StageSimulation implements SimulatedStage.Programs {
     expected.addAll(EnumSet.complementOf(EnumSet.of(PartitionPhase.RELEASED)));
     expected.addAll(
         List.of(
+            FailureKind.OFFSETS_LOST,
             FailureKind.COMMIT_REFUSED,
             FailureKind.RECORD_REJECTED,
             FailureKind.NOT_AUTHORIZED,
@@ -191,6 +194,7 @@ public final class StageSimulation implements SimulatedStage.Programs {
 
   private void runUntilRest() {
     hasFaults = false;
+    input.writeRest();
     service.mend();
     kafka.deniedTopics.clear();
     stage.stopFaults();
@@ -244,10 +248,29 @@ public final class StageSimulation implements SimulatedStage.Programs {
     if (random.nextInt(1_500) == 0) {
       stage.workers().get(random.nextInt(stage.workers().size())).client.stallsNextSend = true;
     }
-    if (workload.isStateless() && random.nextInt(STEPS_WITH_FAULTS) == 0) {
-      stage.restartAround(
-          () -> rewind(new Partition(SimulatedKafka.TOPIC, random.nextInt(PARTITIONS))));
+    var partition = new Partition(SimulatedKafka.TOPIC, random.nextInt(PARTITIONS));
+    if (random.nextInt(300) == 0) {
+      kafka.electLeader(partition);
     }
+    if (workload.isStateless() && !kafka.hasOutdatedOffset()) {
+      if (random.nextInt(STEPS_WITH_FAULTS) == 0) {
+        stage.restartAround(() -> rewind(partition));
+      } else if (limit.current() == 0 && random.nextInt(STEPS_WITH_FAULTS) == 0) {
+        stage.restartAround(() -> truncate(partition));
+      }
+    }
+  }
+
+  /** Without the epoch of the committed offset, nothing shows where the log was truncated. */
+  private void truncate(Partition partition) {
+    if (kafka.offset(partition).filter(at -> at.position().leaderEpoch() >= 0).isPresent()) {
+      input.truncate(partition);
+      wasInputTruncated = true;
+    }
+  }
+
+  boolean wasInputTruncated() {
+    return wasInputTruncated;
   }
 
   private void denyWrites(Random random) {

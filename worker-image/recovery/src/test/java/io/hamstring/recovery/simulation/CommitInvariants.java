@@ -1,6 +1,7 @@
 package io.hamstring.recovery.simulation;
 
 import io.hamstring.recovery.client.CommittedOffset;
+import io.hamstring.recovery.client.Position;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.OutputRecord;
 import io.hamstring.stage.Partition;
@@ -18,11 +19,18 @@ class CommitInvariants {
   private final Set<String> written = new HashSet<>();
   private final Map<String, Long> latest = new TreeMap<>();
   private final Set<String> gaps = new HashSet<>();
+  private final Map<Partition, Truncation> truncations = new TreeMap<>();
   private Consumer<OutputRecord> additionalCheck = output -> {};
+
+  /** A committed position whose records from {@code offset} on are gone. */
+  private record Truncation(Position outdated, long offset) {}
 
   /** Checks nothing, for a cluster whose topics and offsets are changed by a test. */
   static final CommitInvariants NONE =
       new CommitInvariants() {
+        @Override
+        void truncated(Partition partition, long offset, Position committed) {}
+
         @Override
         void checkCommit(
             List<OutputRecord> records,
@@ -47,7 +55,43 @@ class CommitInvariants {
     latest.keySet().removeIf(key -> key.startsWith(partition + " "));
   }
 
+  /** Expects each record that the log gets from {@code offset} on. */
+  void truncated(Partition partition, long offset, Position committed) {
+    rewound(partition, offset, committed.offset());
+    truncations.put(partition, new Truncation(committed, offset));
+  }
+
+  /** Whether a committed offset still lies behind a truncation. */
+  boolean hasOutdatedOffset() {
+    return !truncations.isEmpty();
+  }
+
+  /** Replaces each outdated offset with that of its truncation. */
+  private Map<Partition, CommittedOffset> inPresentLog(Map<Partition, CommittedOffset> offsets) {
+    var present = new TreeMap<>(offsets);
+    truncations.forEach(
+        (partition, truncation) ->
+            present.computeIfPresent(
+                partition,
+                (same, offset) ->
+                    offset.position().equals(truncation.outdated)
+                        ? new CommittedOffset(Position.at(truncation.offset), offset.metadata())
+                        : offset));
+    return present;
+  }
+
   void checkCommit(
+      List<OutputRecord> records,
+      Map<Partition, CommittedOffset> offsets,
+      Map<Partition, CommittedOffset> before) {
+    checkInPresentLog(records, inPresentLog(offsets), inPresentLog(before));
+    offsets.forEach(
+        (partition, to) ->
+            truncations.computeIfPresent(
+                partition, (same, known) -> known.outdated.equals(to.position()) ? known : null));
+  }
+
+  private void checkInPresentLog(
       List<OutputRecord> records,
       Map<Partition, CommittedOffset> offsets,
       Map<Partition, CommittedOffset> before) {

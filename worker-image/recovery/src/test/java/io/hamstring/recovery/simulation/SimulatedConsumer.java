@@ -21,9 +21,15 @@ import java.util.TreeMap;
 /** A consumer. A poll returns some of the available records of each partition, or none. */
 final class SimulatedConsumer implements ConsumerClient {
 
+  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
+
   private final SimulatedClientFactory client;
   private final SimulatedKafka kafka;
-  private final Map<Partition, Long> fetchFrom = new TreeMap<>();
+  private final Map<Partition, Position> fetchFrom = new TreeMap<>();
+
+  /** Kafka's consumer names a truncation once, and again only after its request timeout. */
+  private final Map<Partition, Long> truncationReportedAt = new HashMap<>();
+
   private final Set<Partition> paused = new HashSet<>();
   private RebalanceListener listener;
   private SimulatedGroupCoordinator.Member member;
@@ -140,10 +146,18 @@ final class SimulatedConsumer implements ConsumerClient {
         if (committedOffset == null) {
           continue;
         }
-        fetchFrom.put(partition, committedOffset.position().offset());
+        fetchFrom.put(partition, committedOffset.position());
+        truncationReportedAt.remove(partition);
       }
-      long from = fetchFrom.get(partition);
+      long from = fetchFrom.get(partition).offset();
       var log = kafka.topics.log(partition);
+      long unchanged = log.unchangedUpTo(fetchFrom.get(partition));
+      if (unchanged < from) {
+        if (reportsTruncation(partition)) {
+          outOfRange.put(partition, unchanged);
+        }
+        continue;
+      }
       // Reported for paused partitions too, because a fetch may have been sent before the pause.
       if (!log.contains(from)) {
         outOfRange.put(partition, from);
@@ -155,12 +169,23 @@ final class SimulatedConsumer implements ConsumerClient {
       long to = Math.min(log.range().end(), from + kafka.random.nextInt(kafka.maxFetchRecords));
       if (to > from) {
         to = Math.max(to, log.endOfCorruptBatch(to - 1));
-        fetchFrom.put(partition, to);
-        positions.put(partition, Position.at(to));
+        fetchFrom.put(partition, log.positionAt(to));
+        positions.put(partition, log.positionAt(to));
         records.put(partition, log.read(from, to));
       }
     }
     return new PollResult(records, positions, outOfRange);
+  }
+
+  /** The leader's answer can come before or after that of {@link #readOffsets}. */
+  private boolean reportsTruncation(Partition partition) {
+    var last = truncationReportedAt.get(partition);
+    boolean isDue = last == null || kafka.now() - last > REQUEST_TIMEOUT.toNanos();
+    if (!isDue || kafka.random.nextInt(3) > 0) {
+      return false;
+    }
+    truncationReportedAt.put(partition, kafka.now());
+    return true;
   }
 
   private boolean areOffsetsUnstable() {
@@ -191,9 +216,10 @@ final class SimulatedConsumer implements ConsumerClient {
 
   @Override
   public void seek(Partition partition, Position position) {
-    var before = fetchFrom.put(partition, position.offset());
+    truncationReportedAt.remove(partition);
+    var before = fetchFrom.put(partition, position);
     if (before != null
-        && before > position.offset()
+        && before.offset() > position.offset()
         && position.offset() > kafka.committed(partition)) {
       client.repeatedReads++;
     }
@@ -216,9 +242,11 @@ final class SimulatedConsumer implements ConsumerClient {
                           id, kafka.topics.partitions(List.of(topic)).size())));
     }
     var ranges = new TreeMap<Partition, OffsetSnapshot.Range>();
+    var leaderEpochs = new TreeMap<Partition, Integer>();
     for (var partition : requested) {
       if (kafka.topics.has(partition.topic())) {
         ranges.put(partition, kafka.topics.log(partition).range());
+        leaderEpochs.put(partition, kafka.topics.log(partition).leaderEpoch());
       }
     }
     return new OffsetSnapshot(
@@ -226,7 +254,8 @@ final class SimulatedConsumer implements ConsumerClient {
         kafka.describesTopics ? topics : Map.of(),
         new TreeMap<>(kafka.transactions.committed()),
         Set.copyOf(kafka.transactions.pending()),
-        ranges);
+        ranges,
+        leaderEpochs);
   }
 
   @Override

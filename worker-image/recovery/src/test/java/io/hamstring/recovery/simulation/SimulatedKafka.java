@@ -333,9 +333,28 @@ public final class SimulatedKafka {
     topics.log(partition).corrupt(offset, endOffset);
   }
 
-  /** Deletes all records from {@code offset} on, as an unclean leader election can. */
+  /** Deletes all records from {@code offset} on and keeps the leader epoch, as a restore can. */
   public void truncate(Partition partition, long offset) {
     topics.log(partition).truncate(offset);
+  }
+
+  /** Gives an input partition a new leader that has all records. */
+  public void electLeader(Partition partition) {
+    topics.log(partition).electLeader();
+  }
+
+  /**
+   * Gives it a leader that lacks the records from {@code offset} on, which the group has passed.
+   */
+  public void electUncleanLeader(Partition partition, long offset) {
+    commitInvariants.truncated(partition, offset, offset(partition).orElseThrow().position());
+    truncate(partition, offset);
+    electLeader(partition);
+  }
+
+  /** Whether no worker has committed a position since an unclean election. Only if checked. */
+  public boolean hasOutdatedOffset() {
+    return commitInvariants.hasOutdatedOffset();
   }
 
   /** Removes a static member from the group. */

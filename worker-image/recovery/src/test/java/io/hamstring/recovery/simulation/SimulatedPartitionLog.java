@@ -1,6 +1,7 @@
 package io.hamstring.recovery.simulation;
 
 import io.hamstring.recovery.client.OffsetSnapshot;
+import io.hamstring.recovery.client.Position;
 import io.hamstring.recovery.client.UnreadableRecords;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.Partition;
@@ -22,18 +23,49 @@ final class SimulatedPartitionLog {
   /** Offsets of the first and after the last record of each corrupt batch. */
   private final TreeMap<Long, Long> corrupt = new TreeMap<>();
 
+  /** The leader epoch of each offset. */
+  private final List<Integer> epochs = new ArrayList<>();
+
   private long start;
+  private int leaderEpoch;
 
   SimulatedPartitionLog(Partition partition) {
     this.partition = partition;
   }
 
   void append(byte[] value) {
-    entries.add(new SimulatedRecord(partition, end(), value));
+    entries.add(new SimulatedRecord(partition, end(), leaderEpoch, value));
+    epochs.add(leaderEpoch);
   }
 
   void appendGap() {
     entries.add(null);
+    epochs.add(leaderEpoch);
+  }
+
+  void electLeader() {
+    leaderEpoch++;
+  }
+
+  int leaderEpoch() {
+    return leaderEpoch;
+  }
+
+  /** The position after the record before this offset. */
+  Position positionAt(long offset) {
+    return new Position(offset, epochs.get((int) offset - 1));
+  }
+
+  /** Up to where a reader has seen this log. Only a later leader can say that it has not. */
+  long unchangedUpTo(Position position) {
+    if (position.leaderEpoch() < 0 || position.leaderEpoch() >= leaderEpoch) {
+      return position.offset();
+    }
+    int offset = (int) Math.min(position.offset(), end());
+    while (offset > 0 && epochs.get(offset - 1) > position.leaderEpoch()) {
+      offset--;
+    }
+    return offset;
   }
 
   /** Appends records in an open transaction and returns its ID. */
@@ -60,6 +92,7 @@ final class SimulatedPartitionLog {
   /** Deletes all records from {@code offset} on. */
   void truncate(long offset) {
     entries.subList((int) offset, entries.size()).clear();
+    epochs.subList((int) offset, epochs.size()).clear();
     start = Math.min(start, offset);
   }
 

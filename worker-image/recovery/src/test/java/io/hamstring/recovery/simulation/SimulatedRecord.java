@@ -17,9 +17,15 @@ public final class SimulatedRecord implements InputRecord {
   private final long timestamp;
   private final Partition partition;
   private final long offset;
+  private final int leaderEpoch;
   private final byte[] value;
 
   public SimulatedRecord(Partition partition, long offset, byte[] value) {
+    this(partition, offset, -1, value);
+  }
+
+  SimulatedRecord(Partition partition, long offset, int leaderEpoch, byte[] value) {
+    this.leaderEpoch = leaderEpoch;
     this.partition = partition;
     this.offset = offset;
     this.value = value;
@@ -35,6 +41,11 @@ public final class SimulatedRecord implements InputRecord {
   @Override
   public long offset() {
     return offset;
+  }
+
+  @Override
+  public int leaderEpoch() {
+    return leaderEpoch;
   }
 
   @Override
