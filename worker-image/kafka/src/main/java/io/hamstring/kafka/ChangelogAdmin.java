@@ -41,6 +41,10 @@ final class ChangelogAdmin {
 
   private static final Logger LOG = LoggerFactory.getLogger(ChangelogAdmin.class);
   private static final int TIMEOUT_MILLIS = 5_000;
+
+  /** Restores wait for this request, so a partition without a leader must not delay it long. */
+  private static final int QUICK_TIMEOUT_MILLIS = 1_000;
+
   private static final int DEFAULT_MAX_REQUEST_BYTES = 1 << 20;
 
   /** The partitions of a topic share one answer. */
@@ -200,8 +204,8 @@ final class ChangelogAdmin {
 
   /** Asks for the first offsets and the high watermarks. Each leader responds in its own time. */
   Map<TopicPartition, Future<OffsetSnapshot.Range>> ranges(Set<TopicPartition> partitions) {
-    var starts = listOffsets(partitions, OffsetSpec.earliest());
-    var ends = listOffsets(partitions, OffsetSpec.latest());
+    var starts = listOffsets(partitions, OffsetSpec.earliest(), TIMEOUT_MILLIS);
+    var ends = listOffsets(partitions, OffsetSpec.latest(), TIMEOUT_MILLIS);
     var ranges = new HashMap<TopicPartition, Future<OffsetSnapshot.Range>>();
     for (var partition : partitions) {
       var start = starts.partitionResult(partition).toCompletionStage();
@@ -214,8 +218,25 @@ final class ChangelogAdmin {
     return ranges;
   }
 
-  private ListOffsetsResult listOffsets(Set<TopicPartition> partitions, OffsetSpec offset) {
-    var options = new ListOffsetsOptions(IsolationLevel.READ_UNCOMMITTED).timeoutMs(TIMEOUT_MILLIS);
+  /** See {@link ChangelogReader#highWatermarks}. */
+  Map<Partition, Long> highWatermarks(Set<Partition> changelogs) {
+    var partitions = KafkaTypeConverter.toKafka(changelogs);
+    var answers = listOffsets(partitions, OffsetSpec.latest(), QUICK_TIMEOUT_MILLIS);
+    var ends = new HashMap<Partition, Long>();
+    for (var partition : partitions) {
+      try {
+        long end = KafkaOffsetReader.await(answers.partitionResult(partition)).offset();
+        ends.put(KafkaTypeConverter.fromKafka(partition), end);
+      } catch (KafkaException unanswered) {
+        LOG.debug("cannot read the high watermark of {}", partition, unanswered);
+      }
+    }
+    return ends;
+  }
+
+  private ListOffsetsResult listOffsets(
+      Set<TopicPartition> partitions, OffsetSpec offset, int millis) {
+    var options = new ListOffsetsOptions(IsolationLevel.READ_UNCOMMITTED).timeoutMs(millis);
     var requests = new HashMap<TopicPartition, OffsetSpec>();
     partitions.forEach(partition -> requests.put(partition, offset));
     return admin.listOffsets(requests, options);

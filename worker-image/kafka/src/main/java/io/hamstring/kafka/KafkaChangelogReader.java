@@ -108,6 +108,11 @@ final class KafkaChangelogReader implements ChangelogReader {
   }
 
   @Override
+  public Map<Partition, Long> highWatermarks(Set<Partition> changelogs) {
+    return withClients(clients -> clients.admin.highWatermarks(changelogs));
+  }
+
+  @Override
   public Map<Partition, Read> read(Map<Partition, Cursor> cursors, BooleanSupplier othersWait) {
     var results =
         withClients(

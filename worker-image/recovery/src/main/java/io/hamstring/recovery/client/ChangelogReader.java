@@ -71,6 +71,13 @@ public interface ChangelogReader {
   Map<Partition, Check> check(Set<Partition> changelogs);
 
   /**
+   * The high watermarks of those partitions whose leaders answer at once.
+   *
+   * @throws KafkaCallException after a failure that names no partition
+   */
+  Map<Partition, Long> highWatermarks(Set<Partition> changelogs);
+
+  /**
    * Reads partitions with shared requests, up to the high watermarks that they have during this
    * call, because an open transaction can hide committed records behind it. It returns after a few
    * seconds at the latest, and soon after the first partition has ended, so that this one waits for

@@ -44,7 +44,8 @@ final class ChangelogWrites {
     }
   }
 
-  void committed(TransactionAdmin admin) {
+  /** Those of an aborted transaction matter too, because they can show a truncation. */
+  void noteOffsets(TransactionAdmin admin) {
     if (!sent.isEmpty()) {
       var firstOffsets = admin.written();
       sent.forEach(write -> write.acknowledged(firstOffsets));

@@ -135,8 +135,11 @@ public final class TransactionalWriter {
     }
     // Last, so that each key is written once.
     transaction.changelogs.send(transaction.takenUpdates(), producer::send);
-    commit();
-    producer.transactionAdmin().ifPresent(transaction.changelogs::committed);
+    try {
+      commit();
+    } finally {
+      producer.transactionAdmin().ifPresent(transaction.changelogs::noteOffsets);
+    }
   }
 
   private void sendOffsets(Transaction transaction) {

@@ -56,6 +56,11 @@ public record ChangelogTail(String topicId, long start, long end, long bytes, Co
     return isDue && !topicId.isEmpty() ? Optional.of(LOWEST_KEY) : Optional.empty();
   }
 
+  /** Whether Kafka has used an offset again, because the changelog has lost its last records. */
+  boolean isOverwrittenBy(ChangelogWrite write) {
+    return write.firstOffset().orElse(end) < end;
+  }
+
   /** A restore also has to pass the records of an aborted transaction. */
   ChangelogTail after(ChangelogWrite write, boolean isCommitted) {
     long grown = bytes + write.bytes();

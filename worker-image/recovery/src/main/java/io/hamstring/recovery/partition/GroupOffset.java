@@ -93,6 +93,13 @@ public final class GroupOffset {
     return stored().equals(offset);
   }
 
+  /**
+   * @param inKafka null if the group has none
+   */
+  public boolean isAheadOf(CommittedOffset inKafka) {
+    return committed != null && inKafka != null && inKafka.position().offset() < committed.offset();
+  }
+
   /** An offset that differs from the committed one only in its position and its crash mark. */
   CommittedOffset with(Position position, CrashMark mark) {
     return new CommittedOffset(position, metadata.with(mark).encoded());

@@ -641,6 +641,12 @@ public final class PartitionState {
     checkpoint.stopLogging();
   }
 
+  /** The changelog ends before the records that this worker has written or read. */
+  public void changelogTruncated() {
+    checkpoint.truncated();
+    requestCommit();
+  }
+
   public void changelogWriteStarted() {
     checkpoint.writeStarted();
   }

@@ -24,6 +24,8 @@ public final class PositionCommits {
    */
   private boolean refreshDue;
 
+  private boolean isRefreshDeferred;
+
   /** Whether there are records to fetch, and the start has not been committed. */
   private boolean startNotCommitted;
 
@@ -48,6 +50,7 @@ public final class PositionCommits {
   void offsetCommitted() {
     startNotCommitted = false;
     refreshDue = false;
+    isRefreshDeferred = false;
   }
 
   void batchCommitted() {
@@ -92,6 +95,24 @@ public final class PositionCommits {
 
   void requestRefresh() {
     refreshDue = mayCommitAgain();
+  }
+
+  /**
+   * Keeps the offset from expiring. If Kafka's offset is behind that of a store, the changelog may
+   * have gone back with it, and a commit would hide that.
+   *
+   * @param inKafka null if the group has none
+   */
+  void refresh(CommittedOffset inKafka) {
+    isRefreshDeferred = partition.checkpoint.tail().isPresent() && offset.isAheadOf(inKafka);
+    if (!isRefreshDeferred) {
+      requestRefresh();
+    }
+  }
+
+  /** Whether a refresh waits for the next check of the changelog. */
+  public boolean isRefreshDeferred() {
+    return isRefreshDeferred;
   }
 
   private boolean mayCommitAgain() {

@@ -241,7 +241,7 @@ public final class StartOffsetResolver {
       nextTopicCheckAt = context.nanos() + TOPIC_CHECK_INTERVAL.toNanos();
       partitions.all().stream()
           .filter(state -> snapshot.topics().containsKey(state.partition.topic()))
-          .forEach(state -> state.commits.requestRefresh());
+          .forEach(state -> state.commits.refresh(snapshot.committed().get(state.partition)));
     }
   }
 

@@ -45,6 +45,7 @@ public final class StateCheckpoint {
   /** Whether the changelog has had the committed state since the worker began to write it. */
   private boolean caughtUp;
 
+  private boolean isTruncated;
   private boolean writing;
   private long committedWrites;
 
@@ -194,11 +195,23 @@ public final class StateCheckpoint {
     changelogTopic = topic;
     logged = content;
     caughtUp = false;
+    isTruncated = false;
   }
 
   void stopLogging() {
     logged = null;
     tail = null;
+  }
+
+  /** Forgets the changelog with its copy, so that it is read and written again. */
+  void truncated() {
+    stopLogging();
+    isTruncated = true;
+  }
+
+  /** Whether the changelog has lost records of the store, and was not read since. */
+  public boolean isTruncated() {
+    return isTruncated;
   }
 
   /** Whether the open transaction writes to the changelog. */
@@ -228,6 +241,10 @@ public final class StateCheckpoint {
   boolean grown(ChangelogWrite write, boolean isCommitted) {
     if (tail == null) {
       return false;
+    }
+    if (tail.isOverwrittenBy(write)) {
+      truncated();
+      return true;
     }
     long before = tail.start();
     tail = tail.after(write, isCommitted);

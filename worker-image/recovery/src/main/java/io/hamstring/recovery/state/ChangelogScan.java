@@ -26,6 +26,9 @@ final class ChangelogScan {
 
   final Request request;
 
+  /** An offset that the known changelog had reached before the present turn. */
+  long knownEnd;
+
   private ChangelogReader.Topic topic;
   private LatestChanges latest;
 
@@ -60,6 +63,9 @@ final class ChangelogScan {
   record Finished(
       ChangelogReader.Topic topic, StateSnapshot content, byte[] inputTag, ChangelogTail tail)
       implements Outcome {}
+
+  /** The known changelog ends before {@link #knownEnd}. */
+  record Truncated() implements Outcome {}
 
   /** It needs another turn, and nothing is known to be wrong with it. */
   record Postponed() implements Outcome {}

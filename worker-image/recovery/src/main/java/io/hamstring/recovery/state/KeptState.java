@@ -12,6 +12,10 @@ import io.hamstring.recovery.partition.PartitionState;
  */
 record KeptState(Object state, String topicId, long offset, ChangelogTail changelog, long since) {
 
+  KeptState withoutChangelog() {
+    return new KeptState(state, topicId, offset, null, since);
+  }
+
   boolean belongsTo(PartitionState partition) {
     return offset == partition.offset.stateOffset()
         && topicId.equals(partition.offset.topicId())

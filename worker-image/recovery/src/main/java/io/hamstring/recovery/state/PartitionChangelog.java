@@ -4,6 +4,7 @@ import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.recovery.client.ChangelogReader;
+import io.hamstring.recovery.client.ConsumerClient;
 import io.hamstring.recovery.client.KafkaCallException;
 import io.hamstring.recovery.partition.ChangelogTail;
 import io.hamstring.recovery.partition.PartitionState;
@@ -17,7 +18,7 @@ import java.util.Optional;
 
 /**
  * Connects a partition's store with its changelog: it has the changelog read, notices when it was
- * deleted or forbidden, and has it written again when it is back. Used by the loop thread only.
+ * deleted, truncated or forbidden, and has it written again. Used by the loop thread only.
  *
  * <p>It is written again from memory only while the worker holds the state of exactly the committed
  * offset, and in parts, which also works under a quota. Tombstones that a restore leaves are
@@ -37,6 +38,7 @@ final class PartitionChangelog {
   private final String topic;
   private final PartitionRestorer restorer;
   private final StateReporter reporter;
+  private final OffsetCheck offsetCheck;
 
   /** Whether the stage can run without the changelog, because a look-back can fill its store. */
   private final boolean isOptional;
@@ -57,6 +59,7 @@ final class PartitionChangelog {
   private Duration retryDelay = FIRST_RETRY_DELAY;
   private PartitionWait problem;
   private boolean stopsPartition;
+  private boolean wasTruncated;
 
   /** The number of committed writes when Kafka last rejected one, or -1. */
   private long rejectedAfterWrites = -1;
@@ -67,6 +70,7 @@ final class PartitionChangelog {
       boolean isOptional,
       PartitionRestorer restorer,
       StateReporter reporter,
+      OffsetCheck offsetCheck,
       long now) {
     this.partition = partition;
     this.checkpoint = partition.checkpoint;
@@ -74,8 +78,23 @@ final class PartitionChangelog {
     this.isOptional = isOptional;
     this.restorer = restorer;
     this.reporter = reporter;
+    this.offsetCheck = offsetCheck;
     this.assignedAt = now;
     this.nextRequestAt = now;
+  }
+
+  void advance(ConsumerClient consumer, long now) {
+    offsetCheck.advance(consumer);
+    noteTruncation(now);
+  }
+
+  /** Logs a truncation once. The read begins at once, because nothing is written until it ends. */
+  void noteTruncation(long now) {
+    if (checkpoint.isTruncated() && !wasTruncated) {
+      nextRequestAt = now;
+      reporter.truncated(partition.partition, topic);
+    }
+    wasTruncated = checkpoint.isTruncated();
   }
 
   boolean isDue(long now) {
@@ -92,22 +111,18 @@ final class PartitionChangelog {
   ChangelogScan scan() {
     // Only the mark proves that no other owner has written to the changelog meanwhile.
     var unchanged = checkpoint.foundState().mark().flatMap(mark -> restorer.kept());
-    var knownId =
-        checkpoint
-            .tail()
-            .or(() -> unchanged.map(KeptState::changelog))
-            .map(ChangelogTail::topicId)
-            .orElse(null);
+    var known = checkpoint.tail().or(() -> unchanged.map(KeptState::changelog));
     var request =
         new ChangelogScan.Request(
             new Partition(topic, partition.partition.number()),
-            knownId,
+            known.map(ChangelogTail::topicId).orElse(null),
             restorer.mayUseChangelog(),
             checkpoint.foundState());
     if (scan == null || !scan.request.equals(request)) {
       scan = new ChangelogScan(request);
       scanBytes = 0;
     }
+    scan.knownEnd = known.map(ChangelogTail::end).orElse(0L);
     return scan;
   }
 
@@ -136,10 +151,24 @@ final class PartitionChangelog {
       unfinished(unfinished, now);
     } else if (outcome instanceof ChangelogScan.Failed failed) {
       failed(failed.cause(), now);
+    } else if (outcome instanceof ChangelogScan.Truncated) {
+      truncated(now);
     } else if (outcome instanceof ChangelogScan.Separated
         || outcome instanceof ChangelogScan.TooLarge) {
       readsAlone = true;
       endScan();
+    }
+  }
+
+  /** A kept store is known to belong to the offset that Kafka has now. */
+  private void truncated(long now) {
+    endScan();
+    if (restorer.needsSource()) {
+      restorer.changelogTruncated();
+      reporter.truncated(partition.partition, topic);
+    } else if (!checkpoint.isTruncated()) {
+      retryLater(now);
+      offsetCheck.request();
     }
   }
 
@@ -178,10 +207,13 @@ final class PartitionChangelog {
     endScan();
     checked = response.topic();
     boolean wasLogging = request.knownId() != null && !restorer.needsSource();
-    if (wasLogging && response.content() != null) {
-      // The topic was recreated. Transactions have written to it while it was read.
+    if (wasLogging && (response.content() != null || checkpoint.isTruncated())) {
+      // The topic was recreated or truncated. Transactions have written to it during the turn.
       partition.stopLogging();
       return;
+    }
+    if (partition.commits.isRefreshDeferred()) {
+      partition.requestCommit();
     }
     retryDelay = FIRST_RETRY_DELAY;
     nextRequestAt = now + CHECK_INTERVAL.toNanos();
@@ -234,8 +266,8 @@ final class PartitionChangelog {
 
   /** Nothing proves that the state is gone. */
   private void waitsForRead(WaitCause cause, String detail) {
-    if (restorer.needsSource()) {
-      stopsPartition = true;
+    stopsPartition |= restorer.needsSource();
+    if (restorer.needsSource() || checkpoint.isTruncated()) {
       report(cause, detail);
     }
   }

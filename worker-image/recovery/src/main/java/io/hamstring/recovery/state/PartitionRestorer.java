@@ -62,6 +62,11 @@ final class PartitionRestorer {
     return Optional.ofNullable(kept);
   }
 
+  /** The changelog no longer has the kept state. */
+  void changelogTruncated() {
+    kept = kept().map(KeptState::withoutChangelog).orElse(null);
+  }
+
   /** Restores the state of a stage that has no store. */
   void restoreWithoutStore() {
     kept().ifPresentOrElse(known -> use(known.state()), this::rebuild);

@@ -10,6 +10,7 @@ import io.hamstring.stage.Partition;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Checks and reads changelogs with shared requests, for a few seconds at most. Turns run on the
@@ -60,6 +61,7 @@ final class RestoreTurn {
   /** Returns the outcome for each changelog. */
   Map<Partition, Outcome> run(ChangelogReader reader) {
     reader.check(scans.keySet()).forEach(this::checked);
+    findTruncations(reader);
     usedBytes = bytesOfScans();
     if (outcomes.values().stream().anyMatch(ChangelogScan.Finished.class::isInstance)) {
       // Partitions whose state was kept wait for no read.
@@ -85,6 +87,23 @@ final class RestoreTurn {
       scan.continueIn(topic, new LatestChanges.Room(room, budget / SPARE_PART, dropsExpired));
       cursors.put(changelog, new Cursor(scan.position(), entry -> add(scan, entry)));
     }
+  }
+
+  /** A leader that does not answer proves nothing. The next write or check asks again. */
+  private void findTruncations(ChangelogReader reader) {
+    var known = new TreeSet<>(outcomes.keySet());
+    known.removeIf(changelog -> !(outcomes.get(changelog) instanceof ChangelogScan.Finished));
+    if (known.isEmpty()) {
+      return;
+    }
+    reader
+        .highWatermarks(known)
+        .forEach(
+            (changelog, end) -> {
+              if (end < scans.get(changelog).knownEnd) {
+                outcomes.put(changelog, new ChangelogScan.Truncated());
+              }
+            });
   }
 
   private void read(ChangelogReader reader) {

@@ -105,8 +105,10 @@ public final class StateManager {
               reporter,
               now);
       var topic = ChangelogTopics.name(stage.group(), partition.partition.topic());
+      var offsetCheck = new OffsetCheck(partition, context);
       this.changelog =
-          new PartitionChangelog(partition, topic, lookBack > 0, restorer, reporter, now);
+          new PartitionChangelog(
+              partition, topic, lookBack > 0, restorer, reporter, offsetCheck, now);
     }
 
     boolean mayRead(long now) {
@@ -138,6 +140,7 @@ public final class StateManager {
     long now = context.nanos();
     for (var gone : assigned.values().stream().filter(one -> !isCurrent(one)).toList()) {
       assigned.remove(gone.partition.partition);
+      gone.changelog.noteTruncation(now);
       stateToKeep(gone, now).ifPresent(state -> kept.put(gone.partition.partition, state));
     }
     for (var partition : partitions.all()) {
@@ -174,6 +177,7 @@ public final class StateManager {
         one.restorer.restoreWithoutStore();
       }
       one.restorer.advance(consumer);
+      one.changelog.advance(consumer, now);
       if (one.neededBytes > 0) {
         if (freeBytes() >= one.neededBytes || (!one.restorer.needsSource() && one.mayFitNow(now))) {
           one.neededBytes = 0;

@@ -124,6 +124,13 @@ final class StateReporter {
                     mismatch.cause())));
   }
 
+  void truncated(Partition partition, String changelog) {
+    events.accept(
+        new WorkerEvent.StateWarning(
+            "the changelog %s has lost records of the state of %s, so the worker writes its store there again; check whether the topic was deleted, restored or had an unclean leader election"
+                .formatted(changelog, partition)));
+  }
+
   void restored(long assignedAt) {
     restoreTime = Duration.ofNanos(context.nanos() - assignedAt);
   }

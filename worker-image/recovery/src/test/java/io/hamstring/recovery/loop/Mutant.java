@@ -105,6 +105,10 @@ enum Mutant {
       StateCopyTest.class,
       "rejectedSliceDelaysOnlyItsOwnCopy",
       new Edit("commit/Committer", "aborted.changelogs.copied().isEmpty()", "aborted != null")),
+  A_WRITE_SHOWS_NO_TRUNCATION(
+      TruncatedChangelogTest.class,
+      "nextWriteShowsIt",
+      new Edit("partition/ChangelogTail", "orElse(end) < end", "orElse(end) < 0")),
   STATE_IS_NOT_KEPT(
       LookBackTest.class,
       "workerThatJoinsAgainKeepsItsState",

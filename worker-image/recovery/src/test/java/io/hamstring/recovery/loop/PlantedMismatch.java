@@ -39,7 +39,13 @@ record PlantedMismatch(SimulatedKafka kafka, Partition partition, long offset, i
     } else {
       kafka.setOffset(partition, offset);
     }
-    return new PlantedMismatch(kafka, partition, offset, kafka.changelog(changelog).size());
+    return found(kafka, partition);
+  }
+
+  /** A mismatch that is there already. */
+  static PlantedMismatch found(SimulatedKafka kafka, Partition partition) {
+    int changes = kafka.changelog(changelogOf(partition)).size();
+    return new PlantedMismatch(kafka, partition, kafka.committed(partition), changes);
   }
 
   void requireUntouched() {

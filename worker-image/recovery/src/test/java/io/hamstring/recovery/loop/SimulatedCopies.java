@@ -33,6 +33,7 @@ final class SimulatedCopies {
   private final Map<Partition, CopyMark> checkedMarks = new HashMap<>();
   private final Set<PartitionState> checkedStores = new HashSet<>();
   private final Set<PartitionState> copying = new HashSet<>();
+  private final Set<Partition> ignored = new HashSet<>();
 
   static void setUp(SimulatedWorker worker, Random random) {
     worker.client.knowsChangelogIds = random.nextInt(5) > 0;
@@ -46,13 +47,20 @@ final class SimulatedCopies {
     return kafka.offset(input).map(TestPartitions::foundIn).map(FoundState::copy);
   }
 
+  /** Ends the checks of a partition whose changelog was damaged. */
+  void ignore(Partition input) {
+    ignored.add(input);
+  }
+
   void check(StageSimulation simulation) {
     var lost = new HashSet<>(copying);
     copying.clear();
     for (var worker : simulation.stage.workers()) {
       for (var partition : worker.processingLoop.partitions().all()) {
-        checkMark(simulation, partition.partition);
-        checkStore(simulation, worker, partition);
+        if (!ignored.contains(partition.partition)) {
+          checkMark(simulation, partition.partition);
+          checkStore(simulation, worker, partition);
+        }
         lost.remove(partition);
         if (TestPartitions.isCopying(partition)) {
           copying.add(partition);

@@ -73,6 +73,7 @@ final class SimulatedWorker implements LoopContext {
   final List<WorkerEvent.CallIsLong> loggedLongCalls = new ArrayList<>();
 
   final List<String> loggedStateProblems = new ArrayList<>();
+  final List<String> loggedStateWarnings = new ArrayList<>();
 
   /** The roles that the worker has reported. */
   final List<WorkerRole> roles = new ArrayList<>();
@@ -297,6 +298,8 @@ final class SimulatedWorker implements LoopContext {
       loggedLongCalls.add(call);
     } else if (event instanceof WorkerEvent.StateProblem problem) {
       loggedStateProblems.add(problem.detail());
+    } else if (event instanceof WorkerEvent.StateWarning warning) {
+      loggedStateWarnings.add(warning.detail());
     } else if (event instanceof WorkerEvent.RoleChanged change) {
       roles.add(change.role());
     }

@@ -134,6 +134,7 @@ final class SimulationRules {
   boolean isAtRest(SimulatedStage stage) {
     return simulation.kafka.lag() == 0
         && !simulation.kafka.hasOutdatedOffset()
+        && workload.isAtRest()
         && stage.usedMemory() == 0
         && stage.workers().stream()
             .map(worker -> worker.processingLoop.report())

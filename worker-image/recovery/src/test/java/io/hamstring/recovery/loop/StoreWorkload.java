@@ -25,8 +25,8 @@ import java.util.stream.Stream;
 /**
  * A stage that counts in a state store, with records out of order, wrong clocks, values that are
  * too large, and changelogs that were once large, are read under a quota, belong to an earlier
- * input topic or do not match. A count may differ from that of an undisturbed run only after a
- * record of its key was too late, or after a decision to discard.
+ * input topic, are truncated or do not match. A count may differ from that of an undisturbed run
+ * only after a record of its key was too late, or after a decision to discard.
  */
 final class StoreWorkload implements Workload {
 
@@ -58,6 +58,9 @@ final class StoreWorkload implements Workload {
   /** A rewind comes late, because the counts of its partition cannot be checked afterwards. */
   private static final int REWIND_FROM_STEP = 3_000;
 
+  /** The same holds for a truncation, if the partition then loses its owner. */
+  private static final int TRUNCATE_FROM_STEP = 2_500;
+
   /** The stage never touches this key. */
   private static final String INHERITED = "inherited";
 
@@ -80,6 +83,9 @@ final class StoreWorkload implements Workload {
   private boolean hasSmallMemory;
   private boolean hasDiscarded;
   private PlantedMismatch mismatch;
+
+  /** Of the disposable partition; null before it. */
+  private PlantedTruncation truncation;
 
   StoreWorkload(Random random) {
     this.lookBack = random.nextInt(4) == 0 ? 2 : 0;
@@ -157,15 +163,20 @@ final class StoreWorkload implements Workload {
         simulation.limit.resetAt(partition, kafka.committed(partition));
       }
     } else {
-      compactOrRewind(simulation, partition);
+      changeHistory(simulation, partition);
     }
   }
 
-  private void compactOrRewind(StageSimulation simulation, Partition partition) {
+  private void changeHistory(StageSimulation simulation, Partition partition) {
     var kafka = simulation.kafka;
     var disposable = new Partition(SimulatedKafka.TOPIC, DISPOSABLE);
     if (steps % 300 == 0) {
       kafka.changelogPartition(PlantedMismatch.changelogOf(partition)).compact();
+    } else if (steps >= TRUNCATE_FROM_STEP
+        && truncation == null
+        && isRunning(simulation, disposable)) {
+      truncation = new PlantedTruncation(simulation, disposable);
+      copies.ignore(disposable);
     } else if (steps >= REWIND_FROM_STEP
         && steps % 100 == 0
         && !inheritsState
@@ -175,6 +186,17 @@ final class StoreWorkload implements Workload {
       simulation.paths.count(Path.COPIED_STATE_REWOUND);
       hasDiscarded = true;
     }
+  }
+
+  /** Whether a worker has a store that only a decision could replace. */
+  private boolean isRunning(StageSimulation simulation, Partition partition) {
+    return lookBack == 0
+        && !inheritsState
+        && simulation.kafka.committed(partition) > FILLED_FROM
+        && simulation.stage.workers().stream()
+            .filter(worker -> !worker.paused)
+            .flatMap(worker -> worker.processingLoop.partitions().find(partition).stream())
+            .anyMatch(owner -> owner.checkpoint.logged().isPresent());
   }
 
   /**
@@ -206,7 +228,7 @@ final class StoreWorkload implements Workload {
         && !inheritsState
         && kafka.committed(partition) > FILLED_FROM
         && !PlantedMismatch.isDecided(kafka, partition)
-        && !(hasDiscarded && partition.number() == DISPOSABLE);
+        && !((hasDiscarded || truncation != null) && partition.number() == DISPOSABLE);
   }
 
   /** Together they need more than a small memory. */
@@ -239,6 +261,7 @@ final class StoreWorkload implements Workload {
     if (mismatch != null) {
       mismatch.requireUntouched();
     }
+    hasDiscarded |= truncation != null && truncation.discardIfInDoubt();
     copies.check(simulation);
     for (var worker : simulation.stage.workers()) {
       checkStores(simulation, worker);
@@ -292,6 +315,11 @@ final class StoreWorkload implements Workload {
   }
 
   @Override
+  public boolean isAtRest() {
+    return truncation == null || !truncation.awaitsRepair();
+  }
+
+  @Override
   public boolean mayDiffer(OutputRecord output) {
     var source = output.source();
     return wereTooLate.contains(Key.of(source))
@@ -304,15 +332,19 @@ final class StoreWorkload implements Workload {
     return cause == WaitCause.STATE_CHANGELOG
         || cause == WaitCause.STATE_RESTORE
         || (cause == WaitCause.STATE_MEMORY && hasSmallMemory)
-        || (cause == WaitCause.STATE_MISMATCH
-            && mismatch != null
-            && mismatch.partition().equals(partition));
+        || (cause == WaitCause.STATE_MISMATCH && isDamaged(partition));
+  }
+
+  private boolean isDamaged(Partition partition) {
+    return (mismatch != null && mismatch.partition().equals(partition))
+        || (truncation != null && partition.number() == DISPOSABLE);
   }
 
   @Override
   public List<Enum<?>> paths() {
-    return Stream.<Enum<?>>concat(
-            Stream.of(Path.values()), Stream.of(SimulatedCopies.Path.values()))
+    return Stream.<Enum<?>[]>of(
+            Path.values(), SimulatedCopies.Path.values(), PlantedTruncation.Path.values())
+        .flatMap(Stream::of)
         .toList();
   }
 }

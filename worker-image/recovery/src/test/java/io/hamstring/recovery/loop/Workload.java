@@ -47,6 +47,11 @@ interface Workload {
   /** Runs when the faults end. */
   default void mend(StageSimulation simulation) {}
 
+  /** Whether the workers have done all that its own faults demand. */
+  default boolean isAtRest() {
+    return true;
+  }
+
   /** Whether a committed output may differ from that of an undisturbed run. */
   default boolean mayDiffer(OutputRecord output) {
     return false;

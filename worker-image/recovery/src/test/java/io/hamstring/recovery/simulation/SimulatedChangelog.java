@@ -51,6 +51,12 @@ public final class SimulatedChangelog {
     return List.copyOf(committed.values());
   }
 
+  void truncate(long offset) {
+    committed.tailMap(offset).clear();
+    sizes.keySet().removeIf(later -> later >= offset);
+    compacted.removeIf(later -> later >= offset);
+  }
+
   /** Hides all but the last record of each key from readers. */
   public void compact() {
     var keys = new HashSet<String>();

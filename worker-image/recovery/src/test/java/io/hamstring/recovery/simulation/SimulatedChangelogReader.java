@@ -35,6 +35,15 @@ record SimulatedChangelogReader(SimulatedClientFactory client) implements Change
   }
 
   @Override
+  public Map<Partition, Long> highWatermarks(Set<Partition> changelogs) {
+    var logs = client.kafka.transactions.logs;
+    var ends = new TreeMap<Partition, Long>();
+    changelogs.forEach(changelog -> ends.put(changelog, logs.end(changelog)));
+    ends.keySet().removeAll(logs.withoutLeader);
+    return ends;
+  }
+
+  @Override
   public Map<Partition, Read> read(Map<Partition, Cursor> cursors, BooleanSupplier othersWait) {
     client.call();
     var results = new TreeMap<Partition, Read>();

@@ -399,6 +399,12 @@ public final class SimulatedKafka {
     return transactions.changelog(partition);
   }
 
+  /** Deletes the records of a changelog from {@code offset} on. */
+  public void truncateChangelog(Partition partition, long offset) {
+    changelogPartition(partition).truncate(offset);
+    transactions.logs.truncate(partition, offset);
+  }
+
   /** Limits what one turn reads of a changelog, as a quota does. With 0, nothing arrives. */
   public void changelogRecordsPerTurn(int records) {
     changelogRecordsPerTurn = records;

@@ -71,6 +71,12 @@ final class SimulatedOutputLogs {
     return ends.getOrDefault(partition, 0L);
   }
 
+  void truncate(Partition partition, long offset) {
+    ends.put(partition, offset);
+    open.removeIf(entry -> entry.partition.equals(partition) && entry.offset >= offset);
+    leaderChanged(partition);
+  }
+
   /** Sends the markers of the producer's open transaction. */
   void endTransaction(String producer, boolean commits) {
     var partitions = new TreeSet<Partition>();

@@ -1,0 +1,78 @@
+package io.hamstring.recovery.loop;
+
+import io.hamstring.contract.records.StateDecision;
+import io.hamstring.contract.report.WaitCause;
+import io.hamstring.recovery.partition.FoundState;
+import io.hamstring.recovery.partition.PartitionState;
+import io.hamstring.recovery.partition.TestPartitions;
+import io.hamstring.recovery.simulation.SimulatedChangelog;
+import io.hamstring.recovery.simulation.SimulatedKafka;
+import io.hamstring.stage.Partition;
+import java.util.stream.Stream;
+
+/**
+ * A changelog that has lost more than half of its records. A worker that has the store must write
+ * it again; any other has to wait for a decision.
+ */
+final class PlantedTruncation {
+
+  enum Path {
+    TRUNCATED_CHANGELOG_WRITTEN_AGAIN,
+    TRUNCATED_CHANGELOG_DISCARDED
+  }
+
+  private final StageSimulation simulation;
+  private final SimulatedKafka kafka;
+  private final Partition partition;
+  private final SimulatedChangelog log;
+  private final long formerEnd;
+  private boolean isDamaged = true;
+
+  PlantedTruncation(StageSimulation simulation, Partition partition) {
+    this.simulation = simulation;
+    this.kafka = simulation.kafka;
+    this.partition = partition;
+    var changelog = PlantedMismatch.changelogOf(partition);
+    this.log = kafka.changelogPartition(changelog);
+    this.formerEnd = log.end();
+    kafka.truncateChangelog(changelog, kafka.random().nextLong(formerEnd / 2 + 1));
+  }
+
+  /** Discards the state if a worker asks for a decision, and returns whether it has. */
+  boolean discardIfInDoubt() {
+    boolean isInDoubt =
+        owners()
+            .map(owner -> owner.report().waiting())
+            .anyMatch(wait -> wait != null && wait.cause() == WaitCause.STATE_MISMATCH);
+    if (isInDoubt) {
+      simulation.stage.restartAround(
+          () -> PlantedMismatch.found(kafka, partition).decide(StateDecision.DISCARD));
+      simulation.paths.count(Path.TRUNCATED_CHANGELOG_DISCARDED);
+      isDamaged = false;
+    } else if (isDamaged && owners().anyMatch(this::hasWrittenItsStore)) {
+      simulation.paths.count(Path.TRUNCATED_CHANGELOG_WRITTEN_AGAIN);
+      isDamaged = false;
+    }
+    return isInDoubt;
+  }
+
+  /** Aborted records that no owner has seen can make the log as long as it was. */
+  boolean awaitsRepair() {
+    return isDamaged && log.end() < formerEnd;
+  }
+
+  private boolean hasWrittenItsStore(PartitionState owner) {
+    var mark = kafka.offset(partition).map(TestPartitions::foundIn).flatMap(FoundState::mark);
+    return owner
+        .checkpoint
+        .logged()
+        .filter(store -> mark.filter(committed -> committed.matches(store)).isPresent())
+        .filter(store -> SimulatedChangelog.contentOf(store).equals(log.contentFrom(0)))
+        .isPresent();
+  }
+
+  private Stream<PartitionState> owners() {
+    return simulation.stage.workers().stream()
+        .flatMap(worker -> worker.processingLoop.partitions().find(partition).stream());
+  }
+}
