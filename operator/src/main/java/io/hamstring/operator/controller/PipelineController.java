@@ -205,6 +205,7 @@ public final class PipelineController
   }
 
   private PipelineSupervisor newSupervisor(PipelineKey key, HamstringPipeline resource) {
+    evaluator.restoreWindows(resource);
     var groupChanges = new GroupChanges(new ClusterEnvironment(pods, telemetry, clock));
     var pipelineReplays = new PipelineReplays(ReplayStatuses.in(resource.getStatus()));
     var reader = new LiveStageReader(ownedResources, pods, telemetry, config);

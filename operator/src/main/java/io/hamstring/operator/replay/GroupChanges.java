@@ -1,5 +1,6 @@
 package io.hamstring.operator.replay;
 
+import io.hamstring.contract.names.ChangelogTopics;
 import io.hamstring.contract.names.Incarnation;
 import io.hamstring.operator.spec.ExclusiveResources;
 import io.hamstring.operator.spec.Pipeline;
@@ -21,11 +22,12 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Refuses an edit that gives a stage another consumer group or Kafka address, unless it continues
- * there where it stopped or the user confirms it. Only such an edit asks Kafka. One thread at a
- * time uses it.
+ * there where it stopped, with its state, or the user confirms it. Only such an edit asks Kafka.
+ * One thread at a time uses it.
  *
  * <p>It asks during the reconciliation, because the edit must not be applied before the answer.
  */
@@ -88,7 +90,8 @@ public final class GroupChanges {
           cached(
               changeOf(pipeline, move.getValue(), stage),
               current,
-              () -> refusalOfAddress(pipeline, pasts.apply(move.getValue()), stage));
+              () ->
+                  refusalOfAddress(pipeline, move.getValue(), pasts.apply(move.getValue()), stage));
       if (refusal.isPresent()) {
         problems.add(otherAddress(refusal.get(), moved.keySet()));
         break;
@@ -126,7 +129,7 @@ public final class GroupChanges {
   }
 
   private static String otherAddress(String refusal, Set<PipelineStage> stages) {
-    return "spec.kafka.bootstrapServers: at the new address, %s; correct the address, or set the offsets there, or confirm that the stages start without them with the annotation %s=%s"
+    return "spec.kafka.bootstrapServers: at the new address, %s, or correct the address. With the annotation %s=%s the stages start anyway, and partitions without an offset or changelog start with an empty state"
         .formatted(
             refusal,
             PipelineAnnotations.NEW_GROUP,
@@ -183,26 +186,51 @@ public final class GroupChanges {
     }
   }
 
-  /** Offsets have other numbers in another cluster, so they only have to exist. */
+  /** What the new cluster lacks, and the remedy. The former cluster may be gone. */
   private Optional<String> refusalOfAddress(
-      Pipeline pipeline, StagePast past, PipelineStage stage) {
-    if (!past.hasHadWorkers() && past.withOffsets().isEmpty()) {
+      Pipeline pipeline, PipelineStage former, StagePast past, PipelineStage stage) {
+    if (!past.hasHadWorkers() && past.withOffsets().isEmpty() && !past.needsChangelog()) {
       return Optional.empty();
     }
-    try {
-      var found = offsetsOf(pipeline, stage).keySet();
-      var lacking =
-          past.withOffsets().stream()
-              .filter(one -> stage.inputTopics().contains(one.topic()) && !found.contains(one))
-              .sorted()
-              .map(Partition::toString)
-              .findFirst();
-      var hasNone = found.stream().noneMatch(one -> stage.inputTopics().contains(one.topic()));
-      return (hasNone ? Optional.of(String.join(", ", stage.inputTopics())) : lacking)
-          .map(where -> noOffset(stage.group(), where, resetOf(pipeline)));
+    try (var group = environment.groupOf(pipeline, stage)) {
+      return missingOffset(group.committed().keySet(), past, stage)
+          .map(
+              where ->
+                  noOffset(stage.group(), where, resetOf(pipeline)) + "; set the offsets there")
+          .or(
+              () ->
+                  continuedChangelogs(former, past, stage)
+                      .filter(topic -> !group.hasTopic(topic))
+                      .findFirst()
+                      .map(
+                          "the topic %s with the stage's state is missing; copy it there"
+                              ::formatted));
     } catch (ReplayException unknown) {
-      return Optional.of(unknown(stage, unknown));
+      return Optional.of(unknown(stage, unknown) + "; give the operator access there");
     }
+  }
+
+  /** Offsets have other numbers in another cluster, so they only have to exist. */
+  private static Optional<String> missingOffset(
+      Set<Partition> found, StagePast past, PipelineStage stage) {
+    if (found.stream().noneMatch(one -> stage.inputTopics().contains(one.topic()))) {
+      return Optional.of(String.join(", ", stage.inputTopics()));
+    }
+    return past.withOffsets().stream()
+        .filter(one -> stage.inputTopics().contains(one.topic()) && !found.contains(one))
+        .sorted()
+        .map(Partition::toString)
+        .findFirst();
+  }
+
+  /** State belongs to a group and an input topic, so a new one of either has none. */
+  private static Stream<String> continuedChangelogs(
+      PipelineStage former, StagePast past, PipelineStage stage) {
+    return past.needsChangelog() && former.group().equals(stage.group())
+        ? stage.inputTopics().stream()
+            .filter(former.inputTopics()::contains)
+            .map(input -> ChangelogTopics.name(stage.group(), input))
+        : Stream.empty();
   }
 
   private static String unknown(PipelineStage stage, ReplayException cause) {

@@ -23,6 +23,9 @@ public interface StageGroup extends AutoCloseable {
   /** All partitions of these topics. */
   SortedMap<Partition, Log> logs(List<String> topics);
 
+  /** Whether the cluster has this topic. */
+  boolean hasTopic(String topic);
+
   /** The first offsets with at least this timestamp; a partition without one is left out. */
   Map<Partition, Long> offsetsAt(Set<Partition> partitions, Instant time);
 

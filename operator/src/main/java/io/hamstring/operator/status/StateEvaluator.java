@@ -52,6 +52,12 @@ public final class StateEvaluator {
     this.telemetryConfig = telemetryConfig;
   }
 
+  /** Restores the history of the stages. The first reconciliation needs it to check an edit. */
+  public void restoreWindows(HamstringPipeline resource) {
+    PersistedState.restoreWindows(
+        resource.getStatus(), ManagedPipelines.keyOf(resource), telemetryStore);
+  }
+
   /**
    * The state after a reconciliation.
    *
@@ -65,8 +71,6 @@ public final class StateEvaluator {
       ScalingPlan scaling,
       Instant now) {
     if (before == null) {
-      PersistedState.restoreWindows(
-          resource.getStatus(), ManagedPipelines.keyOf(resource), telemetryStore);
       PersistedState.restoreOwnPods(resource, ManagedPipelines.keyOf(resource), telemetryStore);
     }
     var running = outcome.runningPipeline();

@@ -6,5 +6,7 @@ import java.util.Set;
  * What is known about a running stage without asking Kafka.
  *
  * @param withOffsets the partitions in which the last poll has found offsets of its group
+ * @param needsChangelog whether it is known to have a store that no look-back refills
  */
-public record StagePast(boolean hasHadWorkers, Set<Partition> withOffsets) {}
+public record StagePast(
+    boolean hasHadWorkers, Set<Partition> withOffsets, boolean needsChangelog) {}

@@ -21,7 +21,7 @@ class GroupChangesTest extends ReplayScenario {
   private final GroupChanges changes = new GroupChanges(this);
 
   private Map<String, String> annotations = Map.of();
-  private StagePast past = new StagePast(true, Set.of(FIRST, SECOND));
+  private StagePast past = new StagePast(true, Set.of(FIRST, SECOND), false);
 
   @ParameterizedTest
   @ValueSource(strings = {"name: a, group: new", "name: renamed, group: new"})
@@ -103,18 +103,55 @@ class GroupChangesTest extends ReplayScenario {
 
     assertThat(problemsAt("typo:9092").toString()).contains("Kafka did not answer");
     assertThat(problemsAt("kafka:9092,second:9092")).isEmpty();
-    past = new StagePast(false, Set.of());
+    past = new StagePast(false, Set.of(), false);
     assertThat(problemsAt("corrected:9092")).isEmpty();
   }
 
   @Test
   void stageCanLeaveAClusterThatIsGone() {
     group.failure = ReplayException.temporary("Kafka did not answer");
-    past = new StagePast(true, Set.of());
+    past = new StagePast(true, Set.of(), false);
     assertThat(problemsAt("empty:9092")).isNotEmpty();
 
     newGroup.offsets.putAll(group.offsets);
     assertThat(problemsAt("copy:9092")).isEmpty();
+  }
+
+  @Test
+  void stageWithStateNeedsItsChangelogAtAnotherAddress() {
+    group.failure = ReplayException.temporary("the former cluster is never asked");
+    past = new StagePast(false, Set.of(), true);
+    newGroup.offsets.putAll(group.offsets);
+
+    assertThat(problemsAt("copy:9092"))
+        .singleElement()
+        .asString()
+        .contains(
+            "spec.kafka.bootstrapServers",
+            "the topic old-changelog-in with the stage's state is missing; copy it there",
+            "hamstring.io/new-group=old ",
+            "partitions without an offset or changelog start with an empty state");
+
+    newGroup.logs.put("old-changelog-in", new StageGroup.Log("changelog-id", 0, 5));
+    now = now.plusSeconds(10);
+    assertThat(problemsAt("copy:9092")).isEmpty();
+  }
+
+  @Test
+  void confirmationLetsAStageStartWithoutItsChangelog() {
+    past = new StagePast(true, Set.of(FIRST, SECOND), true);
+    newGroup.offsets.putAll(group.offsets);
+    annotations = Map.of(PipelineAnnotations.NEW_GROUP, "old");
+
+    assertThat(problemsAt("copy:9092")).isEmpty();
+  }
+
+  @Test
+  void refusalForAnEmptiedPartitionNamesWhatTheConfirmationLoses() {
+    newGroup.offsets.put(FIRST, group.offsets.get(FIRST));
+
+    assertThat(problemsAt("copy:9092").toString())
+        .contains("no offset in in-1", "start with an empty state");
   }
 
   private List<String> problemsAt(String address) {

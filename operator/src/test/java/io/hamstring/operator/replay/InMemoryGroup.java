@@ -36,6 +36,11 @@ final class InMemoryGroup implements StageGroup {
   }
 
   @Override
+  public boolean hasTopic(String topic) {
+    return logs.containsKey(topic);
+  }
+
+  @Override
   public Map<Partition, Long> offsetsAt(Set<Partition> partitions, Instant time) {
     return partitions.stream()
         .filter(partition -> time.getEpochSecond() < logs.get(partition.topic()).end())

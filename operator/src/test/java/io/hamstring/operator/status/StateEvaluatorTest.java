@@ -113,7 +113,7 @@ class StateEvaluatorTest {
     var stored = status(41);
     stored.memory = "{\"stages\": {\"detector\": {\"noCommitSince\": \"" + T0 + "\"}}}";
 
-    resolved(resource(5, stored), 60);
+    evaluator.restoreWindows(resource(5, stored));
 
     assertThat(telemetryStore.persistedWindowOf(KEY.stage("detector")))
         .hasValueSatisfying(window -> assertThat(window.noCommitSince()).isEqualTo(T0));

@@ -89,6 +89,22 @@ public final class KafkaStageGroup implements StageGroup {
   }
 
   @Override
+  public boolean hasTopic(String topic) {
+    var exists =
+        admin
+            .describeTopics(List.of(topic))
+            .allTopicNames()
+            .toCompletionStage()
+            .thenApply(described -> true)
+            .exceptionallyCompose(
+                failure ->
+                    AdminErrorClassifier.isMissingTopic(failure)
+                        ? CompletableFuture.completedStage(false)
+                        : CompletableFuture.failedStage(failure));
+    return await("describe " + topic, exists.toCompletableFuture());
+  }
+
+  @Override
   public Map<Partition, Long> offsetsAt(Set<Partition> partitions, Instant time) {
     var offsets = offsets(partitions, OffsetSpec.forTimestamp(time.toEpochMilli()));
     offsets.values().removeIf(offset -> offset < 0);

@@ -11,6 +11,7 @@ import io.hamstring.operator.spec.PipelineAnnotations;
 import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.spec.SpecResolution;
 import io.hamstring.operator.telemetry.Partition;
+import io.hamstring.operator.telemetry.PersistedWindow;
 import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.telemetry.StagePast;
 import io.hamstring.operator.telemetry.TelemetryStore;
@@ -198,7 +199,9 @@ public final class DrainPlanner {
                           }
                         }));
     return new StagePast(
-        new RolloutConfigMap(workerPodCache.rolloutEntriesOf(key)).hasHadWorkers(), withOffsets);
+        new RolloutConfigMap(workerPodCache.rolloutEntriesOf(key)).hasHadWorkers(),
+        withOffsets,
+        telemetryStore.persistedWindowOf(key).filter(PersistedWindow::needsChangelog).isPresent());
   }
 
   /** The topics between the stages that were read before and that no stage continues to read. */
