@@ -3,6 +3,8 @@ package io.hamstring.operator.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A partition without an offset counts from where its worker would start. */
 class GroupWithoutOffsetsTest extends ReplayScenario {
@@ -18,6 +20,47 @@ class GroupWithoutOffsetsTest extends ReplayScenario {
     run(AT_90);
 
     assertThat(group.offsets.values()).extracting(StageGroup.Offset::offset).containsOnly(10L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void dryRunAndStatusSayWhereTheStageReallyBegins(boolean isDryRun) {
+    run(AT_90 + ", dryRun: " + isDryRun);
+
+    assertThat(last().phase()).isEqualTo(isDryRun ? Replay.Phase.DRY_RUN : Replay.Phase.COMPLETED);
+    assertThat(status.replays.get(0).records).isEqualTo(180);
+    assertThat(last().message())
+        .contains(
+            "up to 180 records",
+            "begins at offset 10 of in-0, offset 10 of in-1",
+            "--reset-offsets");
+  }
+
+  @Test
+  void partitionWithAnOffsetCountsOnlyItsRepeatedRecords() {
+    group.offsets.put(FIRST, new StageGroup.Offset(95, METADATA));
+
+    run(AT_90);
+
+    assertThat(last().message())
+        .contains("up to 95 records", "begins at offset 10 of in-1")
+        .doesNotContain("in-0");
+  }
+
+  @Test
+  void operatorThatRepeatsTheCommitStillSaysWhereTheStageBegins() {
+    request(AT_90);
+    step();
+    step();
+    assertThat(last().phase()).isEqualTo(Replay.Phase.COMMITTING);
+    var stored = ReplayStatuses.in(status);
+    advance();
+    assertThat(group.commits).isOne();
+
+    replays = new PipelineReplays(stored);
+    run(AT_90);
+
+    assertThat(last().message()).contains("up to 180 records", "begins at offset 10 of in-0");
   }
 
   @Test
