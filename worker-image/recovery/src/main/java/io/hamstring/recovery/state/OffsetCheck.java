@@ -4,7 +4,10 @@ import io.hamstring.contract.FailureKind;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.ConsumerClient;
 import io.hamstring.recovery.client.KafkaCallException;
+import io.hamstring.recovery.client.OffsetSnapshot;
+import io.hamstring.recovery.client.Position;
 import io.hamstring.recovery.context.LoopContext;
+import io.hamstring.recovery.partition.ChangelogTail;
 import io.hamstring.recovery.partition.PartitionState;
 import java.time.Duration;
 import java.util.Objects;
@@ -21,8 +24,15 @@ final class OffsetCheck {
 
   private final PartitionState partition;
   private final LoopContext context;
+
+  /** The tail that the changelog was seen to lack; null while there is nothing to ask. */
+  private ChangelogTail truncated;
+
+  /** The committed offset of the store at that time. */
+  private Position own;
+
   private boolean isDue;
-  private KafkaCallException wentBack;
+  private OffsetSnapshot answer;
 
   OffsetCheck(PartitionState partition, LoopContext context) {
     this.partition = partition;
@@ -31,32 +41,39 @@ final class OffsetCheck {
 
   /** Asks once. Without an answer, the next check of the changelog finds the truncation again. */
   void request() {
+    truncated = partition.checkpoint.tail().orElse(null);
+    own = partition.offset.committed();
     isDue = true;
+    answer = null;
   }
 
   /**
    * @throws KafkaCallException if the worker has to give up its partitions
    */
   void advance(ConsumerClient consumer) {
-    if (wentBack != null) {
-      throw wentBack;
-    }
-    if (!isDue) {
+    if (truncated == null) {
       return;
     }
+    if (!truncated.equals(partition.checkpoint.tail().orElse(null))) {
+      // A write has shown whether the changelog was truncated.
+      truncated = null;
+    } else if (!Objects.equals(own, partition.offset.committed())) {
+      // The worker has just committed the store's offset.
+      confirm();
+    } else if (answer != null) {
+      found(answer.committed().get(partition.partition));
+    } else if (isDue) {
+      ask(consumer);
+    }
+  }
+
+  private void ask(ConsumerClient consumer) {
     isDue = false;
-    var name = partition.partition;
-    var own = partition.offset.committed();
-    var tail = partition.checkpoint.tail();
     context.request(
-        () -> consumer.readOffsets(Set.of(name), TIMEOUT),
+        () -> consumer.readOffsets(Set.of(partition.partition), TIMEOUT),
         (snapshot, failure) -> {
-          boolean isCurrent =
-              tail.isPresent()
-                  && tail.equals(partition.checkpoint.tail())
-                  && Objects.equals(own, partition.offset.committed());
-          if (failure == null && isCurrent && !snapshot.unstable().contains(name)) {
-            found(snapshot.committed().get(name));
+          if (failure == null && !snapshot.unstable().contains(partition.partition)) {
+            answer = snapshot;
           }
         });
   }
@@ -65,11 +82,14 @@ final class OffsetCheck {
     if (partition.offset.isAheadOf(inKafka)) {
       var detail =
           "the committed offset of %s went back from %d to %d, and so did its changelog; the worker joins its group again and continues there"
-              .formatted(
-                  partition.partition, partition.offset.stateOffset(), inKafka.position().offset());
-      wentBack = new KafkaCallException(FailureKind.MEMBERSHIP_LOST, detail, null);
-    } else {
-      partition.changelogTruncated();
+              .formatted(partition.partition, own.offset(), inKafka.position().offset());
+      throw new KafkaCallException(FailureKind.MEMBERSHIP_LOST, detail, null);
     }
+    confirm();
+  }
+
+  private void confirm() {
+    truncated = null;
+    partition.changelogTruncated();
   }
 }

@@ -58,6 +58,23 @@ class TruncatedChangelogTest extends StateScenario {
     assertThatNextWorkerHasTheStore();
   }
 
+  @Test
+  void workerFindsItWhileItsCommitsChangeNoState() {
+    var content = log().contentFrom(0);
+    scenario.kafka.commitLatency(Duration.ofSeconds(1));
+    scenario.kafka.whileWaiting(
+        () -> {
+          scenario.kafka.writeGap(FIRST);
+          worker.step();
+        });
+    scenario.kafka.writeGap(FIRST);
+    truncate();
+
+    scenario.runFor(CHECK.plusSeconds(5));
+
+    assertThat(log().contentFrom(0)).isEqualTo(content);
+  }
+
   /** An outage usually comes with the truncation, so the worker has left its group. */
   @Test
   void workerThatGetsItsPartitionBackFindsIt() {
