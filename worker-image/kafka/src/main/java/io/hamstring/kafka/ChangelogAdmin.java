@@ -243,7 +243,7 @@ final class ChangelogAdmin {
   }
 
   void close() {
-    admin.close(Duration.ZERO);
+    AdminClients.close(admin);
   }
 
   private Optional<TopicDescription> describe(String topic) {

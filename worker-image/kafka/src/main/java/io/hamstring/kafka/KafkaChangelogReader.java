@@ -159,7 +159,8 @@ final class KafkaChangelogReader implements ChangelogReader {
 
   /** Such a failure, even a wrong password, does not prove that the changelog cannot be used. */
   static KafkaCallException unanswered(Throwable failure) {
-    return new KafkaCallException(FailureKind.TRANSPORT_LOST, failure.getMessage(), failure);
+    var detail = KafkaErrorClassifier.brokenLibrary(failure).orElse(failure.getMessage());
+    return new KafkaCallException(FailureKind.TRANSPORT_LOST, detail, failure);
   }
 
   @Override

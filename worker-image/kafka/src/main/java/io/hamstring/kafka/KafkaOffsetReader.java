@@ -244,6 +244,6 @@ record KafkaOffsetReader(Admin admin, String group, List<String> topics) impleme
 
   @Override
   public void close() {
-    admin.close(Duration.ZERO);
+    AdminClients.close(admin);
   }
 }
