@@ -27,6 +27,20 @@ updates:
       # Its version 3 needs Jackson 3, and the worker has Jackson 2.
       - dependency-name: com.networknt:json-schema-validator
         update-types: [version-update:semver-major]
+  # Projects that users copy. They are no modules of the build, and a release sets their version of Hamstring.
+  - package-ecosystem: maven
+    directories: [/samples/java-library, /samples/java-stage, /samples/spring-boot, /operator/cli/src/package/templates/java, /.ci/checks]
+    schedule: {interval: weekly}
+    groups: {samples: {patterns: ["*"], update-types: [minor, patch]}}
+    ignore:
+      - dependency-name: "io.hamstring:*"
+      # Later versions do not run on JDK 17.
+      - dependency-name: com.puppycrawl.tools:checkstyle
+        update-types: [version-update:semver-major]
+  # The Dockerfiles for Java build on our own image.
+  - package-ecosystem: docker
+    directories: [/samples/sidecar, /operator/cli/src/package/templates/python]
+    schedule: {interval: weekly}
   - package-ecosystem: github-actions
     directory: /
     schedule: {interval: weekly}

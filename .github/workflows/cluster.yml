@@ -9,14 +9,14 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
         with: {distribution: temurin, java-version: 17, cache: maven}
       - run: ./mvnw -B -ntp -Pimage -DskipTests package
       # The runner has kind, kubectl and Helm.
       - run: kind create cluster --wait 3m
       - run: for image in */target/*-image.tar */*/target/*-image.tar; do kind load image-archive "$image"; done
       - run: samples/cluster-test.sh --patience 3
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v6
         if: failure()
         with: {name: logs, path: target/cluster-test}

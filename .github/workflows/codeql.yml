@@ -14,7 +14,7 @@ jobs:
     timeout-minutes: 45
     permissions: {actions: read, contents: read, security-events: write}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
       - uses: github/codeql-action/init@v4
         with: {languages: "${{ matrix.language }}", build-mode: none}
       - uses: github/codeql-action/analyze@v4

@@ -20,8 +20,8 @@ jobs:
     outputs:
       image: ${{ steps.pin.outputs.image }}
     steps:
-      - uses: actions/checkout@v4
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: actions/checkout@v5
+      - uses: mamba-org/setup-micromamba@v3
       - run: micromamba create -y -q -p "$PWD/target/tools" -c conda-forge --override-channels crane=0.21.1
       - id: pin
         run: |
@@ -39,16 +39,16 @@ jobs:
     runs-on: ${{ matrix.runner }}
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
         with: {distribution: temurin, java-version: 17, cache: maven}
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       - run: micromamba create -y -q -p "$PWD/target/tools" -c conda-forge --override-channels crane=0.21.1
       - run: sudo apt-get update && sudo apt-get install -y podman
       - run: .ci/release-images "$BASE_IMAGE"
         env:
           BASE_IMAGE: ${{ needs.base.outputs.image }}
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v6
         with:
           name: ${{ matrix.architecture }}
           # Keeps the folders, because README.md is their common parent.
@@ -64,11 +64,11 @@ jobs:
     timeout-minutes: 45
     permissions: {contents: write, packages: write, id-token: write}
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
         with: {distribution: temurin, java-version: 17, cache: maven, server-id: release, server-username: MAVEN_USERNAME, server-password: MAVEN_PASSWORD}
-      - uses: mamba-org/setup-micromamba@v2
-      - uses: actions/download-artifact@v4
+      - uses: mamba-org/setup-micromamba@v3
+      - uses: actions/download-artifact@v7
         with: {path: images}
       - run: .ci/tools
       - run: target/tools/bin/crane auth login "${REGISTRY%%/*}" --username "$USER" --password "$PASSWORD"
