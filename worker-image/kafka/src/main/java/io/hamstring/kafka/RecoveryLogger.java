@@ -2,12 +2,9 @@ package io.hamstring.kafka;
 
 import io.hamstring.contract.DurationFormat;
 import io.hamstring.contract.report.OffsetJump;
+import io.hamstring.kafka.runtime.StackLog;
 import io.hamstring.recovery.context.WorkerEvent;
 import io.hamstring.stage.Partition;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.Executor;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,19 +18,7 @@ public final class RecoveryLogger implements Consumer<WorkerEvent> {
 
   private static final Logger LOG = LoggerFactory.getLogger("io.hamstring.worker.recovery");
 
-  /**
-   * Logs the stacks of long calls off the loop thread, because such a call may wait for the log's
-   * own output. While one entry is blocked, only the latest further one is kept.
-   */
-  private final Executor stackLog =
-      new ThreadPoolExecutor(
-          0,
-          1,
-          1,
-          TimeUnit.SECONDS,
-          new ArrayBlockingQueue<>(1),
-          RecoveryLogger::logThread,
-          new ThreadPoolExecutor.DiscardOldestPolicy());
+  private final StackLog stackLog = new StackLog(LOG);
 
   @Override
   public void accept(WorkerEvent event) {
@@ -94,7 +79,7 @@ public final class RecoveryLogger implements Consumer<WorkerEvent> {
           cancelled.partition(),
           DurationFormat.format(cancelled.deadline()));
     } else if (event instanceof WorkerEvent.CallIsLong call) {
-      stackLog.execute(() -> logStack(call));
+      stackLog.add(call);
     } else if (event instanceof WorkerEvent.ResultLost lost) {
       LOG.error("{}", lost.message());
     } else if (event instanceof WorkerEvent.RoleChanged taken) {
@@ -107,17 +92,5 @@ public final class RecoveryLogger implements Consumer<WorkerEvent> {
           .addKeyValue("took", report.took())
           .log("recovery ended, {}", report.cause());
     }
-  }
-
-  private static void logStack(WorkerEvent.CallIsLong call) {
-    var stack = new Throwable("the call is still running here");
-    stack.setStackTrace(call.stack().toArray(StackTraceElement[]::new));
-    LOG.atWarn().setCause(stack).log("{}", call.description());
-  }
-
-  private static Thread logThread(Runnable task) {
-    var thread = new Thread(task, "hamstring-stack-log");
-    thread.setDaemon(true);
-    return thread;
   }
 }

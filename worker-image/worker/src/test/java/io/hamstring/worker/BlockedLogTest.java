@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.AppenderBase;
 import io.hamstring.kafka.RecoveryLogger;
 import io.hamstring.recovery.context.WorkerEvent;
@@ -45,9 +44,8 @@ class BlockedLogTest {
       }
       isWritable.complete(null);
 
-      assertThat(written.get().getFormattedMessage()).isEqualTo("it has run for {}");
-      assertThat(ThrowableProxyUtil.asString(written.get().getThrowableProxy()))
-          .contains("at org.example.Orders.print(Orders.java:7)");
+      assertThat(written.get().getFormattedMessage())
+          .isEqualTo("it has run for {}\n\tat org.example.Orders.print(Orders.java:7)");
     } finally {
       logger.detachAppender(output);
       logger.setLevel(level);

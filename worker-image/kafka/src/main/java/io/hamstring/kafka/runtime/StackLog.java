@@ -1,0 +1,44 @@
+package io.hamstring.kafka.runtime;
+
+import io.hamstring.recovery.context.WorkerEvent;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+
+/**
+ * Logs the stacks of long calls on a thread of its own, because such a call may block the log's
+ * output. While one entry waits for the output, only the latest further one is kept.
+ */
+public final class StackLog {
+
+  private final Logger log;
+  private final Executor writer =
+      new ThreadPoolExecutor(
+          0,
+          1,
+          1,
+          TimeUnit.SECONDS,
+          new ArrayBlockingQueue<>(1),
+          StackLog::newThread,
+          new ThreadPoolExecutor.DiscardOldestPolicy());
+
+  public StackLog(Logger log) {
+    this.log = log;
+  }
+
+  /** Returns at once. */
+  public void add(WorkerEvent.CallIsLong call) {
+    var frames =
+        call.stack().stream().map(frame -> "\n\tat " + frame).collect(Collectors.joining());
+    writer.execute(() -> log.warn("{}{}", call.description(), frames));
+  }
+
+  private static Thread newThread(Runnable task) {
+    var thread = new Thread(task, "hamstring-stack-log");
+    thread.setDaemon(true);
+    return thread;
+  }
+}
