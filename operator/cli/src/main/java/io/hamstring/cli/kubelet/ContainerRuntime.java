@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Runs one container: its process and its probes. Used only on the kubelet's thread, except {@link
@@ -27,7 +26,6 @@ final class ContainerRuntime {
 
   private static final Duration CONFIG_RETRY = Duration.ofSeconds(1);
   private static final int SIGNAL_BASE = 128;
-  private static final String HEAP_SHARE = "-XX:MaxRAMPercentage=";
 
   /** A process that ran this long is restarted without a long delay. */
   private static final Duration STABLE_AFTER = Duration.ofMinutes(1);
@@ -222,17 +220,13 @@ final class ContainerRuntime {
     return command;
   }
 
-  /** As in the image, the JVM sizes its heap by the memory limit, and the user's share wins. */
   private List<String> workerCommand(Map<String, String> variables) {
-    var command = new ArrayList<>(pod.settings.worker());
-    Optional.ofNullable(container.getResources())
-        .map(resources -> resources.getLimits().get("memory"))
-        .ifPresent(limit -> command.add(1, "-XX:MaxRAM=" + limit.getNumericalAmount().longValue()));
-    if (Stream.of("JDK_JAVA_OPTIONS", "JAVA_TOOL_OPTIONS")
-        .anyMatch(name -> variables.getOrDefault(name, "").contains(HEAP_SHARE))) {
-      command.removeIf(option -> option.startsWith(HEAP_SHARE));
-    }
-    return command;
+    var limit =
+        Optional.ofNullable(container.getResources())
+            .map(resources -> resources.getLimits().get("memory"))
+            .map(memory -> memory.getNumericalAmount().longValue());
+    return new WorkerHeap(Runtime.version().feature())
+        .applyTo(pod.settings.worker(), limit.orElse(null), variables);
   }
 
   private Map<String, String> environment(Map<String, String> variables) {

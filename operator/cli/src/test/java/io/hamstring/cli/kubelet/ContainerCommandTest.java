@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.Scanner;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ContainerCommandTest {
 
@@ -34,9 +36,31 @@ class ContainerCommandTest {
         .isEqualTo(1024);
   }
 
+  /** This Java stands in for the later one, because each Java has {@code -Xmx}. */
+  @ParameterizedTest
+  @CsvSource({
+    "'', 1352",
+    "-Xmx100m, 100",
+    "-XX:MaxHeapSize=100m, 100",
+    "-XX:MaxRAMPercentage=12.5, 256"
+  })
+  void aJavaWithoutMaxRamGetsTheSameHeap(String options, long mebibytes) throws IOException {
+    var variables = Map.of("JDK_JAVA_OPTIONS", options);
+    var command =
+        new WorkerHeap(26).applyTo(LocalCluster.workerCommand(List.of()), 2L << 30, variables);
+
+    assertThat(command).noneMatch(option -> option.startsWith("-XX:MaxRAM="));
+    assertThat(heapMebibytes(command, variables)).isEqualTo(mebibytes);
+  }
+
   private long heapMebibytes(String limit, Map<String, String> variables) throws IOException {
     var worker = "{name: worker, resources: {limits: {memory: %s}}}".formatted(limit);
-    var command = command(worker, LocalCluster.workerCommand(List.of()), variables);
+    return heapMebibytes(
+        command(worker, LocalCluster.workerCommand(List.of()), variables), variables);
+  }
+
+  private static long heapMebibytes(List<String> command, Map<String, String> variables)
+      throws IOException {
     command.addAll(command.indexOf("-cp"), List.of("-XX:+PrintFlagsFinal", "-version"));
     var java = new ProcessBuilder(command).redirectErrorStream(true);
     java.environment().clear();
