@@ -28,6 +28,10 @@ import java.time.Clock;
 /** Creates the processor of a stage from the worker's settings. */
 public record StageProcessorFactory(ClassLoader classLoader, Clock clock, Path secretsFolder) {
 
+  private static final String NEWER_JAVA =
+      "%1$s needs a newer Java than this worker's %2$d. Compile it with --release %2$d (in Maven,"
+          + " maven.compiler.release), or build the worker's image with a newer JDK. The error is";
+
   /**
    * Creates the stage's processor: a custom class, a sidecar, or the built-in processor of the
    * stage type.
@@ -142,6 +146,8 @@ public record StageProcessorFactory(ClassLoader classLoader, Clock clock, Path s
           className + " must be a public class with a public constructor without arguments");
     } catch (InvocationTargetException e) {
       throw failedClass(className + " failed in its constructor", e.getCause());
+    } catch (UnsupportedClassVersionError e) {
+      throw failedClass(NEWER_JAVA.formatted(className, Runtime.version().feature()), e);
     } catch (LinkageError e) {
       throw failedClass(className + " cannot be loaded", e);
     }

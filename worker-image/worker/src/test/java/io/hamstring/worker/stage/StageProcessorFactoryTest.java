@@ -20,10 +20,16 @@ import io.hamstring.stage.StateStore;
 import io.hamstring.stage.StatefulRecordProcessor;
 import io.hamstring.support.TestRecords;
 import io.hamstring.support.TestStageSettings;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -153,6 +159,24 @@ class StageProcessorFactoryTest {
         .first()
         .asString()
         .contains(why);
+  }
+
+  @Test
+  void aClassForANewerJavaIsReportedWithBothRemedies(@TempDir Path folder) throws Exception {
+    int release = Runtime.version().feature();
+    // The magic number, and the minor and major version of the next release.
+    var header = ByteBuffer.allocate(8).putInt(0xCAFEBABE).putInt(45 + release).array();
+    Files.write(folder.resolve("Orders.class"), header);
+    var settings = TestStageSettings.of(StageType.CUSTOM, "Orders", Map.of(), OUT);
+
+    try (var loader = new URLClassLoader(new URL[] {folder.toUri().toURL()})) {
+      var factory = new StageProcessorFactory(loader, TestStageSettings.CLOCK, folder);
+
+      assertThatThrownBy(() -> factory.create(settings))
+          .isInstanceOf(InvalidSettingsException.class)
+          .hasMessageContainingAll(
+              "Orders needs a newer Java", "--release " + release, "image with a newer JDK");
+    }
   }
 
   @Test
