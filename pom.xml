@@ -62,7 +62,7 @@
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
-    <bouncycastle.version>1.85</bouncycastle.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <cel.version>0.14.0</cel.version>
     <fabric8.version>7.9.0</fabric8.version>
     <!-- Not every Maven mirror has later versions, and this one works with the client above. -->
@@ -224,8 +224,7 @@
       <dependency>
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcprov-jdk18on</artifactId>
-        <!-- Only the provider has patch releases. -->
-        <version>${bouncycastle.version}.2</version>
+        <version>${bouncycastle.version}</version>
       </dependency>
       <dependency>
         <groupId>org.bouncycastle</groupId>
