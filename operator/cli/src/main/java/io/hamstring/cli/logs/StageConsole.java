@@ -2,6 +2,7 @@ package io.hamstring.cli.logs;
 
 import com.google.common.base.Ascii;
 import io.hamstring.contract.PrintableText;
+import io.hamstring.stage.CallGuard;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -11,9 +12,6 @@ import java.util.function.Consumer;
 
 /** Prints the lines and exceptions of one stage, within limits. Not thread-safe. */
 final class StageConsole {
-
-  /** Java and Python log this when a stage sends or changes its state after its call. */
-  static final String LOST_RESULT = "the stage has lost a result: ";
 
   private static final int MAX_LINES = 100;
   private static final int MAX_EXCEPTIONS = 20;
@@ -31,8 +29,9 @@ final class StageConsole {
   }
 
   void line(String text, Path log) {
-    if (lostResult == null && text.contains(LOST_RESULT)) {
-      lostResult = printable(text.substring(text.indexOf(LOST_RESULT)));
+    // sidecar.py begins its report with the same words.
+    if (lostResult == null && text.contains(CallGuard.MESSAGE_START)) {
+      lostResult = printable(text.substring(text.indexOf(CallGuard.MESSAGE_START)));
     }
     lines++;
     if (lines <= MAX_LINES) {
