@@ -2,6 +2,9 @@ package io.hamstring.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.operator.spec.SpecResolver;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.RecordProcessor;
 import io.hamstring.stage.StageTestDriver;
@@ -115,6 +118,26 @@ class DocumentedStagesTest {
     assertThat(pass(replay, replay.replayedRecord("orders", "ada", "13"), stage))
         .containsExactly(full(13, "new"));
     assertThat(stage.store().size()).as("ada, and the order of another customer").isEqualTo(2);
+  }
+
+  @Test
+  void thePipelineThatMergesIsValid() throws Exception {
+    var page = Files.readString(Path.of("../../operator/docs/state.md"));
+    var head =
+        """
+        metadata: {name: shop, namespace: shop}
+        spec:
+          kafka: {bootstrapServers: "kafka:9092"}
+        """;
+    var stages = page.split("```yaml\n", 2)[1].split("```", 2)[0];
+
+    var resolved =
+        SpecResolver.resolve(
+            new KubernetesSerialization()
+                .unmarshal(head + stages.indent(2), HamstringPipeline.class));
+
+    assertThat(resolved.problems()).isEmpty();
+    assertThat(resolved.pipeline().orElseThrow().stages()).hasSize(2);
   }
 
   @Test
