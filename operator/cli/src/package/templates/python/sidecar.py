@@ -633,8 +633,8 @@ def _refuse(constant: str) -> NoReturn:
 
 def _without_numpy(value: Any) -> Any:
     """Turns numpy's numbers, booleans and arrays into Python's. Not its times, which would become bare numbers."""
-    if _classes(value, "numpy") & {"generic", "ndarray"} and value.dtype.kind in "biufUO":
-        return (value.astype(float) if value.dtype.kind == "f" else value).tolist()  # Python has no longer float
+    if hasattr(value, "dtype") and _classes(value, "numpy") & {"generic", "ndarray"} and value.dtype.kind in "biufUO":
+        return (value.astype(float) if value.dtype.kind == "f" else value).tolist()  # tolist would keep a longdouble
     return value
 
 
@@ -747,7 +747,7 @@ def _header_list(headers: Headers) -> list[Header]:
 
 
 def _millis(given: int | datetime) -> int:
-    millis = given if type(given) is int else _without_numpy(given)
+    millis = _without_numpy(given)
     if isinstance(given, datetime) and given.utcoffset() is not None:
         millis = round(given.timestamp() * 1_000_000) // 1_000
     if type(millis) is not int or not 0 <= millis < 2**63:
