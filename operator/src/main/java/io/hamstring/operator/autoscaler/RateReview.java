@@ -6,9 +6,10 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Says when the autoscaler forgets a worker's rate, and tries fewer workers. Only a backlog shows
- * that rate, so the low rate of an incident would prevent its own correction. A failed try costs a
- * short backlog, so tries become rare. Its JSON is part of {@code status.memory}.
+ * Decides when the autoscaler forgets the measured rate of a worker and tries fewer workers. Only a
+ * backlog shows that rate, so a low rate from an incident would otherwise never be corrected. A
+ * failed try causes a short backlog, so the pauses between tries grow. Its JSON is part of {@code
+ * status.memory}.
  *
  * @param usualRate the best rate that a worker has shown, or 0
  * @param tries how often the rate was forgotten since it was last usual
@@ -21,11 +22,15 @@ public record RateReview(double usualRate, int tries, Instant triedAt, long call
   static final RateReview NONE = new RateReview(0, 0, null, 0);
 
   /**
-   * Below this share of the usual rate, an incident is more likely than an error of measurement.
+   * The share of the usual rate below which a rate counts as slow. Below it, an incident is more
+   * likely than an error of measurement.
    */
   private static final double SLOW = 0.8;
 
-  /** After each number of tries, in units of the patience: none, 20 minutes, three hours, a day. */
+  /**
+   * The pause after each number of tries, in multiples of the autoscaler's scale-down delay. By
+   * default, these are no pause, 20 minutes, three hours and a day.
+   */
   private static final List<Integer> PAUSES = List.of(0, 4, 36, 288);
 
   private static final int DAILY = PAUSES.size() - 1;
@@ -42,7 +47,9 @@ public record RateReview(double usualRate, int tries, Instant triedAt, long call
   }
 
   /**
-   * Only an incident keeps the usual rate. A low rate that has lasted through all tries is none.
+   * The review after the autoscaler has forgotten this rate. It keeps the usual rate only during an
+   * incident. A rate that stays slow through all tries is no incident, unless calls have become
+   * quicker.
    */
   RateReview forgetting(double rate, Duration callTime) {
     boolean isIncident = isSlow(rate) && (tries < DAILY || areQuicker(callTime));
@@ -58,7 +65,7 @@ public record RateReview(double usualRate, int tries, Instant triedAt, long call
     return triedAt != null && now.isBefore(triedAt.plus(time));
   }
 
-  /** The stage has no backlog, and each worker can process at least this rate. */
+  /** The review after each worker has shown at least this rate while the stage had no backlog. */
   RateReview shown(double rate, boolean isAtMinimum) {
     boolean isOver = isAtMinimum || !isSlow(rate);
     return new RateReview(Math.max(usualRate, rate), isOver ? 0 : tries, triedAt, callMillis);

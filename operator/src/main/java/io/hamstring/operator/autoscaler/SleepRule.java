@@ -35,7 +35,10 @@ public record SleepRule(
   private static final Duration MAX_UNKNOWN_LAG = Duration.ofMinutes(1);
   private static final Duration MAX_SLEEP = Duration.ofDays(1);
 
-  /** After this time, a stage that wakes is like any other one that lacks its worker. */
+  /**
+   * The longest time for which a stage counts as waking. After that, it is treated like any other
+   * stage that lacks a worker.
+   */
   private static final Duration MAX_WAKE_TIME = Duration.ofMinutes(1);
 
   private static final String NEEDS_WORKER =
@@ -139,7 +142,10 @@ public record SleepRule(
     return offsets.committed().isKnown() && offsets.logEnd().isKnown();
   }
 
-  /** The stage's name shortens the time by up to a quarter, so that a fleet wakes gradually. */
+  /**
+   * When a sleeping stage must wake to commit its offsets again. A hash of the stage's name
+   * shortens the sleep by up to a quarter, so that many stages do not wake at once.
+   */
   private Instant endOfSleep(Instant since) {
     var longest =
         latest

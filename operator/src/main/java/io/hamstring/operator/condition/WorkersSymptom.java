@@ -10,7 +10,9 @@ import java.time.Instant;
 /** The rule of the condition {@code WorkersNotReady}. */
 public final class WorkersSymptom {
 
-  /** A pod has this long to start without an error, such as to get a node or pull its image. */
+  /**
+   * How long a pod without an error may take to start, for example to get a node or pull its image.
+   */
   private static final Duration MAX_START_TIME = Duration.ofMinutes(3);
 
   private WorkersSymptom() {}

@@ -15,10 +15,16 @@ import java.util.Set;
  */
 public final class OwnPods {
 
-  /** A poll lists an open transaction only after some seconds, and may itself be late. */
+  /**
+   * How long an unused pod is still remembered. A poll lists an open transaction only after some
+   * seconds, and may itself be late.
+   */
   private static final Duration RETENTION = Duration.ofMinutes(2);
 
-  /** Limits the size of the status while the operator cannot read the consumer group. */
+  /**
+   * The most deleted pods that are stored while the operator cannot read the consumer group. This
+   * limits the size of the status.
+   */
   static final int MAX_DELETED = 100;
 
   // Pods that exist or that Kafka may list, in the order in which they were first seen.
@@ -41,7 +47,10 @@ public final class OwnPods {
     return names;
   }
 
-  /** Adds new pods and forgets those without a trace. Returns what the next operator must know. */
+  /**
+   * Adds new pods, and in time forgets deleted ones that Kafka no longer lists. Returns the pods to
+   * store for the next operator.
+   */
   public Set<String> onPolled(StageSnapshot snapshot) {
     var inKafka = snapshot.podsInKafka();
     inUse.addAll(snapshot.pods().keySet());

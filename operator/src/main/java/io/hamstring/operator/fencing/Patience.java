@@ -12,33 +12,43 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * How long each worker of a stage may be unresponsive. That is {@code unresponsiveAfter}, but twice
- * as long until a report shows that it has started, and twice as long as it was recently
- * unresponsive before it came back. An absence that no patience would have outlasted, such as that
- * of a lost node, earns none.
+ * Decides how long each worker of a stage may be unresponsive before it is fenced. The timeout is
+ * {@code unresponsiveAfter}, and twice that until a report shows that the worker has started. A
+ * worker that recently came back gets at least twice the time for which it was unresponsive, up to
+ * a maximum. An absence beyond that maximum, such as that of a lost node, does not extend the
+ * timeout.
  */
 final class Patience {
 
   private static final int MAX_FACTOR = 4;
   private static final Duration MEMORY = Duration.ofMinutes(10);
 
-  /** Until its first commit, a new worker loads classes and state, and needs the most CPU time. */
+  /**
+   * How long a new worker without a commit counts as starting. In this time it loads classes and
+   * state, and needs the most CPU time.
+   */
   private static final Duration START_TIME = Duration.ofMinutes(1);
 
-  /** Longer than any patience. */
+  /**
+   * The absence that is recorded for a worker that commits without answering. It exceeds every
+   * timeout.
+   */
   private static final Duration ENDLESS = Duration.ofDays(1);
 
   private record Absence(Duration length, Instant at) {}
 
   private final Map<String, Absence> longestAbsences = new HashMap<>();
 
-  /** The first poll that each pod has missed since its last answer. */
+  /** The time of the first poll that each pod has missed since its last answer. */
   private final Map<String, Instant> awaySince = new HashMap<>();
 
-  /** Pods whose silence proves nothing until they have answered again. */
+  /** The pods that only Kafka's session timeout may remove, until they answer again. */
   private final Set<String> leftToKafka = new HashSet<>();
 
-  /** A worker that commits without answering is cut off only from the operator. */
+  /**
+   * Records for how long the worker of an ended suspicion was unresponsive. A worker that has
+   * committed meanwhile is cut off only from the operator, so it is left to Kafka.
+   */
   void remember(Suspicion ended) {
     if (ended.hasCommitted()) {
       leftToKafka.add(ended.pod());
@@ -48,7 +58,10 @@ final class Patience {
         ended.pod(), absence, (old, now) -> old.length().compareTo(now.length()) > 0 ? old : now);
   }
 
-  /** If the worker is a member again without having answered, it was not frozen. */
+  /**
+   * Prevents another fencing of this pod until it answers. If its worker joins the group again
+   * without answering, it was not frozen.
+   */
   void onFenced(String pod) {
     leftToKafka.add(pod);
   }
@@ -106,8 +119,8 @@ final class Patience {
   }
 
   /**
-   * How long its records may wait without a commit, which includes the time for long batches. Its
-   * own report may be older than those, so the batches of all workers count.
+   * How long the worker's records may wait without a commit, including the time for long batches.
+   * The batch times of all workers count, because its own report may be outdated.
    */
   Duration forCommit(StageSnapshot snapshot, Suspicion suspicion) {
     var batch =

@@ -23,7 +23,7 @@ public final class Suspicion {
   /** The pause between two checks. A worker has had as long to answer before the first one. */
   public static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
-  /** After a failure of the brokers, workers come back one after another within this time. */
+  /** The time within which all workers come back after a failure of the brokers. */
   private static final Duration RECOVERY_TIME = Duration.ofMinutes(1);
 
   private static final Duration RECENT_COMMIT = Duration.ofSeconds(5);
@@ -51,7 +51,10 @@ public final class Suspicion {
     return cause == FailureKind.TRANSPORT_LOST || cause == FailureKind.COMMIT_IN_DOUBT;
   }
 
-  /** The same, or it has had no answer for a while, which a rebalance can also cause. */
+  /**
+   * Whether the worker reports that it has lost Kafka, or that no broker has answered for a while.
+   * A rebalance can also cause the latter.
+   */
   static boolean missesKafka(WorkerReport report) {
     return reportsLostKafka(report)
         || report.diagnostics().problem(WorkerProblem.Kind.NO_BROKER_ANSWERS).isPresent();
@@ -78,7 +81,10 @@ public final class Suspicion {
         && worker.recoveries().stream().allMatch(recovery -> recovery.at().isBefore(calmSince));
   }
 
-  /** No other worker or no broker has answered, so a missing commit proves nothing. */
+  /**
+   * Adds a check that no other worker or no broker has answered. The wait for a commit starts
+   * again, because a missing commit proves nothing then.
+   */
   void onInconclusiveCheck() {
     age = age.plus(CHECK_INTERVAL);
     waitingSince.clear();

@@ -14,12 +14,15 @@ final class FailureRate {
 
   private static final long RAREST = 100_000_000;
 
-  /** "None" needs this many good records, or this many times the records of the known rate. */
+  /**
+   * How many good records in a row set the rate to 0. If a rate is known, this number is multiplied
+   * by it.
+   */
   private static final long EVIDENCE_FOR_NONE = 100;
 
   private FailureRate() {}
 
-  /** Rounded down to a power of ten. */
+  /** The number of records for each one that was given up, rounded down to a power of ten. */
   static long of(long records, long givenUp) {
     long exact = Math.max(1, records / givenUp);
     return Math.min(RAREST, (long) Math.pow(10, Math.floor(Math.log10(exact))));
@@ -45,7 +48,10 @@ final class FailureRate {
     return rate;
   }
 
-  /** A share close to a power of ten must not change the ConfigMap with each poll. */
+  /**
+   * Whether a measured rate is close enough to the stored one to keep that. Otherwise a rate near a
+   * power of ten would change the ConfigMap with each poll.
+   */
   private static boolean isNear(long rounded, long exact) {
     return exact >= rounded / 2 && exact < rounded * 20;
   }

@@ -98,7 +98,10 @@ final class MemoryUpdate {
             trial.rolledBackAt()));
   }
 
-  /** A pod that waits for a node or an image says nothing about its version. */
+  /**
+   * Since when the proven version has had a failing pod and no ready one; null if it is not broken.
+   * A pod that only waits for a node or an image says nothing about its version.
+   */
   private static Instant brokenSince(Situation situation) {
     var live = situation.live();
     var proven = situation.memory().proven();
@@ -114,7 +117,10 @@ final class MemoryUpdate {
     return since == null && live.isKafkaReachable() ? situation.now() : since;
   }
 
-  /** A node pool may be gone for good, and then only another version helps. */
+  /**
+   * Whether the pod only waits, for example for a node or an image. The wait for a node has a time
+   * limit: a node pool may be gone permanently, and then only another version helps.
+   */
   private static boolean isOnlyWaiting(StartProblem problem, Situation situation) {
     return problem.kind() == StartProblem.Kind.NO_NODE
         ? !situation.hasLasted(problem.since(), situation.limits().start())
@@ -153,7 +159,10 @@ final class MemoryUpdate {
         : current.map(memory::with).orElse(memory);
   }
 
-  /** If a version has been ready, a lost node or an outage of Kafka is not its fault. */
+  /**
+   * The failure that the wanted version shows now, if the Deployment has that version. Once it has
+   * been ready, a lost node or an outage of Kafka does not count against it.
+   */
   private static Optional<Failure> currentFailure(Situation situation) {
     var version = situation.wanted();
     var live = situation.live();
@@ -177,7 +186,10 @@ final class MemoryUpdate {
                 .map(problem -> new Failure(version, kindOf(problem), change, problem.reason())));
   }
 
-  /** A record may be what ends the process. */
+  /**
+   * The kind of failure that a start problem causes. A crash counts as a failure at records,
+   * because a record may be what ends the process.
+   */
   private static Failure.Kind kindOf(StartProblem problem) {
     return switch (problem.kind()) {
       case CRASHING -> Failure.Kind.RECORDS;

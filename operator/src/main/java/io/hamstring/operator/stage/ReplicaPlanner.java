@@ -36,8 +36,9 @@ final class ReplicaPlanner {
   }
 
   /**
-   * A renamed stage takes over its former number. A new stage, and an edit that may have added
-   * standby workers, get the pods for one active worker and for those.
+   * The number of pods for a stage that something else scales. A renamed stage takes over its
+   * former number. A new or edited stage gets at least one active worker and its standby workers,
+   * but an edit leaves 0 unchanged.
    */
   private static int setByOthers(StageRequest request, LiveStage live) {
     int least = 1 + request.standby();

@@ -35,7 +35,10 @@ final class RolloutMessages {
         : "undo or correct the change, or " + trust;
   }
 
-  /** A version that needs the place of a working pod is not tried again by itself. */
+  /**
+   * The advice on how to try the failed version again; empty if none is needed. The operator does
+   * not retry a version that needs the place of a working pod.
+   */
   private static String retry(Situation situation, Failure failure) {
     return situation.memory().state() == VersionState.ROLLED_BACK && situation.stopsFirst()
         ? ", or try it again with the annotation %s=%s@%s"

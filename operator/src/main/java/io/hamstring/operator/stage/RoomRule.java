@@ -4,13 +4,19 @@ import io.hamstring.operator.stage.StageMemory.Failure;
 import io.hamstring.operator.telemetry.StagePod;
 import io.hamstring.operator.telemetry.StartProblem;
 
-/** Decides whether pods may stop so that those of the Deployment's version get room. */
+/**
+ * Decides how many old pods may stop before their replacements start, when the cluster has no room
+ * for an additional pod.
+ */
 final class RoomRule {
 
   enum MayStop {
     NONE,
     ONE,
-    /** If the stage has more replicas than room, Kubernetes would stop one that never ran. */
+    /**
+     * All old pods may stop. With more replicas than room, a limit of one would let Kubernetes stop
+     * only a pod that never ran.
+     */
     ALL
   }
 
@@ -38,7 +44,10 @@ final class RoomRule {
     return isHeldByIdlePods ? MayStop.ALL : MayStop.ONE;
   }
 
-  /** The only working pod is never stopped for a version that has not been tried. */
+  /**
+   * Whether an old pod may stop to make room for the wanted version. The only working pod never
+   * stops for a version that has not been tried.
+   */
   private static boolean mayStopForWanted(Situation situation) {
     var live = situation.live();
     long ready = live.pods().stream().filter(StagePod::isReady).count();
@@ -55,7 +64,10 @@ final class RoomRule {
         && problem.filter(RoomRule::isLackOfRoom).isPresent();
   }
 
-  /** Workers that have committed nothing lately do not keep the proven version waiting. */
+  /**
+   * Whether a pod may stop to make room for the proven version during a rollback. The rollback does
+   * not wait for workers that have committed nothing lately.
+   */
   private static boolean mayStopForReturn(Situation situation) {
     var isIdle = areOthersIdle(situation, situation.memory().proven());
     return situation.returnsBesideWorkers()
@@ -72,7 +84,10 @@ final class RoomRule {
             || situation.live().podsOf(memory.proven()).findAny().isEmpty());
   }
 
-  /** Without Kafka, good workers look idle too. */
+  /**
+   * Whether no pod of another version has committed lately. It is false while Kafka is unreachable,
+   * because healthy workers then look idle too.
+   */
   private static boolean areOthersIdle(Situation situation, String version) {
     var lately = situation.now().minus(situation.limits().broken());
     return situation.live().isKafkaReachable()

@@ -54,7 +54,10 @@ record Situation(
     return !memory.trial().version().equals(wanted());
   }
 
-  /** Only a rollout that replaces working pods, and that nobody waits for, needs its turn. */
+  /**
+   * Whether the rollout of the wanted version may start now. It waits for its turn only if it
+   * replaces working pods and no user waits for it.
+   */
   boolean mayStart() {
     if (live.version().equals(wanted())) {
       return true;

@@ -30,7 +30,7 @@ public record StageMemory(
 
   private static final int MAX_FAILURES = 3;
 
-  /** A memory that somebody has damaged cannot be read. */
+  /** Rejects inconsistent values, so that a damaged ConfigMap entry is not used. */
   public StageMemory {
     Objects.requireNonNull(state, "state");
     if ((trial == null) != (state == VersionState.FIRST || state == VersionState.PROVEN)) {
@@ -40,6 +40,8 @@ public record StageMemory(
   }
 
   /**
+   * A version that is not proven yet, and what is known about its trial.
+   *
    * @param version the one that the spec has
    * @param hasStarted whether one of its pods has been ready
    * @param hasWrittenState whether the stage's state comes from a version that is not proven
@@ -67,7 +69,10 @@ public record StageMemory(
       return new Trial(version, false, false, false, baseline, null, null);
     }
 
-    /** What is known about the proven version and the state stays true. */
+    /**
+     * The trial of another version. It keeps what is known about the proven version and the stage's
+     * state.
+     */
     Trial forVersion(String other) {
       return new Trial(other, false, hasWrittenState, isOutdated, baseline, brokenSince, null);
     }
@@ -79,22 +84,29 @@ public record StageMemory(
   }
 
   /**
+   * Why a version has failed.
+   *
    * @param change what the version changes, in words
    */
   public record Failure(String version, Kind kind, String change, String reason) {
 
-    /** The kinds differ in what ends the failure. */
+    /** The kinds of failure, which differ in what ends them. */
     public enum Kind {
-      /** It ends when a pod is ready. */
+      /** The pods do not start. This ends when a pod is ready. */
       START,
-      /** It ends when a pod is ready, or an old one is stopped for it. */
+      /**
+       * The cluster has no room for a new pod. This ends when a pod is ready, or an old one is
+       * stopped for it.
+       */
       NO_ROOM,
-      /** Only proof ends it. */
+      /** The workers fail at records or crash. This ends only when the version is proven. */
       RECORDS
     }
   }
 
   /**
+   * A rollout that stops an old worker first to make room for this version.
+   *
    * @param isRequested whether an annotation asks for it
    */
   public record Room(String version, boolean isRequested, Instant since) {}
@@ -163,8 +175,8 @@ public record StageMemory(
   }
 
   /**
-   * Of what was known about the version before, only its failure rate stays until records change
-   * it.
+   * The memory with this version as the proven one. Of the former proven version, it keeps only the
+   * failure rate, until new records change that.
    */
   StageMemory withProofOf(String version) {
     var others = withoutFailureOf(version).failures;

@@ -55,7 +55,10 @@ public final class StagePlanner {
     return sleeps(request, live, awake) ? awake.asleep(ReplicaPlanner.stop(request, live)) : awake;
   }
 
-  /** If an upgrade or a Secret changes the version of a sleeping stage, its trial waits. */
+  /**
+   * Whether the stage sleeps. If an upgrade or a Secret changes the version of a sleeping stage,
+   * the trial waits until the stage wakes.
+   */
   private static boolean sleeps(StageRequest request, LiveStage live, StagePlan awake) {
     var isAsleep = live.deployment().isPresent() && live.replicas() == 0;
     return request.asksForSleep()
@@ -78,7 +81,10 @@ public final class StagePlanner {
         forWorkers());
   }
 
-  /** A rollout can also get stuck although its version has started or is proven. */
+  /**
+   * Why the rollout has failed; empty if it has not. A rollout can also get stuck although its
+   * version has started or is proven.
+   */
   private Optional<Failure> failure() {
     if (memory.state() == VersionState.FAILED || memory.state() == VersionState.ROLLED_BACK) {
       return situation.failure();
@@ -141,7 +147,10 @@ public final class StagePlanner {
     return new Status(isOnTrial ? StagePhase.ON_TRIAL : StagePhase.RUNNING, waiting);
   }
 
-  /** A halt ends only with evidence, and without Kafka there is none. */
+  /**
+   * Why the rollout is halted; empty if it is not. While Kafka is unreachable, an existing halt
+   * stays, because nothing can show that it is over.
+   */
   private Optional<String> haltReason() {
     if (!isReplacingPods() || live.podsOf(live.version()).findAny().isEmpty()) {
       return Optional.empty();
@@ -170,7 +179,10 @@ public final class StagePlanner {
     return isReturning ? Strategy.START_ALL : Strategy.START_FIRST;
   }
 
-  /** It lasts until Kubernetes has created a pod for the new group. */
+  /**
+   * Whether the stage is moving to another consumer group. This lasts until Kubernetes has created
+   * a pod for the new group.
+   */
   private boolean isChangingGroup() {
     return situation.replicas() > 0
         && live.deployment()
@@ -190,7 +202,10 @@ public final class StagePlanner {
     return memory.state() == VersionState.ROLLED_BACK && memory.predecessor() != null;
   }
 
-  /** The failed pods would take partitions and room from it. */
+  /**
+   * Whether the stage stops its pods during a rollback to its predecessor. The failed pods would
+   * take partitions and room from the predecessor.
+   */
   private boolean isStoppedForPredecessor() {
     return returnsToPredecessor()
         && (live.readyPodsOf(memory.proven()) > 0
@@ -198,7 +213,10 @@ public final class StagePlanner {
             || situation.stopsFirst());
   }
 
-  /** A predecessor has its own Deployment, so the operator ends its pods instead of Kubernetes. */
+  /**
+   * The number of pods for the predecessor of a renamed stage. It has its own Deployment, so the
+   * operator has to scale it down during the rollout.
+   */
   private int predecessorReplicas() {
     int wanted = situation.replicas();
     if (returnsToPredecessor()) {

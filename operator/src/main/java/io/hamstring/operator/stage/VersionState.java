@@ -7,12 +7,15 @@ public enum VersionState {
   /** No worker of the stage has ever been ready, so there is nothing to protect. */
   FIRST,
   PROVEN,
-  /** The Deployment does not have it yet. */
+  /** The version waits for its rollout, so the Deployment does not have it yet. */
   QUEUED,
   ON_TRIAL,
-  /** The Deployment still has it, and its workers try again from time to time. */
+  /**
+   * The version has failed. The Deployment still has it, and its workers try again from time to
+   * time.
+   */
   FAILED,
-  /** It has failed, and the Deployment has the proven version again. */
+  /** The version has failed, and the Deployment has the proven version again. */
   ROLLED_BACK;
 
   /** Its name in the status, which stays stable. */

@@ -26,7 +26,7 @@ final class VersionTransitions {
 
   private static final Set<VersionState> UNPROVEN = Set.of(QUEUED, ON_TRIAL, FAILED, ROLLED_BACK);
 
-  /** The first row that matches applies. */
+  /** All transitions. The first row that matches applies. */
   private static final List<Transition> TABLE =
       List.of(
           new Transition(Set.of(FIRST), situation -> situation.live().hasReadyPods(), PROVEN),

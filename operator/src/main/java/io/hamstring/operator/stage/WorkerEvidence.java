@@ -26,12 +26,15 @@ record WorkerEvidence(LiveStage live, String version) {
 
   private static final int MAX_DETAIL = 300;
 
-  /** For workers of earlier releases: how long they are ready after an output, or without one. */
+  /**
+   * How long a worker of an earlier release must be ready to prove its version: with output
+   * records, and without.
+   */
   private static final Duration AFTER_OUTPUT = Duration.ofSeconds(10);
 
   private static final Duration WITHOUT_OUTPUT = Duration.ofSeconds(60);
 
-  /** Batch times are rounded down to this, so that the ConfigMap rarely changes. */
+  /** The step to which batch times are rounded down, so that the ConfigMap rarely changes. */
   private static final int BATCH_SECONDS_STEP = 10;
 
   /** How a worker has failed. */
@@ -46,7 +49,10 @@ record WorkerEvidence(LiveStage live, String version) {
         .anyMatch(pod -> pod.report().filter(report -> proves(pod, report, now)).isPresent());
   }
 
-  /** Workers of earlier releases do not report a trial, so the operator applies the rule itself. */
+  /**
+   * Whether this report proves the version. Workers of earlier releases do not report a trial, so
+   * the operator applies the rule to their counters.
+   */
   private static boolean proves(StagePod pod, WorkerReport report, Instant now) {
     var trial = report.diagnostics().trial();
     if (trial != null) {
@@ -62,7 +68,7 @@ record WorkerEvidence(LiveStage live, String version) {
         && pod.readySince().filter(since -> !now.isBefore(since.plus(period))).isPresent();
   }
 
-  /** A failure at records comes first. */
+  /** A failure that a worker of this version reports. A failure at records takes precedence. */
   Optional<WorkerFailure> failure() {
     return live.podsOf(version)
         .flatMap(pod -> pod.report().flatMap(report -> failureIn(pod, report)).stream())
@@ -115,8 +121,10 @@ record WorkerEvidence(LiveStage live, String version) {
   }
 
   /**
-   * An old worker no longer reports a partition that a new one has taken, so nothing is dropped.
-   * One that has started with other Secrets is on trial itself, and says nothing about a record.
+   * Adds the blocked records, failure rate and batch time of this version to the baseline of a
+   * trial. Earlier blocked records stay, because an old worker no longer reports a partition that a
+   * new one has taken. A worker that has started with other Secrets is on trial itself, so its
+   * blocked records do not count.
    */
   Baseline extend(Baseline before, String onTrial) {
     var blocked = new TreeSet<>(before.blocked());
@@ -152,8 +160,9 @@ record WorkerEvidence(LiveStage live, String version) {
   }
 
   /**
-   * A limit that was raised too little moves the proven version's block along a series of bad
-   * records. Its own workers may be gone by then, so they cannot report the new place.
+   * Moves the blocked record of a partition forward to where an earlier trial has reached its
+   * failure limit. That happens in a series of bad records if the limit was raised too little. The
+   * proven version's workers may be gone by then, so they cannot report the new offset.
    */
   private static void moveBlock(Set<String> blocked, PartitionReport limited) {
     var id = RolloutState.recordId(limited).orElseThrow();

@@ -12,10 +12,12 @@ import java.util.List;
  */
 final class AbortRules {
 
-  /** Fewer aborted transactions are normal. */
+  /** The fewest aborted transactions that raise the symptom. Fewer are normal. */
   private static final int MIN_ABORTS = 3;
 
-  /** A stage keeps up if it commits records at most this long after they arrived. */
+  /**
+   * The longest time from the arrival of records to their commit with which a stage still keeps up.
+   */
   private static final Duration MAX_DELAY = Duration.ofMinutes(1);
 
   private AbortRules() {}
@@ -78,7 +80,8 @@ final class AbortRules {
   }
 
   /**
-   * The stage has been behind for a tenth of the window, still aborts, and its lag is at a high.
+   * Whether the stage has been behind for a tenth of the window, still aborts, and has its highest
+   * lag since it fell behind.
    */
   private static boolean isFallingBehind(
       StageEvidence evidence, List<StageSample> behind, Duration window) {

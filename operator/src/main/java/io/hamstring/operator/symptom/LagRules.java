@@ -12,13 +12,16 @@ import java.util.stream.Stream;
 /** The symptom of a stage that processes its records more slowly than they arrive. */
 final class LagRules {
 
-  /** The last fifth of the window shows whether a backlog has begun to drain. */
+  /**
+   * The divisor for the recent part of the window: its last fifth shows whether a backlog has begun
+   * to drain.
+   */
   private static final int RECENT_PART = 5;
 
-  /** A partition is hot if it gets this many times the average of the others. */
+  /** How many times the average traffic of the other partitions a hot partition exceeds. */
   private static final int HOT_FACTOR = 3;
 
-  /** From this share of its rate limit on, the limit is what holds a stage back. */
+  /** The share of its rate limit from which a worker counts as rate-limited. */
   private static final double NEAR_LIMIT = 0.8;
 
   private final StageEvidence evidence;
@@ -59,7 +62,10 @@ final class LagRules {
         : alert(waiting, backlog.flow(recently).hasLagShrunk());
   }
 
-  /** A backlog can arrive early in the window and drain since, so its later parts count too. */
+  /**
+   * Whether records have waited in the partition for the whole window, and its lag does not shrink.
+   * The later parts of the window count too, because a backlog can arrive early and drain since.
+   */
   private boolean isBehind(Partition partition) {
     return hasWaited(partition, window)
         && Stream.of(window, window.dividedBy(2), recently)

@@ -50,7 +50,10 @@ final class OffsetRules {
                 StageEvidence.listed(vanished)));
   }
 
-  /** A new worker cannot know that its partition had an offset before, but the operator can. */
+  /**
+   * Whether the partition had a committed offset before this jump. A new worker cannot know that,
+   * but the operator can.
+   */
   private static boolean hadOffset(StageEvidence evidence, OffsetJump jump) {
     var known = evidence.window().offsets().known().get(partitionOf(jump));
     return switch (jump.kind()) {
@@ -61,7 +64,10 @@ final class OffsetRules {
     };
   }
 
-  /** For a new group on somebody else's topic, this is normal. */
+  /**
+   * The alert for records of another stage that Kafka deleted before this stage first read them.
+   * Other topics do not count, because that is normal for a new group there.
+   */
   static Optional<ObservedCondition> deletedBeforeFirstRead(StageEvidence evidence) {
     var jumps =
         recentJumps(evidence)
@@ -71,7 +77,10 @@ final class OffsetRules {
     return deleted(evidence, jumps.stream().mapToLong(OffsetJump::to).sum(), listed(jumps));
   }
 
-  /** Without workers, only the operator can see that a log begins after the committed offset. */
+  /**
+   * The alert for unread records that Kafka deleted while the stage had no workers. Only the
+   * operator can then see that a log begins after the committed offset.
+   */
   static Optional<ObservedCondition> deletedWhileStopped(StageEvidence evidence) {
     var gaps = new TreeMap<Partition, Long>();
     evidence

@@ -68,7 +68,10 @@ record ProblemEnds(StageEvidence evidence) {
         && WriteFailures.of(report).isEmpty();
   }
 
-  /** Members and transactions are suspect only when polls have shown them for a while. */
+  /**
+   * Whether polls have shown the consumer group for long enough to find this problem again. The
+   * rules report a member or transaction only after they have seen it for a while.
+   */
   private boolean hasWatchedKafka(ObservedCondition active) {
     var thresholds = evidence.thresholds();
     var time =
@@ -100,14 +103,20 @@ record ProblemEnds(StageEvidence evidence) {
     return !hasPassed(record) && !isReportedAgain(record);
   }
 
-  /** Then the rules have the newer cause. */
+  /**
+   * Whether a worker again reports a waiting record in this partition. The rules then have the
+   * newer cause.
+   */
   private boolean isReportedAgain(WaitingRecord record) {
     return Stream.of(SymptomType.POISON_RECORDS, SymptomType.DEAD_LETTER_UNAVAILABLE)
         .flatMap(type -> evidence.partitionsWaitingFor(type).stream())
         .anyMatch(record::isIn);
   }
 
-  /** A record has also passed if the log or the stage's inputs no longer have it. */
+  /**
+   * Whether the stage has committed past the record, or the log or the stage's inputs no longer
+   * have it.
+   */
   private boolean hasPassed(WaitingRecord record) {
     if (evidence
         .ownedPartitions()

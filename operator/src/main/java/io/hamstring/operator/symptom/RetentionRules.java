@@ -27,7 +27,10 @@ final class RetentionRules {
     return oldInput(evidence).or(() -> oldOutput(evidence)).or(() -> unusedOffsets(evidence));
   }
 
-  /** Warns at half of the time, because Kafka may count from the last commit, which was earlier. */
+  /**
+   * The alert for offsets that expire soon because the stage has no workers. It comes at half of
+   * the retention time, because Kafka may count from the last commit, which was earlier.
+   */
   private static Optional<ObservedCondition> unusedOffsets(StageEvidence evidence) {
     var history = evidence.window().offsets();
     var stated = evidence.latest().retention().offsets();

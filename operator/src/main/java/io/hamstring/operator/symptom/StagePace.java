@@ -19,7 +19,10 @@ public record StagePace(Duration batchTimeout, int maxRecordsPerSecond, boolean 
 
   public static final StagePace UNLIMITED = new StagePace(Duration.ZERO, 0, false);
 
-  /** The operator does not know a timeout that only the stage's code sets. */
+  /**
+   * Reads these values from a worker's settings. They lack a batch timeout that only the stage's
+   * code sets.
+   */
   public static StagePace of(WorkerSettings settings) {
     var stage = settings.stage();
     var timeout = settings.effectiveBatchLimits(BatchLimits.NONE).timeout();

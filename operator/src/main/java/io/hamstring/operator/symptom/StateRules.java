@@ -101,7 +101,10 @@ final class StateRules {
                 StageEvidence.listed(topics)));
   }
 
-  /** The workers may be allowed to read settings that the operator may not. */
+  /**
+   * The alert for unsafe settings of a changelog topic. It also uses the workers' warnings, because
+   * they may be allowed to read settings that the operator may not.
+   */
   private static Optional<ObservedCondition> unsafeSettings(StageEvidence evidence) {
     var found = evidence.latest().changelogs().settingsProblems();
     return Stream.concat(

@@ -28,7 +28,10 @@ public final class SymptomCauses {
     return ProblemReason.explains(type, reason, SymptomType.INPUT_WITHOUT_OUTPUT);
   }
 
-  /** Whatever stops a stage also explains the symptoms that only say that records wait. */
+  /**
+   * Whether this symptom of {@code type} explains {@code other}. A symptom that stops a stage also
+   * explains those that only say that records wait.
+   */
   private static boolean explains(SymptomType type, ObservedCondition symptom, SymptomType other) {
     return ProblemReason.explains(type, symptom.reason(), other)
         || symptom.stopsStage()

@@ -9,7 +9,10 @@ import java.util.stream.Stream;
 public record WaitingRecord(
     @JsonProperty(required = true) String topic, int partition, long offset) {
 
-  /** Leaves out records before the committed offset, because no commit shows that they pass. */
+  /**
+   * The records at which these partitions wait. It leaves out those before the committed offset,
+   * because no commit would show that they have passed.
+   */
   static List<WaitingRecord> in(Stream<PartitionReport> waiting) {
     return waiting
         .filter(one -> one.waiting().offset() >= Math.max(0, one.committed()))

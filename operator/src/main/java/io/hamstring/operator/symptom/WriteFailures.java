@@ -23,10 +23,16 @@ record WriteFailures(String pod, String detail, Duration lasted) {
   private static final Set<FailureKind> NO_ANSWER =
       Set.of(FailureKind.TRANSPORT_LOST, FailureKind.COMMIT_IN_DOUBT);
 
-  /** Longer than an attempt waits for its timeouts. */
+  /**
+   * The longest pause between two failures that count as consecutive. It is longer than an attempt
+   * waits for its timeouts.
+   */
   private static final Duration MAX_ATTEMPT = Duration.ofSeconds(40);
 
-  /** Empty unless the worker is recovering, or tries again after at least two such failures. */
+  /**
+   * The failures in a report; empty unless the worker is recovering from such a failure, or tries
+   * again after at least two.
+   */
   static Optional<WriteFailures> of(WorkerReport report) {
     return of(report, false);
   }
@@ -50,18 +56,24 @@ record WriteFailures(String pod, String detail, Duration lasted) {
         .map(latest -> since(report, latest.detail(), first));
   }
 
-  /** Records that wait for their transaction are no longer in work, but still uncommitted. */
+  /**
+   * Whether the worker has uncommitted records of this partition. That includes processed records
+   * that wait for their transaction.
+   */
   private static boolean hasWork(WorkerReport.PartitionReport partition) {
     return partition.inWork() > 0
         || partition.oldestRecordAt() != null && partition.waiting() == null;
   }
 
-  /** An abort without an answer ends as a lost producer, but so does fencing. */
+  /**
+   * Whether this cause means that Kafka did not answer. A lost producer counts only during an
+   * outage, because both an unanswered abort and fencing end that way.
+   */
   private static boolean lacksAnswer(FailureKind cause, boolean isOutage) {
     return NO_ANSWER.contains(cause) || isOutage && cause == FailureKind.PRODUCER_LOST;
   }
 
-  /** The newest first. */
+  /** The latest consecutive recoveries that lacked an answer from Kafka, the newest first. */
   private static List<WorkerReport.RecoveryReport> inARow(WorkerReport report, Instant until) {
     var failures = new ArrayList<WorkerReport.RecoveryReport>();
     var next = until;

@@ -138,7 +138,7 @@ final class LoadedStage {
     return neededSeconds / 3600.0;
   }
 
-  /** Draws from a Poisson distribution. */
+  /** Adds the records of one second to a partition. Their number has a Poisson distribution. */
   private void receive(Log log) {
     if (log.lag() == 0) {
       log.batchSince = second;

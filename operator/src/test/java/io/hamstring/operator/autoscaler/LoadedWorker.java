@@ -71,7 +71,7 @@ final class LoadedWorker {
     running = null;
   }
 
-  /** Forgets calls as late as a real worker does. */
+  /** The median time of the recent calls. It forgets old calls as late as a real worker does. */
   Duration medianCall(long now) {
     calls.removeIf(call -> call.end < now - SECONDS_KEPT);
     var times = calls.stream().mapToDouble(call -> call.end - call.start).sorted().toArray();

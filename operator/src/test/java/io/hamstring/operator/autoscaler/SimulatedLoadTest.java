@@ -141,7 +141,10 @@ class SimulatedLoadTest {
     assertThat(stage.workerHours() / stage.neededHours()).isBetween(0.95, 1.25);
   }
 
-  /** Returns the minutes that have passed. Each kind of incident happens about once a day. */
+  /**
+   * Plays one random step, and returns the minutes that have passed. Each kind of incident happens
+   * about once a day.
+   */
   private static int playStep(LoadedStage stage, Random random) {
     int minutes = 3;
     switch (random.nextInt(DAY / minutes)) {

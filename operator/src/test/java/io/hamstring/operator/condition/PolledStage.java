@@ -105,13 +105,17 @@ final class PolledStage {
       end = new ContainerEnd(end.count() + 1, T0.plusSeconds(second), isOutOfMemory);
     }
 
-    /** The next container answers, but the pod's status does not show the end of this one. */
+    /**
+     * Restarts the container, although the pod's status does not show the end of the previous one.
+     */
     void restartUnnoticed() {
       start();
       report = Report.of(pod, deaths + 2).startedAt(second);
     }
 
-    /** The kubelet counts the restart, but has no {@code lastState}. */
+    /**
+     * Restarts the container, with a restart count but no {@code lastState} in the pod's status.
+     */
     void restartWithoutLastState() {
       deaths++;
       end = new ContainerEnd(end.count() + 1, null, false);
@@ -167,7 +171,7 @@ final class PolledStage {
     return workers.computeIfAbsent(pod, Worker::new);
   }
 
-  /** Records a second in each partition. */
+  /** Sets how many records arrive per second in each partition. */
   void receive(int... rates) {
     arriving = rates;
   }
@@ -192,7 +196,7 @@ final class PolledStage {
     return committed[partition];
   }
 
-  /** What each poll finds in Kafka besides the offsets. */
+  /** Sets what each poll finds in Kafka besides the offsets. */
   void find(Consumer<StageObservations> more) {
     findings = more;
   }
@@ -238,7 +242,7 @@ final class PolledStage {
     }
   }
 
-  /** The time between the start of an operator and its first poll. */
+  /** Lets time pass without polls, as between the start of an operator and its first poll. */
   void runWithoutPolls(int seconds) {
     for (long end = second + seconds; second < end; ) {
       second += StageTimeline.POLL_SECONDS;

@@ -128,7 +128,7 @@ final class DeploymentModel<P extends DeploymentModel.Pod> {
     return (int) podsOf(set).stream().filter(Pod::isAvailable).count();
   }
 
-  /** Such as {@code a=1,b=2}. */
+  /** The number of pods of each version, such as {@code a=1,b=2}. */
   String describePods() {
     return pods.isEmpty()
         ? "none"

@@ -10,7 +10,10 @@ import org.junit.jupiter.api.Test;
 /** Checks the model with the cases that the cluster test runs against Kubernetes. */
 class DeploymentModelTest {
 
-  /** No record, because two pods of a version are not equal. */
+  /**
+   * A pod that has only a version. It is not a record, because two pods of one version are not
+   * equal.
+   */
   private static final class PlainPod implements DeploymentModel.Pod {
 
     private final String version;

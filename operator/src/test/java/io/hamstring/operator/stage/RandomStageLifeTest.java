@@ -33,13 +33,16 @@ class RandomStageLifeTest {
 
   private static final Duration MAX_OUTAGE = Duration.ofSeconds(90);
 
-  /** If pods cannot start, the operator waits for them first. */
+  /**
+   * The longest outage while pods cannot start. It includes the time for which the operator waits
+   * for them.
+   */
   private static final Duration MAX_OUTAGE_WITHOUT_PODS =
       StageLimits.DEFAULT.start().plus(MAX_OUTAGE);
 
   /**
-   * The manual states this limit. It counts from the last change of the version, and nothing else
-   * extends it: neither a further fault nor the progress of a rollout.
+   * The longest outage in any case, as the manual states it. It counts from the last change of the
+   * version, and neither a further fault nor the progress of a rollout extends it.
    */
   private static final Duration OUTAGE_CEILING = Duration.ofMinutes(15);
 
@@ -93,7 +96,10 @@ class RandomStageLifeTest {
     }
   }
 
-  /** Seeds rarely find this: each of four bad workers has to wait for its successor's node. */
+  /**
+   * Plays a case that seeds rarely find: each of four bad workers has to wait for its successor's
+   * node.
+   */
   @ParameterizedTest
   @EnumSource(
       mode = EnumSource.Mode.EXCLUDE,
@@ -179,7 +185,10 @@ class RandomStageLifeTest {
       }
     }
 
-    /** A version that has needed the place of a working pod waits for the user. */
+    /**
+     * Requests another try where the status advises it. A version that has needed the place of a
+     * working pod waits for the user.
+     */
     private void followAdviceToTryAgain() {
       var behaviour = Behaviour.of(stage.version);
       if (behaviour.works() && stage.plan.message().contains(PipelineAnnotations.RESTART)) {
@@ -246,7 +255,10 @@ class RandomStageLifeTest {
           && stage.plan.rollout() != StagePhase.QUEUED;
     }
 
-    /** A new image or a new default makes a version, and that waits for its turn. */
+    /**
+     * Simulates an upgrade of the operator. A new image or default makes a new version, which waits
+     * for its turn.
+     */
     private void upgrade() {
       var isAtRest =
           stage.plan.phase() == StagePhase.RUNNING
@@ -264,7 +276,7 @@ class RandomStageLifeTest {
       }
     }
 
-    /** Earlier versions have other values, so an undo cannot lead to them. */
+    /** Changes the Secret. Earlier versions have other values, so an undo cannot lead to them. */
     private void changeSecret() {
       if (stage.hasOperator && stage.predecessor == null && stage.deployment != null) {
         stage.changeSecret();
@@ -273,7 +285,7 @@ class RandomStageLifeTest {
       }
     }
 
-    /** Earlier versions have the former name. */
+    /** Renames the stage. Earlier versions keep the former name. */
     private void rename() {
       if (stage.deployment != null
           && stage.predecessor == null
@@ -384,7 +396,10 @@ class RandomStageLifeTest {
       }
     }
 
-    /** A rewind runs when the rollout has ended. The stage has its replicas again afterwards. */
+    /**
+     * Advances a rewind, which runs when the rollout has ended. The stage has its replicas again
+     * afterwards.
+     */
     private void continueReplay() {
       if (stage.isStoppedForReplay) {
         assertThat(stage.plan.replicas().count()).isZero();
@@ -411,7 +426,8 @@ class RandomStageLifeTest {
     }
 
     /**
-     * Records must not wait long for a stage that has only bad pods, unless the status says why.
+     * Checks that records do not wait long for a stage that has only bad pods, unless the status
+     * says why.
      */
     private void checkOutage() {
       var pods = stage.pods();
@@ -441,7 +457,10 @@ class RandomStageLifeTest {
           .isLessThanOrEqualTo(allowedOutage(pods));
     }
 
-    /** The simulation decides whether a return is impossible, and the status must say so too. */
+    /**
+     * Whether the stage has a valid reason to wait. The simulation decides whether a rollback is
+     * impossible, and the status must say so too.
+     */
     private boolean waitsWithGoodReason(StagePlan plan) {
       return !stage.canProvenVersionReturn() && plan.message().contains("cannot return");
     }
@@ -475,8 +494,8 @@ class RandomStageLifeTest {
     }
 
     /**
-     * A bad version that replaces another one cannot fail before it gets the records. Until then,
-     * the time limit applies to each worker that it replaces.
+     * Restarts the time limit with each old worker that is replaced while the traffic is out of
+     * reach. A bad version cannot fail before it gets the records.
      */
     private void noteProgressTowardsRecords(List<SimulatedPod> pods) {
       long before = oldWorkers;

@@ -99,7 +99,9 @@ final class SimulatedPod implements DeploymentModel.Pod {
     return isRunning && behaviour == Behaviour.PARTLY_HANGING;
   }
 
-  /** A version that hangs has committed its first record. */
+  /**
+   * Whether its worker has committed a record. A version that hangs has committed its first one.
+   */
   boolean hasCommitted() {
     return behaviour != Behaviour.THROWING && secondsWithRecords > 0;
   }
@@ -199,7 +201,10 @@ final class SimulatedPod implements DeploymentModel.Pod {
         : Optional.empty();
   }
 
-  /** The wait for an image begins only when the pod has a node. */
+  /**
+   * The time until the pod shows a start problem. The wait for an image begins only when the pod
+   * has a node.
+   */
   Duration timeBeforeProblem() {
     return problem().map(one -> Duration.between(createdAt, one.since())).orElse(Duration.ZERO);
   }

@@ -36,7 +36,10 @@ final class SimulatedStage {
     NONE,
     ALL_PARTITIONS,
     ONE_PARTITION,
-    /** The assignor keeps it from a new worker while an old one is left. */
+    /**
+     * The traffic is in one partition, which the assignor keeps from a new worker while an old one
+     * is left.
+     */
     OUT_OF_REACH
   }
 
@@ -223,7 +226,10 @@ final class SimulatedStage {
     }
   }
 
-  /** The state is the proven version's again when only its workers have partitions. */
+  /**
+   * Tracks whether another version has changed the state. The state is the proven version's again
+   * when only its workers have partitions.
+   */
   private void followState() {
     var proven = plan.memory().proven();
     var own = pods().stream().filter(pod -> pod.version().equals(proven)).toList();

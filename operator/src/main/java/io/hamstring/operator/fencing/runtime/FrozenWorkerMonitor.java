@@ -37,19 +37,28 @@ import java.util.concurrent.TimeUnit;
  */
 final class FrozenWorkerMonitor implements Heartbeats.Listener {
 
-  /** A node has at most 110 pods by default. More would delay the fencing of dead workers. */
+  /**
+   * The most workers that are checked at a time. It covers two nodes with the default limit of 110
+   * pods; more checks would delay the fencing of dead workers.
+   */
   private static final int MAX_SUSPECTS = 256;
 
-  /** Some of the other workers may be on the same lost node. */
+  /**
+   * How many other workers each check asks. It asks several, because some may be on the same lost
+   * node.
+   */
   private static final int MAX_WITNESSES = 3;
 
-  /** Even a late answer of the suspected worker counts. */
+  /**
+   * How long a request for a report may take. It exceeds the check interval, because even a late
+   * answer of the suspected worker counts.
+   */
   private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(5);
 
   /** What the monitor needs of the stages. */
   interface Stages {
 
-    /** Empty if the stage is no longer watched. */
+    /** The latest snapshot of a stage; empty if the stage is no longer watched. */
     Optional<StageSnapshot> snapshotOf(StageKey stage);
 
     CompletionStage<GroupProgress> readProgress(
@@ -177,7 +186,10 @@ final class FrozenWorkerMonitor implements Heartbeats.Listener {
       return isOpen ? stages.snapshotOf(stage) : Optional.empty();
     }
 
-    /** The result fails unless another worker and Kafka have answered. */
+    /**
+     * Asks the suspected worker, other workers and Kafka once. The result fails unless another
+     * worker and Kafka have answered.
+     */
     private CompletionStage<GroupProgress> ask(StageSnapshot snapshot) {
       if (requestToSuspect.isDone()) {
         requestToSuspect =
@@ -195,7 +207,10 @@ final class FrozenWorkerMonitor implements Heartbeats.Listener {
       }
     }
 
-    /** Fails unless one of them supports the suspicion quickly. */
+    /**
+     * Asks other workers for their reports. The result fails unless one of them supports the
+     * suspicion within the check interval.
+     */
     private CompletableFuture<WorkerReport> askWitnesses(StageSnapshot snapshot) {
       var first = new CompletableFuture<WorkerReport>();
       for (var pod : detector.witnesses(snapshot).stream().limit(MAX_WITNESSES).toList()) {

@@ -22,7 +22,9 @@ import org.apache.kafka.common.TopicPartition;
 /** Reads the members of a consumer group and the offsets of some of its partitions. */
 record GroupProgressReader(Admin admin, int timeoutMs) {
 
-  /** Returns at once. The result fails unless the brokers answer every request. */
+  /**
+   * Starts the requests without blocking. The result fails unless the brokers answer all of them.
+   */
   CompletionStage<GroupProgress> read(String group, Set<Partition> partitions) {
     var latest =
         partitions.stream()

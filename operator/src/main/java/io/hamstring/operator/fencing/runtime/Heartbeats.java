@@ -19,7 +19,7 @@ final class Heartbeats {
 
   static final Duration TICK = Duration.ofMillis(500);
 
-  /** Workers of all releases answer it from memory. */
+  /** The heartbeat request, which workers of all releases answer from memory. */
   static final byte[] REQUEST = "GET /livez HTTP/1.1\r\nHost: worker\r\n\r\n".getBytes(US_ASCII);
 
   private static final Logger LOG = LoggerFactory.getLogger(Heartbeats.class);
@@ -27,7 +27,10 @@ final class Heartbeats {
   private static final int TICKS_BETWEEN_REQUESTS = 3;
   private static final int TICKS_FOR_ANSWER = 2;
 
-  /** Its methods must return quickly. */
+  /**
+   * Decides which workers get heartbeats, and is notified of missed ones. Its methods must return
+   * quickly.
+   */
   interface Listener {
 
     boolean needsHeartbeats(ReachableWorker worker);
@@ -48,7 +51,10 @@ final class Heartbeats {
     this.listener = listener;
   }
 
-  /** Any bytes count, because only a running process sends them. */
+  /**
+   * Records that the worker has answered. Any bytes count, because only a running process sends
+   * them.
+   */
   void onAnswer() {
     if (!isAnswered && ticksSinceRequest >= TICKS_FOR_ANSWER) {
       listener.onLateAnswer(worker);

@@ -21,7 +21,10 @@ record FallbackFinder(KubernetesClient client, SecretWatcher watcher) {
   private static final List<String> CONFIG_MAP_FIELDS =
       List.of("configMap", "configMapRef", "configMapKeyRef");
 
-  /** Earlier releases store no pod template, but Kubernetes keeps it in a ReplicaSet. */
+  /**
+   * Finds the pod template of a version in the Deployment's ReplicaSets. This is needed because
+   * earlier releases store no pod template.
+   */
   Optional<PodTemplateSpec> inReplicaSets(Deployment deployment, String version) {
     var sets =
         client
@@ -44,7 +47,10 @@ record FallbackFinder(KubernetesClient client, SecretWatcher watcher) {
         .isPresent();
   }
 
-  /** No stage of the pipeline has a version on trial. */
+  /**
+   * Stops watching the Secrets of the pipeline's proven versions, when no stage has a version on
+   * trial.
+   */
   void release(PipelineKey pipeline) {
     watcher.forget(pipeline, SecretWatcher.SpecVersion.PROVEN);
   }
@@ -76,7 +82,10 @@ record FallbackFinder(KubernetesClient client, SecretWatcher watcher) {
         .distinct();
   }
 
-  /** The operator need not be allowed to read Secrets, and the local run has no ReplicaSets. */
+  /**
+   * The result of a request, or {@code otherwise} after HTTP 403 or 404. The operator may lack the
+   * permission to read Secrets, and the local run has no ReplicaSets.
+   */
   private static <T> T unlessRefused(Supplier<T> request, T otherwise) {
     try {
       return request.get();

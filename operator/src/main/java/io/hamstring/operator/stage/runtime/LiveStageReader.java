@@ -32,7 +32,7 @@ public record LiveStageReader(
     TelemetryStore telemetry,
     TelemetryConfig config) {
 
-  /** How often a stage gives up records is counted over this time. */
+  /** The window in which the records that a stage gives up are counted. */
   private static final Duration FAILURE_WINDOW = Duration.ofMinutes(5);
 
   Optional<StageDeployment> deploymentOf(Pipeline pipeline, String stage) {
@@ -48,7 +48,7 @@ public record LiveStageReader(
     return configMapOf(pipeline, stage).memory(version, now);
   }
 
-  /** Empty if the configuration of the template is gone. */
+  /** The wiring in the configuration of a pod template; empty if that configuration is gone. */
   Optional<Wiring> wiringOf(String namespace, PodTemplateSpec template) {
     return objects.settingsOf(namespace, template.getSpec()).map(Wiring::of);
   }

@@ -70,7 +70,10 @@ public record PipelineApplier(
         object -> isEnabled(object) && kept.contains(object.getMetadata().getName()));
   }
 
-  /** While the latest spec cannot be applied, it creates no stage and deletes nothing. */
+  /**
+   * Applies the plans of existing stages, for use while the latest spec cannot be applied. It
+   * creates no stage and deletes nothing.
+   */
   public ApplyResult applyPlansOnly(
       HamstringPipeline owner, List<HasMetadata> desired, List<PlannedStage> stages) {
     var existing = stages.stream().filter(planned -> planned.live().isPresent()).toList();
@@ -84,7 +87,10 @@ public record PipelineApplier(
         owner, objects, decisions(existing), withDefaultAccount(owner, existing));
   }
 
-  /** A proven version that is brought back may have another account than the spec. */
+  /**
+   * The names of the Deployments whose planned pods use the pipeline's default service account.
+   * This depends on the plan, because a rollback may restore another account than the spec has.
+   */
   private static Set<String> withDefaultAccount(
       HamstringPipeline owner, List<PlannedStage> stages) {
     var account = Optional.of(DesiredResources.defaultAccountOf(owner.getMetadata().getName()));
@@ -100,7 +106,10 @@ public record PipelineApplier(
         .collect(Collectors.toSet());
   }
 
-  /** The ConfigMap comes first, so that a new worker knows that it is on trial. */
+  /**
+   * The rollout ConfigMap of a stage, and its Deployment if the plan has a pod template. The
+   * ConfigMap comes first, so that a new worker knows that it is on trial.
+   */
   private static List<HasMetadata> objectsOf(Deployment desired, List<PlannedStage> stages) {
     var objects = new ArrayList<HasMetadata>();
     for (var planned : stages) {
@@ -129,9 +138,9 @@ public record PipelineApplier(
   }
 
   /**
-   * If others set the replicas, it has their number, because a field that nobody applies any more
-   * changes to 1. With the resource version, the API server refuses the write if they scale
-   * meanwhile.
+   * The Deployment with the plan's pod template, strategy and replicas. If others set the replicas,
+   * it repeats their number, because a field that nobody applies any more changes to 1. It then has
+   * the resource version, so the API server refuses the write if they scale meanwhile.
    */
   private static Deployment deployment(
       Deployment desired, PlannedStage planned, Optional<String> fallbackHash) {
@@ -193,7 +202,10 @@ public record PipelineApplier(
     return decisions;
   }
 
-  /** It needs its number again if the rename is undone. */
+  /**
+   * The decision for the Deployment of a predecessor. When that stops, it keeps its number of
+   * replicas in case the rename is undone.
+   */
   private static DeploymentDecision ofPredecessor(StageDeployment live, int replicas) {
     var before = live.replicas() > 0 ? OptionalInt.of(live.replicas()) : live.replicasBeforeStop();
     return new DeploymentDecision(

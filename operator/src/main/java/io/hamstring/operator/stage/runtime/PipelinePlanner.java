@@ -69,10 +69,12 @@ public final class PipelinePlanner {
 
   private record Reconciled(Inputs inputs, StagePlan plan) {}
 
-  /** Both by stage. */
+  /** The results of the last reconciliation and the latest plans, both by stage name. */
   private record Latest(Map<String, Reconciled> reconciled, Map<String, StagePlan> plans) {}
 
   /**
+   * Creates the planner of one pipeline.
+   *
    * @param replays what replays ask of the stage with this name
    */
   public PipelinePlanner(

@@ -51,8 +51,8 @@ final class PodTemplates {
   }
 
   /**
-   * The last restart request stays when its annotation is removed, because that must not restart
-   * the pods again.
+   * Adds the last restart request, the revision of the Secrets and the version hash. The restart
+   * request stays when a user removes its annotation, because that must not restart the pods again.
    */
   private static PodTemplateSpec withVersion(
       PodTemplateSpec desired, Optional<String> lastRestart, int revision) {

@@ -68,7 +68,7 @@ record RolloutConfigMap(Map<String, String> entries) {
   }
 
   /**
-   * Empty if nothing is stored.
+   * The stored memory of the stage; empty if nothing is stored.
    *
    * @param liveVersion that of the Deployment, or empty
    */
@@ -97,7 +97,10 @@ record RolloutConfigMap(Map<String, String> entries) {
     }
   }
 
-  /** Earlier releases store only what the workers must know, also in the middle of a rollout. */
+  /**
+   * Derives the memory from the entries for the workers. Earlier releases store only those, even in
+   * the middle of a rollout.
+   */
   private StageMemory derived(RolloutState state, String liveVersion, Instant now) {
     var memory = StageMemory.proven(state.proven());
     if (entries.containsKey(STOP_FIRST)) {

@@ -20,7 +20,10 @@ public final class RolloutSlots {
 
   private static final int MIN_SLOTS = 2;
 
-  /** More stages run on more nodes, and an upgrade should end after this many rounds. */
+  /**
+   * The number of rounds in which an upgrade of all stages should end. More stages get more slots,
+   * because they run on more nodes.
+   */
   private static final int MAX_ROUNDS = 10;
 
   private static final Duration STUCK_AFTER = Duration.ofSeconds(90);

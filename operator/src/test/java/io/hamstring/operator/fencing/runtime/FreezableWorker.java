@@ -53,7 +53,7 @@ final class FreezableWorker implements AutoCloseable {
     running.complete(null);
   }
 
-  /** Includes the first request of each connection. */
+  /** The number of answered heartbeats, including the first request of each connection. */
   int answeredHeartbeats() {
     return heartbeats.get();
   }
