@@ -1,28 +1,22 @@
 package io.hamstring.operator.condition;
 
+import static io.hamstring.operator.condition.SimulatedOperator.POLL_SECONDS;
+import static io.hamstring.operator.condition.SimulatedOperator.STAGE;
 import static io.hamstring.operator.telemetry.StageObservations.T0;
 
 import io.hamstring.contract.FailureKind;
-import io.hamstring.operator.spec.Mappers;
 import io.hamstring.operator.symptom.StagePace;
 import io.hamstring.operator.symptom.SymptomCauses;
-import io.hamstring.operator.symptom.SymptomEvaluator;
-import io.hamstring.operator.symptom.SymptomEvaluator.MonitoredStage;
 import io.hamstring.operator.symptom.SymptomType;
 import io.hamstring.operator.telemetry.ContainerEnd;
 import io.hamstring.operator.telemetry.FencingStatus;
 import io.hamstring.operator.telemetry.MembershipLoss;
 import io.hamstring.operator.telemetry.ObservationWindow;
-import io.hamstring.operator.telemetry.PersistedWindow;
-import io.hamstring.operator.telemetry.PipelineKey;
-import io.hamstring.operator.telemetry.StageKey;
 import io.hamstring.operator.telemetry.StageObservation;
 import io.hamstring.operator.telemetry.StageObservations;
 import io.hamstring.operator.telemetry.StageObservations.Report;
 import io.hamstring.operator.telemetry.StagePhase;
 import io.hamstring.operator.telemetry.StageWorkerStatus;
-import io.hamstring.operator.telemetry.TelemetryStore;
-import io.hamstring.operator.telemetry.TimeScale;
 import io.hamstring.operator.telemetry.WorkerObservation;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,14 +37,12 @@ final class PolledStage {
   private final Map<String, Worker> workers = new TreeMap<>();
   private final Map<SymptomType, Integer> raised = new EnumMap<>(SymptomType.class);
   private final Set<SymptomType> alerts = EnumSet.noneOf(SymptomType.class);
-  private final TelemetryStore store = new TelemetryStore();
-  private final StageKey key = new PipelineKey("security", "p").stage("a");
+  private final SimulatedOperator operator = new SimulatedOperator();
   private final long[] ends = new long[2];
   private final long[] committed = new long[2];
   private int[] arriving = {0, 0};
   private int[] capacity = {100, 100};
   private StagePace pace = new StagePace(Duration.ZERO, 0, false);
-  private PipelineConditions conditions = PipelineConditions.notObserved();
   private boolean isKafkaDown;
   private long second;
   private Consumer<StageObservations> findings = poll -> {};
@@ -202,7 +194,7 @@ final class PolledStage {
   }
 
   void findGhosts(FencingStatus status) {
-    store.updateFencing(key, status);
+    operator.updateFencing(status);
   }
 
   void rewind() {
@@ -210,34 +202,17 @@ final class PolledStage {
   }
 
   void suspendAndResume() {
-    store.markWithoutWorkers(key);
+    operator.markWithoutWorkers();
   }
 
   void restartOperator() {
-    var memory = window().toPersistedWindow().withLosses(3);
-    var mapper = Mappers.acrossReleases().build();
-    store.retainStages(key.pipeline(), Set.of());
-    store.restoreWindow(
-        key, mapper.convertValue(mapper.valueToTree(memory), PersistedWindow.class));
-    var active = conditions.activeSymptoms();
-    for (var symptoms : active.values()) {
-      symptoms.replaceAll(
-          (type, symptom) -> {
-            var stored = mapper.convertValue(mapper.valueToTree(symptom), ReportedCondition.class);
-            return new ReportedCondition(
-                stored.observed().restoredWith(symptom.observed().message()),
-                stored.since(),
-                stored.pendingStatus(),
-                stored.pendingSince());
-          });
-    }
-    conditions = PipelineConditions.restored(conditions.conditions(), 1, List.of("a"), active);
+    operator.restart();
   }
 
   void run(int seconds) {
     for (long end = second + seconds; second < end; ) {
-      second += StageTimeline.POLL_SECONDS;
-      store.record(key, StageTimeline.THRESHOLDS.longestWindow(), poll());
+      second += POLL_SECONDS;
+      operator.record(poll());
       judge(T0.plusSeconds(second));
     }
   }
@@ -245,7 +220,7 @@ final class PolledStage {
   /** Lets time pass without polls, as between the start of an operator and its first poll. */
   void runWithoutPolls(int seconds) {
     for (long end = second + seconds; second < end; ) {
-      second += StageTimeline.POLL_SECONDS;
+      second += POLL_SECONDS;
       judge(T0.plusSeconds(second));
     }
   }
@@ -257,9 +232,8 @@ final class PolledStage {
       return poll.unreachable().build();
     }
     for (int i = firstPartition; i < ends.length; i++) {
-      ends[i] += (long) arriving[i] * StageTimeline.POLL_SECONDS;
-      committed[i] =
-          Math.min(ends[i], committed[i] + (long) capacity[i] * StageTimeline.POLL_SECONDS);
+      ends[i] += (long) arriving[i] * POLL_SECONDS;
+      committed[i] = Math.min(ends[i], committed[i] + (long) capacity[i] * POLL_SECONDS);
       poll.partition(i, committed[i], ends[i]);
     }
     findings.accept(poll);
@@ -268,47 +242,27 @@ final class PolledStage {
 
   private void judge(Instant now) {
     int ready = (int) workers.values().stream().filter(Worker::isReady).count();
-    var status = new StageWorkerStatus("a", workers.size(), ready, 0, StagePhase.RUNNING, null, "");
-    var symptoms =
-        store.of(key).isEmpty()
-            ? SymptomEvaluator.notObserved("a")
-            : SymptomEvaluator.evaluate(
-                new MonitoredStage("security", "a", "p-a", null, false, pace),
-                window(),
-                StageTimeline.THRESHOLDS,
-                now,
-                conditions.activeIn("a"));
-    symptoms.put(SymptomType.WORKERS_NOT_READY, WorkersSymptom.of(status, now));
-    var look =
-        new PipelineObservation(
-            1,
-            PipelineObservation.Activity.ACTIVE,
-            List.of(),
-            List.of(),
-            List.of(),
-            ReconcileBlocker.NONE,
-            List.of(status),
-            Map.of("a", symptoms),
-            false);
+    var status =
+        new StageWorkerStatus(STAGE, workers.size(), ready, 0, StagePhase.RUNNING, null, "");
     var before = active();
-    conditions = conditions.afterObservation(look, TimeScale.REAL_TIME, now);
+    operator.updateConditions(status, pace, now);
     active().stream()
         .filter(type -> !before.contains(type))
         .forEach(
             type -> {
               raised.merge(type, 1, Integer::sum);
-              if (SymptomCauses.causeOf(type, conditions.activeIn("a")).isEmpty()) {
+              if (SymptomCauses.causeOf(type, operator.conditions().activeIn(STAGE)).isEmpty()) {
                 alerts.add(type);
               }
             });
   }
 
   private Set<SymptomType> active() {
-    return conditions.activeSymptoms().getOrDefault("a", Map.of()).keySet();
+    return operator.conditions().activeSymptoms().getOrDefault(STAGE, Map.of()).keySet();
   }
 
   ObservationWindow window() {
-    return store.of(key).orElseThrow();
+    return operator.window();
   }
 
   List<MembershipLoss.Cause> losses() {
@@ -317,7 +271,7 @@ final class PolledStage {
 
   /** Status, reason and message. */
   String condition(String type) {
-    var observed = conditions.conditions().get(type).observed();
+    var observed = operator.conditions().conditions().get(type).observed();
     return observed.status().text() + " " + observed.reason() + ": " + observed.message();
   }
 

@@ -1,18 +1,14 @@
 package io.hamstring.operator.condition;
 
-import static io.hamstring.operator.condition.StageTimeline.POLL_SECONDS;
-import static io.hamstring.operator.condition.StageTimeline.THRESHOLDS;
+import static io.hamstring.operator.condition.SimulatedOperator.POLL_SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.Diagnostics;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.operator.telemetry.MaybeUnknownLong;
-import io.hamstring.operator.telemetry.ObservationWindow;
-import io.hamstring.operator.telemetry.PersistedWindow;
 import io.hamstring.operator.telemetry.StageObservations;
 import io.hamstring.operator.telemetry.StageObservations.Report;
-import io.hamstring.operator.telemetry.TimeScale;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -139,30 +135,14 @@ class StallsAcrossLeadersTest {
   private static Set<String> reasonsWithinAMinute(
       int leaderLostAt, IntFunction<StageObservations> observations) {
     var reasons = new TreeSet<String>();
-    var conditions = PipelineConditions.notObserved();
-    var memory = PersistedWindow.EMPTY;
-    ObservationWindow window = null;
+    var operator = new SimulatedOperator();
     for (int second = 0; second <= 60; second += POLL_SECONDS) {
       if (second == leaderLostAt) {
-        memory = window == null ? memory : window.toPersistedWindow();
-        window = null;
-        conditions =
-            PipelineConditions.restored(
-                conditions.conditions(), 1, List.of("a"), conditions.activeSymptoms());
+        operator.restart();
         second += FAILOVER_SECONDS;
       }
-      var seen = observations.apply(second).build();
-      var span = THRESHOLDS.longestWindow();
-      window =
-          window == null
-              ? ObservationWindow.startingWith(span, memory, seen)
-              : window.plus(span, seen);
-      conditions =
-          conditions.afterObservation(
-              StageTimeline.observation(window, seen.at(), conditions),
-              TimeScale.REAL_TIME,
-              seen.at());
-      conditions.activeSymptoms().values().stream()
+      operator.observeReadyStage(observations.apply(second).build());
+      operator.conditions().activeSymptoms().values().stream()
           .flatMap(symptoms -> symptoms.values().stream())
           .forEach(symptom -> reasons.add(symptom.observed().reason()));
     }
