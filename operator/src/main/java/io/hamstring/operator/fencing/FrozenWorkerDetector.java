@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
 public final class FrozenWorkerDetector {
 
   private final Map<String, Suspicion> suspicions = new HashMap<>();
-  private final Patience patience = new Patience();
+  private final UnresponsiveTimeouts patience = new UnresponsiveTimeouts();
   private final Map<DeadWorker, Instant> fencedAt = new HashMap<>();
 
   /** Takes over the result of a poll, and returns the pods that give a reason for suspicion. */

@@ -14,7 +14,10 @@ import org.apache.kafka.common.KafkaFuture;
  */
 public record FencingRequests(Admin admin, Integer timeoutMs) {
 
-  /** Ends the open transaction of one ID. Kafka is slow with a list. */
+  /**
+   * Ends the open transaction of one ID. It takes no list of IDs, because Kafka answers that more
+   * slowly.
+   */
   public KafkaFuture<Void> fenceProducer(String transactionalId) {
     var options = new FenceProducersOptions().timeoutMs(timeoutMs);
     return admin.fenceProducers(List.of(transactionalId), options).all();

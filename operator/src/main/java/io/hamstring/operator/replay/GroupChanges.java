@@ -6,8 +6,8 @@ import io.hamstring.operator.spec.ExclusiveResources;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineAnnotations;
 import io.hamstring.operator.spec.PipelineStage;
+import io.hamstring.operator.telemetry.KnownStageState;
 import io.hamstring.operator.telemetry.Partition;
-import io.hamstring.operator.telemetry.StagePast;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -56,7 +56,7 @@ public final class GroupChanges {
   public List<String> problemsOf(
       Pipeline pipeline,
       Map<String, List<PipelineStage>> predecessors,
-      Function<PipelineStage, StagePast> pasts,
+      Function<PipelineStage, KnownStageState> knownStates,
       PipelineAnnotations annotations) {
     var problems = new ArrayList<String>();
     var current = new HashMap<Change, Verdict>();
@@ -91,7 +91,8 @@ public final class GroupChanges {
               changeOf(pipeline, move.getValue(), stage),
               current,
               () ->
-                  refusalOfAddress(pipeline, move.getValue(), pasts.apply(move.getValue()), stage));
+                  refusalOfAddress(
+                      pipeline, move.getValue(), knownStates.apply(move.getValue()), stage));
       if (refusal.isPresent()) {
         problems.add(otherAddress(refusal.get(), moved.keySet()));
         break;
@@ -188,18 +189,18 @@ public final class GroupChanges {
 
   /** What the new cluster lacks, and the remedy. The former cluster may be gone. */
   private Optional<String> refusalOfAddress(
-      Pipeline pipeline, PipelineStage former, StagePast past, PipelineStage stage) {
-    if (!past.hasHadWorkers() && past.withOffsets().isEmpty() && !past.needsChangelog()) {
+      Pipeline pipeline, PipelineStage former, KnownStageState known, PipelineStage stage) {
+    if (!known.hasHadWorkers() && known.withOffsets().isEmpty() && !known.needsChangelog()) {
       return Optional.empty();
     }
     try (var group = environment.groupOf(pipeline, stage)) {
-      return missingOffset(group.committed().keySet(), past, stage)
+      return missingOffset(group.committed().keySet(), known, stage)
           .map(
               where ->
                   noOffset(stage.group(), where, resetOf(pipeline)) + "; set the offsets there")
           .or(
               () ->
-                  continuedChangelogs(former, past, stage)
+                  continuedChangelogs(former, known, stage)
                       .filter(topic -> !group.hasTopic(topic))
                       .findFirst()
                       .map(
@@ -212,11 +213,11 @@ public final class GroupChanges {
 
   /** Offsets have other numbers in another cluster, so they only have to exist. */
   private static Optional<String> missingOffset(
-      Set<Partition> found, StagePast past, PipelineStage stage) {
+      Set<Partition> found, KnownStageState known, PipelineStage stage) {
     if (found.stream().noneMatch(one -> stage.inputTopics().contains(one.topic()))) {
       return Optional.of(String.join(", ", stage.inputTopics()));
     }
-    return past.withOffsets().stream()
+    return known.withOffsets().stream()
         .filter(one -> stage.inputTopics().contains(one.topic()) && !found.contains(one))
         .sorted()
         .map(Partition::toString)
@@ -225,8 +226,8 @@ public final class GroupChanges {
 
   /** State belongs to a group and an input topic, so a new one of either has none. */
   private static Stream<String> continuedChangelogs(
-      PipelineStage former, StagePast past, PipelineStage stage) {
-    return past.needsChangelog() && former.group().equals(stage.group())
+      PipelineStage former, KnownStageState known, PipelineStage stage) {
+    return known.needsChangelog() && former.group().equals(stage.group())
         ? stage.inputTopics().stream()
             .filter(former.inputTopics()::contains)
             .map(input -> ChangelogTopics.name(stage.group(), input))

@@ -41,30 +41,30 @@ final class MemoryUpdate {
         .orElse(live.version());
   }
 
-  static Situation apply(Situation before) {
-    var situation = before.with(withFailureRate(withProof(before), before.live()));
-    var trial = situation.memory().trial();
-    var isTried = trial != null && trial.version().equals(situation.wanted());
+  static PlanningContext apply(PlanningContext before) {
+    var context = before.with(withFailureRate(withProof(before), before.live()));
+    var trial = context.memory().trial();
+    var isTried = trial != null && trial.version().equals(context.wanted());
     if (isTried) {
-      situation = situation.with(withTrial(situation));
+      context = context.with(withTrial(context));
     }
-    situation = situation.with(withRoom(situation));
-    return isTried ? situation.with(withFailure(situation)) : situation;
+    context = context.with(withRoom(context));
+    return isTried ? context.with(withFailure(context)) : context;
   }
 
-  private static StageMemory withProof(Situation situation) {
-    var memory = situation.memory();
-    var live = situation.live();
+  private static StageMemory withProof(PlanningContext context) {
+    var memory = context.memory();
+    var live = context.live();
     if (memory.state() == VersionState.FIRST) {
-      return memory.withProofOf(live.hasReadyPods() ? runningVersion(live) : situation.wanted());
+      return memory.withProofOf(live.hasReadyPods() ? runningVersion(live) : context.wanted());
     }
     // The Deployment's version may prove itself just while the next one is applied.
-    for (var version : List.of(situation.wanted(), live.version())) {
+    for (var version : List.of(context.wanted(), live.version())) {
       if (version.equals(memory.proven())) {
         return memory;
       }
-      if (situation.request().annotations().trusts(version) && version.equals(situation.wanted())
-          || new WorkerEvidence(live, version).hasProof(situation.now())) {
+      if (context.request().annotations().trusts(version) && version.equals(context.wanted())
+          || new WorkerEvidence(live, version).hasProof(context.now())) {
         return memory.withProofOf(version);
       }
     }
@@ -76,25 +76,25 @@ final class MemoryUpdate {
         new WorkerEvidence(live, memory.proven()).failureRateAfter(memory.recordsPerFailure()));
   }
 
-  private static StageMemory withTrial(Situation situation) {
-    var memory = situation.memory();
+  private static StageMemory withTrial(PlanningContext context) {
+    var memory = context.memory();
     var trial = memory.trial();
-    var proven = new WorkerEvidence(situation.live(), memory.proven());
+    var proven = new WorkerEvidence(context.live(), memory.proven());
     return memory.in(
         memory.state(),
         new Trial(
             trial.version(),
-            trial.hasStarted() || situation.live().readyPodsOf(trial.version()) > 0,
+            trial.hasStarted() || context.live().readyPodsOf(trial.version()) > 0,
             (trial.hasWrittenState() || proven.haveOthersWrittenState())
                 && !proven.servesAllPartitions(),
             trial.isOutdated()
-                || situation
+                || context
                     .live()
                     .fallback()
                     .filter(LiveStage.Fallback::hasOtherSecrets)
                     .isPresent(),
             proven.extend(trial.baseline(), trial.version()),
-            brokenSince(situation),
+            brokenSince(context),
             trial.rolledBackAt()));
   }
 
@@ -102,51 +102,50 @@ final class MemoryUpdate {
    * Since when the proven version has had a failing pod and no ready one; null if it is not broken.
    * A pod that only waits for a node or an image says nothing about its version.
    */
-  private static Instant brokenSince(Situation situation) {
-    var live = situation.live();
-    var proven = situation.memory().proven();
-    var since = situation.memory().trial().brokenSince();
+  private static Instant brokenSince(PlanningContext context) {
+    var live = context.live();
+    var proven = context.memory().proven();
+    var since = context.memory().trial().brokenSince();
     var isBroken =
         live.readyPodsOf(proven) == 0
             && live.podsOf(proven)
                 .anyMatch(
-                    pod -> pod.problem().filter(one -> isOnlyWaiting(one, situation)).isEmpty());
+                    pod -> pod.problem().filter(one -> isOnlyWaiting(one, context)).isEmpty());
     if (!isBroken || live.kafka().isPresent() && !live.isKafkaReachable()) {
       return null;
     }
-    return since == null && live.isKafkaReachable() ? situation.now() : since;
+    return since == null && live.isKafkaReachable() ? context.now() : since;
   }
 
   /**
    * Whether the pod only waits, for example for a node or an image. The wait for a node has a time
    * limit: a node pool may be gone permanently, and then only another version helps.
    */
-  private static boolean isOnlyWaiting(StartProblem problem, Situation situation) {
+  private static boolean isOnlyWaiting(StartProblem problem, PlanningContext context) {
     return problem.kind() == StartProblem.Kind.NO_NODE
-        ? !situation.hasLasted(problem.since(), situation.limits().start())
+        ? !context.hasLasted(problem.since(), context.limits().start())
         : problem.isOnlyWaiting();
   }
 
-  private static StageMemory withRoom(Situation situation) {
-    var memory = situation.memory();
-    var wanted = situation.wanted();
-    if (!situation.isReplacingFor(wanted) && memory.trial() == null
-        || RoomRule.of(situation) == RoomRule.MayStop.NONE) {
+  private static StageMemory withRoom(PlanningContext context) {
+    var memory = context.memory();
+    var wanted = context.wanted();
+    if (!context.isReplacingFor(wanted) && memory.trial() == null
+        || StopFirstRule.of(context) == StopFirstRule.MayStop.NONE) {
       return memory.with((Room) null);
     }
-    if (situation.hasMadeRoom()) {
+    if (context.hasMadeRoom()) {
       return memory;
     }
-    var hadNoRoom =
-        situation.failure().filter(one -> one.kind() == Failure.Kind.NO_ROOM).isPresent();
+    var hadNoRoom = context.failure().filter(one -> one.kind() == Failure.Kind.NO_ROOM).isPresent();
     return (hadNoRoom ? memory.withoutFailureOf(wanted) : memory)
-        .with(new Room(wanted, situation.request().stopsFirst(), situation.now()));
+        .with(new Room(wanted, context.request().stopsFirst(), context.now()));
   }
 
-  private static StageMemory withFailure(Situation situation) {
-    var memory = situation.memory();
-    var known = situation.failure();
-    var current = currentFailure(situation);
+  private static StageMemory withFailure(PlanningContext context) {
+    var memory = context.memory();
+    var known = context.failure();
+    var current = currentFailure(context);
     var isAtRecords = known.filter(one -> one.kind() == Failure.Kind.RECORDS).isPresent();
     if (current.filter(one -> one.kind() == Failure.Kind.RECORDS).isPresent()) {
       return memory.with(current.get());
@@ -154,8 +153,8 @@ final class MemoryUpdate {
     if (isAtRecords) {
       return memory;
     }
-    return situation.live().readyPodsOf(situation.wanted()) > 0
-        ? memory.withoutFailureOf(situation.wanted())
+    return context.live().readyPodsOf(context.wanted()) > 0
+        ? memory.withoutFailureOf(context.wanted())
         : current.map(memory::with).orElse(memory);
   }
 
@@ -163,14 +162,14 @@ final class MemoryUpdate {
    * The failure that the wanted version shows now, if the Deployment has that version. Once it has
    * been ready, a lost node or an outage of Kafka does not count against it.
    */
-  private static Optional<Failure> currentFailure(Situation situation) {
-    var version = situation.wanted();
-    var live = situation.live();
+  private static Optional<Failure> currentFailure(PlanningContext context) {
+    var version = context.wanted();
+    var live = context.live();
     if (!live.version().equals(version)) {
       return Optional.empty();
     }
     var change = live.deployment().orElseThrow().change();
-    var hasStarted = situation.memory().trial().hasStarted();
+    var hasStarted = context.memory().trial().hasStarted();
     var ofWorker =
         new WorkerEvidence(live, version)
             .failure()
@@ -180,7 +179,7 @@ final class MemoryUpdate {
             .map(one -> new Failure(version, one.kind(), change, one.reason()));
     return ofWorker.or(
         () ->
-            situation
+            context
                 .overdueProblem()
                 .filter(problem -> !hasStarted || problem.kind() == StartProblem.Kind.CRASHING)
                 .map(problem -> new Failure(version, kindOf(problem), change, problem.reason())));

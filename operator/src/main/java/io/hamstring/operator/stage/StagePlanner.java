@@ -21,18 +21,18 @@ public final class StagePlanner {
   private static final String NOT_CHECKED =
       "the operator has not checked the new workers since its start";
 
-  private final Situation situation;
+  private final PlanningContext context;
   private final StageRequest request;
   private final LiveStage live;
   private final StageMemory memory;
 
   private record Status(StagePhase phase, String message) {}
 
-  private StagePlanner(Situation situation) {
-    this.situation = situation;
-    this.request = situation.request();
-    this.live = situation.live();
-    this.memory = situation.memory();
+  private StagePlanner(PlanningContext context) {
+    this.context = context;
+    this.request = context.request();
+    this.live = context.live();
+    this.memory = context.memory();
   }
 
   /**
@@ -50,7 +50,7 @@ public final class StagePlanner {
       Instant now) {
     var replicas = ReplicaPlanner.plan(request, live);
     var memory = stored.orElseGet(() -> MemoryUpdate.initial(request, live));
-    var start = new Situation(request, live, memory, replicas.count(), hasTurn, limits, now);
+    var start = new PlanningContext(request, live, memory, replicas.count(), hasTurn, limits, now);
     var awake = new StagePlanner(VersionTransitions.settle(start)).planWith(replicas);
     return sleeps(request, live, awake) ? awake.asleep(ReplicaPlanner.stop(request, live)) : awake;
   }
@@ -73,7 +73,7 @@ public final class StagePlanner {
         status.phase(),
         status.message(),
         rollout.phase(),
-        situation.target(),
+        context.target(),
         isStoppedForPredecessor() ? ReplicaPlanner.stop(request, live) : replicas,
         strategy(),
         predecessorReplicas(),
@@ -87,9 +87,9 @@ public final class StagePlanner {
    */
   private Optional<Failure> failure() {
     if (memory.state() == VersionState.FAILED || memory.state() == VersionState.ROLLED_BACK) {
-      return situation.failure();
+      return context.failure();
     }
-    return situation
+    return context
         .overdueProblem()
         .filter(problem -> isReplacingPods() && live.hasReadyPods())
         .map(
@@ -105,7 +105,7 @@ public final class StagePlanner {
 
   /** Whether the Deployment has its version already, and Kubernetes has old pods left. */
   private boolean isReplacingPods() {
-    return live.version().equals(situation.target()) && situation.isReplacingFor(live.version());
+    return live.version().equals(context.target()) && context.isReplacingFor(live.version());
   }
 
   /** What overrides the rollout in the status. */
@@ -124,8 +124,7 @@ public final class StagePlanner {
   private Status rollout() {
     var failure = failure();
     if (failure.isPresent()) {
-      return new Status(
-          StagePhase.ROLLOUT_FAILED, RolloutMessages.failed(situation, failure.get()));
+      return new Status(StagePhase.ROLLOUT_FAILED, RolloutMessages.failed(context, failure.get()));
     }
     if (memory.state() == VersionState.QUEUED) {
       return new Status(StagePhase.QUEUED, RolloutMessages.QUEUED);
@@ -136,12 +135,12 @@ public final class StagePlanner {
       return new Status(StagePhase.ROLLOUT_HALTED, halt.get());
     }
     var waiting =
-        situation
+        context
             .startProblem()
             .filter(problem -> isReplacingPods() && problem.kind() != StartProblem.Kind.SLOW)
-            .map(problem -> RolloutMessages.waiting(situation, problem))
+            .map(problem -> RolloutMessages.waiting(context, problem))
             .orElse("");
-    if (situation.replicas() > 0 && live.podsOtherThan(situation.target()).findAny().isPresent()) {
+    if (context.replicas() > 0 && live.podsOtherThan(context.target()).findAny().isPresent()) {
       return new Status(StagePhase.ROLLING_OUT, waiting);
     }
     return new Status(isOnTrial ? StagePhase.ON_TRIAL : StagePhase.RUNNING, waiting);
@@ -167,12 +166,12 @@ public final class StagePlanner {
     var isReturning =
         memory.state() == VersionState.ROLLED_BACK
             && memory.predecessor() == null
-            && situation.isReplacingFor(memory.proven());
-    if (isReturning && !situation.returnsBesideWorkers()) {
+            && context.isReplacingFor(memory.proven());
+    if (isReturning && !context.returnsBesideWorkers()) {
       return Strategy.REPLACE_ALL;
     }
-    if (situation.stopsFirst()) {
-      return RoomRule.of(situation) == RoomRule.MayStop.ALL
+    if (context.stopsFirst()) {
+      return StopFirstRule.of(context) == StopFirstRule.MayStop.ALL
           ? Strategy.REPLACE_ALL
           : Strategy.STOP_FIRST;
     }
@@ -184,7 +183,7 @@ public final class StagePlanner {
    * a pod for the new group.
    */
   private boolean isChangingGroup() {
-    return situation.replicas() > 0
+    return context.replicas() > 0
         && live.deployment()
             .filter(
                 deployment ->
@@ -192,7 +191,7 @@ public final class StagePlanner {
                                 .wiring()
                                 .filter(old -> !old.group().equals(request.wiring().group()))
                                 .isPresent()
-                            && !deployment.version().equals(situation.target())
+                            && !deployment.version().equals(context.target())
                         || deployment.strategy() == Strategy.RECREATE
                             && live.podsOf(deployment.version()).findAny().isEmpty())
             .isPresent();
@@ -209,8 +208,8 @@ public final class StagePlanner {
   private boolean isStoppedForPredecessor() {
     return returnsToPredecessor()
         && (live.readyPodsOf(memory.proven()) > 0
-            || !situation.returnsBesideWorkers()
-            || situation.stopsFirst());
+            || !context.returnsBesideWorkers()
+            || context.stopsFirst());
   }
 
   /**
@@ -218,7 +217,7 @@ public final class StagePlanner {
    * operator has to scale it down during the rollout.
    */
   private int predecessorReplicas() {
-    int wanted = situation.replicas();
+    int wanted = context.replicas();
     if (returnsToPredecessor()) {
       return wanted;
     }
@@ -226,11 +225,11 @@ public final class StagePlanner {
         || live.predecessor().filter(other -> other.deployment().replicas() > 0).isEmpty()) {
       return 0;
     }
-    int missing = wanted - (int) live.readyPodsOf(situation.wanted());
+    int missing = wanted - (int) live.readyPodsOf(context.wanted());
     if (memory.state() != VersionState.ON_TRIAL) {
       return wanted;
     }
-    return missing <= 0 ? 0 : situation.stopsFirst() ? missing - 1 : wanted;
+    return missing <= 0 ? 0 : context.stopsFirst() ? missing - 1 : wanted;
   }
 
   private RolloutState forWorkers() {
@@ -238,8 +237,7 @@ public final class StagePlanner {
     if (trial == null) {
       return RolloutState.accepting(memory.proven());
     }
-    var hasFailed =
-        situation.failure().filter(one -> one.kind() == Failure.Kind.RECORDS).isPresent();
+    var hasFailed = context.failure().filter(one -> one.kind() == Failure.Kind.RECORDS).isPresent();
     var isAlone = isAlone();
     var baseline = trial.baseline();
     if (baseline.recordsPerFailure() == 0) {
@@ -260,7 +258,7 @@ public final class StagePlanner {
     var known = Optional.ofNullable(memory.recordsPerFailure());
     var isUnknown =
         known.isEmpty() && live.fallback().filter(LiveStage.Fallback::canGiveUpRecords).isPresent();
-    return isAlone && (isUnknown || situation.obstacle().isPresent())
+    return isAlone && (isUnknown || context.obstacle().isPresent())
         ? FailureRate.ONE_PERCENT
         : known.orElse(0L);
   }
@@ -269,11 +267,10 @@ public final class StagePlanner {
   private boolean isAlone() {
     var version = memory.trial().version();
     if (memory.state() == VersionState.ROLLED_BACK) {
-      return situation.returnsBesideWorkers()
+      return context.returnsBesideWorkers()
           && live.podsOtherThan(version).noneMatch(StagePod::isReady);
     }
-    return situation.target().equals(version)
-        && live.podsOtherThan(version)
-            .allMatch(pod -> situation.isProvenBroken() && !pod.isReady());
+    return context.target().equals(version)
+        && live.podsOtherThan(version).allMatch(pod -> context.isProvenBroken() && !pod.isReady());
   }
 }

@@ -22,48 +22,49 @@ import java.util.function.Predicate;
  */
 final class VersionTransitions {
 
-  private record Transition(Set<VersionState> from, Predicate<Situation> when, VersionState to) {}
+  private record Transition(
+      Set<VersionState> from, Predicate<PlanningContext> when, VersionState to) {}
 
   private static final Set<VersionState> UNPROVEN = Set.of(QUEUED, ON_TRIAL, FAILED, ROLLED_BACK);
 
   /** All transitions. The first row that matches applies. */
   private static final List<Transition> TABLE =
       List.of(
-          new Transition(Set.of(FIRST), situation -> situation.live().hasReadyPods(), PROVEN),
-          new Transition(Set.of(PROVEN), not(Situation::isWantedProven), QUEUED),
-          new Transition(UNPROVEN, Situation::isWantedProven, PROVEN),
-          new Transition(UNPROVEN, Situation::isAnotherVersionWanted, QUEUED),
-          new Transition(Set.of(QUEUED), Situation::mayStart, ON_TRIAL),
-          new Transition(Set.of(ON_TRIAL), Situation::hasFailed, FAILED),
-          new Transition(Set.of(FAILED, ROLLED_BACK), not(Situation::hasFailed), ON_TRIAL),
-          new Transition(Set.of(FAILED), Situation::needsRollback, ROLLED_BACK),
-          new Transition(Set.of(ROLLED_BACK), Situation::isRetryDue, FAILED),
-          new Transition(Set.of(ROLLED_BACK), Situation::isRollbackUseless, FAILED));
+          new Transition(Set.of(FIRST), context -> context.live().hasReadyPods(), PROVEN),
+          new Transition(Set.of(PROVEN), not(PlanningContext::isWantedProven), QUEUED),
+          new Transition(UNPROVEN, PlanningContext::isWantedProven, PROVEN),
+          new Transition(UNPROVEN, PlanningContext::isAnotherVersionWanted, QUEUED),
+          new Transition(Set.of(QUEUED), PlanningContext::mayStart, ON_TRIAL),
+          new Transition(Set.of(ON_TRIAL), PlanningContext::hasFailed, FAILED),
+          new Transition(Set.of(FAILED, ROLLED_BACK), not(PlanningContext::hasFailed), ON_TRIAL),
+          new Transition(Set.of(FAILED), PlanningContext::needsRollback, ROLLED_BACK),
+          new Transition(Set.of(ROLLED_BACK), PlanningContext::isRetryDue, FAILED),
+          new Transition(Set.of(ROLLED_BACK), PlanningContext::isRollbackUseless, FAILED));
 
   private VersionTransitions() {}
 
   /** Follows the table until no row matches. */
-  static Situation settle(Situation start) {
-    var situation = MemoryUpdate.apply(start);
+  static PlanningContext settle(PlanningContext start) {
+    var context = MemoryUpdate.apply(start);
     for (int steps = 0; steps <= TABLE.size(); steps++) {
-      var current = situation;
+      var current = context;
       var next =
           TABLE.stream()
               .filter(
                   row -> row.from().contains(current.memory().state()) && row.when().test(current))
               .findFirst();
       if (next.isEmpty()) {
-        return situation;
+        return context;
       }
-      situation = MemoryUpdate.apply(situation.with(enter(next.get().to(), situation)));
+      context = MemoryUpdate.apply(context.with(enter(next.get().to(), context)));
     }
-    throw new IllegalStateException("the transitions form a cycle at " + situation.memory());
+    throw new IllegalStateException("the transitions form a cycle at " + context.memory());
   }
 
-  private static StageMemory enter(VersionState state, Situation situation) {
-    var trial = situation.memory().trial();
-    var wanted = situation.wanted();
-    return situation
+  private static StageMemory enter(VersionState state, PlanningContext context) {
+    var trial = context.memory().trial();
+    var wanted = context.wanted();
+    return context
         .memory()
         .in(
             state,
@@ -72,7 +73,7 @@ final class VersionTransitions {
               case QUEUED ->
                   trial == null ? Trial.of(wanted, Baseline.NONE) : trial.forVersion(wanted);
               case ON_TRIAL, FAILED -> trial;
-              case ROLLED_BACK -> trial.rolledBack(situation.now());
+              case ROLLED_BACK -> trial.rolledBack(context.now());
             });
   }
 }

@@ -12,7 +12,11 @@ final class DataLossRules {
 
   private DataLossRules() {}
 
-  /** A worker takes another cluster for recreated topics, but knows more about a truncated log. */
+  /**
+   * The condition of a running stage. A replaced cluster takes precedence over the workers'
+   * reports, because a worker mistakes it for recreated topics. A worker knows more about a
+   * truncated log.
+   */
   static ObservedCondition dataLoss(StageEvidence evidence) {
     var recent = evidence.window().kafka().loss().filter(loss -> isRecent(evidence, loss));
     return DatabaseRules.lostDeliveries(evidence)
@@ -28,7 +32,10 @@ final class DataLossRules {
         .orElseGet(() -> evidence.healthyIfAllReported(SymptomType.DATA_LOSS));
   }
 
-  /** A stopped stage keeps a lost history for as long as a person can still choose its offsets. */
+  /**
+   * The data loss of a stopped stage, if any. A lost history stays reported for as long as a user
+   * can still choose the stage's offsets.
+   */
   static Optional<ObservedCondition> whileStopped(StageEvidence evidence) {
     return evidence
         .window()
@@ -90,7 +97,10 @@ final class DataLossRules {
             .toList());
   }
 
-  /** Of several losses, the message has the latest one whose records can still be read. */
+  /**
+   * The alert for lost offsets that workers report. Of several losses, its message prefers the
+   * latest one whose records can still be read.
+   */
   private static Optional<ObservedCondition> reportedByWorkers(StageEvidence evidence) {
     var losses =
         evidence.recoveriesWithin(evidence.thresholds().recordWindow(), FailureKind.OFFSETS_LOST);

@@ -10,7 +10,9 @@ import java.util.Optional;
 /** Symptoms of a stage that writes to a SQL database. */
 final class DatabaseRules {
 
-  /** Keeps the message within the limit of a condition. */
+  /**
+   * The most workers that a message quotes, so that it stays within the size limit of a condition.
+   */
   private static final int MAX_WORKERS = 10;
 
   private static final String REPLAY =
@@ -36,12 +38,18 @@ final class DatabaseRules {
                     remedyFor(failure)));
   }
 
-  /** Whether the database or Kafka has gone back. */
+  /**
+   * The alert for a database that is ahead of Kafka or behind it, because one of them has gone
+   * back.
+   */
   static Optional<ObservedCondition> lostDeliveries(StageEvidence evidence) {
     return aheadOfKafka(evidence).or(() -> behindKafka(evidence));
   }
 
-  /** One worker's detail is enough, because its remedy mends all partitions. */
+  /**
+   * The alert for a database that is ahead of Kafka. It quotes only one worker, because that remedy
+   * applies to all partitions.
+   */
   private static Optional<ObservedCondition> aheadOfKafka(StageEvidence evidence) {
     var details = detailsOf(evidence, WorkerProblem.Kind.DATABASE_AHEAD);
     return details.stream()
@@ -76,7 +84,10 @@ final class DatabaseRules {
         .toList();
   }
 
-  /** Such a stage filters nothing else. */
+  /**
+   * The alert for records that a SQL stage left out because its database has passed them. The count
+   * of filtered records shows this, because such a stage filters nothing else.
+   */
   static Optional<ObservedCondition> leftOut(StageEvidence evidence) {
     var window = evidence.thresholds().recordWindow();
     long records = evidence.countersWithin(window).filteredRecords();

@@ -1,12 +1,5 @@
 package io.hamstring.operator.symptom;
 
-import static io.hamstring.operator.symptom.Effect.LAG;
-import static io.hamstring.operator.symptom.Effect.NOTHING;
-import static io.hamstring.operator.symptom.Effect.RESTARTS;
-import static io.hamstring.operator.symptom.Effect.SLOW_WRITES;
-import static io.hamstring.operator.symptom.Effect.STALLS;
-import static io.hamstring.operator.symptom.Effect.STOPPED_WORKERS;
-import static io.hamstring.operator.symptom.Effect.WAITING_RECORDS;
 import static io.hamstring.operator.symptom.EndEvidence.AT_WORK;
 import static io.hamstring.operator.symptom.EndEvidence.KAFKA_REACHED;
 import static io.hamstring.operator.symptom.EndEvidence.LAG_KNOWN;
@@ -14,6 +7,13 @@ import static io.hamstring.operator.symptom.EndEvidence.MEMBERS_KNOWN;
 import static io.hamstring.operator.symptom.EndEvidence.RULE;
 import static io.hamstring.operator.symptom.EndEvidence.TRANSACTIONS_KNOWN;
 import static io.hamstring.operator.symptom.EndEvidence.WRITES_SUCCEED;
+import static io.hamstring.operator.symptom.ProblemEffect.LAG;
+import static io.hamstring.operator.symptom.ProblemEffect.NOTHING;
+import static io.hamstring.operator.symptom.ProblemEffect.RESTARTS;
+import static io.hamstring.operator.symptom.ProblemEffect.SLOW_WRITES;
+import static io.hamstring.operator.symptom.ProblemEffect.STALLS;
+import static io.hamstring.operator.symptom.ProblemEffect.STOPPED_WORKERS;
+import static io.hamstring.operator.symptom.ProblemEffect.WAITING_RECORDS;
 import static io.hamstring.operator.symptom.SymptomType.ABORTS_WHILE_LAG_GROWS;
 import static io.hamstring.operator.symptom.SymptomType.BLOCKED_BY_TRANSACTION;
 import static io.hamstring.operator.symptom.SymptomType.DATA_LOSS;
@@ -170,15 +170,17 @@ public enum ProblemReason {
 
   private final String id;
   private final SymptomType type;
-  private final Effect effect;
+  private final ProblemEffect effect;
   private final EndEvidence end;
   private final Set<Trait> traits;
 
   /** How a reason differs from the others of its condition. */
   public enum Trait {
-    /** It never ends by itself, so there is nothing to wait for. */
+    /** The condition is raised without delay, because the problem never ends by itself. */
     BEGINS_AT_ONCE,
-    /** Its advice is wrong once it is over, so it does not stay visible. */
+    /**
+     * The condition clears soon after the problem ends, because its advice is wrong from then on.
+     */
     ENDS_PROMPTLY,
     /** The chart has a separate alert for it. */
     OWN_ALERT;
@@ -188,7 +190,8 @@ public enum ProblemReason {
     }
   }
 
-  ProblemReason(String id, SymptomType type, Effect effect, EndEvidence end, Trait... traits) {
+  ProblemReason(
+      String id, SymptomType type, ProblemEffect effect, EndEvidence end, Trait... traits) {
     this.id = id;
     this.type = type;
     this.effect = effect;

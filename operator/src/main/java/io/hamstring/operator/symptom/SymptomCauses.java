@@ -19,7 +19,7 @@ public final class SymptomCauses {
         .filter(other -> explains(other, active.get(other), type))
         .map(cause -> causeOf(cause, active).orElse(cause))
         .min(
-            Comparator.comparing(Effect.WAITING_RECORDS::includes)
+            Comparator.comparing(ProblemEffect.WAITING_RECORDS::includes)
                 .thenComparing(Comparator.naturalOrder()));
   }
 
@@ -35,7 +35,7 @@ public final class SymptomCauses {
   private static boolean explains(SymptomType type, ObservedCondition symptom, SymptomType other) {
     return ProblemReason.explains(type, symptom.reason(), other)
         || symptom.stopsStage()
-            && !Effect.WAITING_RECORDS.includes(type)
-            && Effect.WAITING_RECORDS.includes(other);
+            && !ProblemEffect.WAITING_RECORDS.includes(type)
+            && ProblemEffect.WAITING_RECORDS.includes(other);
   }
 }

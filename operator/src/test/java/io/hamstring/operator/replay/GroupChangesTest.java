@@ -6,7 +6,7 @@ import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineAnnotations;
 import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.spec.TestSpecs;
-import io.hamstring.operator.telemetry.StagePast;
+import io.hamstring.operator.telemetry.KnownStageState;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,7 +21,7 @@ class GroupChangesTest extends ReplayScenario {
   private final GroupChanges changes = new GroupChanges(this);
 
   private Map<String, String> annotations = Map.of();
-  private StagePast past = new StagePast(true, Set.of(FIRST, SECOND), false);
+  private KnownStageState known = new KnownStageState(true, Set.of(FIRST, SECOND), false);
 
   @ParameterizedTest
   @ValueSource(strings = {"name: a, group: new", "name: renamed, group: new"})
@@ -103,14 +103,14 @@ class GroupChangesTest extends ReplayScenario {
 
     assertThat(problemsAt("typo:9092").toString()).contains("Kafka did not answer");
     assertThat(problemsAt("kafka:9092,second:9092")).isEmpty();
-    past = new StagePast(false, Set.of(), false);
+    known = new KnownStageState(false, Set.of(), false);
     assertThat(problemsAt("corrected:9092")).isEmpty();
   }
 
   @Test
   void stageCanLeaveAClusterThatIsGone() {
     group.failure = ReplayException.temporary("Kafka did not answer");
-    past = new StagePast(true, Set.of(), false);
+    known = new KnownStageState(true, Set.of(), false);
     assertThat(problemsAt("empty:9092")).isNotEmpty();
 
     newGroup.offsets.putAll(group.offsets);
@@ -120,7 +120,7 @@ class GroupChangesTest extends ReplayScenario {
   @Test
   void stageWithStateNeedsItsChangelogAtAnotherAddress() {
     group.failure = ReplayException.temporary("the former cluster is never asked");
-    past = new StagePast(false, Set.of(), true);
+    known = new KnownStageState(false, Set.of(), true);
     newGroup.offsets.putAll(group.offsets);
 
     assertThat(problemsAt("copy:9092"))
@@ -139,7 +139,7 @@ class GroupChangesTest extends ReplayScenario {
 
   @Test
   void confirmationLetsAStageStartWithoutItsChangelog() {
-    past = new StagePast(true, Set.of(FIRST, SECOND), true);
+    known = new KnownStageState(true, Set.of(FIRST, SECOND), true);
     newGroup.offsets.putAll(group.offsets);
     annotations = Map.of(PipelineAnnotations.NEW_GROUP, "old");
 
@@ -167,7 +167,7 @@ class GroupChangesTest extends ReplayScenario {
     return changes.problemsOf(
         edited,
         Map.of(edited.stages().get(0).name(), pipelineWith("name: a, group: old").stages()),
-        former -> past,
+        former -> known,
         PipelineAnnotations.of(annotations));
   }
 

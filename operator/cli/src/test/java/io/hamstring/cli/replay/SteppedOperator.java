@@ -99,6 +99,7 @@ final class SteppedOperator implements PipelineReplays.Environment, StageGroup {
     return logs;
   }
 
+  @Override
   public boolean hasTopic(String topic) {
     return true;
   }

@@ -10,10 +10,10 @@ import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineAnnotations;
 import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.spec.SpecResolution;
+import io.hamstring.operator.telemetry.KnownStageState;
 import io.hamstring.operator.telemetry.Partition;
 import io.hamstring.operator.telemetry.PersistedWindow;
 import io.hamstring.operator.telemetry.PipelineKey;
-import io.hamstring.operator.telemetry.StagePast;
 import io.hamstring.operator.telemetry.TelemetryStore;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -62,7 +62,7 @@ public final class DrainPlanner {
     List<String> problemsOf(
         Pipeline pipeline,
         Map<String, List<PipelineStage>> predecessors,
-        Function<PipelineStage, StagePast> pasts,
+        Function<PipelineStage, KnownStageState> pasts,
         PipelineAnnotations annotations);
   }
 
@@ -182,7 +182,7 @@ public final class DrainPlanner {
   }
 
   /** The cluster that a stage leaves may be gone, so only what the operator has seen counts. */
-  private StagePast pastOf(Pipeline pipeline, PipelineStage former) {
+  private KnownStageState pastOf(Pipeline pipeline, PipelineStage former) {
     var key = PipelineKey.of(pipeline).stage(former.name());
     var withOffsets = new HashSet<Partition>();
     telemetryStore
@@ -198,7 +198,7 @@ public final class DrainPlanner {
                             withOffsets.add(partition);
                           }
                         }));
-    return new StagePast(
+    return new KnownStageState(
         new RolloutConfigMap(workerPodCache.rolloutEntriesOf(key)).hasHadWorkers(),
         withOffsets,
         telemetryStore.persistedWindowOf(key).filter(PersistedWindow::needsChangelog).isPresent());

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * @param replicas the number of pods that the plan has
  * @param hasTurn whether a rollout may start although nobody has edited the spec
  */
-record Situation(
+record PlanningContext(
     StageRequest request,
     LiveStage live,
     StageMemory memory,
@@ -25,8 +25,8 @@ record Situation(
     StageLimits limits,
     Instant now) {
 
-  Situation with(StageMemory other) {
-    return new Situation(request, live, other, replicas, hasTurn, limits, now);
+  PlanningContext with(StageMemory other) {
+    return new PlanningContext(request, live, other, replicas, hasTurn, limits, now);
   }
 
   /** The version of the spec. If that cannot be built, it is the one that was applied last. */

@@ -9,7 +9,7 @@ import static io.hamstring.operator.symptom.SymptomType.WORKERS_NOT_READY;
 import java.util.Set;
 
 /** The symptoms that a problem explains in its stage. */
-enum Effect {
+enum ProblemEffect {
   NOTHING,
   LAG(FALLING_BEHIND),
   STALLS(PARTITION_STALLED, FALLING_BEHIND),
@@ -25,7 +25,7 @@ enum Effect {
 
   private final Set<SymptomType> symptoms;
 
-  Effect(SymptomType... symptoms) {
+  ProblemEffect(SymptomType... symptoms) {
     this.symptoms = Set.of(symptoms);
   }
 

@@ -18,7 +18,7 @@ import java.util.Set;
  * a maximum. An absence beyond that maximum, such as that of a lost node, does not extend the
  * timeout.
  */
-final class Patience {
+final class UnresponsiveTimeouts {
 
   private static final int MAX_FACTOR = 4;
   private static final Duration MEMORY = Duration.ofMinutes(10);

@@ -8,5 +8,5 @@ import java.util.Set;
  * @param withOffsets the partitions in which the last poll has found offsets of its group
  * @param needsChangelog whether it is known to have a store that no look-back refills
  */
-public record StagePast(
+public record KnownStageState(
     boolean hasHadWorkers, Set<Partition> withOffsets, boolean needsChangelog) {}

@@ -1,0 +1,102 @@
+package io.hamstring.operator.stage;
+
+import io.hamstring.operator.stage.StageMemory.Failure;
+import io.hamstring.operator.telemetry.StagePod;
+import io.hamstring.operator.telemetry.StartProblem;
+
+/**
+ * Decides how many old pods may stop before their replacements start, when the cluster has no room
+ * for an additional pod.
+ */
+final class StopFirstRule {
+
+  enum MayStop {
+    NONE,
+    ONE,
+    /**
+     * All old pods may stop. With more replicas than room, a limit of one would let Kubernetes stop
+     * only a pod that never ran.
+     */
+    ALL
+  }
+
+  private StopFirstRule() {}
+
+  static MayStop of(PlanningContext context) {
+    var live = context.live();
+    var target = context.target();
+    var isAllowed =
+        context.request().stopsFirst()
+            || context.hasMadeRoom()
+            || mayStopForWanted(context)
+            || mayStopForReturn(context);
+    if (!isAllowed) {
+      return MayStop.NONE;
+    }
+    var isReturn = target.equals(context.memory().proven());
+    var problems = isReturn ? context.returnProblems() : context.startProblems();
+    var isHeldByIdlePods =
+        (isReturn || isTrialWithoutProvenWorkers(context))
+            && problems.anyMatch(StopFirstRule::isLackOfRoom)
+            && live.podsOtherThan(target).findAny().isPresent()
+            && live.podsOtherThan(target).noneMatch(StagePod::isReady)
+            && areOthersIdle(context, target);
+    return isHeldByIdlePods ? MayStop.ALL : MayStop.ONE;
+  }
+
+  /**
+   * Whether an old pod may stop to make room for the wanted version. The only working pod never
+   * stops for a version that has not been tried.
+   */
+  private static boolean mayStopForWanted(PlanningContext context) {
+    var live = context.live();
+    long ready = live.pods().stream().filter(StagePod::isReady).count();
+    var hasNothingToLose =
+        ready == 0 && (context.memory().trial() == null || context.isProvenBroken());
+    var hasFailedOtherwise =
+        context.failure().filter(one -> one.kind() != Failure.Kind.NO_ROOM).isPresent();
+    // Of several pods, Kubernetes stops those first that are not ready.
+    var keepsOneReady = ready > 1 || ready == 1 && context.replicas() > 1;
+    var problem = hasNothingToLose ? context.startProblem() : context.overdueProblem();
+    return live.version().equals(context.wanted())
+        && context.isReplacingFor(context.wanted())
+        && (hasNothingToLose || keepsOneReady && !hasFailedOtherwise)
+        && problem.filter(StopFirstRule::isLackOfRoom).isPresent();
+  }
+
+  /**
+   * Whether a pod may stop to make room for the proven version during a rollback. The rollback does
+   * not wait for workers that have committed nothing lately.
+   */
+  private static boolean mayStopForReturn(PlanningContext context) {
+    var isIdle = areOthersIdle(context, context.memory().proven());
+    return context.returnsBesideWorkers()
+        && context
+            .returnProblems()
+            .filter(StopFirstRule::isLackOfRoom)
+            .anyMatch(problem -> isIdle || context.isOverdue(problem));
+  }
+
+  private static boolean isTrialWithoutProvenWorkers(PlanningContext context) {
+    var memory = context.memory();
+    return memory.state() == VersionState.ON_TRIAL
+        && (context.isProvenBroken() || context.live().podsOf(memory.proven()).findAny().isEmpty());
+  }
+
+  /**
+   * Whether no pod of another version has committed lately. It is false while Kafka is unreachable,
+   * because healthy workers then look idle too.
+   */
+  private static boolean areOthersIdle(PlanningContext context, String version) {
+    var lately = context.now().minus(context.limits().broken());
+    return context.live().isKafkaReachable()
+        && context
+            .live()
+            .podsOtherThan(version)
+            .noneMatch(pod -> pod.mayHaveCommittedSince(lately));
+  }
+
+  private static boolean isLackOfRoom(StartProblem problem) {
+    return problem.kind() == StartProblem.Kind.NO_ROOM;
+  }
+}
