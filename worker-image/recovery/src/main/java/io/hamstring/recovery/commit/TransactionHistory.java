@@ -185,9 +185,16 @@ final class TransactionHistory {
 
   private static boolean isBefore(CommittedOffset visible, CommittedOffset own) {
     return visible == null
+        || isOfEarlierLeader(visible, own)
         || visible.position().offset() < own.position().offset()
         || (visible.position().offset() == own.position().offset()
             && !visible.metadata().equals(own.metadata()));
+  }
+
+  /** After a truncation, the earlier offset is the higher one. */
+  private static boolean isOfEarlierLeader(CommittedOffset visible, CommittedOffset own) {
+    int epoch = visible.position().leaderEpoch();
+    return epoch >= 0 && epoch < own.position().leaderEpoch();
   }
 
   /** One marker ends all offsets, and a later owner starts only when its partition is stable. */
@@ -201,6 +208,7 @@ final class TransactionHistory {
               var visible = group.committed().get(own.getKey());
               return !group.unstable().contains(own.getKey())
                   || (visible != null
+                      && !isOfEarlierLeader(visible, own.getValue())
                       && visible.position().offset() > own.getValue().position().offset());
             });
   }

@@ -3,6 +3,7 @@ package io.hamstring.recovery.partition;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.OffsetJump;
 import io.hamstring.contract.report.OffsetJump.Kind;
+import io.hamstring.contract.report.ReportPhrase;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
@@ -445,7 +446,9 @@ public final class StartOffsetResolver {
       long to = range.nearest(unchanged);
       boolean isTruncated = to < position.offset();
       if (isTruncated && (!leaderKnows || lostPosition != null)) {
-        startAt(partitionState, to, metadata);
+        var start = to == unchanged ? divergence(to, position) : Position.at(to);
+        consumer.seek(partition, Position.at(to));
+        partitionState.startAt(start, metadata);
         reportLoss(partition, position.offset(), to, to == unchanged);
         return;
       }
@@ -465,6 +468,11 @@ public final class StartOffsetResolver {
       }
     }
 
+    /** Its epoch shows that it follows the outdated position, although its offset is lower. */
+    private static Position divergence(long offset, Position outdated) {
+      return new Position(offset, outdated.leaderEpoch() + 1);
+    }
+
     /** A restored broker can use an epoch again, so only a higher one proves anything. */
     private boolean hasLaterLeader(Partition partition, Position position) {
       return position.leaderEpoch() >= 0
@@ -477,9 +485,10 @@ public final class StartOffsetResolver {
       long to = snapshot.ranges().get(partition).nearest(position);
       long from = Math.max(position, fetched.offset());
       consumer.seek(partition, Position.at(to));
-      partitionState.moveTo(Position.at(to));
+      boolean isDivergence = to == position && to < from && hasLaterLeader(partition, fetched);
+      partitionState.moveTo(isDivergence ? divergence(to, fetched) : Position.at(to));
       if (from != to) {
-        reportLoss(partition, from, to, to == position && hasLaterLeader(partition, fetched));
+        reportLoss(partition, from, to, isDivergence);
       }
     }
 
@@ -490,8 +499,9 @@ public final class StartOffsetResolver {
       reportJump(to > from ? Kind.RECORDS_DELETED : Kind.LOG_TRUNCATED, partition, from, to);
       var truncation =
           isDivergence
-              ? "the log was truncated there"
-              : "the log ends there, and new records before this offset may have been skipped";
+              ? ReportPhrase.LOG_DIVERGENCE.text()
+              : ReportPhrase.LOG_END.text()
+                  + ", and new records before this offset may have been skipped";
       lostOffsets.add(
           partition
               + " continues at offset "

@@ -263,7 +263,8 @@ public final class StageSimulation implements SimulatedStage.Programs {
 
   /** Without the epoch of the committed offset, nothing shows where the log was truncated. */
   private void truncate(Partition partition) {
-    if (kafka.offset(partition).filter(at -> at.position().leaderEpoch() >= 0).isPresent()) {
+    if (kafka.committed(partition) > 0
+        && kafka.offset(partition).orElseThrow().position().leaderEpoch() >= 0) {
       input.truncate(partition);
       wasInputTruncated = true;
     }

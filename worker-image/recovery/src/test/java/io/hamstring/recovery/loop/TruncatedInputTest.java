@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hamstring.contract.report.WorkerReport.RecoveryReport;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.Position;
+import io.hamstring.recovery.client.TransactionAdmin;
+import io.hamstring.recovery.simulation.SimulatedKafka.CommitFault;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,6 +83,26 @@ class TruncatedInputTest extends StateScenario {
 
     assertThat(newOutputs()).isEqualTo(counts(2));
     assertThat(reported()).containsExactly(EXACT);
+  }
+
+  /** Kafka still has the higher offset, which must not be taken for that of a later owner. */
+  @ParameterizedTest
+  @CsvSource({"true, 0", "true, 2", "false, 0", "false, 2"})
+  void lostAbortMarkerOfTheLowerOffsetIsWrittenAgain(boolean restarts, int newRecords) {
+    processTenRecords(0);
+    if (restarts) {
+      stop();
+      restart();
+    }
+    scenario.kafka.electUncleanLeader(FIRST, 4);
+    writeNew(newRecords);
+
+    scenario.kafka.loseAbortMarkers(1, new Random(0));
+    scenario.kafka.beforeNextCommit(() -> CommitFault.REQUEST_IS_LOST);
+
+    assertThat(newOutputs()).isEqualTo(counts(newRecords));
+    assertThat(scenario.kafka.hasHangingTransaction(TransactionAdmin.GROUP_OFFSETS)).isFalse();
+    assertThat(scenario.kafka.committed(FIRST)).isEqualTo(4 + newRecords);
   }
 
   @Test
