@@ -7,6 +7,7 @@ import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.Position;
 import io.hamstring.recovery.client.TransactionAdmin;
 import io.hamstring.recovery.simulation.SimulatedKafka.CommitFault;
+import io.hamstring.stage.StageProcessor;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -148,6 +149,28 @@ class TruncatedInputTest extends StateScenario {
 
     assertThat(process("old")).containsExactly("old=12");
     assertThat(reported()).isEmpty();
+  }
+
+  @Test
+  void oversizedOutputOfANewRecordNeverTakesTheMemory() {
+    start(
+        StageProcessor.of(
+            (record, output) ->
+                output.sendText(
+                    Scenario.OUT,
+                    null,
+                    "new".equals(record.text()) ? " ".repeat(1 << 20) : "small")));
+    processIn(0, Collections.nCopies(10, "old"));
+
+    scenario.kafka.electUncleanLeader(FIRST, 4);
+    writeNew(1);
+    worker.commitsHang = true;
+    scenario.runFor(Duration.ofSeconds(5));
+
+    assertThat(worker.processingLoop.usedMemory()).isBetween(1L, 100_000L);
+    worker.commitsHang = false;
+    assertThat(newOutputs()).isEmpty();
+    assertThat(scenario.texts(Scenario.DEAD)).hasSize(1);
   }
 
   private void processTenRecords(int lookBack) {
