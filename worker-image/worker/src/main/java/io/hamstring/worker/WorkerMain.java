@@ -3,6 +3,7 @@ package io.hamstring.worker;
 import io.hamstring.contract.BuildInfo;
 import io.hamstring.contract.settings.BatchSettings.BatchLimits;
 import io.hamstring.contract.settings.InvalidSettingsException;
+import io.hamstring.stage.CallGuard;
 import io.hamstring.support.MemoryLimitCheck;
 import io.hamstring.worker.config.ConfigFile;
 import io.hamstring.worker.runtime.PodEnvironment;
@@ -70,6 +71,9 @@ public final class WorkerMain implements Callable<Integer> {
   }
 
   private static void endAfter(Thread thread, Throwable failure) {
+    if (isLateResult(failure)) {
+      return;
+    }
     Runnable halt = () -> Runtime.getRuntime().halt(ExitCode.UNEXPECTED_ERROR.code());
     try {
       CompletableFuture.delayedExecutor(LAST_LOG_SECONDS, TimeUnit.SECONDS, Runnable::run)
@@ -81,6 +85,12 @@ public final class WorkerMain implements Callable<Integer> {
     } finally {
       halt.run();
     }
+  }
+
+  /** It is logged already, and a crash would count against records that are not at fault. */
+  private static boolean isLateResult(Throwable failure) {
+    return failure instanceof IllegalStateException
+        && String.valueOf(failure.getMessage()).startsWith(CallGuard.MESSAGE_START);
   }
 
   @Override

@@ -80,6 +80,27 @@ class StageMistakesTest {
     }
   }
 
+  @Test
+  void aLateSendThatEndsAThreadDoesNotEndTheWorker() throws Exception {
+    var in = kafka.createTopic(1);
+    var out = kafka.createTopic(1);
+    var settings = reading(in).writingTo(out).withProcessor(SendsFromAThread.class);
+
+    try (var worker = TestWorkerProcess.of("w-0", folder, settings.settings()).start()) {
+      for (var value : List.of("a", "b")) {
+        kafka.write(in, 0, value);
+        patiently()
+            .until(
+                () ->
+                    kafka.values(out).contains(value)
+                        || worker.output().contains("ended unexpectedly"));
+      }
+
+      assertThat(kafka.values(out)).containsExactly("a", "b");
+      assertThat(worker.output()).containsOnlyOnce(CallGuard.MESSAGE_START);
+    }
+  }
+
   private TestWorkerSettings reading(String... topics) {
     return TestWorkerSettings.readingFrom(
         kafka.broker().bootstrapServers(), GroupProtocol.CLASSIC, topics);
@@ -110,6 +131,24 @@ class StageMistakesTest {
     public void process(InputRecord record, RecordOutput output) {
       if (previous != null) {
         previous.send(null, "late");
+      }
+      previous = output;
+      output.send(null, record.value());
+    }
+  }
+
+  /** Copies each record, after a thread has sent it to the output of the record before. */
+  public static final class SendsFromAThread implements RecordProcessor {
+
+    private volatile RecordOutput previous;
+
+    @Override
+    public void process(InputRecord record, RecordOutput output) throws InterruptedException {
+      var kept = previous;
+      if (kept != null) {
+        var thread = new Thread(() -> kept.send(null, "late"));
+        thread.start();
+        thread.join();
       }
       previous = output;
       output.send(null, record.value());
