@@ -154,6 +154,8 @@ class HamstringMainTest {
           '    - name: a/      replicas:1'                                  | line 10: put a space after the colon
           '    - name:a/      # comment/      type: custom'                 | line 9: put a space after the colon
           '    - name: a/      batch:/        size:5'                       | must be of type object; put a space after the colon
+          '    - name: a/      inputs:/        topics:/        - x/          y' | is "x y", but must have no space; if these are several items, begin each with a dash
+          '    - name: a/      inputs:/        topics:/        - x/        -y/        - z' | line 13: put a space after the dash
           """)
   void aForgottenDashOrSpaceIsNamed(String stages, String message) {
     var start = PIPELINE.substring(0, PIPELINE.indexOf("    - name"));
@@ -162,6 +164,20 @@ class HamstringMainTest {
 
     assertThat(result.out()).contains(message);
     assertThat(result.code()).isEqualTo(1);
+  }
+
+  @Test
+  void aForgottenSpaceInTheConfigIsNamed() throws IOException {
+    var pipeline = Files.readString(Path.of("../../samples/minimal-pipeline.yaml"));
+
+    var result =
+        hamstring(
+            pipeline + "      config:\n        logRotation:\n          enabled:true\n",
+            "validate",
+            "-");
+
+    assertThat(result.out())
+        .contains("config.logRotation: must be a mapping; put a space after the colon");
   }
 
   @Test

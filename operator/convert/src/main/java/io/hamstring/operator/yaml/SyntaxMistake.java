@@ -24,6 +24,9 @@ record SyntaxMistake(int line, String remedy) {
     var lines = List.of(text.split("\\R", -1));
     if (problem.equals("could not find expected ':'")) {
       int key = error.getContextMark().getLine();
+      if (lines.get(key).strip().matches("-\\w.*")) {
+        return Optional.of(missingSpace(key, "dash"));
+      }
       return Optional.of(missingSpace(key, "colon"))
           .filter(mistake -> COLON_WITHOUT_SPACE.matcher(lines.get(key)).matches());
     }

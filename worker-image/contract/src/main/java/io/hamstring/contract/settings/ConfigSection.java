@@ -42,7 +42,8 @@ public final class ConfigSection {
   public ConfigSection section(String key) {
     var value = raw(key);
     if (value != null && !(value instanceof Map<?, ?>)) {
-      problem(key, "must be a mapping");
+      boolean lacksSpace = value.toString().matches("\\w+:[^\\s/].*");
+      problem(key, "must be a mapping" + (lacksSpace ? "; put a space after the colon" : ""));
     }
     return at(pathOf(key), value instanceof Map<?, ?> map ? map : Map.of(), problems);
   }
