@@ -154,7 +154,7 @@ class HamstringMainTest {
           '    - name: a/      replicas:1'                                  | line 10: put a space after the colon
           '    - name:a/      # comment/      type: custom'                 | line 9: put a space after the colon
           '    - name: a/      batch:/        size:5'                       | must be of type object; put a space after the colon
-          '    - name: a/      inputs:/        topics:/        - x/          y' | is "x y", but must have no space; if these are several items, begin each with a dash
+          '    - name: a/      inputs:/        topics:/        - x/          y' | write "x-y" if this is one item, and otherwise begin each with a dash
           '    - name: a/      inputs:/        topics:/        - x/        -y/        - z' | line 13: put a space after the dash
           """)
   void aForgottenDashOrSpaceIsNamed(String stages, String message) {

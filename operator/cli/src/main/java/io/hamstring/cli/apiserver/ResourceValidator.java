@@ -151,11 +151,11 @@ public final class ResourceValidator {
     if (message.endsWith("should match " + field.get("pattern"))) {
       var pattern = field.path("pattern").asText();
       // YAML joins a line without its dash to the item before it.
-      if (error.field().endsWith("]") && value.asText().strip().contains(" ")) {
-        return "is %s, but must have no space; if these are several items, begin each with a dash and a space"
-            .formatted(value);
-      }
-      return TextForm.of(pattern).map(form -> form.explain(value, pattern)).orElse(message);
+      boolean mayLackDash = error.field().endsWith("]") && value.asText().strip().contains(" ");
+      return TextForm.of(pattern).map(form -> form.explain(value, pattern)).orElse(message)
+          + (mayLackDash
+              ? " if this is one item, and otherwise begin each with a dash and a space"
+              : "");
     }
     boolean needsText = message.endsWith("must be of type string");
     if (needsText) {
