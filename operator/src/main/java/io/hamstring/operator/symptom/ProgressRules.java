@@ -374,18 +374,14 @@ final class ProgressRules {
             .filter(
                 report ->
                     report.partitions().stream().map(Partition::of).anyMatch(partition::equals));
-    return longCall(evidence, owners).orElseGet(() -> assignmentOf(evidence, partition));
-  }
-
-  private static String assignmentOf(StageEvidence evidence, Partition partition) {
+    var action =
+        longCall(evidence, owners)
+            .orElse("check that worker, then the conditions GhostMember and BlockedByTransaction");
     return evidence.latest().group().members().stream()
         .filter(member -> member.assignedPartitions().contains(partition))
         .findFirst()
         .map(owner -> owner.instanceId().isEmpty() ? owner.memberId() : owner.instanceId())
-        .map(
-            owner ->
-                "the consumer group assigns it to %s: check that worker, then the conditions GhostMember and BlockedByTransaction"
-                    .formatted(owner))
+        .map(owner -> "the consumer group assigns it to %s: %s".formatted(owner, action))
         .orElse("the consumer group assigns it to nobody");
   }
 

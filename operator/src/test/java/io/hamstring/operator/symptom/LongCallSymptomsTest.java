@@ -42,7 +42,8 @@ class LongCallSymptomsTest {
 
     var condition = stage.verdict(SymptomType.PARTITION_STALLED);
     assertThat(condition.status()).isEqualTo(ConditionStatus.TRUE);
-    assertThat(condition.message()).contains("w-0 reports that " + CALL);
+    assertThat(condition.message())
+        .contains("the consumer group assigns it to", "w-0 reports that " + CALL);
   }
 
   private void watch(int seconds, boolean otherPartitionContinues) {
@@ -51,13 +52,16 @@ class LongCallSymptomsTest {
     for (int second = 0; second <= seconds; second += 10) {
       int committed = otherPartitionContinues ? second : 0;
       var blocked = Report.of("w-0", 0).at(second).processing(0).diagnostics(diagnostics);
+      var other = Report.of("w-1", 0).at(second).owning(1).commits(committed).report();
       stage.see(
           second,
           StageObservations.at(second)
               .partition(0, 5, 90)
               .partition(1, committed, committed)
-              .worker(Report.of("w-1", 0).at(second).owning(1).commits(committed).report())
-              .worker(blocked.report()));
+              .worker(other)
+              .worker(blocked.report())
+              .member(blocked.report().instanceId(), 0)
+              .member(other.instanceId(), 1));
     }
   }
 }
