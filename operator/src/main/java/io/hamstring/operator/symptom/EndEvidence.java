@@ -8,6 +8,8 @@ enum EndEvidence {
   AT_WORK,
   /** No worker is cut off from Kafka. */
   WRITES_SUCCEED,
+  /** A worker stays alive, or the stage has caught up although its workers keep dying. */
+  LASTING_PROGRESS,
   KAFKA_REACHED,
   LAG_KNOWN,
   /** Each member is a worker, or the operator has watched the group for long enough. */

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  * @param presentSince since when the symptom is known to last, if its evidence says so; or null. A
  *     new leader then need not watch it for the whole debounce time
  * @param records some of the records that must pass before the symptom ends
+ * @param restored whether only an earlier operator has seen this active symptom
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
 @JsonIgnoreProperties({
@@ -33,7 +34,8 @@ import java.util.stream.Stream;
   "magnitude",
   "endedReasons",
   "keepsEarlier",
-  "presentSince"
+  "presentSince",
+  "restored"
 })
 public record ObservedCondition(
     ConditionStatus status,
@@ -44,7 +46,8 @@ public record ObservedCondition(
     boolean keepsEarlier,
     boolean stopsStage,
     Instant presentSince,
-    List<WaitingRecord> records) {
+    List<WaitingRecord> records,
+    boolean restored) {
 
   /** A stage with many partitions must not fill the status. */
   private static final int MAX_RECORDS = 20;
@@ -58,12 +61,21 @@ public record ObservedCondition(
 
   public static ObservedCondition of(ConditionStatus status, String reason, String message) {
     return new ObservedCondition(
-        status, reason, message, 0, Set.of(), false, false, null, List.of());
+        status, reason, message, 0, Set.of(), false, false, null, List.of(), false);
   }
 
   public static ObservedCondition alert(String reason, long magnitude, String message) {
     return new ObservedCondition(
-        ConditionStatus.TRUE, reason, message, magnitude, Set.of(), false, false, null, List.of());
+        ConditionStatus.TRUE,
+        reason,
+        message,
+        magnitude,
+        Set.of(),
+        false,
+        false,
+        null,
+        List.of(),
+        false);
   }
 
   public static ObservedCondition alert(ProblemReason reason, long magnitude, String message) {
@@ -85,7 +97,8 @@ public record ObservedCondition(
         keepsEarlier,
         stopsStage,
         presentSince,
-        records);
+        records,
+        restored);
   }
 
   ObservedCondition withEndedReasons(ProblemReason... reasons) {
@@ -95,7 +108,16 @@ public record ObservedCondition(
   /** The same, but an earlier status stays as it is. */
   public ObservedCondition keepingEarlier() {
     return new ObservedCondition(
-        status, reason, message, magnitude, endedReasons, true, stopsStage, presentSince, records);
+        status,
+        reason,
+        message,
+        magnitude,
+        endedReasons,
+        true,
+        stopsStage,
+        presentSince,
+        records,
+        restored);
   }
 
   /** The same; {@code stops} says whether the stage processes nothing because of the symptom. */
@@ -109,7 +131,8 @@ public record ObservedCondition(
         keepsEarlier,
         stops,
         presentSince,
-        records);
+        records,
+        restored);
   }
 
   /** The same, but known to have lasted since that moment. */
@@ -123,7 +146,8 @@ public record ObservedCondition(
         keepsEarlier,
         stopsStage,
         moment,
-        records);
+        records,
+        restored);
   }
 
   /** The same, but it lasts until these records have passed. */
@@ -144,17 +168,24 @@ public record ObservedCondition(
         keepsEarlier,
         stopsStage,
         presentSince,
-        first);
+        first,
+        restored);
   }
 
-  /** The same as a new operator reads it from the status, which has no magnitude. */
+  /** The same as a new operator reads it from the status. */
   public ObservedCondition restoredWith(String storedMessage) {
-    return alert(reason, 0, storedMessage).waitingAt(records).stoppingStage(stopsStage);
-  }
-
-  /** Whether only an earlier operator has seen this active symptom. */
-  boolean restored() {
-    return magnitude == 0;
+    return new ObservedCondition(
+            ConditionStatus.TRUE,
+            reason,
+            storedMessage,
+            0,
+            Set.of(),
+            false,
+            stopsStage,
+            null,
+            List.of(),
+            true)
+        .waitingAt(records);
   }
 
   /** Whether this status ends {@code alert}, even if it is unknown or keeps an earlier one. */
@@ -169,6 +200,7 @@ public record ObservedCondition(
     return status != newer.status
         || !reason.equals(newer.reason)
         || stopsStage != newer.stopsStage
+        || restored != newer.restored
         || magnitude != newer.magnitude
         || !records.equals(newer.records);
   }

@@ -40,11 +40,16 @@ record ProblemEnds(StageEvidence evidence) {
       case AT_WORK -> workersAreAtWork();
       case WRITES_SUCCEED ->
           evidence.freshReports().stream().allMatch(report -> WriteFailures.of(report).isEmpty());
+      case LASTING_PROGRESS -> !evidence.allKeepRestarting() || hasCaughtUp();
       case KAFKA_REACHED -> evidence.latest().cluster().isReachable();
       case LAG_KNOWN -> evidence.latest().lag().isComplete();
       case MEMBERS_KNOWN -> hasWatchedKafka(active) || knowsAllMembers();
       case TRANSACTIONS_KNOWN -> hasWatchedKafka(active) && knowsAgeOfAllTransactions();
     };
+  }
+
+  private boolean hasCaughtUp() {
+    return evidence.window().backlog().hasCaughtUp(evidence.thresholds().alerts().outputSilence());
   }
 
   /** Whether all active workers are at work, or those that are have all partitions. */

@@ -3,6 +3,7 @@ package io.hamstring.operator.symptom;
 import static io.hamstring.operator.symptom.EndEvidence.AT_WORK;
 import static io.hamstring.operator.symptom.EndEvidence.KAFKA_REACHED;
 import static io.hamstring.operator.symptom.EndEvidence.LAG_KNOWN;
+import static io.hamstring.operator.symptom.EndEvidence.LASTING_PROGRESS;
 import static io.hamstring.operator.symptom.EndEvidence.MEMBERS_KNOWN;
 import static io.hamstring.operator.symptom.EndEvidence.RULE;
 import static io.hamstring.operator.symptom.EndEvidence.TRANSACTIONS_KNOWN;
@@ -121,7 +122,7 @@ public enum ProblemReason {
   TOO_FEW_IN_SYNC_REPLICAS("TooFewInSyncReplicas", WRITES_DELAYED, WAITING_RECORDS, AT_WORK),
   THROTTLED("Throttled", WRITES_DELAYED, SLOW_WRITES, AT_WORK),
 
-  NOTHING_COMMITTED("NothingCommitted", INPUT_WITHOUT_OUTPUT, STALLS, RULE),
+  NOTHING_COMMITTED("NothingCommitted", INPUT_WITHOUT_OUTPUT, STALLS, LASTING_PROGRESS),
 
   MEMBERSHIPS_LOST("MembershipsLost", REPEATED_MEMBERSHIP_LOSS, RESTARTS, RULE),
 

@@ -53,8 +53,7 @@ final class ProgressRules {
   /**
    * Records are waiting, and nothing was committed for {@code alerts.outputSilence}. A running
    * batch may take {@code timeouts.maxPollInterval}, and workers that start may take some minutes.
-   * Neither ends the symptom: only a commit of workers that stay alive does, or the end of the
-   * waiting records.
+   * Neither ends the symptom.
    */
   static ObservedCondition inputWithoutOutput(StageEvidence evidence) {
     var latest = evidence.latest();
@@ -71,15 +70,6 @@ final class ProgressRules {
             .orElse(Duration.ZERO);
     if (silence.compareTo(maxSilence(evidence)) >= 0) {
       return silenceAlert(evidence, silence).stoppingStage(true);
-    }
-    var active = evidence.active().get(SymptomType.INPUT_WITHOUT_OUTPUT);
-    if (active != null
-        && allKeepRestarting(evidence)
-        && !evidence
-            .window()
-            .backlog()
-            .hasCaughtUp(evidence.thresholds().alerts().outputSilence())) {
-      return active;
     }
     var healthy = neverWritten(evidence).orElseGet(SymptomType.INPUT_WITHOUT_OUTPUT::healthy);
     if (silence.compareTo(evidence.thresholds().alerts().outputSilence()) >= 0) {
@@ -193,23 +183,10 @@ final class ProgressRules {
 
   /** One death may be a kill from outside. After the second, the worker is not just starting. */
   private static Optional<WorkerObservation> dyingWorker(StageEvidence evidence) {
-    boolean allRestart = allKeepRestarting(evidence);
+    boolean allRestart = evidence.allKeepRestarting();
     return evidence.latest().workers().stream()
         .filter(worker -> allRestart || evidence.window().deathsSinceCommit(worker.pod()) > 1)
         .findFirst();
-  }
-
-  /** Such workers may commit a few records in each start, which proves nothing. */
-  private static boolean allKeepRestarting(StageEvidence evidence) {
-    var time = evidence.thresholds().alerts().outputSilence();
-    var workers =
-        evidence.latest().workers().stream().filter(WorkerObservation::isRunning).toList();
-    return !workers.isEmpty()
-        && workers.stream().allMatch(worker -> evidence.window().deathsInARow(worker.pod()) > 1)
-        && evidence
-            .latest()
-            .reports()
-            .noneMatch(report -> evidence.hasLasted(report.startedAt(), time));
   }
 
   private static String causeOfDeaths(StageEvidence evidence, WorkerObservation worker) {

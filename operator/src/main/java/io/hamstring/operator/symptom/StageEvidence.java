@@ -293,6 +293,15 @@ record StageEvidence(
     return latest().workers().stream().anyMatch(WorkerObservation::hasStarted);
   }
 
+  /** Such workers may commit a few records in each start, which proves nothing. */
+  boolean allKeepRestarting() {
+    var time = thresholds.alerts().outputSilence();
+    var workers = latest().workers().stream().filter(WorkerObservation::isRunning).toList();
+    return !workers.isEmpty()
+        && workers.stream().allMatch(worker -> window.deathsInARow(worker.pod()) > 1)
+        && latest().reports().noneMatch(report -> hasLasted(report.startedAt(), time));
+  }
+
   Optional<ObservedCondition> unknownIfUnreachable() {
     var message = "stage %s: the operator cannot reach Kafka: %s";
     return latest().cluster().isReachable()
