@@ -22,6 +22,7 @@ import io.hamstring.operator.telemetry.StageWorkerStatus;
 import io.hamstring.operator.telemetry.StartProblem;
 import io.hamstring.operator.telemetry.WorkerPod;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.Constants;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
@@ -54,6 +55,7 @@ public final class WorkerPodCache implements PodLookup, StagePodSource {
   private final OwnedResourceCache ownedResourceCache;
   private volatile InformerEventSource<Pod, HamstringPipeline> source;
   private final List<WorkerPodListener> listeners = new CopyOnWriteArrayList<>();
+  private final WatchGaps watchGaps = new WatchGaps(System::nanoTime);
 
   public WorkerPodCache(KubernetesClient client, OwnedResourceCache ownedResourceCache) {
     this.client = client;
@@ -109,6 +111,21 @@ public final class WorkerPodCache implements PodLookup, StagePodSource {
   /** Whether the caches of the pods and of their Deployments are still filled. */
   public boolean isRunning() {
     return source.isRunning() && ownedResourceCache.isRunning();
+  }
+
+  /**
+   * False while the API server refuses or does not answer the watch of this namespace's pods. The
+   * cache then lacks new pods, and keeps deleted ones.
+   */
+  public boolean isWatching(String namespace) {
+    // An informer that has yet to be created has not failed.
+    if (source == null) {
+      return true;
+    }
+    var informers = source.informerHealthIndicators();
+    var watched = informers.containsKey(namespace) ? namespace : Constants.WATCH_ALL_NAMESPACES;
+    var informer = informers.get(watched);
+    return watchGaps.isWorking(watched, informer != null && informer.isWatching());
   }
 
   public void addListener(WorkerPodListener listener) {
