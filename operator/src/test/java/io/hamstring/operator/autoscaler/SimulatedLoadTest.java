@@ -10,6 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plays hours and days of load against the autoscaler. A healthy worker processes 30 records/s. */
+@Tag("simulations")
 class SimulatedLoadTest {
 
   private static final long SEED = Long.getLong("hamstring.firstSeed", 1);

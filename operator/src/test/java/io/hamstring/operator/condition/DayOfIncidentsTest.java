@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Plays 24 hours with noise and with gaps in the evidence. Each incident is reported once, and
  * nothing else is.
  */
+@Tag("simulations")
 class DayOfIncidentsTest {
 
   /** Records a second that the stage can process in each partition. */

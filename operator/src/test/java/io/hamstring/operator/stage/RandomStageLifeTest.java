@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Drives the planner through random traffic, faults of the cluster and edits, and checks after each
  * step what must always hold. {@code -Dhamstring.runs=N} runs more seeds.
  */
+@Tag("simulations")
 class RandomStageLifeTest {
 
   private static final int RUNS = Integer.getInteger("hamstring.runs", 100);

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs our SQL on a current ClickHouse engine. {@code .ci/nightly clickhouse} installs it. */
 @Tag("nightly")
+@Tag("clickhouse")
 class CurrentClickHouseTest {
 
   @TempDir static Path folder;

@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs on MySQL and on MariaDB, each with its own driver and its default isolation. */
 @Tag("nightly")
+@Tag("mysql")
 @Timeout(60)
 @ParameterizedClass
 @EnumSource(Product.class)

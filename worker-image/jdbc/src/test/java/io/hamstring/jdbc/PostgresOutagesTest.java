@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Each fault is named and rejects no record, and the same stage continues when it is over. */
 @Tag("nightly")
+@Tag("sql")
 @Timeout(60)
 class PostgresOutagesTest {
 

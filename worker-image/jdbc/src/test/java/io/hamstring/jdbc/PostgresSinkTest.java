@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
 @Tag("slow")
+@Tag("sql")
 class PostgresSinkTest extends SqlStageContract {
 
   private static PostgresServer server;

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("slow")
 @Tag("nightly")
+@Tag("ledger")
 class LedgerTest {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(3);

@@ -9,4 +9,5 @@ import org.junit.jupiter.params.provider.EnumSource.Mode;
 @ParameterizedClass
 @EnumSource(names = "KAFKA_3_.*", mode = Mode.MATCH_ANY)
 @Tag("nightly")
+@Tag("older-kafka")
 class OldestKafkaConformanceTest extends KafkaConformance {}

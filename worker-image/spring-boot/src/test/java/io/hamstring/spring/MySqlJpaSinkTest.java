@@ -26,6 +26,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 
 /** The starter with JPA on MySQL and on MariaDB. */
 @Tag("nightly")
+@Tag("mysql")
 @ParameterizedClass
 @EnumSource(Product.class)
 class MySqlJpaSinkTest extends JpaSinkTest {

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Like {@link MovedListenerTest}, on MySQL and MariaDB with their default isolation. */
 @Tag("nightly")
+@Tag("mysql")
 class MySqlMovedListenerTest {
 
   private static final String TABLES =

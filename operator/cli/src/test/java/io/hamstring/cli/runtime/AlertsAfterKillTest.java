@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the sample DNS pipeline with real workers, and compares its alerts with the incidents. */
+@Tag("kills")
 class AlertsAfterKillTest {
 
   @TempDir private Path folder;

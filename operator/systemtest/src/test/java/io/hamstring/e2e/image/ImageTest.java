@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the worker's image in a container with the restrictions of a hardened cluster. */
 @Tag("slow")
+@Tag("release")
 class ImageTest {
 
   private static final Path IMAGE =

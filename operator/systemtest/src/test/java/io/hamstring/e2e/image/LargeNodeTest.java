@@ -44,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
  * size themselves as on a node with 64 cores.
  */
 @Tag("nightly")
+@Tag("release")
 class LargeNodeTest {
 
   private static final Path IMAGE =

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the cluster's network, which has no route out, with dummy keys and without its metadata lookup.
  */
 @Tag("nightly")
+@Tag("managed-kafka")
 class ManagedKafkaTest {
 
   private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();

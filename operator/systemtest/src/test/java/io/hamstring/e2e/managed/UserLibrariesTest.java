@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * libraries of the IAM login. The worker has dummy keys, and can resolve no host name.
  */
 @Tag("nightly")
+@Tag("managed-kafka")
 class UserLibrariesTest {
 
   private static final String IDENTITY =

@@ -47,6 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
  * MirrorMaker 2. The part {@code mirror} of {@code .ci/nightly} fetches that.
  */
 @Tag("nightly")
+@Tag("mirror")
 class BackupScenarioTest {
 
   /** How many payments each partition gets at a time. */

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * -Dhamstring.idle.seconds=900} covers that too.
  */
 @Tag("nightly")
+@Tag("idle")
 class IdleOperatorTest {
 
   private static final String CRD_RESOURCE =

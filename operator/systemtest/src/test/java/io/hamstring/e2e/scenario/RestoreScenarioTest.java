@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Restores the database of the manual's stage, with the manual's commands. */
 @Tag("nightly")
+@Tag("sql")
 class RestoreScenarioTest {
 
   private static final String PASSWORD = "secret";

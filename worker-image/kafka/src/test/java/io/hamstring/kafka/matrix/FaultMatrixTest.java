@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * wait, so they run side by side. {@code -Dhamstring.matrix='V4_1.*SECURED'} selects some by a
  * regular expression.
  */
+@Tag("matrix")
 class FaultMatrixTest {
   private static final Pattern SELECTED =
       Pattern.compile(System.getProperty("hamstring.matrix", ""));

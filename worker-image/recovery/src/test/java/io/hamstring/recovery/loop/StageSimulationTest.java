@@ -65,6 +65,7 @@ class StageSimulationTest {
   }
 
   @Tag("nightly")
+  @Tag("simulations")
   @ParameterizedTest(name = "{0}, seed {1}")
   @MethodSource("nightlySeeds")
   void everyRecordIsProcessedExactlyOnceWithManySeeds(

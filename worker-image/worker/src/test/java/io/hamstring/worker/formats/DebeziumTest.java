@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * source.
  */
 @Tag("nightly")
+@Tag("registry")
 class DebeziumTest {
 
   private static final String SOURCE = "source";

@@ -51,6 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
  * copies them, and a sql stage stores the orders, while workers are killed and the registry stops.
  */
 @Tag("nightly")
+@Tag("registry")
 class RealRegistryTest {
 
   private static final int RECORDS = 2_000;

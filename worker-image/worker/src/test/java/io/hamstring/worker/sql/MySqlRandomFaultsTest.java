@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The crashes and freezes of {@link SqlRandomFaultsTest}, on MySQL and MariaDB. */
 @Tag("nightly")
+@Tag("mysql")
 @ExtendWith(SharedKafkaExtension.class)
 class MySqlRandomFaultsTest {
 

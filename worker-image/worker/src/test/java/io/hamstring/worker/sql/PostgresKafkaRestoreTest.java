@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * start of the broker, so they have the same leader epochs. Account N has partition N.
  */
 @Tag("nightly")
+@Tag("sql")
 class PostgresKafkaRestoreTest {
 
   @TempDir Path folder;

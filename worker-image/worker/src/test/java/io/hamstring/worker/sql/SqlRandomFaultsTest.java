@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Each fault happens at least twice, in an order that {@code -Dhamstring.sql.seed} changes. */
 @Tag("nightly")
+@Tag("sql")
 @ExtendWith(SharedKafkaExtension.class)
 class SqlRandomFaultsTest {
 

@@ -46,6 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Offsets that move, databases that go back, and versions that change. Account N has partition N.
  */
 @Tag("nightly")
+@Tag("sql")
 @ExtendWith(SharedKafkaExtension.class)
 public class SqlReplaysTest {
 
