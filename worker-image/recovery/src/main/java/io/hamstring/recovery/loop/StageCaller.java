@@ -183,19 +183,13 @@ record StageCaller(
   private Attempt withinOutputLimit(Batch batch, Attempt attempt) {
     if (!outputLimit.isExceededBy(attempt.outputBytes())
         || attempt.records() == 0
-        || isLookBack(batch)) {
+        || batch.records().get(0).offset() < batch.position().committedOffset()) {
       return attempt;
     }
     return outputLimit
         .refusalOf(attempt.result().outputs())
         .map(refusal -> Attempt.failed(refusal, attempt.records()))
         .orElse(attempt);
-  }
-
-  /** After a truncation, new records are below the committed offset too, until the next commit. */
-  private boolean isLookBack(Batch batch) {
-    return settings.hasLookBack()
-        && batch.records().get(0).offset() < batch.position().committedOffset();
   }
 
   /** Refuses state, and frees the spare capacity of the lists, because the result may wait long. */

@@ -23,6 +23,11 @@ public record Deliveries(long first, long end) {
 
   static final Deliveries NONE = new Deliveries(NOT_BEGUN, 0);
 
+  /** Those before {@code offset}, because a truncated log gives later offsets to new records. */
+  Deliveries before(long offset) {
+    return new Deliveries(Math.min(first, offset), Math.min(end, offset));
+  }
+
   /** After a batch that begins at {@code offset}. */
   public Deliveries after(long offset, List<RecordWithoutOutput> outcomes) {
     long newEnd =

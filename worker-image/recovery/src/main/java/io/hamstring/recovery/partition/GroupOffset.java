@@ -32,12 +32,12 @@ public final class GroupOffset {
 
   void continueFrom(Position found, OffsetMetadata foundMetadata) {
     committed = found;
-    metadata = foundMetadata;
+    metadata = limitedTo(found, foundMetadata);
   }
 
   void startAt(Position chosen, OffsetMetadata firstMetadata) {
     start = chosen;
-    metadata = firstMetadata;
+    metadata = limitedTo(chosen, firstMetadata);
   }
 
   void batchCommitted(InFlightBatch batch) {
@@ -46,9 +46,13 @@ public final class GroupOffset {
 
   void offsetCommitted(CommittedOffset to) {
     committed = to.position();
-    metadata = OffsetMetadata.parse(to.metadata());
+    metadata = limitedTo(committed, OffsetMetadata.parse(to.metadata()));
     start = null;
     inputPosition = null;
+  }
+
+  private static OffsetMetadata limitedTo(Position position, OffsetMetadata found) {
+    return found.with(found.deliveries().before(position.offset()));
   }
 
   /** Null until the group has an offset that this worker can use. */

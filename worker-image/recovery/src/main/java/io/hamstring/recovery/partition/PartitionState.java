@@ -47,6 +47,9 @@ public final class PartitionState {
 
   private boolean paused;
 
+  /** Whether the position has moved back, and is not committed yet. */
+  private boolean isTruncated;
+
   /** Which records the worker still starts in any partition, and in this one. */
   private Intake workerIntake = Intake.ALL;
 
@@ -412,7 +415,7 @@ public final class PartitionState {
 
   /** Whether fetching more records is of no use now. */
   public boolean delaysFetches() {
-    return isWaiting() || fetchRetry.isDelayed();
+    return isWaiting() || isTruncated || fetchRetry.isDelayed();
   }
 
   void enqueue(List<InputRecord> records, long now) {
@@ -425,6 +428,19 @@ public final class PartitionState {
   void moveTo(Position next) {
     position = next;
     fetchRetry.positionChanged(next.offset());
+  }
+
+  /**
+   * Continues in a truncated log. No new record is fetched before that position is committed,
+   * because a stage would take it for one that Kafka has committed. A look-back has to read on.
+   */
+  void moveBackTo(Position next) {
+    moveTo(next);
+    isTruncated = (hasState() || !settings.hasLookBack()) && !isPositionCommitted();
+  }
+
+  private boolean isPositionCommitted() {
+    return queue.isEmpty() && uncommitted.isEmpty() && position.offset() == offset.stateOffset();
   }
 
   /**
@@ -595,6 +611,7 @@ public final class PartitionState {
 
   public void offsetCommitted(CommittedOffset to) {
     offset.offsetCommitted(to);
+    isTruncated = isTruncated && !isPositionCommitted();
     crashTracker.committed(offset.metadata().crashMark());
     commits.offsetCommitted();
     checkpoint.offsetCommitted(to);

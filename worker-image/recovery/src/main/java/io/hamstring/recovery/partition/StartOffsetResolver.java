@@ -316,14 +316,19 @@ public final class StartOffsetResolver {
     private void letWait(PartitionState partitionState) {
       var partition = partitionState.partition;
       if (!partitionState.isWaiting()) {
-        consumer.pause(Set.of(partition));
-        partitionState.setPaused(true);
+        pause(partitionState);
         consumer.seek(partition, Position.at(0));
         partitionState.dropFetched();
       }
       boolean isUnstable = snapshot.unstable().contains(partition);
       partitionState.waitForOffset(
           isUnstable ? WaitReason.UNSTABLE_OFFSET : WaitReason.LEADER, context.now());
+    }
+
+    /** The next poll can come before the pauses are updated. */
+    private void pause(PartitionState partitionState) {
+      consumer.pause(Set.of(partitionState.partition));
+      partitionState.setPaused(true);
     }
 
     /**
@@ -486,7 +491,12 @@ public final class StartOffsetResolver {
       long from = Math.max(position, fetched.offset());
       consumer.seek(partition, Position.at(to));
       boolean isDivergence = to == position && to < from && hasLaterLeader(partition, fetched);
-      partitionState.moveTo(isDivergence ? divergence(to, fetched) : Position.at(to));
+      if (to < from) {
+        pause(partitionState);
+        partitionState.moveBackTo(isDivergence ? divergence(to, fetched) : Position.at(to));
+      } else {
+        partitionState.moveTo(Position.at(to));
+      }
       if (from != to) {
         reportLoss(partition, from, to, isDivergence);
       }

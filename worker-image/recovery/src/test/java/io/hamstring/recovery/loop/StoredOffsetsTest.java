@@ -112,6 +112,53 @@ class StoredOffsetsTest {
     assertThat(owner.processingLoop.report().diagnostics().problems()).isEmpty();
   }
 
+  /** A sink would take the dead letter of a new record for committed, and forget its rejection. */
+  @ParameterizedTest(name = "the worker outlives it: {0}")
+  @ValueSource(booleans = {true, false})
+  void newRecordsOfATruncatedLogComeWithItsOffsets(boolean isOutlived) {
+    var worker = scenario.start("pod");
+    scenario.runUntilNoLag();
+    batches.clear();
+
+    scenario.kafka.electUncleanLeader(FIRST, 1);
+    scenario.write(0, "new");
+    if (!isOutlived) {
+      scenario.killAndRestart(worker);
+    }
+    scenario.runFor(Duration.ofSeconds(3));
+
+    assertThat(batches)
+        .singleElement()
+        .extracting(
+            batch -> batch.records().get(0).offset(),
+            batch -> batch.position().committedOffset(),
+            batch -> batch.position().deliveredOffset())
+        .containsExactly(1L, 1L, 1L);
+  }
+
+  @Test
+  void recordsThatWereReadBeforeATruncationAreCommittedBeforeTheNewOnes() {
+    var worker = scenario.start("pod");
+    scenario.runUntilNoLag();
+    worker.commitsHang = true;
+    scenario.write(0, "old");
+    scenario.runFor(Duration.ofSeconds(1));
+    batches.clear();
+
+    scenario.kafka.electUncleanLeader(FIRST, 1);
+    scenario.write(0, "new");
+    scenario.runFor(Duration.ofSeconds(1));
+    worker.commitsHang = false;
+    scenario.runFor(Duration.ofSeconds(3));
+
+    assertThat(batches)
+        .singleElement()
+        .extracting(Batch::position)
+        .extracting(InputPosition::committedOffset, InputPosition::deliveredOffset)
+        .containsExactly(1L, 1L);
+    assertThat(scenario.kafka.committed(FIRST)).isEqualTo(2);
+  }
+
   @Test
   void recordsOfARecreatedTopicNeverComeWithTheOldId() {
     var worker = scenario.start("pod");

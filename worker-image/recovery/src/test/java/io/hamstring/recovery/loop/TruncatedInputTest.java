@@ -164,6 +164,7 @@ class TruncatedInputTest extends StateScenario {
 
     scenario.kafka.electUncleanLeader(FIRST, 4);
     writeNew(1);
+    scenario.runUntil(() -> scenario.kafka.committed(FIRST) == 4);
     worker.commitsHang = true;
     scenario.runFor(Duration.ofSeconds(5));
 
