@@ -93,19 +93,22 @@ final class PartitionWriter {
       } catch (InterruptedException cancelled) {
         throw cancelled;
       } catch (Exception failure) {
-        return new PartialResult<>(result.build(), done, outcomeOf(attempt, failure), attempt.end);
+        int failed = Math.max(1, attempt.end);
+        return new PartialResult<>(result.build(), done, outcomeOf(attempt, failure), failed);
       }
       done += attempt.end;
-    } while (done < records.size() && !shouldStop.getAsBoolean());
+    } while (done == 0 || (done < records.size() && !shouldStop.getAsBoolean()));
     return new PartialResult<>(result.build(), done, null);
   }
 
   private Delivery commit(Attempt attempt) throws Exception {
     long startedAt = System.nanoTime();
     var delivery = transactions.write(attempt.records.get(0), writer, attempt::run);
-    size = size.after(attempt.applied, System.nanoTime() - startedAt);
-    written = new Written(attempt.position.rewind().number(), last(attempt.taken()).offset() + 1);
-    unapplied.passed(written.nextOffset());
+    if (attempt.end > 0) {
+      size = size.after(attempt.applied, System.nanoTime() - startedAt);
+      written = new Written(attempt.position.rewind().number(), last(attempt.taken()).offset() + 1);
+      unapplied.passed(written.nextOffset());
+    }
     return delivery;
   }
 
@@ -231,7 +234,7 @@ final class PartitionWriter {
     /** Where the row should stand. */
     private final long first;
 
-    /** How many of the records the row has passed after this transaction. */
+    /** How many of the records the row has passed after this transaction; 0 if it moves back. */
     private int end;
 
     private int applied;
@@ -271,6 +274,9 @@ final class PartitionWriter {
           var row = lockOrAddRow(transaction);
           if (row.hasPassed(records.get(0))) {
             return repeatOutcomes(transaction.connection(), row);
+          }
+          if (records.get(0).offset() < row.nextOffset()) {
+            return moveBack(transaction.connection(), row);
           }
           advanceFrom(row, transaction);
         }
@@ -330,9 +336,23 @@ final class PartitionWriter {
       return logEnd;
     }
 
+    /**
+     * Moves the row of a truncated log behind the last delivered record, and takes no record. A
+     * rejection would roll that back, and the row could then not store it.
+     */
+    private Delivery moveBack(Connection connection, StoredOffset row) throws SQLException {
+      long delivered =
+          position.deliveredOffset() > 0 ? position.deliveredOffset() : position.committedOffset();
+      long own = written.nextOffset();
+      long offset = Math.min(first, Math.max(delivered, own <= first ? own : 0));
+      tables.offsets().update(connection, key, row.at(offset, -1).reset());
+      end = 0;
+      return new Delivery(List.of(), leftOut);
+    }
+
     private void advanceFrom(StoredOffset row, Transaction transaction) throws SQLException {
       var connection = transaction.connection();
-      long offset = Math.min(records.get(0).offset(), Math.max(first, row.nextOffset()));
+      long offset = Math.max(first, row.nextOffset());
       long lastRejection = UnappliedOffsets.lastRejection(position, row, offset);
       if (!transaction.dialect().takesSnapshotAtFirstRead()) {
         unapplied.passOver(connection, position, row, offset);

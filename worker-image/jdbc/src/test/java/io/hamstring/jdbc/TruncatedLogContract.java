@@ -205,6 +205,31 @@ abstract class TruncatedLogContract extends JdbcSinkContract {
     assertThat(booked()).containsExactly(0L, 1L, 2L, 3L, 4L, 5L, 103L, 104L, 105L);
   }
 
+  /** The worker gives up a record that cannot be decoded without a call of the sink. */
+  @ParameterizedTest(name = "the sink has seen it: {0}")
+  @ValueSource(booleans = {true, false})
+  void theFirstRecordOfAHigherEpochStaysRejectedAfterACrash(boolean isSeen) throws Exception {
+    var sink = sinkAtSix();
+    var records = List.of(Payment.of(3, "-1").inEpoch(1), Payment.of(4, "104").inEpoch(1));
+
+    deliver(sink, batch(position(3, 3), isSeen ? records : records.subList(1, 2)));
+    var afterCrash = deliver(newSink(), batch(position(3, 3), records));
+
+    assertThat(rejected(afterCrash)).containsExactly(3L);
+    assertThat(delivered(afterCrash)).containsExactly(4L);
+    assertThat(booked()).containsExactly(0L, 1L, 2L, 3L, 4L, 5L, 104L);
+  }
+
+  @Test
+  void aRejectedRecordOfAHigherEpochIsStoredForItsDeadLetter() throws Exception {
+    var sink = sinkAtSix();
+
+    deliver(sink, batch(position(3, 3), List.of(Payment.of(3, "-1").inEpoch(1))));
+    assertThat(sink.findLostDeliveries(List.of(afterDeadLetter(4, 3, 4)))).isEmpty();
+
+    assertThat(database.rows("SELECT first_offset FROM hamstring_rejections")).containsExactly("3");
+  }
+
   @Test
   void aRequestedRewindAlsoEndsTheWait() throws Exception {
     var sink = sinkAtSix();
