@@ -544,6 +544,41 @@
   </build>
 
   <profiles>
+    <!-- A first test in a few minutes: fewer seeds, and not all tests. A build without this profile runs the others too. -->
+    <profile>
+      <id>quick</id>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <configuration>
+                <excludes>
+                  <!-- Nested classes run with their outer class. This is Surefire's default, which a list replaces. -->
+                  <exclude>**/*$*</exclude>
+                  <!-- Rules for the code, the chart and the released names. -->
+                  <exclude>ArchitectureTest, io/hamstring/architecture/**</exclude>
+                  <exclude>io/hamstring/e2e/chart/**, io/hamstring/e2e/compatibility/**, io/hamstring/api/**/Cel*</exclude>
+                  <!-- Parts that a first pipeline does not use. -->
+                  <exclude>io/hamstring/spring/**, io/hamstring/formats/**, io/hamstring/bench/**</exclude>
+                  <!-- Each of these takes several seconds. -->
+                  <exclude>FailureRuleTest, OutageOrBadRecordTest, StateCopyTest, ImmutableTreeTest, BlockedCloseTest</exclude>
+                  <exclude>AlertTotalsTest, LateLinesTest, AnyLogRecordTest, PollWithoutKafkaTest, LargeReplaysTest</exclude>
+                </excludes>
+                <systemPropertyVariables>
+                  <hamstring.simulation.seeds>2</hamstring.simulation.seeds>
+                  <hamstring.timeline.seeds>2</hamstring.timeline.seeds>
+                  <hamstring.dns.seeds>1</hamstring.dns.seeds>
+                  <hamstring.days>1</hamstring.days>
+                  <hamstring.runs>10</hamstring.runs>
+                </systemPropertyVariables>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
     <!-- Runs the tests that start brokers or processes, instead of the quick tests. -->
     <profile>
       <id>slow</id>

@@ -24,9 +24,10 @@ jobs:
         with: {name: logs, path: target/ci}
   newest-jdk:
     runs-on: ubuntu-24.04
-    timeout-minutes: 20
+    timeout-minutes: 30
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
         with: {distribution: temurin, java-version: 25, cache: maven}
+      - run: ./mvnw -B -Pquick test
       - run: ./mvnw -B verify

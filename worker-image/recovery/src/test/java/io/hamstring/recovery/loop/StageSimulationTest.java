@@ -34,7 +34,7 @@ class StageSimulationTest {
   }
 
   static Stream<Arguments> firstSeeds() {
-    return seeds(0, QUICK_SEEDS);
+    return seeds(0, Math.min(SEEDS, QUICK_SEEDS));
   }
 
   static Stream<Arguments> furtherSeeds() {
