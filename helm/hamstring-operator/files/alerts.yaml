@@ -23,12 +23,14 @@ conditions:
   - {condition: RetentionRisk, severity: warning, for: 1m, summary: Kafka will soon delete offsets or unread records}
   - {condition: PoisonRecords, severity: warning, for: 1m, summary: records cannot be processed}
   - {condition: PoisonRecords, reasons: [PartitionBlocked], alert: PartitionBlocked, severity: critical, for: 1m, summary: a partition waits at a record that cannot be processed}
-  - {condition: FallingBehind, severity: warning, for: 1m, summary: a stage has fallen behind and has not caught up yet}
+  - {condition: FallingBehind, standstill: NothingProcessed, severity: warning, for: 1m, summary: a stage has fallen behind and has not caught up yet}
   - {condition: RecordsRejected, severity: warning, for: 1m, summary: a stage drops many records as invalid}
   - {condition: SlowBatches, severity: warning, for: 1m, summary: batches take almost as long as maxPollInterval}
 
 # While the alert of a cause fires, and for two more minutes, the alerts that it explains are silent for the same stage. A pair
 # applies only if the cause is enabled and at least as severe. With `reasons`, only these reasons of the condition are a cause.
+# A cause with `singlePartitions` does not explain the overload of other partitions: if an alert has a `standstill` reason, such a
+# cause silences it only while it has that reason, and for two more minutes.
 causes:
   KafkaUnreachable:
     reasons: [WorkersDisconnected, PartitionsUnavailable]
@@ -40,16 +42,20 @@ causes:
   ProcessorUnavailable: {explains: *stoppedWorkers}
   SinkUnavailable: {explains: *stoppedWorkers}
   DeadLetterUnavailable:
+    singlePartitions: true
     explains: &waitingRecords [InputWithoutOutput, PartitionStalled, AbortsWhileLagGrows, FallingBehind]
-  BlockedByTransaction: {reasons: [OffsetsNotStable, TransactionMarkerMissing], explains: *waitingRecords}
+  BlockedByTransaction: {reasons: [OffsetsNotStable, TransactionMarkerMissing], singlePartitions: true, explains: *waitingRecords}
   StateDegraded:
     reasons: [StateMismatch, UnprovenState, StateMemoryFull, SlowRestore, WaitingForChangelog]
+    singlePartitions: true
     explains: *waitingRecords
   WritesDelayed: {explains: *waitingRecords}
-  PartitionBlocked: {explains: [PoisonRecords, InputWithoutOutput, PartitionStalled, AbortsWhileLagGrows, FallingBehind]}
+  PartitionBlocked:
+    singlePartitions: true
+    explains: [PoisonRecords, InputWithoutOutput, PartitionStalled, AbortsWhileLagGrows, FallingBehind]
   RepeatedMembershipLoss: {explains: [WorkersNotReady, AbortsWhileLagGrows]}
   WorkersNotReady: {reasons: [PodsNotReady], explains: [PartitionStalled, FallingBehind]}
   GhostMember: {explains: [PartitionStalled, FallingBehind]}
   InputWithoutOutput: {explains: [PartitionStalled, FallingBehind]}
-  PartitionStalled: {explains: [FallingBehind]}
+  PartitionStalled: {singlePartitions: true, explains: [FallingBehind]}
   AbortsWhileLagGrows: {explains: [FallingBehind]}

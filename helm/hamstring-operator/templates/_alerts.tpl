@@ -15,21 +15,33 @@ hamstring_pipeline_problem{condition="{{ .condition }}"{{ with .reasons }},reaso
 {{- end }}
 
 {{/*
-The pipelines that have the problem of .row in a stage in which none of .causes explains it. A cause that does not fire yet
-delays only a problem of the last minute, so that a cause that comes and goes hides nothing. An operator of an earlier release
-exports only the condition.
+The stages in which one of .causes explains the problem of .row. A cause that does not fire yet delays only a problem of the
+last minute, so that a cause that comes and goes hides nothing.
+*/}}
+{{- define "hamstring.alerts.explained" -}}
+{{- $causes := printf "hamstring:stage_cause{cause=~%q}" (join "|" .causes) -}}
+(
+  max_over_time({{ $causes }}[2m]) == 1
+  or ({{ $causes }}
+    unless on (namespace, pipeline, stage) {{ include "hamstring.alerts.problems" .row }} offset 1m
+    unless on (namespace, pipeline) {{ include "hamstring.alerts.firing" .row.name }}))
+{{- end }}
+
+{{/*
+The pipelines that have the problem of .row in a stage in which none of .causes explains it. .standstillCauses explain only the
+row's standstill. An operator of an earlier release exports only the condition.
 */}}
 {{- define "hamstring.alerts.active" -}}
 {{- $problems := include "hamstring.alerts.problems" .row -}}
 {{- $condition := printf "max by (namespace, pipeline) (hamstring_pipeline_condition{condition=%q,status=\"true\"}) == 1" .row.condition -}}
-{{- if .causes -}}
-{{- $causes := printf "hamstring:stage_cause{cause=~%q}" (join "|" .causes) -}}
+{{- if or .causes .standstillCauses -}}
 ({{ $condition }} unless on (namespace, pipeline) {{ $problems }})
-or max by (namespace, pipeline) ({{ $problems }} unless on (namespace, pipeline, stage) (
-  max_over_time({{ $causes }}[2m]) == 1
-  or ({{ $causes }}
-    unless on (namespace, pipeline, stage) {{ $problems }} offset 1m
-    unless on (namespace, pipeline) {{ include "hamstring.alerts.firing" .row.name }})))
+or max by (namespace, pipeline) ({{ $problems }}
+{{- if .causes }} unless on (namespace, pipeline, stage) {{ include "hamstring.alerts.explained" . }}{{ end }}
+{{- with .standstillCauses }}
+  unless on (namespace, pipeline, stage) ({{ include "hamstring.alerts.explained" (dict "row" $.row "causes" .) }}
+  and on (namespace, pipeline, stage) max_over_time({{ include "hamstring.alerts.problems" (dict "condition" $.row.condition "reasons" (list $.row.standstill)) }}[2m]))
+{{- end }})
 {{- else if .row.reasons -}}
 max by (namespace, pipeline) ({{ $problems }})
 {{- else -}}

@@ -14,14 +14,19 @@
 {{- $alerts := list }}
 {{- range $row := $file.conditions }}
 {{- $explainedBy := list }}
+{{- $standstillBy := list }}
 {{- range $causes }}
 {{- if and (has (default $row.condition $row.alert) .explains) (has .severity (list "critical" $row.severity)) }}
+{{- if and .singlePartitions $row.standstill }}
+{{- $standstillBy = append $standstillBy .name }}
+{{- else }}
 {{- $explainedBy = append $explainedBy .name }}
+{{- end }}
 {{- end }}
 {{- end }}
 {{- $alerts = append $alerts (dict
     "name" .name "section" .condition "for" .for "severity" .severity "held" true
-    "expr" (include "hamstring.alerts.active" (dict "row" $row "causes" $explainedBy))
+    "expr" (include "hamstring.alerts.active" (dict "row" $row "causes" $explainedBy "standstillCauses" $standstillBy))
     "summary" (printf "%s: %s" $pipeline .summary)
     "description" (printf "%skubectl -n {{ $labels.namespace }} get hpl {{ $labels.pipeline }} -o jsonpath='{.status.conditions[?(@.type==%q)].message}' says which pod and partition, and what to do." (include "hamstring.alerts.stages" $row) .condition)) }}
 {{- end }}

@@ -1,5 +1,6 @@
 package io.hamstring.operator.symptom;
 
+import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.operator.telemetry.BacklogHistory;
 import io.hamstring.operator.telemetry.Partition;
 import java.time.Duration;
@@ -7,6 +8,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** The symptom of a stage that processes its records more slowly than they arrive. */
@@ -26,6 +28,7 @@ final class LagRules {
 
   private final StageEvidence evidence;
   private final BacklogHistory backlog;
+  private final Map<Partition, PartitionWait> waits;
   private final StagePace pace;
   private final Duration window;
   private final Duration recently;
@@ -35,6 +38,7 @@ final class LagRules {
   private LagRules(StageEvidence evidence) {
     this.evidence = evidence;
     backlog = evidence.window().backlog();
+    waits = evidence.waits();
     pace = evidence.stage().pace();
     window = evidence.thresholds().alerts().lagGrowthWindow();
     recently = window.dividedBy(RECENT_PART);
@@ -44,22 +48,51 @@ final class LagRules {
     return evidence.unknownIfLagIncomplete().orElseGet(new LagRules(evidence)::judge);
   }
 
+  /**
+   * Partitions that are processed come first. One that stands still has a condition of its own, and
+   * must not hide their overload.
+   */
   private ObservedCondition judge() {
-    var healthy = SymptomType.FALLING_BEHIND.healthy();
     boolean waitsOnPurpose = pace.oldestFirst() && backlog.flow(window).hasLagShrunk();
-    var behind = backlog.partitions().stream().filter(this::isBehind).toList();
-    if (!behind.isEmpty() && !waitsOnPurpose) {
+    var behind =
+        backlog.partitions().stream().filter(one -> !waitsOnPurpose && isBehind(one)).toList();
+    var overloaded = behind.stream().filter(one -> !standsStill(one)).toList();
+    if (!overloaded.isEmpty()) {
+      return alert(overloaded, false);
+    }
+    var active = evidence.active().get(SymptomType.FALLING_BEHIND);
+    var half = window.dividedBy(2);
+    var waiting = backlog.partitions().stream().filter(one -> hasWaited(one, half)).toList();
+    var draining = waiting.stream().filter(one -> !standsStill(one)).toList();
+    boolean drains = backlog.flow(recently).hasLagShrunk();
+    if (active != null && isOverload(active) && !draining.isEmpty()) {
+      return alert(draining, drains);
+    }
+    if (!behind.isEmpty()) {
       return alert(behind, false);
     }
-    boolean isActive = evidence.active().containsKey(SymptomType.FALLING_BEHIND);
-    var half = window.dividedBy(2);
-    if (!isActive || backlog.hasCaughtUp(half.plus(pace.batchTimeout()))) {
+    var healthy = SymptomType.FALLING_BEHIND.healthy();
+    if (active == null || backlog.hasCaughtUp(half.plus(pace.batchTimeout()))) {
       return healthy;
     }
-    var waiting = backlog.partitions().stream().filter(one -> hasWaited(one, half)).toList();
-    return waiting.isEmpty()
-        ? healthy.keepingEarlier()
-        : alert(waiting, backlog.flow(recently).hasLagShrunk());
+    return waiting.isEmpty() ? healthy.keepingEarlier() : alert(waiting, drains);
+  }
+
+  /** Whether this {@code FallingBehind} is about partitions that are processed, but too slowly. */
+  static boolean isOverload(ObservedCondition fallingBehind) {
+    return !fallingBehind.reason().equals(ProblemReason.NOTHING_PROCESSED.id());
+  }
+
+  /** Whether the partition is blocked, or has had no commit for half of the window. */
+  private boolean standsStill(Partition partition) {
+    var wait = waits.get(partition);
+    if (wait != null
+        && evidence.hasLasted(wait.since(), evidence.thresholds().alerts().outputSilence())) {
+      return true;
+    }
+    var half = window.dividedBy(2);
+    boolean awaitsItsTurn = pace.oldestFirst() && backlog.flow(half).hasLagShrunk();
+    return backlog.flowIn(partition, half).processed() == 0 && !awaitsItsTurn;
   }
 
   /**
@@ -99,9 +132,7 @@ final class LagRules {
     int partitions = backlog.partitions().size();
     long workers =
         evidence.freshReports().stream().filter(report -> !report.partitions().isEmpty()).count();
-    var half = window.dividedBy(2);
-    boolean awaitsItsTurn = pace.oldestFirst() && backlog.flow(half).hasLagShrunk();
-    if (backlog.flowIn(worst, half).processed() == 0 && !awaitsItsTurn) {
+    if (standsStill(worst)) {
       return new Remedy(
           ProblemReason.NOTHING_PROCESSED,
           "this partition stands still, and the other conditions say why");

@@ -3,9 +3,19 @@ package io.hamstring.operator.symptom;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Knows which symptoms follow from others, so that users read the cause first. */
 public final class SymptomCauses {
+
+  /** These stop single partitions, which does not explain why the others are too slow. */
+  private static final Set<SymptomType> OF_SINGLE_PARTITIONS =
+      Set.of(
+          SymptomType.STATE_DEGRADED,
+          SymptomType.PARTITION_STALLED,
+          SymptomType.BLOCKED_BY_TRANSACTION,
+          SymptomType.DEAD_LETTER_UNAVAILABLE,
+          SymptomType.POISON_RECORDS);
 
   private SymptomCauses() {}
 
@@ -15,7 +25,12 @@ public final class SymptomCauses {
    */
   public static Optional<SymptomType> causeOf(
       SymptomType type, Map<SymptomType, ObservedCondition> active) {
+    boolean isOverload =
+        type == SymptomType.FALLING_BEHIND
+            && active.containsKey(type)
+            && LagRules.isOverload(active.get(type));
     return active.keySet().stream()
+        .filter(other -> !(isOverload && OF_SINGLE_PARTITIONS.contains(other)))
         .filter(other -> explains(other, active.get(other), type))
         .map(cause -> causeOf(cause, active).orElse(cause))
         .min(

@@ -2,11 +2,15 @@ package io.hamstring.operator.condition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.operator.symptom.StagePace;
+import io.hamstring.operator.symptom.SymptomType;
 import java.time.Duration;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class FallingBehindTest {
@@ -64,6 +68,50 @@ class FallingBehindTest {
     stage.run(200);
     assertThat(condition()).startsWith("True NothingProcessed");
     assertThat(stage.condition("Healthy")).startsWith("False InputWithoutOutput");
+  }
+
+  @ParameterizedTest
+  @EnumSource(
+      names = {"POISON_RECORDS", "PARTITION_STALLED", "DEAD_LETTER_UNAVAILABLE", "STATE_DEGRADED"})
+  void aPartitionThatStandsStillExplainsOnlyItsOwnLag(SymptomType cause) {
+    var report = stage.worker("w-0").report();
+    switch (cause) {
+      case POISON_RECORDS -> report.waiting(0, WaitReason.POISON_RECORD);
+      case DEAD_LETTER_UNAVAILABLE -> report.waiting(0, WaitReason.DEAD_LETTER_TOPIC);
+      case STATE_DEGRADED -> report.blocked(0, WaitCause.STATE_MISMATCH, "no match");
+      default -> {}
+    }
+    stage.process(0, 100);
+    stage.run(400);
+    assertThat(condition()).startsWith("True NothingProcessed").contains("in-0");
+    assertThat(stage.causes()).containsExactly(cause);
+
+    stage.process(0, 1);
+    stage.run(400);
+    assertThat(condition()).startsWith("True TooFewWorkers").contains("in-1");
+    assertThat(stage.causes()).containsExactlyInAnyOrder(cause, SymptomType.FALLING_BEHIND);
+
+    stage.process(0, 12);
+    stage.run(120);
+    assertThat(condition()).as("a slow drain").startsWith("True TooFewWorkers");
+
+    stage.process(0, 100);
+    stage.run(120);
+    assertThat(condition()).startsWith("True NothingProcessed");
+    assertThat(stage.causes()).containsExactly(cause);
+  }
+
+  @Test
+  void aPartitionThatIsBlockedAgainAfterSomeRecordsIsNotOverloaded() {
+    stage.worker("w-0").report().waiting(0, WaitReason.POISON_RECORD);
+    for (int skips = 0; skips < 8; skips++) {
+      stage.process(1, 100);
+      stage.run(5);
+      stage.process(0, 100);
+      stage.run(60);
+    }
+
+    assertThat(condition()).startsWith("True NothingProcessed");
   }
 
   @ParameterizedTest

@@ -261,6 +261,12 @@ final class PolledStage {
     return operator.conditions().activeSymptoms().getOrDefault(STAGE, Map.of()).keySet();
   }
 
+  /** The active symptoms that no other one explains. */
+  List<SymptomType> causes() {
+    var active = operator.conditions().activeIn(STAGE);
+    return active().stream().filter(type -> SymptomCauses.causeOf(type, active).isEmpty()).toList();
+  }
+
   ObservationWindow window() {
     return operator.window();
   }

@@ -65,6 +65,24 @@ class ProblemReasonTest {
   }
 
   @Test
+  void theStatusAndTheChartAgreeOnWhatExplainsAnOverload() {
+    for (var cause : chart.path("causes").properties()) {
+      var alert = alerts.get(cause.getKey());
+      var type = typeOf(alert);
+      var named = texts((alert.has("reasons") ? alert : cause.getValue()).path("reasons"));
+      var reason = (named.isEmpty() ? reasonsOf(type) : named).get(0);
+      var active = new HashMap<>(active(ProblemReason.TOO_FEW_WORKERS));
+      active.put(type, ObservedCondition.alert(reason, 1, ""));
+
+      assertThat(SymptomCauses.causeOf(SymptomType.FALLING_BEHIND, active).isPresent())
+          .as(cause.getKey())
+          .isEqualTo(
+              texts(cause.getValue().path("explains")).contains("FallingBehind")
+                  && !cause.getValue().path("singlePartitions").asBoolean());
+    }
+  }
+
+  @Test
   void theSameReasonsHaveAnAlertOfTheirOwn() {
     assertThat(Stream.of(ProblemReason.values()).map(ProblemReason::id))
         .filteredOn(ProblemReason.Trait.OWN_ALERT::appliesTo)

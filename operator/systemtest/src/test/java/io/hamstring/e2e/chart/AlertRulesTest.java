@@ -28,6 +28,8 @@ class AlertRulesTest {
   private static final String KAFKA_DOWN = "KafkaUnreachable/WorkersDisconnected";
   private static final String SILENCE = "InputWithoutOutput/NothingCommitted";
   private static final String BLOCKED = "PoisonRecords/PartitionBlocked";
+  private static final String CONDITION =
+      "hamstring_pipeline_condition{%s,condition='%s',status='true'}";
   private static final int STEPS = 16;
 
   private final Map<String, String> series = new HashMap<>();
@@ -79,6 +81,31 @@ class AlertRulesTest {
     problem("a", other + "/Any", "######..........");
 
     expect(Map.of(cause.split("/")[0], "..####..........", other, "..####.........."));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    BLOCKED + ", PartitionBlocked",
+    "PartitionStalled/PartitionNotProcessed, PartitionStalled"
+  })
+  void aPartitionThatStandsStillHidesOnlyItsOwnLag(String cause, String alert) throws Exception {
+    problem("a", cause, "########........");
+    problem("a", "FallingBehind/TooFewWorkers", "...#########....");
+    expect(Map.of(alert, "..######........", "FallingBehind", ".....#######...."));
+
+    // The reason changes when the partition continues, and its backlog drains.
+    problem("a", "FallingBehind/TooFewWorkers", "........####....");
+    problem("a", "FallingBehind/NothingProcessed", "...#####........");
+    series.put(CONDITION.formatted(PIPELINE, "FallingBehind"), "...#########....");
+    expect(Map.of(alert, "..######........"));
+  }
+
+  @Test
+  void aCauseOfTheWholeStageHidesItsOverload() throws Exception {
+    problem("a", KAFKA_DOWN, "########........");
+    problem("a", "FallingBehind/TooFewWorkers", "...#########....");
+
+    expect(Map.of("KafkaUnreachable", "..######........"));
   }
 
   @Test
@@ -176,9 +203,8 @@ class AlertRulesTest {
 
   private void problem(String stage, String conditionAndReason, String timeline) {
     var parts = conditionAndReason.split("/");
-    var condition = "hamstring_pipeline_condition{%s,condition='%s',status='true'}";
-    series.put(condition.formatted(PIPELINE, parts[0]), timeline);
-    series.put(condition.formatted(PIPELINE, "Ready"), timeline.replace('.', '#'));
+    series.put(CONDITION.formatted(PIPELINE, parts[0]), timeline);
+    series.put(CONDITION.formatted(PIPELINE, "Ready"), timeline.replace('.', '#'));
     series.put(
         "hamstring_pipeline_problem{%s,stage='%s',condition='%s',reason='%s'}"
             .formatted(PIPELINE, stage, parts[0], parts[1]),
