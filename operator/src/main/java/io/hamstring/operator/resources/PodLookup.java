@@ -11,6 +11,9 @@ public interface PodLookup {
   /** The pods of a stage from the informer's cache, including terminating and finished ones. */
   List<WorkerPod> podsOf(StageKey stage);
 
+  /** Whether the cache still learns of changes to the pods of this namespace. */
+  boolean isWatching(String namespace);
+
   /**
    * Asks the API server for a pod; may be slow.
    *

@@ -2,6 +2,7 @@ package io.hamstring.operator.symptom;
 
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.WorkerReport;
+import io.hamstring.operator.telemetry.FencingStatus.GhostKind;
 import io.hamstring.operator.telemetry.FencingStatus.GhostMember;
 import java.time.Duration;
 import java.util.Comparator;
@@ -99,11 +100,18 @@ final class GroupRules {
 
   /** Nobody reads the partitions of a member that is not a live worker of the stage. */
   static ObservedCondition ghostMember(StageEvidence evidence) {
-    var ghosts = evidence.latest().fencing().ghostMembers();
+    var fencing = evidence.latest().fencing();
+    var ghosts =
+        fencing.ghostMembers().stream()
+            .filter(ghost -> fencing.podsWatched() || ghost.kind() == GhostKind.LISTED_TWICE)
+            .toList();
     if (!ghosts.isEmpty()) {
       return ghostAlert(evidence, ghosts.get(0), ghosts.size());
     }
     var group = evidence.latest().group();
+    if (group.isKnown() && !fencing.podsWatched()) {
+      return unknownWithoutPods(evidence);
+    }
     return evidence
         .unknownIfUnreachable()
         .orElseGet(
@@ -114,6 +122,22 @@ final class GroupRules {
                         "GroupUnknown",
                         "stage %s: the members of its consumer group are unknown: %s",
                         group.unknownReason()));
+  }
+
+  /** A new worker then looks like a ghost, so the advice to remove a member must not stay. */
+  private static ObservedCondition unknownWithoutPods(StageEvidence evidence) {
+    return evidence
+        .unknown(
+            "PodsNotWatched",
+            "stage %s: the operator cannot watch pods, so it does not know which members of the"
+                + " consumer group are live workers. Give its ServiceAccount the verbs list and"
+                + " watch on pods in namespace %s if they are missing.",
+            evidence.stage().namespace())
+        .withEndedReasons(
+            ProblemReason.DEAD_WORKER_IN_GROUP,
+            ProblemReason.UNKNOWN_WORKER,
+            ProblemReason.FOREIGN_MEMBER,
+            ProblemReason.MEMBER_LISTED_TWICE);
   }
 
   private static ObservedCondition ghostAlert(StageEvidence evidence, GhostMember worst, int all) {

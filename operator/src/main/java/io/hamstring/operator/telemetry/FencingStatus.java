@@ -4,13 +4,23 @@ import io.hamstring.operator.telemetry.GroupMembers.GroupMember;
 import java.time.Instant;
 import java.util.List;
 
-public record FencingStatus(List<GhostMember> ghostMembers, List<String> missingPermissions) {
+/**
+ * What the last check of a stage's consumer group has found.
+ *
+ * @param podsWatched false while the operator cannot watch pods, and so misses new and deleted ones
+ */
+public record FencingStatus(
+    List<GhostMember> ghostMembers, List<String> missingPermissions, boolean podsWatched) {
 
   public static final FencingStatus NOTHING_FOUND = new FencingStatus(List.of(), List.of());
 
   public FencingStatus {
     ghostMembers = List.copyOf(ghostMembers);
     missingPermissions = List.copyOf(missingPermissions);
+  }
+
+  public FencingStatus(List<GhostMember> ghostMembers, List<String> missingPermissions) {
+    this(ghostMembers, missingPermissions, true);
   }
 
   /** A group member that is not a live worker of the stage. */

@@ -109,7 +109,7 @@ record MembershipHistory(
       } else if (wasMember
           && isUnresponsive(before)
           && isUnresponsive(worker)
-          && poll.group().isKnown()
+          && showsUnplannedLeaves(poll)
           && !listed.contains(worker.pod())) {
         next = next.withUnresponsive(worker);
       }
@@ -180,6 +180,11 @@ record MembershipHistory(
         && before.report().restart() > worker.lastDeadRestart()
         && worker.hasNewReport()
         && !worker.report().processId().equals(before.report().processId());
+  }
+
+  /** Without a watch on pods, one that was deleted on purpose looks like an unresponsive worker. */
+  private static boolean showsUnplannedLeaves(StageObservation poll) {
+    return poll.group().isKnown() && poll.fencing().podsWatched();
   }
 
   private static boolean isUnresponsive(WorkerObservation worker) {

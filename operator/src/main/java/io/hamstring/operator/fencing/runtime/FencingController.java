@@ -275,7 +275,10 @@ public final class FencingController implements WorkerPodListener, AutoCloseable
     frozenWorkers.onPolled(snapshot);
     telemetryStore.updateFencing(
         stage.key(),
-        new FencingStatus(memory.ghostMembers.onPolled(snapshot), memory.missingPermissions));
+        new FencingStatus(
+            memory.ghostMembers.onPolled(snapshot),
+            memory.missingPermissions,
+            pods.isWatching(stage.key().pipeline().namespace())));
   }
 
   private Optional<StageSnapshot> snapshotOf(StageFencingConfig stage) {

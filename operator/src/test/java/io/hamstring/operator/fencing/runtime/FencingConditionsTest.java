@@ -180,6 +180,10 @@ class FencingConditionsTest {
 
       assertThat(alert.message()).contains(group.incarnation("b", 1).instanceId());
       assertThat(group.ended).isEmpty();
+      group.isWatchingPods = false;
+      assertThat(becomes(ConditionStatus.UNKNOWN, group, SymptomType.GHOST_MEMBER).reason())
+          .isEqualTo("PodsNotWatched");
+      group.isWatchingPods = true;
       admin
           .removeMembersFromConsumerGroup(
               group.group(),

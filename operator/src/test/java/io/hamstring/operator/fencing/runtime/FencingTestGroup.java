@@ -69,6 +69,7 @@ final class FencingTestGroup implements AutoCloseable {
   final TelemetryStore telemetryStore = new TelemetryStore();
   final List<WorkerPod> pods = new CopyOnWriteArrayList<>();
   final Set<String> gone = ConcurrentHashMap.newKeySet();
+  volatile boolean isWatchingPods = true;
   final List<FencingTask> ended = new CopyOnWriteArrayList<>();
   final String name = "s" + Long.toString(System.nanoTime(), 36);
   private final String servers;
@@ -131,6 +132,11 @@ final class FencingTestGroup implements AutoCloseable {
               @Override
               public List<WorkerPod> podsOf(StageKey stage) {
                 return List.copyOf(pods);
+              }
+
+              @Override
+              public boolean isWatching(String namespace) {
+                return isWatchingPods;
               }
 
               @Override
