@@ -54,7 +54,7 @@
     (dict "name" "HamstringOperatorDown" "for" "2m" "severity" "critical"
       "expr" (printf "max by (job, namespace) (hamstring_operator_leading{%[1]s}) == 0 or (absent(hamstring_operator_leading{%[1]s}) and absent(operator_sdk_reconciliations_queue_size_hamstringpipeline{%[1]s}))" $job)
       "summary" "no operator runs and leads, or Prometheus does not scrape it"
-      "description" "The workers continue, but they are not monitored, repaired or scaled.")
+      "description" "The workers continue, but they are not monitored, repaired or scaled. Read the log of the operator's pod.")
     (dict "name" "HamstringOperatorCannotWatch" "for" "5m" "severity" "warning"
       "expr" "max by (namespace) (hamstring_operator_unwatched_namespace) == 1"
       "summary" "the operator cannot watch namespace {{ $labels.namespace }}"
@@ -70,11 +70,11 @@
     (dict "name" "HamstringOperatorQueueStuck" "for" "10m" "severity" "warning"
       "expr" (printf "min_over_time(operator_sdk_reconciliations_queue_size_hamstringpipeline{%s}[5m]) > 10" $job)
       "summary" "more than 10 pipelines have been waiting for the operator for minutes"
-      "description" "The API server is slow, or the operator has too little CPU.")
+      "description" "The API server is slow, or the operator has too little CPU. Check the operator's CPU usage first.")
     (dict "name" "HamstringOperatorMemory" "for" "10m" "severity" "warning"
       "expr" (printf "sum by (pod) (jvm_memory_used_bytes{%s,area=\"heap\",id=~\".*Old.*|.*Tenured.*\"}) / sum by (pod) (jvm_memory_max_bytes{%s,area=\"heap\",id=~\".*Old.*|.*Tenured.*\"}) > 0.9" $job $job)
       "summary" "the operator's heap is nearly full"
-      "description" "Raise resources.limits.memory: the heap is two thirds of it.") }}
+      "description" "Raise resources.limits.memory in the chart's values. The heap is two thirds of it.") }}
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
