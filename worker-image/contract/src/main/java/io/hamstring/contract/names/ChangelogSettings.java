@@ -106,7 +106,7 @@ public record ChangelogSettings(Map<String, String> values) {
   public Optional<String> problemOf(String topic) {
     if (isNotOnlyCompacted()) {
       return Optional.of(
-          "Kafka may delete state from topic %s; set its cleanup.policy to compact with kafka-configs.sh"
+          "Kafka may delete state from topic %s because of its settings; set its cleanup.policy to compact with kafka-configs.sh"
               .formatted(topic));
     }
     return number(TOMBSTONE_RETENTION)

@@ -29,7 +29,7 @@ final class FailureReport {
     boolean isRace = FailureCause.isLostOptimisticLock(thrown);
     var timeout = isRace ? "keeps losing an optimistic lock" : "times out";
     var timeoutRemedy =
-        isRace ? "Give records that change the same row the same key" : "Check the service";
+        isRace ? "give records that change the same row the same key" : "check the service";
     var symptom =
         FailureCause.tryLaterIn(thrown)
             .map(status -> "gets the status " + status + " from a service")
@@ -41,12 +41,12 @@ final class FailureReport {
     var remedy =
         cause == FailureCause.TIMEOUT
             ? timeoutRemedy
-            : "If the record is malformed, "
+            : "check the code and what it calls. If the record is malformed, "
                 + (mayBeDataError && !rejectsDataErrors
                     ? "set onPoison.rejectDataErrors: true (in the library, rejectDataErrors()) or "
                     : "")
-                + "reject it in the code; otherwise check the code and what it calls";
-    return "the record at offset %d of %s %s, so it is tried for %s: %.300s%.120s. %s"
+                + "reject it in the code";
+    return "the record at offset %d of %s %s, so it is tried for %s: %.300s%.120s; %s"
         .formatted(
             failure.record().offset(),
             failure.record().partition(),
@@ -60,8 +60,7 @@ final class FailureReport {
   static String atLimit(RecordFailure failure, int limit) {
     return (ReportPhrase.FAILURE_LIMIT.text()
             + " (%s) records in a row were given up, and this one fails too:"
-            + " %.300s%.120s; deploy a corrected version. If the records are bad, raise the limit"
-            + " or skip this record")
+            + " %.300s%.120s; deploy a corrected version. If the records are bad, raise the limit")
         .formatted(
             limit,
             failure.reason(),

@@ -196,8 +196,8 @@ final class PartitionChangelog {
       retryLater(now);
       waitsForRead(
           WaitCause.STATE_CHANGELOG,
-          ("cannot read the changelog %s: nothing arrives after offset %d; a transaction is still"
-                  + " open there, or the leader does not answer")
+          ("cannot read the changelog %s: nothing arrives after offset %d, because a"
+                  + " transaction is still open there, or the leader does not answer")
               .formatted(topic, turn.position()));
     }
   }
@@ -278,7 +278,8 @@ final class PartitionChangelog {
     refused(
         "Kafka rejected a record of the changelog "
             + topic
-            + "; if it is too large, store smaller values, or raise the topic's max.message.bytes and the producer's max.request.size: "
+            + " (if it is too large, store smaller values, or raise max.message.bytes of"
+            + " the topic and max.request.size of the producer): "
             + reason,
         true);
   }

@@ -314,7 +314,7 @@ public final class StateManager {
     // Each attempt repeats the stage's calls, so a few more free bytes are not enough.
     one.neededBytes = Math.max(estimate, tooFewBytes + Math.max(1, limit / 64));
     var detail =
-        "the state needs more than the %d MiB that this worker has for it, a quarter of its heap; give the worker more memory, or add workers"
+        "the state needs more than the %d MiB that this worker has for it, a quarter of its heap; give the worker more memory"
             .formatted(limit >> 20);
     one.waitsSince = context.nanos();
     one.memoryWait =

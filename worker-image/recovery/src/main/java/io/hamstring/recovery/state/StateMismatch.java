@@ -21,22 +21,26 @@ record StateMismatch(long offset, FoundState found, StateSnapshot logged) {
   String cause() {
     if (found.mark().isPresent()) {
       return logged.totals().bytes() == 0
-          ? "the changelog is empty or cannot be used, although state was committed with this offset; somebody may have deleted the topic"
-          : "the changelog differs from the state that was committed with this offset; another program wrote to it, or it lost a record";
+          ? "the changelog is empty or cannot be used, although state was committed"
+              + " with this offset, so somebody may have deleted the topic"
+          : "the changelog differs from the state that was committed with this offset,"
+              + " because another program wrote to it, or it lost a record";
     }
     if (found.anyMark() != null) {
-      return "the state belongs to offset %d; a tool moved the offset, or copied it from another cluster"
+      return "the state belongs to offset %d, because a tool moved the offset, or copied it from another cluster"
           .formatted(found.anyMark().offset());
     }
-    return "no state was committed with this offset; a tool set it, the group's offsets or the input topic were deleted, or a worker without a store committed it";
+    return "no state was committed with this offset, because a tool set it, the"
+        + " group's offsets or the input topic were deleted, or a worker without a"
+        + " store committed it";
   }
 
-  /** The cause and both ways out. */
+  /** The cause, and both ways out with their risks. */
   String describe(String changelog) {
-    return ("%s. The partition waits at offset %d and leaves the %d keys of %s as they are. To"
-            + " continue with them, add a request with the action keepState to spec.replays; to"
-            + " start empty, one with discardState. With the library, use onStateMismatch(KEEP) or"
-            + " onStateMismatch(DISCARD)")
+    return ("%s. The partition waits at offset %d and leaves the %d keys of %s as they"
+            + " are; find the cause first. Continuing with keepState in spec.replays or"
+            + " onStateMismatch(KEEP) in the library is exact only if the changelog ends"
+            + " at this offset. With discardState or DISCARD the state is lost")
         .formatted(cause(), offset, logged.totals().entries(), changelog);
   }
 }

@@ -61,7 +61,7 @@ final class StateReporter {
     tooLateRecords += records;
     lateEvents += records;
     var detail =
-        "%d records, the latest in %s, were older than expired entries that had been removed, so their results may be wrong; check the senders' clocks, set oldestFirst for the stage before this one, or raise the time to live or the memory"
+        "%d records, the latest in %s, were older than expired entries that had been removed, so their results may be wrong; check the senders' clocks. If they are right, set oldestFirst for the stage before this one, or raise the time to live or the memory"
             .formatted(tooLateRecords, partition);
     note(Kind.RECORDS_TOO_LATE, detail);
     if (context.nanos() - nextTooLateWarningAt >= 0) {
@@ -91,7 +91,7 @@ final class StateReporter {
   void partitionAdded(Partition partition) {
     warn(
         Kind.PARTITIONS_ADDED,
-        "topic %s has got more partitions, so keys have moved to partitions that do not have their state; check the results since then, or process all records again from a new topic"
+        "topic %s has got more partitions, so keys have moved to partitions that do not have their state; check the results since then"
             .formatted(partition.topic()));
   }
 

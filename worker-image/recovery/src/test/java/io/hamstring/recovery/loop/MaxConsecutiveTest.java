@@ -63,10 +63,8 @@ class MaxConsecutiveTest {
     assertThat(wait.detail())
         .startsWith("onPoison.maxConsecutive (3)")
         .contains(
-            "NullPointerException: no amount",
-            "; deploy a corrected version",
-            "raise the limit",
-            "skip");
+            "NullPointerException: no amount", "; deploy a corrected version", "raise the limit")
+        .doesNotContain("skip");
   }
 
   @ParameterizedTest
