@@ -39,8 +39,9 @@ export function words(name) {
 /** The messages of the operator say first what is wrong, and after a semicolon what to do. */
 export function whatAndRemedy({ stage, message }) {
   const text = message.startsWith(`stage ${stage}: `) ? message.slice(`stage ${stage}: `.length) : message;
-  // A semicolon in parentheses belongs to a detail.
-  const parts = text.match(/^((?:[^(;]|\([^)]*\)|;(?! ))*); (.*)$/s) ?? [text, text, ''];
+  // A semicolon in parentheses belongs to a detail. A quoted error can have others, so the action before a pointer follows the last one.
+  const parts = text.match(/^((?:[^(]|\([^)]*\))*); (.* in the runbook\))$/s)
+    ?? text.match(/^((?:[^(;]|\([^)]*\)|;(?! ))*); (.*)$/s) ?? [text, text, ''];
   const sentence = (part) => part.replace(/^(?!kubectl)[a-z]+ /, (word) => word[0].toUpperCase() + word.slice(1));
   return parts.slice(1).map(sentence);
 }

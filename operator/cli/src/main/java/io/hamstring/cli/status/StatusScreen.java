@@ -217,27 +217,9 @@ record StatusScreen(HamstringPipeline pipeline, Map<String, DeployedStage> deplo
     var parts = OTHER_STAGES.split(message, 2);
     var others = Stream.of(parts).skip(1);
     // The message of Ready lists stages, and has no remedy.
-    int end = problem.type.equals("Ready") ? -1 : endOfCause(parts[0]);
     var first =
-        end < 0
-            ? Stream.of(parts[0])
-            : Stream.of(parts[0].substring(0, end), "-> " + parts[0].substring(end + 2));
+        problem.type.equals("Ready") ? Stream.of(parts[0]) : MessageLines.of(parts[0]).stream();
     return Stream.concat(Stream.of(heading), Stream.concat(first, others).map("  "::concat));
-  }
-
-  /** A message says what is wrong, and after a semicolon outside of parentheses what to do. */
-  private static int endOfCause(String message) {
-    int depth = 0;
-    for (int i = 0; i < message.length(); i++) {
-      if (message.charAt(i) == '(') {
-        depth++;
-      } else if (message.charAt(i) == ')') {
-        depth--;
-      } else if (depth <= 0 && message.startsWith("; ", i)) {
-        return i;
-      }
-    }
-    return -1;
   }
 
   /** The words under which the runbook explains a problem. */
