@@ -138,7 +138,7 @@ public record PipelineConditions(
     if (type == SymptomType.IDENTITY_CONFLICT
         && look.reconcileBlocker().kind() == ReconcileBlocker.Kind.CONFLICT) {
       return ObservedCondition.alert(
-          OWNED_BY_ANOTHER_PIPELINE, 1, look.reconcileBlocker().message());
+          ProblemReason.USED_BY_ANOTHER_PIPELINE, 1, look.reconcileBlocker().message());
     }
     var all =
         observed.values().stream()

@@ -100,8 +100,8 @@ public final class ChangelogSettingsCheck {
 
   private static String explain(Exception failure) {
     return AdminErrorClassifier.isNotAuthorized(failure)
-        ? ", or allow the operator AlterConfigs on the topic"
-        : "; the operator could not: " + AdminErrorClassifier.messageOf(failure);
+        ? " or allow the operator AlterConfigs on the topic"
+        : " because the operator could not: " + AdminErrorClassifier.messageOf(failure);
   }
 
   boolean isNotOnlyCompacted(String topic) {

@@ -131,14 +131,14 @@ final class AbortRules {
     return evidence.alert(
         ProblemReason.LAG_GROWS_WITH_ABORTS,
         last.lag().value() + aborts,
-        "stage %s aborted %s transactions within %s while its lag grew from %s to %s; %s",
+        "stage %s aborted %s transactions within %s while its lag grew from %s to %s%s",
         aborts,
         evidence.timeSince(first.at()),
         first.lag(),
         last.lag(),
         recovery == null
-            ? "the logs of the workers name the causes"
-            : "the latest cause, reported by %s, is %s"
+            ? "; read the logs of the workers, which name the causes"
+            : ". The latest cause, reported by %s, is %s; correct that cause"
                 .formatted(
                     recovery.pod(),
                     recovery.detail() == null ? recovery.cause() : recovery.detail()));

@@ -57,10 +57,10 @@ final class DataLossRules {
           evidence.alert(
               ProblemReason.CLUSTER_REPLACED,
               1,
-              "stage %s: the Kafka cluster at its address has the ID %s instead of %s, and lacks"
-                  + " the group's offsets%s; its state and its unread records may be gone too."
-                  + " Check that the address leads to the right cluster, and see ClusterReplaced"
-                  + " in the runbook",
+              "stage %s: the Kafka cluster at its address has the ID %s instead of %s,"
+                  + " and lacks the group's offsets%s. Its state and its unread records may be"
+                  + " gone too; suspend the pipeline until you have checked that the address"
+                  + " leads to the right cluster",
               loss.clusterId(),
               loss.formerClusterId(),
               loss.falls().isEmpty() ? "" : " (" + formerOffsets(loss) + ")");
@@ -68,17 +68,17 @@ final class DataLossRules {
           evidence.alert(
               ProblemReason.LOG_TRUNCATED,
               loss.falls().size(),
-              "stage %s: the log ends before the offset that the stage had reached (%s), so Kafka"
-                  + " was restored or has lost records. Start the workers before the producers, so"
-                  + " that they skip no new record, and see LogTruncated in the runbook",
+              "stage %s: the log ends before the offset that the stage had reached (%s),"
+                  + " so Kafka was restored or has lost records; start the workers before the"
+                  + " producers, so that they skip no new record",
               falls(loss));
       case OFFSETS_WENT_BACK ->
           evidence.alert(
               ProblemReason.OFFSETS_WENT_BACK,
               loss.falls().size(),
-              "stage %s: the committed offsets went back while it had no workers (%s), so Kafka"
-                  + " was restored or has lost commits, and results can repeat. Check whether the"
-                  + " output still has them, and see OffsetsWentBack in the runbook",
+              "stage %s: the committed offsets went back while it had no workers (%s), so"
+                  + " Kafka was restored or has lost commits, and results can repeat; keep the"
+                  + " stage stopped, and check whether its output still has them",
               falls(loss));
     };
   }
@@ -119,20 +119,20 @@ final class DataLossRules {
                     shown.pod(),
                     shown.startedAt(),
                     shown.detail() == null ? "" : " (" + shown.detail() + ")",
-                    losses.size() == 1 ? "" : "; " + losses.size() + " times in total"));
+                    losses.size() == 1 ? "" : ", " + losses.size() + " times in total"));
   }
 
   private static String effectAndAction(String detail) {
     if (ReportPhrase.LOG_END.isIn(detail)) {
-      return ". New records may have been skipped. To process them, add a fromTime request with the"
-          + " time of the truncation, which repeats the stage's results since then and clears its"
-          + " state; see OffsetsLost in the runbook";
+      return ". New records may have been skipped; to process them, add a fromTime"
+          + " request with the time of the truncation, which repeats the stage's results"
+          + " since then and clears its state";
     }
     if (ReportPhrase.LOG_DIVERGENCE.isIn(detail)) {
-      return ". The stage has skipped nothing there, but has results of records that Kafka no"
-          + " longer has. Check for an unclean leader election, and see OffsetsLost in the runbook";
+      return ". The stage has skipped nothing there, but has results of records that"
+          + " Kafka no longer has; check for an unclean leader election";
     }
-    return "; these records are lost to this stage. Compare the topic's retention with the lag,"
-        + " and check whether the topic was deleted or had an unclean leader election";
+    return ". These records are lost to this stage; if they have waited for longer"
+        + " than the topic keeps them, raise its retention.ms";
   }
 }

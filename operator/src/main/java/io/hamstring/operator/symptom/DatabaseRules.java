@@ -34,7 +34,7 @@ final class DatabaseRules {
                 evidence.alertOf(
                     waiting,
                     reasonOf(failure),
-                    "stage %s: %s cannot write: %s; %s. The records wait in Kafka",
+                    "stage %s: %s cannot write: %s. The records wait in Kafka; %s",
                     remedyFor(failure)));
   }
 
@@ -66,7 +66,7 @@ final class DatabaseRules {
       return Optional.empty();
     }
     var shown = details.subList(0, Math.min(details.size(), MAX_WORKERS));
-    var message = "stage %s: " + "%s; ".repeat(shown.size()) + REPLAY;
+    var message = "stage %s: " + "%s. ".repeat(shown.size() - 1) + "%s; " + REPLAY;
     return Optional.of(
         evidence.alert(ProblemReason.DELIVERIES_LOST, details.size(), message, shown.toArray()));
   }
@@ -98,9 +98,10 @@ final class DatabaseRules {
         evidence.alert(
             ProblemReason.RECORDS_LEFT_OUT,
             records,
-            "stage %s left out %s of its records within %s, because its database has passed them"
-                + " already. That is right for repeated dead letters; to apply records again, add a"
-                + " request to spec.replays instead of moving offsets with Kafka's tools",
+            "stage %s left out %s of its records within %s, because its database has"
+                + " passed them already. That is right for repeated dead letters; if you meant"
+                + " to apply records again, follow the runbook instead of moving offsets with"
+                + " Kafka's tools",
             records,
             StageEvidence.text(window)));
   }
@@ -122,8 +123,10 @@ final class DatabaseRules {
 
   private static String remedyFor(DatabaseFailure failure) {
     return switch (failure) {
-      case UNREACHABLE -> "start the database, or correct the stage's config.url";
-      case REFUSED -> "correct the Secret of config.password, or grant the missing permission";
+      case UNREACHABLE -> "start the database. If it runs, correct the stage's config.url";
+      case REFUSED ->
+          "correct the Secret of config.password if the login fails, and otherwise"
+              + " grant the missing permission";
       case READ_ONLY -> "let config.url lead to the primary server";
       case BUSY -> "check the database's locks, connections, memory and disk";
       case MISCONFIGURED -> "correct the database's schema, or the stage's statement";

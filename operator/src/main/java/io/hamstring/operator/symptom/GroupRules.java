@@ -29,9 +29,9 @@ final class GroupRules {
     return evidence.alert(
         ProblemReason.INSTANCE_FENCED,
         fenced.size(),
-        "stage %s: another process joined its consumer group with the group.instance.id of %s%s;"
-            + " look for a second operator, a copy of this pipeline in another cluster, or another"
-            + " program with the same group.instance.id",
+        "stage %s: another process joined its consumer group with the"
+            + " group.instance.id of %s%s; find and stop that process, such as a second"
+            + " operator or a copy of this pipeline in another cluster",
         StageEvidence.listed(fenced.stream().map(WorkerReport::pod).toList()),
         detail == null ? "" : " (" + detail + ")");
   }
@@ -45,9 +45,9 @@ final class GroupRules {
                 evidence.alert(
                     ProblemReason.SHARED_WITH_ANOTHER_PIPELINE,
                     shared.size(),
-                    "stage %s: %s is also used by %s, which names the same Kafka cluster by another"
-                        + " address, so each can get the other's records; give one of them other"
-                        + " consumer groups or topics, or delete it. Both keep running",
+                    "stage %s: %s is also used by %s, which names the same Kafka cluster by"
+                        + " another address, so each can get the other's records; give one of them"
+                        + " other consumer groups or topics. Both keep running",
                     first.name(),
                     first.other().nameFor(evidence.stage().namespace())));
   }
@@ -60,8 +60,8 @@ final class GroupRules {
         report -> report.latencies().pollIntervalMax(),
         duration -> duration.compareTo(limit) >= 0,
         ProblemReason.POLL_TOO_LATE,
-        "stage %s: %s did not poll for %s, maxPollInterval is %s; check for CPU"
-            + " throttling, memory pressure and long garbage collection pauses");
+        "stage %s: %s did not poll for %s, although maxPollInterval is %s; check"
+            + " for CPU throttling, memory pressure and long garbage collection pauses");
   }
 
   static ObservedCondition slowBatches(StageEvidence evidence) {
@@ -72,9 +72,9 @@ final class GroupRules {
         report -> report.latencies().batchP99(),
         duration -> duration.compareTo(limit.dividedBy(2)) > 0,
         ProblemReason.BATCHES_NEAR_MAX_POLL_INTERVAL,
-        "stage %s: one of 100 batches of %s takes %s or longer; the worker gives a"
-            + " batch up after maxPollInterval (%s); make the batches smaller or the"
-            + " interval longer");
+        "stage %s: one of 100 batches of %s takes %s or longer, and the worker"
+            + " gives a batch up after maxPollInterval (%s); make the batches smaller with"
+            + " the stage's batch settings");
   }
 
   private static ObservedCondition slowestWorker(
@@ -157,9 +157,9 @@ final class GroupRules {
           evidence.alert(
               ProblemReason.DEAD_WORKER_IN_GROUP,
               all,
-              "stage %s: its consumer group lists %s, a dead worker, for %s%s; the operator tries"
-                  + " again to remove it unless spec.fencing.enabled is false; then wait for its"
-                  + " session timeout",
+              "stage %s: its consumer group lists %s, a dead worker, for %s%s; wait while"
+                  + " the operator tries again to remove it. If spec.fencing.enabled is false,"
+                  + " wait for its session timeout",
               name,
               age,
               client);
@@ -167,9 +167,9 @@ final class GroupRules {
           evidence.alert(
               ProblemReason.UNKNOWN_WORKER,
               all,
-              "stage %s: its consumer group lists %s for %s%s, but the operator has never seen this"
-                  + " pod; it may run in another Kubernetes cluster. If it runs nowhere, remove it:"
-                  + " kubectl annotate -n %s hpl <pipeline> --overwrite"
+              "stage %s: its consumer group lists %s for %s%s, but the operator has never"
+                  + " seen this pod; look for it in another Kubernetes cluster. Only if it runs"
+                  + " nowhere, remove it: kubectl annotate -n %s hpl <pipeline> --overwrite"
                   + " hamstring.io/remove-members=%s",
               name,
               age,
@@ -188,11 +188,10 @@ final class GroupRules {
           evidence.alert(
               ProblemReason.FOREIGN_MEMBER,
               all,
-              "stage %s: its consumer group lists %s, which is no worker of this stage, for %s%s;"
-                  + " if its program runs, stop it or give it a consumer group of its own, unless"
-                  + " the stage and HAMSTRING share the group while you move a pipeline. If it has"
-                  + " ended, wait until its session times out. The operator removes only workers of"
-                  + " this stage",
+              "stage %s: its consumer group lists %s, which is no worker of this stage,"
+                  + " for %s%s; if its program runs, give it a consumer group of its own, unless"
+                  + " the stage and HAMSTRING share the group while you move a pipeline. If it"
+                  + " has ended, wait until its session times out",
               name,
               age,
               client);

@@ -41,8 +41,8 @@ final class KafkaRules {
           1,
           "the operator cannot reach Kafka: "
               + cluster.detail()
-              + "; check spec.kafka.bootstrapServers, the brokers, and the network between them and"
-              + " the operator");
+              + "; check that the brokers of spec.kafka.bootstrapServers run, and that the"
+              + " operator can reach them");
     }
     var condition =
         evidence.untilNextCommit(
@@ -95,8 +95,9 @@ final class KafkaRules {
       return evidence.alertOf(
           unauthorized,
           ProblemReason.WORKERS_NOT_AUTHORIZED,
-          "stage %s: Kafka does not authorize %s: %s; grant the permission, or correct"
-              + " spec.kafka.authentication. The workers do not need a restart");
+          "stage %s: Kafka does not authorize %s: %s; grant the permission, or"
+              + " correct spec.kafka.authentication if the login fails. The workers do not"
+              + " need a restart");
     }
     var latest = evidence.latest();
     if (latest.cluster().state() == ClusterConnectivity.State.NOT_AUTHORIZED) {
@@ -112,8 +113,8 @@ final class KafkaRules {
       return evidence.alert(
           ProblemReason.OPERATOR_NOT_AUTHORIZED,
           missing.size(),
-          "stage %s: the operator needs %s; until this is granted, some conditions stay Unknown."
-              + " The workers continue",
+          "stage %s: the operator needs %s in Kafka, or some conditions stay Unknown;"
+              + " grant this to the operator's Kafka user. The workers continue",
           StageEvidence.listed(missing));
     }
     var missingForFencing = latest.fencing().missingPermissions();
@@ -121,9 +122,9 @@ final class KafkaRules {
       return evidence.alert(
           ProblemReason.FENCING_NOT_AUTHORIZED,
           missingForFencing.size(),
-          "stage %s: to fence dead workers, the operator needs %s; until this is granted,"
-              + " partitions of dead workers wait for the session timeout, and consumers wait for"
-              + " the transaction timeout",
+          "stage %s: to fence dead workers, the operator needs %s in Kafka. Without"
+              + " it, partitions of dead workers wait for the session timeout, and consumers"
+              + " wait for the transaction timeout; grant this to the operator's Kafka user",
           StageEvidence.listed(missingForFencing));
     }
     return evidence
@@ -144,8 +145,8 @@ final class KafkaRules {
         .alertOfProblem(
             WorkerProblem.Kind.TOO_FEW_IN_SYNC_REPLICAS,
             ProblemReason.TOO_FEW_IN_SYNC_REPLICAS,
-            "stage %s: %s cannot write: %s; start the missing brokers, or compare the topic's"
-                + " min.insync.replicas with its replication factor")
+            "stage %s: %s cannot write: %s; start the missing brokers. If all run,"
+                + " compare the topic's min.insync.replicas with its replication factor")
         .or(
             () ->
                 evidence.alertOfProblem(
@@ -166,7 +167,7 @@ final class KafkaRules {
                   1,
                   "spec.kafka.bootstrapServers: "
                       + cluster.detail()
-                      + "; set spec.kafka.tls, or use the port of a listener without TLS")
+                      + "; set spec.kafka.tls for this listener")
               .stoppingStage(rejected.stopsStage());
       case NOT_KAFKA ->
           ObservedCondition.alert(
@@ -221,8 +222,8 @@ final class KafkaRules {
       return evidence.alert(
           ProblemReason.PARTITIONS_REJECTED,
           1,
-          "stage %s: Kafka rejects more partitions for topic %s; lower spec.kafka.topics.partitions,"
-              + " or change the broker's policy",
+          "stage %s: Kafka rejects more partitions for topic %s; lower"
+              + " spec.kafka.topics.partitions",
           rejected.get());
     }
     var condition =
@@ -265,9 +266,9 @@ final class KafkaRules {
       return evidence.alert(
           ProblemReason.TOPIC_DOES_NOT_EXIST,
           missing.size(),
-          "stage %s: %s does not exist, or the operator is not allowed to see it; create it, set"
-              + " spec.kafka.topics.create, or grant Describe. The workers then continue without a"
-              + " restart",
+          "stage %s: %s does not exist, or the operator is not allowed to see it; if"
+              + " its name is right, create it or let spec.kafka.topics.create do that. If"
+              + " it exists, grant Describe. The workers then continue without a restart",
           StageEvidence.listed(missing));
     }
     var waiting = evidence.recoveringFrom(FailureKind.TOPIC_MISSING);
@@ -275,8 +276,8 @@ final class KafkaRules {
       return evidence.alertOf(
           waiting,
           ProblemReason.WORKERS_WAIT_FOR_TOPIC,
-          "stage %s: %s waits for a topic: %s; create it, or grant the workers Describe. They then"
-              + " continue without a restart");
+          "stage %s: %s waits for a topic: %s; create it. If it exists, grant the"
+              + " workers Describe. They then continue without a restart");
     }
     var condition =
         evidence.untilNextCommit(

@@ -33,7 +33,7 @@ final class LagRules {
   private final Duration window;
   private final Duration recently;
 
-  private record Remedy(ProblemReason reason, String text) {}
+  private record Remedy(ProblemReason reason, String finding, String action) {}
 
   private LagRules(StageEvidence evidence) {
     this.evidence = evidence;
@@ -117,13 +117,14 @@ final class LagRules {
     return evidence.alert(
         remedy.reason(),
         behind.size(),
-        "stage %s gets %s records/s and processes %s: %s records wait, in %s for at least %s; %s",
+        "stage %s gets %s records/s and processes %s: %s records wait, in %s for at least %s. %s; %s",
         rate(flow.arrivedPerSecond()),
         rate(flow.processedPerSecond()),
         evidence.latest().lag().total(),
         worst,
         StageEvidence.text(backlog.waitIn(worst)),
-        (drains ? "the backlog drains. If that takes too long: " : "") + remedy.text());
+        remedy.finding(),
+        (drains ? "the backlog drains. If that takes too long, " : "") + remedy.action());
   }
 
   private Remedy remedyFor(Partition worst, int partitionsBehind) {
@@ -135,28 +136,31 @@ final class LagRules {
     if (standsStill(worst)) {
       return new Remedy(
           ProblemReason.NOTHING_PROCESSED,
-          "this partition stands still, and the other conditions say why");
+          "This partition stands still",
+          "follow the other conditions, which say why");
     }
     if (isAtRateLimit(worst)) {
       return new Remedy(
           ProblemReason.RATE_LIMITED,
-          "raise the stage's maxRecordsPerSecond, if the service that it protects can take more");
+          "Its worker has reached the rate limit",
+          "raise the stage's maxRecordsPerSecond if the service that it protects can take more");
     }
     if (partitionsBehind == 1
         && own.arrived() * (partitions - 1) > HOT_FACTOR * (all.arrived() - own.arrived())) {
       return new Remedy(
           ProblemReason.HOT_PARTITION,
-          "this partition alone gets %s records/s, and only one worker can read it: let the producer spread its keys, or %s"
-              .formatted(rate(own.arrivedPerSecond()), speedUp()));
+          "This partition alone gets %s records/s, and only one worker can read it"
+              .formatted(rate(own.arrivedPerSecond())),
+          "let the producer spread its keys");
     }
     return workers < partitions
         ? new Remedy(
             ProblemReason.TOO_FEW_WORKERS,
-            "raise the stage's replicas or autoscaling.maxReplicas to at least %s (it has %s partitions), or %s"
-                .formatted(nextThatHelps(partitions, workers), partitions, speedUp()))
+            "The stage has %s partitions".formatted(partitions),
+            "raise the stage's replicas or autoscaling.maxReplicas to at least "
+                + nextThatHelps(partitions, workers))
         : new Remedy(
-            ProblemReason.SLOW_PROCESSING,
-            "each partition has its own worker already, so " + speedUp());
+            ProblemReason.SLOW_PROCESSING, "Each partition has its own worker already", speedUp());
   }
 
   /** The fewest workers with which the busiest one has fewer partitions. */

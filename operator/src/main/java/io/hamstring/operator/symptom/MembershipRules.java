@@ -2,8 +2,10 @@ package io.hamstring.operator.symptom;
 
 import io.hamstring.operator.telemetry.ContainerEnd;
 import io.hamstring.operator.telemetry.MembershipLoss;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -28,6 +30,7 @@ final class MembershipRules {
             .collect(
                 Collectors.groupingBy(
                     MembershipRules::describe, LinkedHashMap::new, Collectors.toList()));
+    var commonest = Collections.max(byCause.values(), Comparator.comparing(List::size));
     return evidence.alert(
         ProblemReason.MEMBERSHIPS_LOST,
         losses.size(),
@@ -39,9 +42,7 @@ final class MembershipRules {
         byCause.entrySet().stream()
             .map(cause -> cause.getValue().size() + " " + cause.getKey())
             .collect(Collectors.joining(", ")),
-        byCause.values().stream()
-            .map(same -> remedyFor(evidence, same.get(same.size() - 1)))
-            .collect(Collectors.joining("; ")));
+        remedyFor(evidence, commonest.get(commonest.size() - 1)));
   }
 
   private static String describe(MembershipLoss loss) {

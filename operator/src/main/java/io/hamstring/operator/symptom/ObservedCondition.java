@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.hamstring.contract.PrintableText;
+import io.hamstring.operator.telemetry.Runbook;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -78,8 +79,9 @@ public record ObservedCondition(
         false);
   }
 
+  /** An active problem. Its message gets the pointer to the runbook. */
   public static ObservedCondition alert(ProblemReason reason, long magnitude, String message) {
-    return alert(reason.id(), magnitude, message);
+    return alert(reason.id(), magnitude, Runbook.pointTo(reason.runbookSection(), message));
   }
 
   public static ObservedCondition unknown(String reason, String message) {

@@ -28,8 +28,8 @@ final class OffsetRules {
           evidence.alert(
               ProblemReason.OFFSETS_VANISHED,
               jumps.size(),
-              "stage %s: the committed offsets of %s expired or were deleted; a worker continued"
-                  + " %s at offset %s, %s",
+              "stage %s: the committed offsets of %s expired or were deleted. A worker"
+                  + " continued %s at offset %s, %s",
               listed(jumps),
               partitionOf(jump),
               jump.to(),
@@ -44,9 +44,9 @@ final class OffsetRules {
             evidence.alert(
                 ProblemReason.OFFSETS_MISSING,
                 vanished.size(),
-                "stage %s: the committed offsets of %s expired or were deleted, so new workers"
-                    + " repeat or skip records; set the offsets with kafka-consumer-groups.sh"
-                    + " --reset-offsets before workers start",
+                "stage %s: the committed offsets of %s expired or were deleted, so new"
+                    + " workers repeat or skip records; start no worker until you have set the"
+                    + " offsets with the runbook's steps",
                 StageEvidence.listed(vanished)));
   }
 
@@ -110,7 +110,7 @@ final class OffsetRules {
                 ProblemReason.RECORDS_DELETED,
                 records,
                 "stage %s: Kafka deleted up to %s records of %s before the stage read them;"
-                    + " raise retention.ms of the topic",
+                    + " raise retention.ms of the topic, so that it loses no more",
                 records,
                 partitions));
   }

@@ -209,6 +209,11 @@ public enum ProblemReason {
     return type;
   }
 
+  /** Where the runbook explains it. A condition with several reasons lists each of them. */
+  String runbookSection() {
+    return BY_TYPE.get(type).size() == 1 ? type.id() : id;
+  }
+
   static boolean explains(SymptomType type, String reason, SymptomType other) {
     return rowsFor(type, reason).allMatch(row -> row.effect.includes(other));
   }

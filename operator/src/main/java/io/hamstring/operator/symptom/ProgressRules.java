@@ -107,7 +107,7 @@ final class ProgressRules {
                 evidence.alert(
                     ProblemReason.NOTHING_COMMITTED,
                     lag.value(),
-                    "stage %s %s; %s",
+                    "stage %s %s. %s",
                     effect,
                     dyingWorker(evidence)
                         .map(worker -> causeOfDeaths(evidence, worker))
@@ -194,11 +194,11 @@ final class ProgressRules {
     var end = worker.lastEnd();
     return "%s has died %s times in a row%s"
         .formatted(
-            end.sidecar() == null ? pod : "container " + end.sidecar() + " of " + pod,
+            end.sidecar() == null ? pod : "Container " + end.sidecar() + " of " + pod,
             Math.max(evidence.window().deathsSinceCommit(pod), evidence.window().deathsInARow(pod)),
             end.isOutOfMemory()
-                ? " and is out of memory: raise " + ContainerEnd.memoryField(end.sidecar() != null)
-                : ": read " + evidence.stage().previousLogCommand(pod, end.sidecar()));
+                ? " and is out of memory; raise " + ContainerEnd.memoryField(end.sidecar() != null)
+                : "; read " + evidence.stage().previousLogCommand(pod, end.sidecar()));
   }
 
   private static Optional<WorkerRecovery> failureWithoutCommit(StageEvidence evidence) {
@@ -209,19 +209,14 @@ final class ProgressRules {
 
   private static String causeOfFailure(
       StageEvidence evidence, String pod, FailureKind cause, String detail) {
-    return "%s reports: %s. The worker tries again; if this lasts, run %s; %s shows more"
-        .formatted(
-            pod,
-            detail == null ? cause : detail,
-            evidence.stage().restartCommand(),
-            evidence.stage().logsCommand(pod));
+    return "%s reports: %s. The worker tries again; if this lasts, run %s"
+        .formatted(pod, detail == null ? cause : detail, evidence.stage().restartCommand());
   }
 
   private static String causeOfSilence(StageEvidence evidence) {
     var reports = evidence.freshReports();
     if (reports.isEmpty()) {
-      return "no worker has reported; the condition WorkersNotReady, or kubectl describe pod, says"
-          + " why";
+      return "No worker has reported; the condition WorkersNotReady says why";
     }
     var recovering = reports.stream().filter(report -> report.recovery() != null).findFirst();
     if (recovering.isPresent()) {
@@ -239,7 +234,7 @@ final class ProgressRules {
         .or(() -> longCall(evidence, reports.stream()))
         .orElseGet(
             () ->
-                "the workers report no error; %s shows what they do"
+                "The workers report no error; see what they do with %s"
                     .formatted(evidence.stage().logsCommand(reports.get(0).pod())));
   }
 
@@ -253,7 +248,7 @@ final class ProgressRules {
         .min(Map.Entry.comparingByValue(Comparator.comparing(WorkerProblem::since)))
         .map(
             oldest ->
-                "%s reports that %s. Find out what it waits for; %s shows more"
+                "%s reports that %s; find out what it waits for with %s"
                     .formatted(
                         oldest.getKey(),
                         oldest.getValue().detail(),
@@ -262,14 +257,18 @@ final class ProgressRules {
 
   private static String causeOfWait(Partition partition, PartitionWait wait) {
     if (WaitKind.of(wait) == WaitKind.OPEN_TRANSACTION) {
-      return "a transaction blocks %s; the condition BlockedByTransaction says what to do"
+      return "A transaction blocks %s; the condition BlockedByTransaction says what to do"
           .formatted(partition);
     }
     if (WaitKind.of(wait) == WaitKind.LEADER) {
-      return "the leader of " + partition + " does not answer; check the brokers";
+      return "The leader of " + partition + " does not answer; check the brokers";
     }
-    return "a worker waits at offset %s of %s%s"
-        .formatted(wait.offset(), partition, wait.detail() == null ? "" : ": " + wait.detail());
+    return "A worker waits at offset %s of %s%s; the condition %s says what to do"
+        .formatted(
+            wait.offset(),
+            partition,
+            wait.detail() == null ? "" : ": " + wait.detail(),
+            StageEvidence.symptomOf(wait).id());
   }
 
   static ObservedCondition partitionStalled(StageEvidence evidence) {
@@ -332,8 +331,8 @@ final class ProgressRules {
     return evidence.alert(
         ProblemReason.PARTITION_NOT_PROCESSED,
         all,
-        "stage %s: nothing is committed in %s for %s while %s records wait there%s, although other"
-            + " partitions have had commits; %s",
+        "stage %s: nothing is committed in %s for %s while %s records wait there%s,"
+            + " although other partitions have had commits. %s",
         partition,
         evidence.timeSince(oldest.getValue()),
         evidence.latest().lagOf(partition),
@@ -344,7 +343,7 @@ final class ProgressRules {
   private static String causeOfStall(StageEvidence evidence, Partition partition) {
     var wait = evidence.waits().get(partition);
     if (wait != null && WaitKind.of(wait) == WaitKind.LEADER) {
-      return "the leader of the partition does not answer; check the brokers";
+      return "The leader of the partition does not answer; check the brokers";
     }
     var owners =
         evidence.freshReports().stream()
@@ -352,14 +351,13 @@ final class ProgressRules {
                 report ->
                     report.partitions().stream().map(Partition::of).anyMatch(partition::equals));
     var action =
-        longCall(evidence, owners)
-            .orElse("check that worker, then the conditions GhostMember and BlockedByTransaction");
+        longCall(evidence, owners).map(call -> ": " + call).orElse("; read the log of that worker");
     return evidence.latest().group().members().stream()
         .filter(member -> member.assignedPartitions().contains(partition))
         .findFirst()
         .map(owner -> owner.instanceId().isEmpty() ? owner.memberId() : owner.instanceId())
-        .map(owner -> "the consumer group assigns it to %s: %s".formatted(owner, action))
-        .orElse("the consumer group assigns it to nobody");
+        .map(owner -> "The consumer group assigns it to %s%s".formatted(owner, action))
+        .orElse("The consumer group assigns it to nobody; wait for the rebalance to end");
   }
 
   static ObservedCondition blockedByTransaction(StageEvidence evidence) {
@@ -397,12 +395,10 @@ final class ProgressRules {
             : StageEvidence.listed(
                 oldest.transactions().stream().map(ProgressRules::describe).toList()),
         isHanging
-            ? "the operator may lack Describe on the transactional id of this producer. Check this before you abort anything, because the transaction may still be in use. If the permission exists, the coordinator has ended the transaction, but its marker is missing in the log. Kafka does not repair this: find out whether it was committed, then run kafka-transactions.sh abort --topic %s --partition %s --start-offset %s"
-                .formatted(
-                    oldest.partition().topic(),
-                    oldest.partition().number(),
-                    oldest.lastStableOffset())
-            : "stop or restart its producer; the operator fences only dead workers of this stage");
+            ? "check whether the operator lacks Describe on the transactional id of this producer."
+                + " If not, the transaction's marker is missing. Then follow the runbook's steps,"
+                + " because an abort by hand can lose or repeat records"
+            : "stop or restart its producer, because the operator fences only dead workers of this stage");
   }
 
   /** The open transactions of other workers explain a short wait. */
@@ -448,10 +444,9 @@ final class ProgressRules {
                     ProblemReason.OFFSETS_NOT_STABLE,
                     waiting.size(),
                     "stage %s: its workers have waited for %s to start in %s, because an open"
-                        + " transaction of another worker can still change the committed offset;"
-                        + " Kafka ends it after spec.timeouts.transaction. If it stays open, run"
-                        + " kafka-transactions.sh find-hanging --topic __consumer_offsets, and abort"
-                        + " the transaction that it lists",
+                        + " transaction of another worker can still change the committed offset; wait"
+                        + " until spec.timeouts.transaction ends it. If it stays open, follow the"
+                        + " runbook's steps, because an abort by hand can repeat records",
                     evidence.timeSince(oldest.getValue().since()),
                     StageEvidence.listed(waiting.stream().map(Map.Entry::getKey).toList())));
   }

@@ -37,9 +37,9 @@ final class RecordRules {
         .alert(
             ProblemReason.DEAD_LETTER_TOPIC_UNAVAILABLE,
             waiting.size(),
-            "stage %s cannot continue in %s because its dead-letter topic is missing or rejects"
-                + " records; create the topic of onPoison.deadLetterTopic, or grant the workers"
-                + " Describe and Write on it",
+            "stage %s cannot continue in %s because its dead-letter topic is missing or"
+                + " rejects records; create the topic that onPoison.deadLetterTopic names. If"
+                + " it exists, grant the workers Describe and Write on it",
             StageEvidence.listed(waiting.stream().map(Partition::of).sorted().toList()))
         .waitingAt(WaitingRecord.in(waiting.stream()));
   }
@@ -83,11 +83,12 @@ final class RecordRules {
                             record.offset(), record.topic(), record.partition(), record.reason()))
             .orElse(""),
         topic == null
-            ? "The stage skips such records"
-            : "Such records go to the topic "
+            ? "The stage skips such records, so they have no result; correct the stage or"
+                + " the producer"
+            : "The topic "
                 + topic
-                + ". First see the cause with hamstring dead-letters, and correct the stage or the producer."
-                + " Raise spec.alerts.deadLetterPercent only if the stage rejects records on purpose");
+                + " has them; see the cause with hamstring dead-letters and then correct the"
+                + " stage or the producer");
   }
 
   /** Only dead letters have a threshold, because a skipped record is lost. */
@@ -97,19 +98,20 @@ final class RecordRules {
         : Math.max(records, MIN_RECORDS) * evidence.thresholds().alerts().deadLetterPercent() / 100;
   }
 
+  /** The action that loses nothing. At the limit of failures, the worker's detail has it. */
   private static String remedy(StageEvidence evidence, WaitKind kind) {
     if (kind == WaitKind.FAILURE_LIMIT) {
-      return "a request in spec.replays skips it, and the count then starts again";
+      return "";
     }
     if (kind == WaitKind.UNDECIDED_RECORD) {
-      return "the record may be good, so the worker keeps trying it and never gives it up. Check"
-          + " the stage and what it calls; if only this record fails, skip it with spec.replays";
+      return "; check the stage and what it calls, because the record may be good. The worker"
+          + " keeps trying it";
     }
     return evidence.stage().deadLetterTopic() == null
-        ? "if a change of the stage caused this, undo it; otherwise set the stage's"
-            + " onPoison.deadLetterTopic, or skip the record with spec.replays"
-        : "a new version writes no dead letter until it is proven, so wait a minute;"
-            + " if the record still waits then, correct the last change, or follow the condition Stalled";
+        ? "; if a change of the stage caused this, undo it. Otherwise set the stage's"
+            + " onPoison.deadLetterTopic to keep the record"
+        : "; wait a minute, because a new version writes no dead letter until it is proven. Then"
+            + " follow the condition Stalled";
   }
 
   private static ObservedCondition blockedAlert(
@@ -121,18 +123,14 @@ final class RecordRules {
     return evidence.alert(
         ProblemReason.PARTITION_BLOCKED,
         Objects.hash(blocked.size(), oldest.waiting().offset()),
-        "stage %s stopped in %s at the record with offset %s%s, which it cannot process: %s; %s."
-            + " To see the record:"
-            + " kafka-console-consumer.sh --bootstrap-server <brokers> --topic %s --partition %s"
-            + " --offset %s --max-messages 1; to skip it: %s",
+        "stage %s stopped in %s at the record with offset %s%s, which it cannot"
+            + " process: %s%s. As a last resort, spec.replays can skip it, but it then has"
+            + " no result and no dead letter: %s",
         Partition.of(oldest),
         oldest.waiting().offset(),
         blocked.size() > 1 ? ", and in " + (blocked.size() - 1) + " more partitions" : "",
         oldest.waiting().detail(),
         remedy(evidence, WaitKind.of(oldest.waiting())),
-        oldest.topic(),
-        oldest.partition(),
-        oldest.waiting().offset(),
         skipCommand(evidence, oldest));
   }
 
@@ -166,12 +164,13 @@ final class RecordRules {
     return evidence.alert(
         ProblemReason.INVALID_RECORDS,
         recent.invalidRecords(),
-        "stage %s dropped %s %% of its records within %s as invalid%s. Correct what writes the"
-            + " records, or the stage's config.requiredLogInformation",
+        "stage %s dropped %s %% of its records within %s as invalid%s; correct what"
+            + " writes the records. If they are right, change the stage's"
+            + " config.requiredLogInformation",
         percent,
         StageEvidence.text(window),
         anyReported(evidence, WorkerReport::lastBrokenRule)
-            .map(rule -> "; the latest one broke the rule '" + rule + "'")
+            .map(rule -> ". The latest one broke the rule '" + rule + "'")
             .orElse(""));
   }
 
@@ -194,19 +193,18 @@ final class RecordRules {
                       FailureKind.PROCESSOR_UNAVAILABLE));
     }
     var detail = waiting.get(0).recovery().detail();
-    var remedy = "repair what the message names, such as a service that is down or a full volume";
+    var remedy = "; repair what the message names, such as a service that is down or a full volume";
     if (ReportPhrase.SIDECAR_SETTING.isIn(detail)) {
-      remedy = "then apply the pipeline again";
+      remedy = " and then apply the pipeline again";
     } else if (ReportPhrase.SIDECAR.isIn(detail)) {
-      remedy = remedyForSidecar(evidence, waiting.get(0).pod());
+      remedy = "; " + remedyForSidecar(evidence, waiting.get(0).pod());
     } else if (ReportPhrase.WEBHOOK.isIn(detail) || ReportPhrase.WEBHOOK_SETTING.isIn(detail)) {
-      remedy = "repair the webhook, or correct its URL in the stage's config";
+      remedy = "; repair the webhook. If it works, correct its URL in the stage's config";
     }
     return evidence.alertOf(
         waiting,
         ProblemReason.BATCHES_POSTPONED,
-        "stage %s: %s cannot process records: %s; %s. The records wait in Kafka, and the workers"
-            + " continue without a restart",
+        "stage %s: %s cannot process records, which wait in Kafka: %s%s",
         remedy);
   }
 
@@ -221,7 +219,7 @@ final class RecordRules {
                 "container %s ran out of memory, so raise %s"
                     .formatted(end.sidecar(), ContainerEnd.memoryField(true)))
         .orElse(
-            "repair the sidecar; %s --all-containers shows its log"
+            "repair the sidecar, and begin with its log: %s --all-containers"
                 .formatted(evidence.stage().logsCommand(pod)));
   }
 
@@ -236,7 +234,8 @@ final class RecordRules {
                 evidence.alertOfWait(
                     WaitCause.UNREADABLE_RECORDS,
                     ProblemReason.RECORDS_UNREADABLE,
-                    "stage %s cannot read the records of %s: %s. The records wait in Kafka"))
+                    "stage %s cannot read the records of %s: %s; correct what this error names."
+                        + " The records wait in Kafka"))
         .or(
             () ->
                 evidence.alertOfProblem(
@@ -265,18 +264,20 @@ final class RecordRules {
         };
     var remedy =
         switch (failure) {
-          case UNREACHABLE -> "start ClickHouse, or correct spec.monitoring.clickhouse.url";
+          case UNREACHABLE ->
+              "start ClickHouse. If it runs, correct spec.monitoring.clickhouse.url";
           case REFUSED ->
-              "correct the Secret of spec.monitoring.clickhouse, or grant the missing permission";
+              "correct the Secret of spec.monitoring.clickhouse if the login fails, and"
+                  + " otherwise grant the missing permission";
           case MISCONFIGURED -> "correct spec.monitoring.clickhouse";
           case OVERLOADED ->
-              "check ClickHouse's memory and disk; if it has too many parts, raise batchSize";
+              "check ClickHouse's memory and disk. If it has too many parts, raise batchSize";
         };
     return evidence.alertOf(
         waiting,
         reason,
-        "stage %1$s: %2$s has written no monitoring rows since %4$s: %3$s; %5$s; the rows wait in"
-            + " Kafka until its retention ends. No restart is needed",
+        "stage %1$s: %2$s has written no monitoring rows since %4$s: %3$s. The rows"
+            + " wait in Kafka until its retention ends; %5$s",
         waiting.get(0).recovery().since(),
         remedy);
   }

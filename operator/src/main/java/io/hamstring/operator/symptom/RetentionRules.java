@@ -45,9 +45,9 @@ final class RetentionRules {
         evidence.alert(
             ProblemReason.OFFSETS_EXPIRE_SOON,
             1,
-            "stage %s has had no workers since %s, and Kafka deletes unused offsets after %s%s;"
-                + " the stage would then repeat or skip records. Run a worker for a minute, or"
-                + " raise offsets.retention.minutes of the brokers",
+            "stage %s has had no workers since %s, and Kafka deletes unused offsets"
+                + " after %s%s. The stage would then repeat or skip records; run a worker for"
+                + " a minute, in which it processes records",
             since.truncatedTo(ChronoUnit.SECONDS),
             StageEvidence.text(retention),
             stated == null ? " by default" : ""));
@@ -86,7 +86,7 @@ final class RetentionRules {
                     ProblemReason.INPUT_EXPIRES_SOON,
                     old.size(),
                     "stage %s: the age of the records that wait in %s nears the topic's"
-                        + " retention of %s; raise its retention.ms, or run more workers",
+                        + " retention of %s; raise its retention.ms",
                     StageEvidence.listed(old),
                     StageEvidence.text(retentions.get(first.topic()))));
   }
@@ -109,8 +109,7 @@ final class RetentionRules {
                         ProblemReason.OUTPUT_EXPIRES_SOON,
                         age.toMinutes() + 1,
                         "stage %s processes records that are %s old, and its results keep their"
-                            + " timestamps; topic %s deletes records after %s, so raise its"
-                            + " retention.ms",
+                            + " timestamps. The topic %s deletes records after %s; raise its retention.ms",
                         StageEvidence.text(age),
                         topic.getKey(),
                         StageEvidence.text(topic.getValue())));

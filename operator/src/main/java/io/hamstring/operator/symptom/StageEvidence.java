@@ -198,10 +198,11 @@ record StageEvidence(
   }
 
   /**
-   * Partitions wait for this cause. The values of the message are the stage, the partitions, and
-   * the detail of the first one.
+   * Partitions wait for this cause. The values of the message are the stage, the partitions, the
+   * detail of the first one, and then {@code more}.
    */
-  Optional<ObservedCondition> alertOfWait(WaitCause cause, ProblemReason reason, String message) {
+  Optional<ObservedCondition> alertOfWait(
+      WaitCause cause, ProblemReason reason, String message, Object... more) {
     var waiting = waits();
     waiting.values().removeIf(wait -> wait.cause() != cause);
     var records =
@@ -214,7 +215,10 @@ record StageEvidence(
         .findFirst()
         .map(
             first ->
-                alert(reason, waiting.size(), message, listed(waiting.keySet()), first.detail())
+                Stream.concat(Stream.of(listed(waiting.keySet()), first.detail()), Stream.of(more)))
+        .map(
+            values ->
+                alert(reason, waiting.size(), message, values.toArray())
                     .waitingAt(records)
                     .stoppingStage(waiting.size() >= ownedPartitions().count()));
   }

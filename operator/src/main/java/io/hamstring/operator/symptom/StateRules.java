@@ -3,7 +3,6 @@ package io.hamstring.operator.symptom;
 import io.hamstring.contract.report.StateReport;
 import io.hamstring.contract.report.StateReport.Warning.Kind;
 import io.hamstring.contract.report.WaitCause;
-import io.hamstring.operator.spec.PipelineAnnotations;
 import io.hamstring.operator.telemetry.StateWarnings;
 import java.util.Comparator;
 import java.util.Objects;
@@ -20,29 +19,29 @@ final class StateRules {
         .alertOfWait(
             WaitCause.STATE_MISMATCH,
             ProblemReason.STATE_MISMATCH,
-            "stage %s waits in %s for your decision about its state: %s")
+            "stage %s waits in %s for your decision about its state, which can change"
+                + " its results: %s")
         .or(
             () ->
                 evidence.alertOfWait(
                     WaitCause.UNPROVEN_STATE,
                     ProblemReason.UNPROVEN_STATE,
-                    "stage %s waits in %s: %s. Apply a version that can read this state, or apply that version and name it in the annotation "
-                        + PipelineAnnotations.TRUST_VERSION
-                        + ". Or add a request to spec.replays: discardState starts these partitions empty, and after keepState, onPoison applies to each record that fails"))
+                    "stage %s waits in %s: %s; apply a version that can read this state, such as"
+                        + " a correction of the one that has written it"))
         .or(
             () ->
                 evidence.alertOfWait(
                     WaitCause.STATE_MEMORY,
                     ProblemReason.STATE_MEMORY_FULL,
                     "stage %s waits in %s: %s. To add memory, raise the stage's"
-                        + " template.resources.limits.memory or its replicas"))
+                        + " template.resources.limits.memory"))
         .or(
             () ->
                 evidence.alertOfWait(
                     WaitCause.STATE_RESTORE,
                     ProblemReason.SLOW_RESTORE,
                     "stage %s waits in %s for its state: %s"))
-        .or(() -> unusableChangelog(evidence).map(alert -> withFailuresOfOperator(evidence, alert)))
+        .or(() -> unusableChangelog(evidence))
         .or(() -> uncompactedChangelog(evidence))
         .or(() -> lostState(evidence))
         .or(
@@ -55,11 +54,17 @@ final class StateRules {
   }
 
   private static Optional<ObservedCondition> unusableChangelog(StageEvidence evidence) {
+    var failures = evidence.latest().changelogs().failures();
+    var remedy =
+        failures.isEmpty()
+            ? "make sure that the workers can read and write the changelog topic"
+            : StageEvidence.listed(failures);
     return evidence
         .alertOfWait(
             WaitCause.STATE_CHANGELOG,
             ProblemReason.WAITING_FOR_CHANGELOG,
-            "stage %s waits in %s for its changelog: %s")
+            "stage %s waits in %s for its changelog: %s; %s",
+            remedy)
         .or(
             () ->
                 evidence.freshReports().stream()
@@ -72,20 +77,9 @@ final class StateRules {
                             evidence.alert(
                                 ProblemReason.CHANGELOG_UNAVAILABLE,
                                 1,
-                                "stage %s cannot store its state, so a restart can change its results: %s",
-                                problem)));
-  }
-
-  private static ObservedCondition withFailuresOfOperator(
-      StageEvidence evidence, ObservedCondition alert) {
-    var failures = evidence.latest().changelogs().failures();
-    return failures.isEmpty()
-        ? alert
-        : ObservedCondition.alert(
-                alert.reason(),
-                alert.magnitude() + failures.size(),
-                alert.message() + "; " + StageEvidence.listed(failures))
-            .stoppingStage(alert.stopsStage());
+                                "stage %s cannot store its state, so a restart can change its results: %s; %s",
+                                problem,
+                                remedy)));
   }
 
   private static Optional<ObservedCondition> uncompactedChangelog(StageEvidence evidence) {
@@ -96,8 +90,8 @@ final class StateRules {
             evidence.alert(
                 ProblemReason.CHANGELOG_NOT_COMPACTED,
                 topics.size(),
-                "stage %s: Kafka may delete state from topic %s; set its cleanup.policy to compact"
-                    + " with kafka-configs.sh",
+                "stage %s: Kafka may delete state from topic %s because of its settings;"
+                    + " set its cleanup.policy to compact with kafka-configs.sh",
                 StageEvidence.listed(topics)));
   }
 

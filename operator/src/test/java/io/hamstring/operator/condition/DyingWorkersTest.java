@@ -44,8 +44,8 @@ class DyingWorkersTest {
         .contains(
             "3 times",
             "2 ran out of memory, 1 crashed",
-            "limits.memory",
-            "w-0 -c worker --previous");
+            "crashed or got killed; raise template.resources.limits.memory")
+        .doesNotContain("--previous");
     stage.run(720);
     assertThat(stage.condition("Healthy")).startsWith("True");
   }
@@ -331,11 +331,28 @@ class DyingWorkersTest {
         .contains(
             "3 times",
             "2 ran out of memory in container scorer",
-            "raise processor.container.resources.limits.memory",
-            "w-0 -c scorer --previous")
+            "raise processor.container.resources.limits.memory")
         .doesNotContain("template.");
     assertThat(stage.condition("ProcessorUnavailable"))
         .contains("container scorer ran out of memory");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"worker", "scorer"})
+  void crashesLeadToTheLogOfTheirContainer(String container) {
+    stage.run(10);
+    for (int crash = 0; crash < 3; crash++) {
+      if (container.equals("worker")) {
+        dieAndReturn(false);
+      } else {
+        worker.loseSidecar(false);
+        stage.run(40);
+      }
+    }
+    stage.run(20);
+
+    assertThat(stage.condition("RepeatedMembershipLoss"))
+        .contains("; read kubectl logs -n security w-0 -c " + container + " --previous (see");
   }
 
   @Test
@@ -364,7 +381,8 @@ class DyingWorkersTest {
     stage.restartOperator();
     stage.run(5);
     assertThat(stage.condition("RepeatedMembershipLoss"))
-        .endsWith("kubectl events -n security --for pod/w-3");
+        .endsWith(
+            "kubectl events -n security --for pod/w-3 (see RepeatedMembershipLoss in the runbook)");
     stage.run(720);
     assertThat(stage.losses()).isEmpty();
   }

@@ -85,30 +85,29 @@ class FencingSymptomsTest {
   }
 
   @Test
-  void missingTransactionMarkerIsReportedWithTheRepairCommand() {
+  void missingTransactionMarkerIsReportedWithTheValuesForItsRepair() {
     var hanging = blocked(new OpenTransaction(41, "", null, true));
 
     var alert = verdict(hanging, SymptomType.BLOCKED_BY_TRANSACTION, 900);
 
     assertThat(alert.reason()).isEqualTo("TransactionMarkerMissing");
-    assertThat(alert.message())
-        .contains("kafka-transactions.sh abort --topic in --partition 0 --start-offset 7");
+    assertThat(alert.message()).contains("in-0 wait at offset 7", "(producer 41)");
   }
 
   /** Kafka does not list transactions that the operator may not describe. */
   @Test
-  void missingPermissionIsNamedBeforeTheRepairCommand() {
+  void missingPermissionIsNamedBeforeTheRepair() {
     var hanging = blocked(new OpenTransaction(41, "", null, true));
 
     assertThat(verdict(hanging, SymptomType.BLOCKED_BY_TRANSACTION, 900).message())
         .containsSubsequence(
-            "may lack Describe on the transactional id",
-            "has ended the transaction",
-            "transactions.sh abort");
+            "lacks Describe on the transactional id",
+            "marker is missing",
+            "an abort by hand can lose or repeat records");
   }
 
   @Test
-  void openTransactionThatKeepsAWorkerFromStartingIsReportedWithTheRepairCommand() {
+  void openTransactionThatKeepsAWorkerFromStartingIsReportedWithTheAdviceToWait() {
     var window =
         ObservationWindow.startingWith(
             THRESHOLDS.longestWindow(), PersistedWindow.EMPTY, waitingForOffset(0));
@@ -118,12 +117,12 @@ class FencingSymptomsTest {
     window = window.plus(THRESHOLDS.longestWindow(), waitingForOffset(300));
     assertThat(blockedByTransaction(window, 300).reason()).isEqualTo("OffsetsNotStable");
     assertThat(blockedByTransaction(window, 300).message())
-        .contains("for 5m to start in in-0", "find-hanging --topic __consumer_offsets");
+        .contains("for 5m to start in in-0", "; wait until spec.timeouts.transaction");
     assertThat(
             SymptomEvaluator.evaluate(STAGE, window, THRESHOLDS, T0.plusSeconds(300))
                 .get(SymptomType.INPUT_WITHOUT_OUTPUT)
                 .message())
-        .contains("a transaction blocks in-0", "BlockedByTransaction");
+        .contains("A transaction blocks in-0", "BlockedByTransaction");
   }
 
   private static StageObservation waitingForOffset(long second) {

@@ -66,7 +66,7 @@ class HistorySymptomsTest {
 
   private static void assertLoss(ObservedCondition condition, String reason, String... texts) {
     assertThat(condition.reason()).isEqualTo(reason);
-    assertThat(condition.message()).contains(texts).endsWith(reason + " in the runbook");
+    assertThat(condition.message()).contains(texts).endsWith(reason + " in the runbook)");
   }
 
   @ParameterizedTest

@@ -43,7 +43,7 @@ class LongCallSymptomsTest {
     var condition = stage.verdict(SymptomType.PARTITION_STALLED);
     assertThat(condition.status()).isEqualTo(ConditionStatus.TRUE);
     assertThat(condition.message())
-        .contains("the consumer group assigns it to", "w-0 reports that " + CALL);
+        .contains("The consumer group assigns it to", "w-0 reports that " + CALL);
   }
 
   private void watch(int seconds, boolean otherPartitionContinues) {

@@ -38,15 +38,15 @@ class RecordSymptomsTest {
         .contains(
             "stopped in in-4 at the record with offset 5",
             "IllegalArgumentException: bad",
-            "kafka-console-consumer.sh --bootstrap-server <brokers> --topic in --partition 4"
-                + " --offset 5");
+            "undo it. Otherwise set the stage's onPoison.deadLetterTopic");
 
     stage.see(10, caughtUp(10, Report.of("w-0", 1).deadLettered(2)));
     assertThat(stage.verdict(SymptomType.POISON_RECORDS).reason()).isEqualTo("RecordsSkipped");
     assertThat(stage.verdict(SymptomType.POISON_RECORDS).message())
         .isEqualTo(
             "stage detector could not process 2 records within 10m, such as offset 17 of in-4:"
-                + " IllegalArgumentException: bad. The stage skips such records");
+                + " IllegalArgumentException: bad. The stage skips such records, so they have no"
+                + " result; correct the stage or the producer (see RecordsSkipped in the runbook)");
 
     for (long at = 20; at < 640; at += 10) {
       stage.see(at, caughtUp(at, Report.of("w-0", 1).deadLettered(2)));
@@ -62,9 +62,8 @@ class RecordSymptomsTest {
 
     assertThat(withTopic.verdict(SymptomType.POISON_RECORDS).message())
         .endsWith(
-            "bad. Such records go to the topic dead. First see the cause with hamstring dead-letters, and"
-                + " correct the stage or the producer. Raise spec.alerts.deadLetterPercent only if"
-                + " the stage rejects records on purpose");
+            "bad. The topic dead has them; see the cause with hamstring dead-letters and then"
+                + " correct the stage or the producer (see RecordsSkipped in the runbook)");
   }
 
   @ParameterizedTest
@@ -160,7 +159,7 @@ class RecordSymptomsTest {
       delimiter = '|',
       textBlock =
           """
-          the sidecar on port 8090 returned status 500: boom    | repair the sidecar; kubectl logs -n dns w-0 --all-containers shows its log
+          the sidecar on port 8090 returned status 500: boom    | repair the sidecar, and begin with its log: kubectl logs -n dns w-0 --all-containers
           the webhook at example.org returned status 503        | repair the webhook
           the stage has no state; set config.sidecar.state      | then apply the pipeline again
           alerts cannot be appended to their file: disk is full | repair what the message names
@@ -201,7 +200,8 @@ class RecordSymptomsTest {
 
     assertThat(stage.verdict(SymptomType.POISON_RECORDS).message())
         .endsWith(
-            "hamstring replay -n dns dns detector --action skip --topic in --partition 4 --offset 5");
+            "hamstring replay -n dns dns detector --action skip --topic in --partition 4 --offset 5"
+                + " (see PartitionBlocked in the runbook)");
   }
 
   @Test

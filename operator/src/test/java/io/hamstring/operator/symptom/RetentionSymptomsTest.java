@@ -67,7 +67,7 @@ class RetentionSymptomsTest {
 
     see(1800, 100);
     assertThat(stage.verdictWithoutWorkers(RETENTION_RISK).message())
-        .contains("no workers since 2026-01-01T00:00:00Z", "offsets after 1h;");
+        .contains("no workers since 2026-01-01T00:00:00Z", "offsets after 1h.");
 
     see(1900, 100, Report.of("w-0", 1));
     see(2000, 100);

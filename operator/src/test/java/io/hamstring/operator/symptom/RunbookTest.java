@@ -35,6 +35,20 @@ class RunbookTest {
   }
 
   @Test
+  void everyMessagePointsToAHeadingOrAnEntryOfItsCondition() throws IOException {
+    var runbook = Files.readString(RUNBOOK);
+
+    assertThat(ProblemReason.values())
+        .allSatisfy(
+            reason -> {
+              var section = runbook.split("\n### " + reason.type().id() + "\n")[1].split("\n#")[0];
+              if (!reason.runbookSection().equals(reason.type().id())) {
+                assertThat(section).contains("`" + reason.runbookSection() + "`");
+              }
+            });
+  }
+
+  @Test
   void everySymptomHasAnAlert() throws IOException {
     var alerts = Files.readString(ALERTS);
 

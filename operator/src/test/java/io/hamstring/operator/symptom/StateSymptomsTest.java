@@ -36,7 +36,9 @@ class StateSymptomsTest {
     assertThat(verdictAt(0)).as("the workers can use it").isEqualTo(HEALTHY);
 
     worker.state("it does not exist", null);
-    assertThat(verdictAt(0).message()).endsWith("it does not exist; allow the operator Create");
+    assertThat(verdictAt(0).message())
+        .endsWith(
+            "it does not exist; allow the operator Create (see ChangelogUnavailable in the runbook)");
     assertThat(verdictAt(0).stopsStage()).isFalse();
   }
 
@@ -75,22 +77,23 @@ class StateSymptomsTest {
   }
 
   @Test
-  void unprovenStateNamesAllWaysOut() {
+  void unprovenStateRecommendsTheWayOutThatLosesNothing() {
     worker.blocked(0, WaitCause.UNPROVEN_STATE, "version v2 has written state here");
 
     assertThat(verdictAt(0).reason()).isEqualTo("UnprovenState");
     assertThat(verdictAt(0).message())
-        .contains("in-0", "version v2", "trust-version", "keepState", "discardState");
+        .contains("in-0", "version v2", "; apply a version that can read this state");
   }
 
   @Test
   void unsafeSettingsAreReportedByTheOperatorOrAWorker() {
     warn(Kind.CHANGELOG_SETTINGS);
     assertThat(verdictAt(3_600).reason()).isEqualTo("UnsafeChangelogSettings");
-    assertThat(verdictAt(3_600).message()).endsWith("the remedy");
+    assertThat(verdictAt(3_600).message())
+        .endsWith("the remedy (see UnsafeChangelogSettings in the runbook)");
 
     changelogs = new StageChangelogs(List.of(), List.of(), List.of("allow AlterConfigs"));
-    assertThat(verdictAt(0).message()).endsWith("allow AlterConfigs");
+    assertThat(verdictAt(0).message()).contains("allow AlterConfigs (see");
   }
 
   @ParameterizedTest
@@ -99,7 +102,7 @@ class StateSymptomsTest {
     warn(kind);
 
     assertThat(verdictAt(599).reason()).isEqualTo(reason);
-    assertThat(verdictAt(599).message()).endsWith("the remedy");
+    assertThat(verdictAt(599).message()).endsWith("the remedy (see " + reason + " in the runbook)");
     assertThat(verdictAt(599).stopsStage()).isFalse();
     assertThat(verdictAt(600)).isEqualTo(HEALTHY);
   }

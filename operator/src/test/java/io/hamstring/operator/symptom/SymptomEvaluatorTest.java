@@ -304,8 +304,8 @@ class SymptomEvaluatorTest {
     assertThat(silent.message())
         .contains("for 50s while 1000 records wait", "as the client said")
         .endsWith(
-            "if this lasts, run kubectl rollout restart -n dns deployment/p-detector;"
-                + " kubectl logs -n dns w-0 shows more");
+            "if this lasts, run kubectl rollout restart -n dns deployment/p-detector"
+                + " (see InputWithoutOutput in the runbook)");
     assertThat(silent.stopsStage()).isTrue();
   }
 
@@ -352,7 +352,7 @@ class SymptomEvaluatorTest {
             Report.of("w-1", 1).batchP99(Duration.ofSeconds(151))));
 
     assertThat(stage.verdict(SymptomType.MAX_POLL_EXCEEDED).message())
-        .contains("w-0 did not poll for 5m12s, maxPollInterval is 5m");
+        .contains("w-0 did not poll for 5m12s, although maxPollInterval is 5m");
     assertThat(stage.verdict(SymptomType.SLOW_BATCHES).message())
         .contains("w-1 takes 2m31s", "(5m)");
   }
@@ -363,7 +363,7 @@ class SymptomEvaluatorTest {
     stage.see(50, waiting(50, Report.of("w-0", 1).waiting(0, null)));
 
     assertThat(stage.verdict(SymptomType.INPUT_WITHOUT_OUTPUT).message())
-        .endsWith("IllegalArgumentException: bad");
+        .contains("IllegalArgumentException: bad; the condition PartitionStalled");
   }
 
   @Test
@@ -375,6 +375,6 @@ class SymptomEvaluatorTest {
 
     var message = stage.verdict(SymptomType.MISCONFIGURED).message();
     assertThat(message.length()).isLessThan(2_000);
-    assertThat(message).endsWith("correct the spec");
+    assertThat(message).endsWith("; correct the spec (see WorkerSettingsRejected in the runbook)");
   }
 }

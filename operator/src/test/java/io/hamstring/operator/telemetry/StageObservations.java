@@ -117,9 +117,11 @@ public final class StageObservations {
   }
 
   public StageObservations missingTopic(String topic) {
-    problems.put(
-        topic,
-        new TopicProblem(TopicProblem.Kind.MISSING, TopicProblem.Role.INPUT, "does not exist"));
+    return topicProblem(topic, TopicProblem.Kind.MISSING, "does not exist");
+  }
+
+  public StageObservations topicProblem(String topic, TopicProblem.Kind kind, String detail) {
+    problems.put(topic, new TopicProblem(kind, TopicProblem.Role.INPUT, detail));
     return this;
   }
 
@@ -213,6 +215,7 @@ public final class StageObservations {
     private Duration pollIntervalMax = Duration.ofMillis(20);
     private Duration batchP50 = Duration.ZERO;
     private Duration batchP99 = Duration.ofMillis(20);
+    private long recordsOut;
     private long recordsIn = 1;
     private Instant lastCommitAt = T0;
     private String memberId = "m";
@@ -298,7 +301,8 @@ public final class StageObservations {
     }
 
     public Report atLimit(int partition, long offset) {
-      var detail = "onPoison.maxConsecutive (8) records in a row were given up";
+      var detail =
+          "onPoison.maxConsecutive (8) records in a row were given up; deploy a corrected version";
       return waiting(partition, WaitReason.POISON_RECORD, offset, detail);
     }
 
@@ -380,6 +384,11 @@ public final class StageObservations {
       return this;
     }
 
+    public Report recordsOut(long records) {
+      recordsOut = records;
+      return this;
+    }
+
     public Report filtered(long records) {
       filtered = records;
       return this;
@@ -434,7 +443,18 @@ public final class StageObservations {
           new Latencies(
               pollIntervalMax, Duration.ZERO, Duration.ZERO, batchP50, batchP99, batchP99),
           new Counters(
-              recordsIn, 0, 0, commits, aborts, 0, 0, filtered, invalid, deadLettered, 0, Map.of()),
+              recordsIn,
+              recordsOut,
+              0,
+              commits,
+              aborts,
+              0,
+              0,
+              filtered,
+              invalid,
+              deadLettered,
+              0,
+              Map.of()),
           lastCommitAt,
           recoveries,
           role,

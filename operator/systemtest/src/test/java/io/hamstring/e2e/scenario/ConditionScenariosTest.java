@@ -389,7 +389,7 @@ class ConditionScenariosTest {
           "True",
           "PartitionNotProcessed",
           "troubled-in-0",
-          "the consumer group assigns it to");
+          "The consumer group assigns it to");
     } finally {
       sender.shutdown();
     }
