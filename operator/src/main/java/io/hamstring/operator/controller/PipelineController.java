@@ -215,7 +215,13 @@ public final class PipelineController
             new DrainPlanner(ownedResources, pods, telemetry, groupChanges::problemsOf),
             new PipelineScaler(new ScalingPlanner(telemetry, config), pods, clock),
             new PipelinePlanner(
-                reader, client, secrets, rolloutSlots, pipelineReplays::demandOf, clock),
+                reader,
+                client,
+                secrets,
+                rolloutSlots,
+                pipelineReplays::demandOf,
+                pipelineReplays::hasOpenRequest,
+                clock),
             new PipelineApplier(
                 settings.workerImage(),
                 settings.disruptionBudgets(),

@@ -73,6 +73,14 @@ public final class PipelineReplays {
         .isPresent();
   }
 
+  /** Whether the spec has a request for this stage that has not ended, or not even begun. */
+  public boolean hasOpenRequest(Pipeline pipeline, String stage) {
+    var ended = stored.stream().filter(replay -> replay.phase().isFinal()).toList();
+    return pipeline.replays().stream()
+        .filter(request -> request.stage().equals(stage) && !request.isDryRun())
+        .anyMatch(request -> ended.stream().noneMatch(replay -> replay.isOf(request)));
+  }
+
   private static Optional<Replay> unfinishedOf(String stage, List<Replay> replays) {
     return replays.stream()
         .filter(one -> one.stage().equals(stage) && !one.phase().isFinal())

@@ -20,6 +20,7 @@ import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -73,7 +74,7 @@ public final class ResourceApplier {
    *
    * @param decisions for Deployments that exist afterwards, whether they are desired or kept
    * @param withDefaultAccount names of Deployments whose spec has not chosen their ServiceAccount.
-   *     If that belongs to somebody else, they are only scaled.
+   *     If that belongs to somebody else, their template counts as refused.
    * @param kept resources that stay although they may not be desired
    * @throws PipelineGoneException if the owner no longer exists or is being deleted
    */
@@ -107,26 +108,29 @@ public final class ResourceApplier {
       List<DeploymentDecision> decisions,
       Set<String> withDefaultAccount) {
     var applyRun = new ApplyRun(() -> isAlive(client, owner), hasCaches);
-    var unwritten = new HashSet<String>();
-    var withheld = new HashSet<String>();
     for (var object : desired) {
       if (object instanceof Secret secret) {
         applyRun.attempt("create", secret, () -> createOnce(secret, applyRun));
-      } else if (object instanceof Deployment deployment) {
-        var name = deployment.getMetadata().getName();
-        if (withDefaultAccount.contains(name)
-            && !applyRun.attempt("apply", object, () -> requireOwnAccount(deployment))) {
-          withheld.add(name);
-        } else if (!applyRun.attempt("apply", object, () -> writeIfDifferent(object, applyRun))) {
-          unwritten.add(name);
-        }
       } else {
-        applyRun.attempt("apply", object, () -> writeIfDifferent(object, applyRun));
+        applyRun.attempt(
+            "apply",
+            object,
+            () -> {
+              if (object instanceof Deployment deployment
+                  && withDefaultAccount.contains(deployment.getMetadata().getName())) {
+                requireOwnAccount(deployment);
+              }
+              writeIfDifferent(object, applyRun);
+            });
       }
     }
-    decisions.stream()
-        .filter(decision -> !unwritten.contains(decision.name()))
-        .forEach(decision -> patch(owner, decision, !withheld.contains(decision.name()), applyRun));
+    var metadata = owner.getMetadata();
+    for (var decision : decisions) {
+      ownedResourceCache
+          .find(Deployment.class, metadata.getNamespace(), decision.name())
+          .filter(live -> live.hasOwnerReferenceFor(metadata.getUid()))
+          .ifPresent(live -> carryOut(decision, live, applyRun));
+    }
     return applyRun;
   }
 
@@ -149,28 +153,37 @@ public final class ResourceApplier {
     }
   }
 
-  private void patch(
-      HamstringPipeline owner, DeploymentDecision decision, boolean mayResume, ApplyRun applyRun) {
-    var metadata = owner.getMetadata();
-    var live =
-        ownedResourceCache
-            .find(Deployment.class, metadata.getNamespace(), decision.name())
-            .filter(found -> found.hasOwnerReferenceFor(metadata.getUid()));
-    var patch = live.flatMap(found -> decision.patchFor(found, mayResume));
-    if (patch.isPresent()) {
-      applyRun.attempt(
-          "patch",
-          live.get(),
-          () -> {
-            applyRun.requireOwner();
-            var written =
-                client
-                    .resource(live.get())
-                    .patch(PatchContext.of(PatchType.JSON_MERGE), patch.get());
-            log("patched", written);
-            ownedResourceCache.recordWrite(Deployment.class, written, live);
-          });
+  /**
+   * Stopping always applies. After a transient failure nothing else does, because the next attempt
+   * follows in seconds, and should not find workers of the old template started.
+   */
+  private void carryOut(DeploymentDecision decision, Deployment live, ApplyRun applyRun) {
+    var isApplied = !applyRun.failedObjects.contains(idOf(live));
+    var isRefused = applyRun.refusedObjects.contains(idOf(live));
+    var patch = decision.patchFor(live, isApplied);
+    if (patch.isEmpty()) {
+      return;
     }
+    if (isApplied || decision.stops() || isRefused && decision.mayRunOldTemplate()) {
+      var isPatched =
+          applyRun.attempt(
+              decision.stops() ? "stop" : "patch", live, () -> patch(live, patch.get(), applyRun));
+      if (isPatched && isRefused && decision.mayRunOldTemplate()) {
+        // The workers follow the new spec in all that the operator observes.
+        applyRun.onChanged(live);
+      }
+    } else if (isRefused) {
+      applyRun.rejected.add(
+          "%s stays at %d replicas, because its old template does not fit the spec's Kafka, group, topics or replay"
+              .formatted(idOf(live), Objects.requireNonNullElse(live.getSpec().getReplicas(), 1)));
+    }
+  }
+
+  private void patch(Deployment live, String patch, ApplyRun applyRun) {
+    applyRun.requireOwner();
+    var written = client.resource(live).patch(PatchContext.of(PatchType.JSON_MERGE), patch);
+    log("patched", written);
+    ownedResourceCache.recordWrite(Deployment.class, written, Optional.of(live));
   }
 
   /**
@@ -368,6 +381,8 @@ public final class ResourceApplier {
     private final List<String> rejected = new ArrayList<>();
     private final List<String> transientFailures = new ArrayList<>();
     private final List<String> reverted = new ArrayList<>();
+    private final Set<String> failedObjects = new HashSet<>();
+    private final Set<String> refusedObjects = new HashSet<>();
 
     /**
      * @param isOwnerAlive asks the API server, before the first write, whether the pipeline still
@@ -388,7 +403,13 @@ public final class ResourceApplier {
           throw new PipelineGoneException();
         }
         var message = "cannot " + verb + " " + idOf(object) + ": " + ApiErrors.messageOf(failure);
-        (ApiErrors.isTransient(failure) ? transientFailures : rejected).add(message);
+        failedObjects.add(idOf(object));
+        if (ApiErrors.isTransient(failure)) {
+          transientFailures.add(message);
+        } else {
+          rejected.add(message);
+          refusedObjects.add(idOf(object));
+        }
         return false;
       }
     }

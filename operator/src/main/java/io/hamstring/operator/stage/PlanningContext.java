@@ -62,11 +62,6 @@ record PlanningContext(
     if (live.version().equals(wanted())) {
       return true;
     }
-    var isRewired =
-        live.deployment()
-            .flatMap(LiveStage.Deployment::wiring)
-            .filter(wiring -> wiring.differenceFrom(request.wiring()).isEmpty())
-            .isEmpty();
     var mayBeFailing =
         !live.version().equals(memory.proven())
             && (live.readyPodsOf(live.version()) == 0
@@ -76,8 +71,16 @@ record PlanningContext(
             || request.source() == StageRequest.Source.EDIT
             || replicas == 0
             || live.pods().isEmpty()
-            || isRewired
+            || !keepsWiring()
             || mayBeFailing);
+  }
+
+  /** Whether the Deployment is known to have the Kafka, group and topics of the spec. */
+  boolean keepsWiring() {
+    return live.deployment()
+        .flatMap(LiveStage.Deployment::wiring)
+        .filter(wiring -> wiring.differenceFrom(request.wiring()).isEmpty())
+        .isPresent();
   }
 
   Optional<Failure> failure() {

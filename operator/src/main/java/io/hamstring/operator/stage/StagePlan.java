@@ -12,6 +12,8 @@ import java.util.Optional;
  * @param message why it is in this phase, and what a user can do; may be empty
  * @param rollout the phase that it would have if nothing else had stopped or removed it
  * @param version the one that its Deployment gets
+ * @param mayRunOldTemplate whether the Deployment starts and scales with the template that it has,
+ *     if Kubernetes refuses that of this version
  * @param predecessorReplicas for the stage that it replaces under another name
  */
 public record StagePlan(
@@ -21,6 +23,7 @@ public record StagePlan(
     String version,
     Replicas replicas,
     Strategy strategy,
+    boolean mayRunOldTemplate,
     int predecessorReplicas,
     StageMemory memory,
     RolloutState forWorkers) {
@@ -48,7 +51,16 @@ public record StagePlan(
   /** The same without workers. The trial and the fallback stay. */
   StagePlan asleep(Replicas none) {
     return new StagePlan(
-        StagePhase.SLEEPING, "", rollout, version, none, strategy, 0, memory, forWorkers);
+        StagePhase.SLEEPING,
+        "",
+        rollout,
+        version,
+        none,
+        strategy,
+        mayRunOldTemplate,
+        0,
+        memory,
+        forWorkers);
   }
 
   /** Why a rewind or a replay of dead letters has to wait; empty if it need not. */
@@ -66,6 +78,7 @@ public record StagePlan(
         && version.equals(other.version)
         && replicas.equals(other.replicas)
         && strategy == other.strategy
+        && mayRunOldTemplate == other.mayRunOldTemplate
         && predecessorReplicas == other.predecessorReplicas
         && memory.equals(other.memory)
         && forWorkers.equals(other.forWorkers);

@@ -76,9 +76,18 @@ public final class StagePlanner {
         context.target(),
         isStoppedForPredecessor() ? ReplicaPlanner.stop(request, live) : replicas,
         strategy(),
+        mayRunOldTemplate(),
         predecessorReplicas(),
         memory,
         forWorkers());
+  }
+
+  /**
+   * Workers with another wiring would read or write where the spec no longer wants it. A replay
+   * waits until the spec is applied, and workers must not move on before it.
+   */
+  private boolean mayRunOldTemplate() {
+    return context.keepsWiring() && !request.hasOpenReplay();
   }
 
   /**

@@ -13,6 +13,7 @@ import java.util.OptionalInt;
  * @param standby how many of the pods are standby workers
  * @param asksForSleep whether the autoscaler needs none of the replicas now
  * @param stoppedFor why a replay needs the stage without workers
+ * @param hasOpenReplay whether the spec asks for a replay that has not ended
  */
 public record StageRequest(
     String name,
@@ -23,6 +24,7 @@ public record StageRequest(
     boolean asksForSleep,
     boolean isSuspended,
     Optional<String> stoppedFor,
+    boolean hasOpenReplay,
     PipelineAnnotations annotations,
     Source source) {
 

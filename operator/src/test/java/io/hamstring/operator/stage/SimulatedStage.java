@@ -291,6 +291,7 @@ final class SimulatedStage {
             scaling.isAsleep(),
             isSuspended,
             Optional.of("a replay").filter(any -> isStoppedForReplay),
+            isStoppedForReplay,
             PipelineAnnotations.of(annotations),
             source);
     var proven =

@@ -9,6 +9,7 @@ import io.hamstring.operator.stage.SimulatedStage.Traffic;
 import io.hamstring.operator.stage.StageRequest.Source;
 import io.hamstring.operator.telemetry.StagePhase;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +55,33 @@ class StagePlannerTest {
     assertThat(stage.run(60).readyPodsOf(good)).isEqualTo(3);
     stage.traffic = Traffic.NONE;
     assertThat(stage.run(3600).plan.phase()).isEqualTo(StagePhase.ROLLOUT_FAILED);
+  }
+
+  @Test
+  void sleepingStageMayWakeWithItsOldTemplateAfterAnUpgrade() {
+    stage.maySleep = true;
+    stage.traffic = Traffic.NONE;
+    assertThat(stage.run(320).pods()).isEmpty();
+    stage.edit(Behaviour.GOOD);
+    stage.scaling = stage.scaling.afterEdit(stage.now);
+
+    var plan = stage.plan(Optional.of(stage.plan.memory()));
+
+    assertThat(plan.replicas().count()).isPositive();
+    assertThat(plan.mayRunOldTemplate()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"address", "group", "outputs", "replay"})
+  void oldTemplateMayNotRunForASpecWithAnotherWiringOrAReplay(String change) {
+    switch (change) {
+      case "address" -> stage.changeAddress(Behaviour.GOOD);
+      case "group" -> stage.changeGroup();
+      case "outputs" -> stage.changeOutputs(Behaviour.GOOD);
+      default -> stage.isStoppedForReplay = true;
+    }
+
+    assertThat(stage.plan(Optional.of(stage.plan.memory())).mayRunOldTemplate()).isFalse();
   }
 
   @ParameterizedTest

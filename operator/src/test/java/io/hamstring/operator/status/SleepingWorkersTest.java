@@ -168,6 +168,7 @@ class SleepingWorkersTest {
         "v1",
         new Replicas(scaling.replicas(), true, OptionalInt.empty()),
         Strategy.START_FIRST,
+        true,
         0,
         StageMemory.proven("v1"),
         RolloutState.accepting("v1"));

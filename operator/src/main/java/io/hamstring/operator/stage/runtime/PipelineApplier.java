@@ -194,7 +194,11 @@ public record PipelineApplier(
     for (var planned : stages) {
       var plan = planned.plan();
       decisions.add(
-          new DeploymentDecision(planned.stage().objectName(), plan.replicas(), plan.isHalted()));
+          new DeploymentDecision(
+              planned.stage().objectName(),
+              plan.replicas(),
+              plan.isHalted(),
+              plan.mayRunOldTemplate()));
       planned
           .predecessor()
           .ifPresent(live -> decisions.add(ofPredecessor(live, plan.predecessorReplicas())));
@@ -211,7 +215,8 @@ public record PipelineApplier(
     return new DeploymentDecision(
         live.object().getMetadata().getName(),
         new Replicas(replicas, true, replicas > 0 ? OptionalInt.empty() : before),
-        false);
+        false,
+        true);
   }
 
   private static Set<String> namesToKeep(List<PlannedStage> stages) {

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -44,6 +45,7 @@ public final class PipelinePlanner {
   private final FallbackFinder fallbacks;
   private final RolloutSlots slots;
   private final Function<String, ReplayDemand> replays;
+  private final BiPredicate<Pipeline, String> hasOpenReplay;
   private final Clock clock;
 
   private final AtomicReference<Latest> latest =
@@ -76,6 +78,7 @@ public final class PipelinePlanner {
    * Creates the planner of one pipeline.
    *
    * @param replays what replays ask of the stage with this name
+   * @param hasOpenReplay whether the spec asks for a replay of this stage that has not ended
    */
   public PipelinePlanner(
       LiveStageReader reader,
@@ -83,11 +86,13 @@ public final class PipelinePlanner {
       SecretWatcher secrets,
       RolloutSlots slots,
       Function<String, ReplayDemand> replays,
+      BiPredicate<Pipeline, String> hasOpenReplay,
       Clock clock) {
     this.reader = reader;
     this.fallbacks = new FallbackFinder(client, secrets);
     this.slots = slots;
     this.replays = replays;
+    this.hasOpenReplay = hasOpenReplay;
     this.clock = clock;
   }
 
@@ -201,6 +206,7 @@ public final class PipelinePlanner {
             stage.replicaPolicy().asksForSleep(),
             inputs.pipeline().suspend(),
             demandOf(stage).stoppedFor(),
+            hasOpenReplay.test(inputs.pipeline(), stage.name()),
             inputs.annotations(),
             inputs.source());
     var live = reader.read(inputs.pipeline(), request, inputs.predecessor(), inputs.proven(), now);

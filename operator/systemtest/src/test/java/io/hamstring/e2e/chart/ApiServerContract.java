@@ -50,7 +50,7 @@ abstract class ApiServerContract extends CrdContract {
   /** Whether the server checks the permissions of clients. The local one does not. */
   abstract boolean checksPermissions();
 
-  private Deployment deployment() {
+  Deployment deployment() {
     return client().apps().deployments().inNamespace(namespace).withName("dns-alerter").get();
   }
 
@@ -62,10 +62,18 @@ abstract class ApiServerContract extends CrdContract {
     return HamstringOperator.start(client, settings(leaseHolder, WebhookSettings.OFF));
   }
 
+  HamstringOperator operatorWithWorkerImage(String image) {
+    return HamstringOperator.start(client(), settings("", WebhookSettings.OFF, image));
+  }
+
   private OperatorSettings settings(String leaseHolder, WebhookSettings webhook) {
+    return settings(leaseHolder, webhook, "hamstring-worker:test");
+  }
+
+  private OperatorSettings settings(String leaseHolder, WebhookSettings webhook, String image) {
     return new OperatorSettings(
         Set.of(namespace),
-        WorkerImage.of("hamstring-worker:test"),
+        WorkerImage.of(image),
         Duration.ofMillis(500),
         TimeScale.REAL_TIME,
         new InetSocketAddress("127.0.0.1", 0),
