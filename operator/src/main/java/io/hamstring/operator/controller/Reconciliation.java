@@ -169,6 +169,9 @@ record Reconciliation(
 
   private ApplyResult apply(Target target, Plan plan) {
     var applier = supervisor.parts().applier();
+    if (target.writes() != Writes.NOTHING) {
+      plan.stages().forEach(this::reportMissingOutput);
+    }
     var result =
         switch (target.writes()) {
           case ALL_OBJECTS -> applier.apply(resource, plan.desired(), plan.stages());
@@ -180,6 +183,13 @@ record Reconciliation(
       restored.forEach(this::reportRestored);
     }
     return result;
+  }
+
+  /** The Event precedes the memory of it, so a crash between them cannot lose it. */
+  private void reportMissingOutput(PlannedStage planned) {
+    planned
+        .outputWarning()
+        .ifPresent(warning -> events.versionWithoutOutput(resource, planned.stage().name(), warning));
   }
 
   private void reportRestored(StageDeployment undone) {

@@ -42,7 +42,7 @@ final class MemoryUpdate {
   }
 
   static PlanningContext apply(PlanningContext before) {
-    var context = before.with(withFailureRate(withProof(before), before.live()));
+    var context = before.with(withUsualWork(withProof(before), before.live()));
     var trial = context.memory().trial();
     var isTried = trial != null && trial.version().equals(context.wanted());
     if (isTried) {
@@ -71,9 +71,11 @@ final class MemoryUpdate {
     return memory;
   }
 
-  private static StageMemory withFailureRate(StageMemory memory, LiveStage live) {
-    return memory.withRecordsPerFailure(
-        new WorkerEvidence(live, memory.proven()).failureRateAfter(memory.recordsPerFailure()));
+  private static StageMemory withUsualWork(StageMemory memory, LiveStage live) {
+    var proven = new WorkerEvidence(live, memory.proven());
+    return memory
+        .withRecordsPerFailure(proven.failureRateAfter(memory.recordsPerFailure()))
+        .withOutputs(proven.outputsAfter(memory.outputs()));
   }
 
   private static StageMemory withTrial(PlanningContext context) {

@@ -88,6 +88,11 @@ final class RolloutMessages {
         : "the rollout waits: " + problem.reason();
   }
 
+  static String withoutOutput(String version) {
+    return "the new version %s has had no output for %d inputs, and the one before had at least one for every ten; unless you meant this filter, undo the change. The dropped records need a replay"
+        .formatted(version, OutputHistory.INPUTS_WITHOUT_OUTPUT);
+  }
+
   private static String makeRoom(PlanningContext context) {
     return "make room, or set the annotation %s to %s, which stops an old worker before the new one is tried"
         .formatted(PipelineAnnotations.STOP_FIRST, context.request().name());

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * @param predecessor name of the stage that has the proven version; null if it is this one
  * @param recordsPerFailure proven versions give up one of so many records; 0 if they give up none,
  *     and null if that is unknown
+ * @param outputs null if nothing is known about them
  */
 public record StageMemory(
     VersionState state,
@@ -26,7 +27,8 @@ public record StageMemory(
     List<Failure> failures,
     Room room,
     String predecessor,
-    Long recordsPerFailure) {
+    Long recordsPerFailure,
+    OutputHistory outputs) {
 
   private static final int MAX_FAILURES = 3;
 
@@ -113,7 +115,7 @@ public record StageMemory(
 
   /** The memory of a stage whose version needs no further proof. */
   public static StageMemory proven(String version) {
-    return new StageMemory(VersionState.PROVEN, version, null, List.of(), null, null, null);
+    return new StageMemory(VersionState.PROVEN, version, null, List.of(), null, null, null, null);
   }
 
   /** The memory of a stage that has never had a ready worker. */
@@ -130,7 +132,8 @@ public record StageMemory(
         null,
         null,
         other.name(),
-        other.recordsPerFailure());
+        other.recordsPerFailure(),
+ other.hasUsualOutputs() ? OutputHistory.USUAL : null);
   }
 
   /** Whether a pod of the proven version may have started with other values from Secrets. */
@@ -144,12 +147,12 @@ public record StageMemory(
 
   /** The same in another state; {@code nextTrial} may be null. */
   public StageMemory in(VersionState next, Trial nextTrial) {
-    return new StageMemory(next, proven, nextTrial, failures, room, predecessor, recordsPerFailure);
+    return new StageMemory(next, proven, nextTrial, failures, room, predecessor, recordsPerFailure, outputs);
   }
 
   /** The same with another rollout that stops an old worker first, or with none. */
   public StageMemory with(Room other) {
-    return new StageMemory(state, proven, trial, failures, other, predecessor, recordsPerFailure);
+    return new StageMemory(state, proven, trial, failures, other, predecessor, recordsPerFailure, outputs);
   }
 
   StageMemory with(Failure failure) {
@@ -162,25 +165,29 @@ public record StageMemory(
         all.limit(MAX_FAILURES).toList(),
         room,
         predecessor,
-        recordsPerFailure);
+        recordsPerFailure, outputs);
   }
 
   StageMemory withoutFailureOf(String version) {
     var others = failures.stream().filter(one -> !one.version().equals(version)).toList();
-    return new StageMemory(state, proven, trial, others, room, predecessor, recordsPerFailure);
+    return new StageMemory(state, proven, trial, others, room, predecessor, recordsPerFailure, outputs);
   }
 
   StageMemory withRecordsPerFailure(Long other) {
-    return new StageMemory(state, proven, trial, failures, room, predecessor, other);
+    return new StageMemory(state, proven, trial, failures, room, predecessor, other, outputs);
+  }
+
+  StageMemory withOutputs(OutputHistory other) {
+    return new StageMemory(state, proven, trial, failures, room, predecessor, recordsPerFailure, other);
   }
 
   /**
    * The memory with this version as the proven one. Of the former proven version, it keeps only the
-   * failure rate, until new records change that.
+   * failure rate, until new records change that, and whether it had outputs.
    */
   StageMemory withProofOf(String version) {
     var others = withoutFailureOf(version).failures;
     var fresh = trial == null ? null : Trial.of(trial.version(), Baseline.NONE);
-    return new StageMemory(state, version, fresh, others, room, null, recordsPerFailure);
+    return new StageMemory(state, version, fresh, others, room, null, recordsPerFailure, OutputHistory.ofNextVersion(outputs));
   }
 }

@@ -72,6 +72,13 @@ public record StagePlan(
     };
   }
 
+  /** The warning that is due if this plan replaces the stored memory; empty if none is. */
+  public Optional<String> warningAfter(StageMemory stored) {
+    return memory.outputs() == OutputHistory.MISSING && stored.outputs() != OutputHistory.MISSING
+        ? Optional.of(RolloutMessages.withoutOutput(memory.proven()))
+        : Optional.empty();
+  }
+
   /** Whether both plans lead to the same Kubernetes objects. */
   public boolean hasSameEffectAs(StagePlan other) {
     return isHalted() == other.isHalted()

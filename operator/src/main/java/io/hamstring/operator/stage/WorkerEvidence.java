@@ -196,6 +196,18 @@ record WorkerEvidence(LiveStage live, String version) {
         .orElse(known);
   }
 
+  /** The history to remember. A ready worker without a report may have all the outputs. */
+  OutputHistory outputsAfter(OutputHistory known) {
+    if (live.podsOf(version).anyMatch(pod -> pod.isReady() && pod.report().isEmpty())) {
+      return known;
+    }
+    var counters = reports().map(WorkerReport::counters).toList();
+    return OutputHistory.next(
+        known,
+        counters.stream().mapToLong(WorkerReport.Counters::recordsIn).sum(),
+        counters.stream().mapToLong(WorkerReport.Counters::recordsOut).sum());
+  }
+
   /**
    * Why a ready worker must not replace an old one. Workers that run a trial decide that by their
    * readiness, so this concerns only those whose report shows a release without trials.

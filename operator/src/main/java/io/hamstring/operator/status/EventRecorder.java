@@ -1,5 +1,6 @@
 package io.hamstring.operator.status;
 
+import io.hamstring.operator.telemetry.Runbook;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.EventBuilder;
 import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
@@ -197,6 +198,13 @@ public record EventRecorder(KubernetesClient client, Clock clock) {
             + " instead, or set its annotation %s to true first",
         field,
         PipelineAnnotations.PAUSE);
+  }
+
+  /** The warning names the version, so a repetition creates no second Event. */
+  public void versionWithoutOutput(HamstringPipeline pipeline, String stage, String warning) {
+    var reason = "VersionWithoutOutput";
+    var message = Runbook.pointTo(reason, "stage %s: %s".formatted(stage, warning));
+    record(pipeline, message, "Warning", reason, message);
   }
 
   /** Records the new phase of a replay. */

@@ -44,9 +44,10 @@ public record LiveStage(
   /**
    * @param version its proven version
    * @param recordsPerFailure as the operator remembers it for that stage, or null
+   * @param hasUsualOutputs whether it is known to have an output for at least one input in ten
    */
   public record Predecessor(
-      String name, String version, Long recordsPerFailure, Deployment deployment) {}
+      String name, String version, Long recordsPerFailure, boolean hasUsualOutputs, Deployment deployment) {}
 
   /**
    * What the proven version needs to run again.

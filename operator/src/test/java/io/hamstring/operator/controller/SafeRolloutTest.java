@@ -1,5 +1,6 @@
 package io.hamstring.operator.controller;
 
+import io.fabric8.kubernetes.api.model.Event;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -158,6 +159,48 @@ class SafeRolloutTest {
 
     assertThat(rolloutState().alone()).isEqualTo(template());
     assertThat(rolloutState().baseline().recordsPerFailure()).isEqualTo(rate);
+  }
+
+  @Test
+  void versionThatDropsEveryRecordIsProvenWithOneWarning() {
+    runOldWorkers(1);
+    deletePod(stage + "-old0");
+    var busy = StageObservations.Report.of(stage + "-busy", 1).recordsIn(500).recordsOut(50);
+    try (var worker = new FakeWorker(busy.report())) {
+      api.pod(stage, stage + "-busy", worker.port());
+      eventually(() -> assertThat(memory()).contains("USUAL"));
+    }
+    restartOperator(() -> deletePod(stage + "-busy"));
+    apply(1, 2);
+
+    var dropping = StageObservations.Report.of(stage + "-new", 1).recordsIn(999);
+    try (var worker = new FakeWorker(onTrial(dropping.report(), true, List.of()))) {
+      api.pod(stage, stage + "-new", worker.port());
+      eventually(() -> assertThat(accepted()).isEqualTo(template()));
+      assertThat(outputWarnings()).isEmpty();
+
+      worker.setReport(onTrial(dropping.recordsIn(1000).report(), true, List.of()));
+      eventually(() -> assertThat(memory()).contains("MISSING"));
+      var warnings = outputWarnings();
+      assertThat(warnings).hasSize(1);
+      assertThat(warnings.get(0).getType()).isEqualTo("Warning");
+      assertThat(warnings.get(0).getMessage()).contains("stage a", template(), "undo the change");
+
+      // Kubernetes deletes an Event after an hour.
+      restartOperator(() -> api.client.resource(warnings.get(0)).delete());
+      apply(2, 2);
+      assertThat(outputWarnings()).isEmpty();
+    }
+  }
+
+  private String memory() {
+    return rolloutConfigMap().getData().get("memory");
+  }
+
+  private List<Event> outputWarnings() {
+    return api.events(name).stream()
+        .filter(event -> event.getReason().equals("VersionWithoutOutput"))
+        .toList();
   }
 
   /** Version 0.2.0 stores nothing else for a stage that sleeps. */

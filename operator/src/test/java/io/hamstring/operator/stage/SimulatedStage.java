@@ -321,6 +321,7 @@ final class SimulatedStage {
                         "former",
                         predecessorsMemory.proven(),
                         predecessorsMemory.recordsPerFailure(),
+ predecessorsMemory.outputs() == OutputHistory.USUAL,
                         observe(model, predecessorsReplicas))),
         fallback,
         Optional.of(new LiveStage.Kafka(hasKafka, 0, 0)));

@@ -1,5 +1,6 @@
 package io.hamstring.operator.stage.runtime;
 
+import io.hamstring.operator.stage.OutputHistory;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.operator.resources.OwnedResourceCache;
@@ -113,6 +114,7 @@ public record LiveStageReader(
                     predecessor.get(),
                     earlierMemory.map(StageMemory::proven).orElse(live.version()),
                     earlierMemory.map(StageMemory::recordsPerFailure).orElse(null),
+ earlierMemory.filter(memory -> memory.outputs() == OutputHistory.USUAL).isPresent(),
                     live.describe(Optional.empty(), Optional.empty()))),
         proven.map(ProvenTemplate::fallback),
         window.map(LiveStageReader::kafka));

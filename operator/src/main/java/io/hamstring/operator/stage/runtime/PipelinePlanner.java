@@ -346,6 +346,9 @@ public final class PipelinePlanner {
         inputs
             .predecessor()
             .filter(name -> name.equals(memory.predecessor()))
-            .flatMap(name -> reader.deploymentOf(inputs.pipeline(), name)));
+            .flatMap(name -> reader.deploymentOf(inputs.pipeline(), name)),
+        reader
+            .memoryOf(inputs.pipeline(), inputs.stage().name(), clock.instant())
+            .flatMap(plan::warningAfter));
   }
 }

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param template for the Deployment; empty if that keeps the one it has
  * @param fallback of the proven version, if it must be stored
  * @param live the Deployment on which the plan is based
+ * @param outputWarning due once, before the plan is written
  */
 public record PlannedStage(
     PipelineStage stage,
@@ -19,4 +20,5 @@ public record PlannedStage(
     Optional<PodTemplateSpec> template,
     Optional<PodTemplateSpec> fallback,
     Optional<StageDeployment> live,
-    Optional<StageDeployment> predecessor) {}
+    Optional<StageDeployment> predecessor,
+ Optional<String> outputWarning) {}

@@ -91,6 +91,7 @@ class ReleasedObjectsTest {
     assertThat(memory.trial().version()).isEqualTo(failed);
     assertThat(memory.hasOutdatedProof()).isFalse();
     assertThat(memory.recordsPerFailure()).as("an unknown rate").isNull();
+    assertThat(memory.outputs()).as("an unknown share of outputs").isNull();
     assertThat(memory.failures())
         .containsExactly(
             new StageMemory.Failure(
