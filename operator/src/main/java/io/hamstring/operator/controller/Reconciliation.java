@@ -189,7 +189,8 @@ record Reconciliation(
   private void reportMissingOutput(PlannedStage planned) {
     planned
         .outputWarning()
-        .ifPresent(warning -> events.versionWithoutOutput(resource, planned.stage().name(), warning));
+        .ifPresent(
+            warning -> events.versionWithoutOutput(resource, planned.stage().name(), warning));
   }
 
   private void reportRestored(StageDeployment undone) {

@@ -10,7 +10,9 @@ public enum OutputHistory {
   USUAL,
   /** The version before had that, and this one has had no output yet. */
   AWAITED,
-  /** The same after {@link #INPUTS_WITHOUT_OUTPUT} inputs. The warning is written with this step. */
+  /**
+   * The same after {@link #INPUTS_WITHOUT_OUTPUT} inputs. The warning is written with this step.
+   */
   MISSING;
 
   static final long INPUTS_WITHOUT_OUTPUT = 1000;

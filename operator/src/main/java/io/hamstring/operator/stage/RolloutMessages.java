@@ -4,6 +4,8 @@ import io.hamstring.operator.spec.PipelineAnnotations;
 import io.hamstring.operator.stage.StageMemory.Failure;
 import io.hamstring.operator.telemetry.StagePod;
 import io.hamstring.operator.telemetry.StartProblem;
+import java.util.Objects;
+import java.util.Optional;
 
 /** Explains a rollout: the change, the error, what happens to the records, and the way out. */
 final class RolloutMessages {
@@ -13,25 +15,63 @@ final class RolloutMessages {
   private RolloutMessages() {}
 
   static String failed(PlanningContext context, Failure failure) {
-    if (failure.kind() == Failure.Kind.NO_ROOM && !context.stopsFirst()) {
-      return "the change of %s needs room for one more pod: %s; %s; %s"
-          .formatted(failure.change(), failure.reason(), outcome(context), makeRoom(context));
-    }
-    return "the change of %s has failed: %s; %s; %s"
-        .formatted(failure.change(), failure.reason(), outcome(context), waysOut(context, failure));
+    var needsRoom = failure.kind() == Failure.Kind.NO_ROOM && !context.stopsFirst();
+    return "the change of %s %s: %s. For now, %s%s"
+        .formatted(
+            failure.change(),
+            needsRoom ? "needs room for one more pod" : "has failed",
+            failure.reason(),
+            outcome(context),
+            needsRoom ? "; " + makeRoom(context) : wayOut(context, failure));
   }
 
-  private static String waysOut(PlanningContext context, Failure failure) {
+  /** The rest of the message, with the action after its semicolon. */
+  private static String wayOut(PlanningContext context, Failure failure) {
     if (failure.kind() != Failure.Kind.RECORDS) {
-      return "undo or correct the change" + retry(context, failure);
+      return "; undo or correct the change" + retry(context, failure);
     }
-    var trust =
-        "set the annotation %s to %s if the version is not at fault"
-            .formatted(PipelineAnnotations.TRUST_VERSION, failure.version());
-    return context.memory().trial().hasWrittenState()
-        ? trust
-            + ", and otherwise correct the change; after an undo, a record that fails waits with UnprovenState"
-        : "undo or correct the change, or " + trust;
+    var correction =
+        context.memory().trial().hasWrittenState()
+            ? "correct the change, but do not undo it, or failing records wait with UnprovenState"
+            : "undo or correct the change";
+    return comparison(context, failure)
+        .map(
+            shares ->
+                ". %s; if the record is bad, run %s to trust the version, so that onPoison applies and the record gets no result. Otherwise, %s"
+                    .formatted(shares, trustCommand(context, failure), correction))
+        .orElse(
+            "; %s. The version is %s if you need to trust it"
+                .formatted(correction, failure.version()));
+  }
+
+  /**
+   * Compares the failure with the former share, if the stage waits at a record and bad records are
+   * normal for it. One of them may come so early that it fails a good version.
+   */
+  private static Optional<String> comparison(PlanningContext context, Failure failure) {
+    var memory = context.memory();
+    var live = context.live();
+    long recent = memory.trial().baseline().recordsPerFailure();
+    long usual = recent > 0 ? recent : Objects.requireNonNullElse(memory.recordsPerFailure(), 0L);
+    var evidence = new WorkerEvidence(live, failure.version());
+    long blocked = evidence.blockedRecords();
+    if (usual == 0
+        || blocked == 0
+        || live.podsOtherThan(failure.version()).anyMatch(StagePod::isReady)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "It has failed at %d of %d records, and the version before at roughly 1 of %d"
+            .formatted(blocked, blocked + evidence.committedRecords(), usual));
+  }
+
+  private static String trustCommand(PlanningContext context, Failure failure) {
+    return "kubectl -n %s annotate --overwrite hpl %s %s=%s"
+        .formatted(
+            context.live().namespace(),
+            context.request().pipeline(),
+            PipelineAnnotations.TRUST_VERSION,
+            failure.version());
   }
 
   /**
@@ -40,7 +80,7 @@ final class RolloutMessages {
    */
   private static String retry(PlanningContext context, Failure failure) {
     return context.memory().state() == VersionState.ROLLED_BACK && context.stopsFirst()
-        ? ", or try it again with the annotation %s=%s@%s"
+        ? ". If it is right, try it again with the annotation %s=%s@%s on the pipeline"
             .formatted(PipelineAnnotations.RESTART, context.request().name(), failure.version())
         : "";
   }
@@ -69,7 +109,7 @@ final class RolloutMessages {
     if (context.replicas() == 0 || context.live().readyPodsOf(context.memory().proven()) > 0) {
       return "the operator has brought the last proven version back";
     }
-    return "the last proven version is returning, but is not ready yet%s; %s"
+    return "the last proven version is returning, but is not ready yet%s, and %s"
         .formatted(
             context
                 .returnProblems()
@@ -94,7 +134,7 @@ final class RolloutMessages {
   }
 
   private static String makeRoom(PlanningContext context) {
-    return "make room, or set the annotation %s to %s, which stops an old worker before the new one is tried"
+    return "make room for that pod. If you cannot, the annotation %s=%s stops an old worker before the new one is tried"
         .formatted(PipelineAnnotations.STOP_FIRST, context.request().name());
   }
 }

@@ -133,7 +133,7 @@ public record StageMemory(
         null,
         other.name(),
         other.recordsPerFailure(),
- other.hasUsualOutputs() ? OutputHistory.USUAL : null);
+        other.hasUsualOutputs() ? OutputHistory.USUAL : null);
   }
 
   /** Whether a pod of the proven version may have started with other values from Secrets. */
@@ -147,12 +147,14 @@ public record StageMemory(
 
   /** The same in another state; {@code nextTrial} may be null. */
   public StageMemory in(VersionState next, Trial nextTrial) {
-    return new StageMemory(next, proven, nextTrial, failures, room, predecessor, recordsPerFailure, outputs);
+    return new StageMemory(
+        next, proven, nextTrial, failures, room, predecessor, recordsPerFailure, outputs);
   }
 
   /** The same with another rollout that stops an old worker first, or with none. */
   public StageMemory with(Room other) {
-    return new StageMemory(state, proven, trial, failures, other, predecessor, recordsPerFailure, outputs);
+    return new StageMemory(
+        state, proven, trial, failures, other, predecessor, recordsPerFailure, outputs);
   }
 
   StageMemory with(Failure failure) {
@@ -165,12 +167,14 @@ public record StageMemory(
         all.limit(MAX_FAILURES).toList(),
         room,
         predecessor,
-        recordsPerFailure, outputs);
+        recordsPerFailure,
+        outputs);
   }
 
   StageMemory withoutFailureOf(String version) {
     var others = failures.stream().filter(one -> !one.version().equals(version)).toList();
-    return new StageMemory(state, proven, trial, others, room, predecessor, recordsPerFailure, outputs);
+    return new StageMemory(
+        state, proven, trial, others, room, predecessor, recordsPerFailure, outputs);
   }
 
   StageMemory withRecordsPerFailure(Long other) {
@@ -178,7 +182,8 @@ public record StageMemory(
   }
 
   StageMemory withOutputs(OutputHistory other) {
-    return new StageMemory(state, proven, trial, failures, room, predecessor, recordsPerFailure, other);
+    return new StageMemory(
+        state, proven, trial, failures, room, predecessor, recordsPerFailure, other);
   }
 
   /**
@@ -188,6 +193,14 @@ public record StageMemory(
   StageMemory withProofOf(String version) {
     var others = withoutFailureOf(version).failures;
     var fresh = trial == null ? null : Trial.of(trial.version(), Baseline.NONE);
-    return new StageMemory(state, version, fresh, others, room, null, recordsPerFailure, OutputHistory.ofNextVersion(outputs));
+    return new StageMemory(
+        state,
+        version,
+        fresh,
+        others,
+        room,
+        null,
+        recordsPerFailure,
+        OutputHistory.ofNextVersion(outputs));
   }
 }

@@ -16,6 +16,7 @@ import java.util.OptionalInt;
  * @param hasOpenReplay whether the spec asks for a replay that has not ended
  */
 public record StageRequest(
+    String pipeline,
     String name,
     String version,
     Wiring wiring,

@@ -100,6 +100,19 @@ record WorkerEvidence(LiveStage live, String version) {
         : detail.substring(0, detail.offsetByCodePoints(0, MAX_DETAIL)) + "...";
   }
 
+  /** The number of partitions that wait at a failing record. */
+  long blockedRecords() {
+    return reports()
+        .flatMap(report -> report.partitions().stream())
+        .flatMap(partition -> RolloutState.recordId(partition).stream())
+        .count();
+  }
+
+  /** The inputs that the running workers have committed since their start. */
+  long committedRecords() {
+    return reports().mapToLong(report -> report.counters().recordsIn()).sum();
+  }
+
   /** Whether a worker of any other version has committed state. A given-up record has none. */
   boolean haveOthersWrittenState() {
     return live.podsOtherThan(version)
@@ -201,11 +214,8 @@ record WorkerEvidence(LiveStage live, String version) {
     if (live.podsOf(version).anyMatch(pod -> pod.isReady() && pod.report().isEmpty())) {
       return known;
     }
-    var counters = reports().map(WorkerReport::counters).toList();
-    return OutputHistory.next(
-        known,
-        counters.stream().mapToLong(WorkerReport.Counters::recordsIn).sum(),
-        counters.stream().mapToLong(WorkerReport.Counters::recordsOut).sum());
+    long outputs = reports().mapToLong(report -> report.counters().recordsOut()).sum();
+    return OutputHistory.next(known, committedRecords(), outputs);
   }
 
   /**
@@ -223,7 +233,7 @@ record WorkerEvidence(LiveStage live, String version) {
                     .stream()
                     .map(
                         reason ->
-                            "the new worker %s %s; kubectl logs -n %s %s shows more"
+                            "the new worker %s %s, and kubectl logs -n %s %s shows why"
                                 .formatted(pod.name(), reason, live.namespace(), pod.name())))
         .findFirst();
   }

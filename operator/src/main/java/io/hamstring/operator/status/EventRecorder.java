@@ -1,6 +1,5 @@
 package io.hamstring.operator.status;
 
-import io.hamstring.operator.telemetry.Runbook;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.EventBuilder;
 import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
@@ -20,6 +19,7 @@ import io.hamstring.operator.resources.ResourceApplier;
 import io.hamstring.operator.spec.PipelineAnnotations;
 import io.hamstring.operator.symptom.ConditionStatus;
 import io.hamstring.operator.symptom.SymptomType;
+import io.hamstring.operator.telemetry.Runbook;
 import java.net.HttpURLConnection;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;

@@ -47,7 +47,11 @@ public record LiveStage(
    * @param hasUsualOutputs whether it is known to have an output for at least one input in ten
    */
   public record Predecessor(
-      String name, String version, Long recordsPerFailure, boolean hasUsualOutputs, Deployment deployment) {}
+      String name,
+      String version,
+      Long recordsPerFailure,
+      boolean hasUsualOutputs,
+      Deployment deployment) {}
 
   /**
    * What the proven version needs to run again.

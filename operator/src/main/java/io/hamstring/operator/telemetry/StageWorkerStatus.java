@@ -102,7 +102,8 @@ public record StageWorkerStatus(
   public StageWorkerStatus withRolloutHalted(String reason) {
     return with(
         StagePhase.ROLLOUT_HALTED,
-        "rollout halted: %s; the old workers continue; correct the spec".formatted(reason));
+        "rollout halted: %s. For now, the old workers continue; correct the spec"
+            .formatted(reason));
   }
 
   /** The same with a rollout that has failed. */

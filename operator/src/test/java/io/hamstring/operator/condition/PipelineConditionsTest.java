@@ -415,7 +415,7 @@ class PipelineConditionsTest {
     assertThat(progressing.reason()).isEqualTo("RolloutHalted");
     assertThat(progressing.message())
         .isEqualTo(
-            "a: 19/20 workers ready (rollout halted: the new worker w-1 is not in the group; the old"
+            "a: 19/20 workers ready (rollout halted: the new worker w-1 is not in the group. For now, the old"
                 + " workers continue; correct the spec)");
   }
 

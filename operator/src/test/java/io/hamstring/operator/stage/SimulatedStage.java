@@ -283,6 +283,7 @@ final class SimulatedStage {
   StagePlan plan(Optional<StageMemory> stored) {
     var request =
         new StageRequest(
+            "pipeline",
             "work",
             version,
             wiring,
@@ -321,7 +322,7 @@ final class SimulatedStage {
                         "former",
                         predecessorsMemory.proven(),
                         predecessorsMemory.recordsPerFailure(),
- predecessorsMemory.outputs() == OutputHistory.USUAL,
+                        predecessorsMemory.outputs() == OutputHistory.USUAL,
                         observe(model, predecessorsReplicas))),
         fallback,
         Optional.of(new LiveStage.Kafka(hasKafka, 0, 0)));

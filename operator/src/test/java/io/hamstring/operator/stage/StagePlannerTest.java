@@ -309,7 +309,7 @@ class StagePlannerTest {
 
     assertThat(stage.run(60).plan.version()).isEqualTo(stage.version);
     assertThat(stage.plan.message())
-        .contains("the records wait", "other outputs", "trust-version to " + stage.version);
+        .contains("the records wait", "other outputs", "The version is " + stage.version + " ");
   }
 
   @Test
@@ -330,7 +330,7 @@ class StagePlannerTest {
 
     assertThat(stage.run(60).plan.message())
         .containsSubsequence(
-            "trust-version to " + stage.version, "correct the change", "UnprovenState")
+            "correct the change", "UnprovenState", "The version is " + stage.version + " ")
         .doesNotContain("undo or correct");
   }
 

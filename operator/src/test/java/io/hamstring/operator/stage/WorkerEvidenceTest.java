@@ -26,7 +26,7 @@ class WorkerEvidenceTest {
   void rolloutHaltsForAWorkerThatHasNotCommittedItsRecords() {
     assertThat(of(fresh().owning(0).report(), LAG).haltReason())
         .hasValue(
-            "the new worker new has committed no records although records wait in in-0; kubectl logs -n dns new shows more");
+            "the new worker new has committed no records although records wait in in-0, and kubectl logs -n dns new shows why");
   }
 
   @Test

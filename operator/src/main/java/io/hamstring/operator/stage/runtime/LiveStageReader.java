@@ -1,6 +1,5 @@
 package io.hamstring.operator.stage.runtime;
 
-import io.hamstring.operator.stage.OutputHistory;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.operator.resources.OwnedResourceCache;
@@ -9,6 +8,7 @@ import io.hamstring.operator.resources.WorkerPodCache;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.spec.ReservedPodNames;
+import io.hamstring.operator.stage.OutputHistory;
 import io.hamstring.operator.stage.StageMemory;
 import io.hamstring.operator.stage.StageRequest;
 import io.hamstring.operator.stage.VersionState;
@@ -114,7 +114,9 @@ public record LiveStageReader(
                     predecessor.get(),
                     earlierMemory.map(StageMemory::proven).orElse(live.version()),
                     earlierMemory.map(StageMemory::recordsPerFailure).orElse(null),
- earlierMemory.filter(memory -> memory.outputs() == OutputHistory.USUAL).isPresent(),
+                    earlierMemory
+                        .filter(memory -> memory.outputs() == OutputHistory.USUAL)
+                        .isPresent(),
                     live.describe(Optional.empty(), Optional.empty()))),
         proven.map(ProvenTemplate::fallback),
         window.map(LiveStageReader::kafka));

@@ -198,6 +198,7 @@ public final class PipelinePlanner {
     var stage = inputs.stage();
     var request =
         new StageRequest(
+            inputs.pipeline().name(),
             stage.name(),
             inputs.version(),
             Wiring.of(stage.settings()),

@@ -21,4 +21,4 @@ public record PlannedStage(
     Optional<PodTemplateSpec> fallback,
     Optional<StageDeployment> live,
     Optional<StageDeployment> predecessor,
- Optional<String> outputWarning) {}
+    Optional<String> outputWarning) {}
