@@ -48,14 +48,14 @@ public record Autoscaler(Duration patience) {
     if (!load.lag().isKnown()) {
       return state.unchanged(
           ScalingReason.LAG_UNKNOWN,
-          "lag is unknown (%s); the number of workers stays the same"
+          "lag is unknown (%s), so the number of workers stays the same"
               .formatted(load.lag().unknownReason()),
           now);
     }
     if (waits) {
       return state.unchanged(
           ScalingReason.UNSETTLED,
-          "%s; the number of workers stays the same for up to %s"
+          "%s, so the number of workers stays the same for up to %s"
               .formatted(load.unstableReason(), DurationFormat.format(patience)),
           now);
     }
@@ -151,7 +151,7 @@ public record Autoscaler(Duration patience) {
     var remedy = remedy(bounds, load, state.workerRate(), wanted);
     var figures =
         figures(bounds, load, state, wanted)
-            + remedy.map(text -> "; that is not enough, and " + text).orElse("");
+            + remedy.map(text -> ". That is not enough, because " + text).orElse("");
     if (wanted > state.replicas()) {
       return state.scaledTo(wanted, ScalingReason.GREW, figures, now);
     }
@@ -195,8 +195,8 @@ public record Autoscaler(Duration patience) {
     }
     return Optional.of(
         busiest == 1
-            ? "each partition has its own worker: speed up the stage, or add partitions"
-            : "the busiest worker has %s partitions: raise autoscaling.maxReplicas to at least %s"
+            ? "each partition has its own worker; speed up the stage"
+            : "the busiest worker has %s partitions; raise autoscaling.maxReplicas to at least %s"
                 .formatted(busiest, dividedUp(load.partitions(), busiest - 1)));
   }
 
@@ -216,7 +216,7 @@ public record Autoscaler(Duration patience) {
       Autoscaled bounds, StageLoad load, ScalingDecision state, int wanted) {
     return String.format(
         Locale.ROOT,
-        "%s records/s arrive and %s records wait, to be processed within %ds; one worker processes %s; the best"
+        "%s records/s arrive and %s records wait, to be processed within %ds, and one worker processes %s. The best"
             + " number of workers is %d (minimum %d, maximum %d, %d partitions)",
         text(load.arrivalRate().getAsDouble()),
         text(load.lag().value()),

@@ -73,9 +73,9 @@ public record SleepRule(
   ScalingDecision withOutlook(ScalingDecision awake) {
     var outlook =
         switch (need) {
-          case START -> "; the stage stays awake while " + NEEDS_WORKER;
+          case START -> ". For now, the stage stays awake while " + NEEDS_WORKER;
           case KEEP ->
-              "; the stage stays awake while Kafka is unreachable or the spec is not applied";
+              ". For now, the stage stays awake while Kafka is unreachable or the spec is not applied";
           case NONE ->
               awake.idle() == null
                   ? ""

@@ -51,7 +51,7 @@ record Reconciliation(
           ReconcileBlocker.Kind.PAUSED,
           "annotation "
               + PipelineAnnotations.PAUSE
-              + " is true; the operator applies nothing until it is removed");
+              + " is true, so the operator applies nothing; remove it to continue");
 
   /**
    * What the latest spec has led to, and the pipeline to plan for.
@@ -253,6 +253,6 @@ record Reconciliation(
                 ApplyResult.rejection(
                     "unexpected "
                         + bug.getClass().getSimpleName()
-                        + "; the operator's log has the details")));
+                        + ", of which the operator's log has the details")));
   }
 }

@@ -14,8 +14,8 @@ public record TopicWarning(RequiredTopic topic, String reason, String text) {
         topic,
         "ReplicationFactorReduced",
         ("created with replication factor %s instead of %s, because Kafka has too few brokers;"
-                + " add brokers and reassign the partitions, or lower"
-                + " spec.kafka.topics.replicationFactor")
+                + " add brokers and reassign the partitions. On a test broker, lower"
+                + " spec.kafka.topics.replicationFactor instead")
             .formatted(replicas, topic.replicationFactor()));
   }
 
@@ -23,7 +23,8 @@ public record TopicWarning(RequiredTopic topic, String reason, String text) {
     return notGrown(
         topic,
         partitions,
-        "others may use the topic; to add partitions, set spec.kafka.topics.growExisting");
+        "others may use the topic; if its keys may move to other partitions, set"
+            + " spec.kafka.topics.growExisting to add them");
   }
 
   static TopicWarning readWithState(RequiredTopic topic, int partitions) {
@@ -31,21 +32,21 @@ public record TopicWarning(RequiredTopic topic, String reason, String text) {
         topic,
         partitions,
         "a stage with state reads the topic, and keys that move would start without their state;"
-            + " to accept that, set spec.kafka.topics.growExisting");
+            + " keep the number. Set spec.kafka.topics.growExisting only if you can lose that state");
   }
 
   static TopicWarning claimed(RequiredTopic topic, int partitions) {
     return notGrown(
         topic,
         partitions,
-        "another pipeline has the topic between its stages; only that pipeline can add partitions");
+        "another pipeline has the topic between its stages; add the partitions in that pipeline");
   }
 
   static TopicWarning claimsUnknown(RequiredTopic topic, int partitions) {
     return notGrown(
         topic,
         partitions,
-        "the operator cannot tell yet whose topic it is; it must first list all watched namespaces,"
+        "the operator cannot tell yet whose topic it is. It must first list all watched namespaces,"
             + " and reach the Kafka of each pipeline that has this name between its stages");
   }
 

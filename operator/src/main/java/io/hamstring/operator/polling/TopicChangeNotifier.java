@@ -132,9 +132,8 @@ final class TopicChangeNotifier {
                     stage.pipeline(),
                     "OffsetsFromAnotherCluster",
                     ("stage %s: its offsets in the Kafka cluster %s come from the cluster %s, so"
-                            + " records are processed again unless the copy was complete. After a"
-                            + " failover, check its results for duplicates, and see"
-                            + " OffsetsFromAnotherCluster in the runbook")
+                            + " records are processed again unless the copy was complete; after a"
+                            + " failover, check its results for duplicates")
                         .formatted(stage.stage(), copy.clusterId(), copy.formerClusterId())));
   }
 

@@ -125,12 +125,12 @@ public final class GroupChanges {
 
   private static String otherGroup(
       int index, String refusal, PipelineStage former, PipelineStage stage) {
-    return "spec.stages[%d].group: %s; set it to %s, or suspend the pipeline and copy that group's offsets, or confirm the new group with the annotation %s=%s"
+    return "spec.stages[%d].group: %s; set it to %s again. The annotation %s=%s confirms the new group, but it can repeat or skip records, and has no state. To copy the offsets first, follow operator/docs/rename.md"
         .formatted(index, refusal, former.group(), PipelineAnnotations.NEW_GROUP, stage.group());
   }
 
   private static String otherAddress(String refusal, Set<PipelineStage> stages) {
-    return "spec.kafka.bootstrapServers: at the new address, %s, or correct the address. With the annotation %s=%s the stages start anyway, and partitions without an offset or changelog start with an empty state"
+    return "spec.kafka.bootstrapServers: at the new address, %s, unless the address is wrong. With the annotation %s=%s the stages start anyway, but they can repeat or skip records, and partitions without an offset or changelog start with an empty state"
         .formatted(
             refusal,
             PipelineAnnotations.NEW_GROUP,
@@ -149,7 +149,7 @@ public final class GroupChanges {
       int index, Pipeline pipeline, PipelineStage former, PipelineStage stage) {
     var shared =
         stage.inputTopics().stream().filter(former.inputTopics()::contains).sorted().toList();
-    return "spec.stages[%d].group: is missing, and the new stage '%s' reads %s like the removed stage '%s'; set it to %s to continue where that stage stopped, or add the annotation %s=%s to start where spec.kafka.autoOffsetReset says (%s)"
+    return "spec.stages[%d].group: is missing, and the new stage '%s' reads %s like the removed stage '%s'; set it to %s to continue where that stage stopped. Use the annotation %s=%s only to start where spec.kafka.autoOffsetReset says (%s), which can repeat or skip records"
         .formatted(
             index,
             stage.name(),
@@ -197,7 +197,8 @@ public final class GroupChanges {
       return missingOffset(group.committed().keySet(), known, stage)
           .map(
               where ->
-                  noOffset(stage.group(), where, resetOf(pipeline)) + "; set the offsets there")
+                  noOffset(stage.group(), where, resetOf(pipeline))
+                      + "; move the offsets there as operator/docs/backup.md describes")
           .or(
               () ->
                   continuedChangelogs(former, known, stage)

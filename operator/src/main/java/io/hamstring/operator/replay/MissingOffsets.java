@@ -45,14 +45,14 @@ record MissingOffsets(Map<Partition, StageGroup.Offset> committed) {
     var isHeldBack =
         replay.action() == Action.FROM_TIME
             && starts.stream().anyMatch(move -> move.to() == move.from());
-    return "; without an offset of its workers, the stage begins at "
+    return ". Without an offset of its workers, the stage begins at "
         + starts.stream()
             .limit(MAX_NAMED)
             .map(move -> "offset " + move.to() + " of " + move.partition())
             .collect(Collectors.joining(", "))
         + (starts.size() > MAX_NAMED ? " and " + (starts.size() - MAX_NAMED) + " more" : "")
         + (isHeldBack
-            ? "; fromTime skips no record, so to do that, use kafka-consumer-groups.sh --reset-offsets"
+            ? ", because fromTime skips no record. Records that you skip with kafka-consumer-groups.sh --reset-offsets get no result"
             : "");
   }
 

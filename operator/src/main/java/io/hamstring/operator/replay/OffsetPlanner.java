@@ -88,8 +88,8 @@ record OffsetPlanner(
   private Replay.Move resume(Partition partition, StageGroup.Log log, long offset) {
     if (offset < log.start()) {
       throw ReplayException.permanent(
-          ("the database lacks the offsets %d to %d of %s, and Kafka has deleted them; restore a"
-                  + " newer backup, or accept the loss as the manual describes")
+          ("the database lacks the offsets %d to %d of %s, and Kafka has deleted them. Only a"
+                  + " newer backup has them, and operator/docs/sql.md says how to accept the loss")
               .formatted(offset, log.start() - 1, partition));
     }
     long from = nextOffset(partition, log);
@@ -157,7 +157,7 @@ record OffsetPlanner(
     var partitions = waiting.forDecision().keySet().stream().filter(logs::containsKey).toList();
     if (partitions.isEmpty()) {
       throw ReplayException.permanent(
-          "no partition waits for a decision about its state; the condition StateDegraded names those that do");
+          "no partition waits for a decision about its state. The condition StateDegraded names those that do");
     }
     return partitions.stream()
         .map(
@@ -179,7 +179,7 @@ record OffsetPlanner(
         from == position.offset() || from < position.offset() && waiting.isBlockedAt(position);
     if (!isNext || position.offset() >= log.end()) {
       throw ReplayException.permanent(
-          "no record at offset %d blocks %s, where the stage is at offset %d; the condition PoisonRecords names the record"
+          "no record at offset %d blocks %s, where the stage is at offset %d. The condition PoisonRecords names the record"
               .formatted(position.offset(), partition, from));
     }
     return new Replay.Move(partition, log.topicId(), from, position.offset() + 1);

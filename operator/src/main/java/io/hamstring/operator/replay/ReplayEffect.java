@@ -41,7 +41,7 @@ final class ReplayEffect {
             count(inputs.size(), "partition"),
             inputs.size() == replay.moves().size()
                 ? ""
-                : "; a request with deadLetters then applies the dead letters that it lacks");
+                : ". A request with deadLetters then applies the dead letters that it lacks");
   }
 
   private static String onRecords(Replay replay, PipelineStage stage) {

@@ -64,7 +64,7 @@ record ReplayStep(
     } catch (ReplayException failed) {
       if (failed.isTemporary()) {
         var phase = replay.phase().isBeforeStart() ? Replay.Phase.PENDING : replay.phase();
-        return replay.in(phase, failed.getMessage() + "; the operator tries again", now);
+        return replay.in(phase, failed.getMessage() + ". The operator tries again", now);
       }
       return refused(
           replay, request, failed.getMessage(), "; correct this, and give the request a new id");
@@ -127,12 +127,12 @@ record ReplayStep(
       return "";
     }
     if (!planner.hasStartedIn(stage.settings().stage().onPoison().deadLetterTopic())) {
-      return "; Kafka no longer knows which dead letters it has processed, so a new id would process all of them";
+      return ". Kafka no longer knows which dead letters it has processed, so a new id would process all of them";
     }
     long remaining = replay.with(planner.deadLetters(history)).records();
     return remaining == 0
-        ? "; no dead letter remains"
-        : "; at most %d dead letters remain, because it was interrupted or they are newer; give the request a new id to process them"
+        ? ", and no dead letter remains"
+        : ", but at most %d dead letters remain, because it was interrupted or they are newer; give the request a new id to process them"
             .formatted(remaining);
   }
 
@@ -175,7 +175,7 @@ record ReplayStep(
   private Replay commit(Replay replay) {
     if (replay.moves().isEmpty()) {
       throw ReplayException.permanent(
-          "the status has lost the request's partitions; update the CRD");
+          "the status has lost the request's partitions, because the CRD is outdated");
     }
     Map<Partition, StageGroup.Offset> committed;
     try (var group = groups.get()) {
@@ -191,7 +191,7 @@ record ReplayStep(
             Replay.Phase.RUNNING,
             "the workers "
                 + effectOf(replay, committed)
-                + "; they need a worker image of this release, and the permission to read that topic",
+                + ". They need a worker image of this release, and the permission to read that topic",
             now)
         : replay.in(
             Replay.Phase.COMPLETED,
@@ -221,10 +221,10 @@ record ReplayStep(
     }
     return current.in(
         Replay.Phase.COMPLETED,
-        "the dead letters are processed; any that failed again are new dead letters"
+        "the dead letters are processed, and any that failed again are new dead letters"
             + (withoutBody.isEmpty()
                 ? ""
-                : "; withoutBody lists those that were left out, and their headers name the records in the input"),
+                : ". The field withoutBody lists those that were left out, and their headers name the records in the input"),
         now);
   }
 

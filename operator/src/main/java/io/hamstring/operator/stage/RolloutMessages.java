@@ -40,7 +40,7 @@ final class RolloutMessages {
                 ". %s; if the record is bad, run %s to trust the version, so that onPoison applies and the record gets no result. Otherwise, %s"
                     .formatted(shares, trustCommand(context, failure), correction))
         .orElse(
-            "; %s. The version is %s if you need to trust it"
+            "; %s. The runbook says when to trust the version %s instead"
                 .formatted(correction, failure.version()));
   }
 

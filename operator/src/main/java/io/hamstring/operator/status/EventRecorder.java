@@ -38,6 +38,11 @@ public record EventRecorder(KubernetesClient client, Clock clock) {
   /** Limit of the Kubernetes API. */
   private static final int MAX_MESSAGE = 1024;
 
+  /** The end of a message has its action, so a message that is too long loses its middle. */
+  private static final int KEPT_END = 400;
+
+  private static final String TOPIC_EVENTS = "Events about topics";
+
   /** Other conditions already have an Event for what these two summarize. */
   private static final Set<String> SUMMARIES = Set.of("Healthy", "Stalled");
 
@@ -146,7 +151,7 @@ public record EventRecorder(KubernetesClient client, Clock clock) {
         pipeline,
         topic.toString(),
         "PartitionsAdded",
-        "topic %s now has %s partitions instead of %s; from now on, records with the same key may"
+        "topic %s now has %s partitions instead of %s. From now on, records with the same key may"
             + " go to another partition",
         topic.topic(),
         topic.to(),
@@ -160,22 +165,25 @@ public record EventRecorder(KubernetesClient client, Clock clock) {
       return;
     }
     var worker = task.deadWorker();
-    record(
-        pipeline,
-        worker + " " + task.detectedAt(),
-        "Warning",
-        isRefused ? "FencingNotAuthorized" : "WorkerFenced",
-        "stage %s, pod %s (%s): fenced producers: %s, removed group members: %s, after %s ms%s"
+    var result =
+        "stage %s, pod %s (%s): fenced producers: %s, removed group members: %s, after %s ms"
             .formatted(
                 worker.stage().stage(),
                 worker.pod(),
                 worker.cause().description(),
                 task.fencing().isFinal() ? 1 : 0,
                 task.hasRemovedMember() ? 1 : 0,
-                task.took().toMillis(),
-                isRefused
-                    ? "; the operator needs the permission " + task.lastFailure().detail()
-                    : ""));
+                task.took().toMillis());
+    record(
+        pipeline,
+        worker + " " + task.detectedAt(),
+        "Warning",
+        isRefused ? "FencingNotAuthorized" : "WorkerFenced",
+        isRefused
+            ? Runbook.pointTo(
+                "NotAuthorized",
+                result + "; grant the operator the permission " + task.lastFailure().detail())
+            : result);
   }
 
   public void partitionsNotRemoved(HamstringPipeline pipeline, int from, int to) {
@@ -183,8 +191,8 @@ public record EventRecorder(KubernetesClient client, Clock clock) {
         pipeline,
         "fewer partitions " + from + " " + to + " " + pipeline.getMetadata().getGeneration(),
         "PartitionsNotRemoved",
-        "spec.kafka.topics.partitions changed from %s to %s, but Kafka cannot remove partitions;"
-            + " existing topics keep theirs",
+        "spec.kafka.topics.partitions changed from %s to %s, but Kafka cannot remove partitions,"
+            + " so existing topics keep theirs",
         from,
         to);
   }
@@ -195,7 +203,7 @@ public record EventRecorder(KubernetesClient client, Clock clock) {
         "reverted " + field,
         "ChangeReverted",
         "somebody changed %s, and the operator has restored it; change the HamstringPipeline"
-            + " instead, or set its annotation %s to true first",
+            + " instead. While it has the annotation %s=true the operator restores nothing",
         field,
         PipelineAnnotations.PAUSE);
   }
@@ -227,13 +235,15 @@ public record EventRecorder(KubernetesClient client, Clock clock) {
         "created " + topic,
         "Normal",
         "InputTopicCreated",
-        ("the input topic %s did not exist, so the operator created it, and it is empty; if its"
-                + " name is wrong, correct inputs.topics")
-            .formatted(topic));
+        Runbook.pointTo(
+            TOPIC_EVENTS,
+            ("the input topic %s did not exist, so the operator created it, and it is empty; if its"
+                    + " name is wrong, correct inputs.topics")
+                .formatted(topic)));
   }
 
   public void topicWarning(HamstringPipeline pipeline, String reason, String message) {
-    warn(pipeline, message, reason, "%s", message);
+    warn(pipeline, message, reason, "%s", Runbook.pointTo(TOPIC_EVENTS, message));
   }
 
   public void crdOutdated(HamstringPipeline pipeline, String message) {
@@ -245,8 +255,10 @@ public record EventRecorder(KubernetesClient client, Clock clock) {
         pipeline,
         error,
         "StatusRejected",
-        "the API server rejects the status of this pipeline; correct the fields that it names, or"
-            + " apply the CRD of the operator's release: %s",
+        Runbook.pointTo(
+            "HamstringStatusWritesFail",
+            "the API server rejects the status of this pipeline (%s); apply the CRD of the"
+                + " operator's release. If it is current, correct the fields that the error names"),
         error);
   }
 
@@ -277,7 +289,6 @@ public record EventRecorder(KubernetesClient client, Clock clock) {
       HamstringPipeline pipeline, String id, String type, String reason, String message) {
     var metadata = pipeline.getMetadata();
     var at = clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
-    var shown = PrintableText.of(message);
     return new EventBuilder()
         .withNewMetadata()
         .withName(
@@ -295,8 +306,7 @@ public record EventRecorder(KubernetesClient client, Clock clock) {
                 .build())
         .withType(type)
         .withReason(reason)
-        .withMessage(
-            shown.length() <= MAX_MESSAGE ? shown : shown.substring(0, MAX_MESSAGE - 3) + "...")
+        .withMessage(shortened(PrintableText.of(message)))
         .withFirstTimestamp(at)
         .withLastTimestamp(at)
         .withCount(1)
@@ -304,6 +314,14 @@ public record EventRecorder(KubernetesClient client, Clock clock) {
         .withReportingInstance(ResourceApplier.FIELD_MANAGER)
         .withNewSource(ResourceApplier.FIELD_MANAGER, null)
         .build();
+  }
+
+  private static String shortened(String message) {
+    if (message.length() <= MAX_MESSAGE) {
+      return message;
+    }
+    var end = " ... " + message.substring(message.length() - KEPT_END);
+    return message.substring(0, MAX_MESSAGE - end.length()) + end;
   }
 
   /** Whether the Event is new. Other failures are only logged. */

@@ -15,7 +15,7 @@ import java.util.Optional;
 final class SleepingWorkers {
 
   private static final String NOT_SCALED =
-      "the operator has not scaled its Deployment up; check whether the pipeline is paused or cannot be applied";
+      "the operator has not scaled its Deployment up; correct what the condition Progressing names";
 
   private SleepingWorkers() {}
 

@@ -185,7 +185,7 @@ public record StatusBuilder(TelemetryStore telemetryStore) {
       StageStatus status, PipelineStage stage, StageWorkerStatus workers) {
     if (workers.wanted() > 0 && workers.standby() < stage.standby()) {
       var warning =
-          "the stage has %d of %d standby workers; scale its Deployment to at least %d pods, or set replicas"
+          "the stage has %d of %d standby workers; scale its Deployment to at least %d pods"
               .formatted(workers.standby(), stage.standby(), stage.podsFor(1));
       addWarning(status, warning);
     }

@@ -309,7 +309,7 @@ class StagePlannerTest {
 
     assertThat(stage.run(60).plan.version()).isEqualTo(stage.version);
     assertThat(stage.plan.message())
-        .contains("the records wait", "other outputs", "The version is " + stage.version + " ");
+        .contains("the records wait", "other outputs", "trust the version " + stage.version + " ");
   }
 
   @Test
@@ -330,7 +330,7 @@ class StagePlannerTest {
 
     assertThat(stage.run(60).plan.message())
         .containsSubsequence(
-            "correct the change", "UnprovenState", "The version is " + stage.version + " ")
+            "correct the change", "UnprovenState", "trust the version " + stage.version + " ")
         .doesNotContain("undo or correct");
   }
 

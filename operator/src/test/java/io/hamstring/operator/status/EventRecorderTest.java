@@ -86,7 +86,7 @@ class EventRecorderTest {
   }
 
   @Test
-  void aCutMessageShowsThatItIsIncomplete() {
+  void aCutMessageShowsThatItIsIncompleteAndKeepsItsEnd() {
     change(blocked("a".repeat(1024)));
 
     assertThat(client.v1().events().inNamespace("security").list().getItems())
@@ -94,7 +94,8 @@ class EventRecorderTest {
         .singleElement()
         .asString()
         .hasSize(1024)
-        .endsWith("a...");
+        .contains("a ... a")
+        .endsWith("a waits");
   }
 
   private static HamstringPipelineStatus blocked(String... stages) {

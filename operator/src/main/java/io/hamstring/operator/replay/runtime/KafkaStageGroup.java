@@ -63,7 +63,7 @@ public final class KafkaStageGroup implements StageGroup {
     try {
       this.admin = cluster.createPatientClient("hamstring-operator-replay");
     } catch (KafkaException unavailable) {
-      throw ReplayException.temporary("cannot connect to Kafka; the conditions say why");
+      throw ReplayException.temporary("cannot connect to Kafka, and the conditions say why");
     }
   }
 
