@@ -1,37 +1,76 @@
 package io.hamstring.operator.condition;
 
+import static io.hamstring.operator.condition.SimulatedOperator.POLL_SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.operator.controller.OperatorSettings;
 import io.hamstring.operator.symptom.SymptomType;
+import io.hamstring.operator.telemetry.TelemetryConfig;
 import io.hamstring.operator.telemetry.TimeScale;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
+/** Measures the manual's times from a fault to its condition on the simulated clock. */
 class DocumentedDelaysTest {
 
   private static final Path PAGE =
       Path.of(System.getProperty("basedir", "."), "docs/monitoring.md");
 
-  @Test
-  void theTableHasTheDelayOfEachCondition() throws IOException {
-    var rows =
-        Pattern.compile("(?m)^\\| (\\d+) s \\|(.*)")
-            .matcher(Files.readString(PAGE))
-            .results()
-            .toList();
+  private static final Pattern ROW = Pattern.compile("(?m)^\\| (\\d+) (s|min) \\|(.*)");
+  private static final Pattern ENTRY = Pattern.compile("`(\\w+)`( \\([^)]+\\))?");
 
-    for (var type : SymptomType.values()) {
-      long delay = DebounceTimes.of(type, TimeScale.REAL_TIME).raiseAfter().toSeconds();
-      assertThat(
-              rows.stream()
-                  .filter(row -> row.group(2).contains("`" + type.id() + "`"))
-                  .map(row -> Long.valueOf(row.group(1))))
-          .as("the rows of %s in %s", type.id(), PAGE)
-          .isEqualTo(delay == 0 ? List.of() : List.of(delay));
-    }
+  /**
+   * An entry of the table.
+   *
+   * @param fault the condition, and the words in parentheses behind it
+   */
+  record Delay(String condition, String fault, long time, String unit) {}
+
+  static List<Delay> delays() throws IOException {
+    return ROW.matcher(Files.readString(PAGE))
+        .results()
+        .flatMap(DocumentedDelaysTest::delaysIn)
+        .toList();
+  }
+
+  private static Stream<Delay> delaysIn(MatchResult row) {
+    long time = Long.parseLong(row.group(1));
+    return ENTRY
+        .matcher(row.group(3))
+        .results()
+        .map(one -> new Delay(one.group(1), one.group().replace("`", ""), time, row.group(2)));
+  }
+
+  @Test
+  void theTableHasEachCondition() throws IOException {
+    assertThat(delays())
+        .extracting(Delay::condition)
+        .hasSameElementsAs(Stream.of(SymptomType.values()).map(SymptomType::id).toList());
+  }
+
+  @Test
+  void theSimulationHasTheDefaultSettings() {
+    var config = new TelemetryConfig(OperatorSettings.DEFAULT_POLL_INTERVAL, TimeScale.REAL_TIME);
+
+    assertThat(config.pollInterval()).hasSeconds(POLL_SECONDS);
+    assertThat(config.thresholds(TimedFault.PIPELINE)).isEqualTo(SimulatedOperator.THRESHOLDS);
+  }
+
+  @ParameterizedTest
+  @MethodSource("delays")
+  void theConditionAppearsAfterItsDocumentedTime(Delay delay) {
+    long seconds = new TimedFault(delay.fault()).secondsUntil(delay.condition());
+
+    assertThat(delay.unit().equals("min") ? Math.round(seconds / 60.0) : seconds)
+        .as("%s, measured as %s s", delay, seconds)
+        .isEqualTo(delay.time());
   }
 }

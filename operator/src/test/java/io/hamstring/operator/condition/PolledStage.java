@@ -184,6 +184,11 @@ final class PolledStage {
     firstPartition = 1;
   }
 
+  /** The time of the latest poll. */
+  long second() {
+    return second;
+  }
+
   long committed(int partition) {
     return committed[partition];
   }

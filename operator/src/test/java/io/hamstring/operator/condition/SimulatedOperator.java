@@ -32,7 +32,7 @@ final class SimulatedOperator {
   static final String STAGE = "a";
   static final int POLL_SECONDS = 5;
 
-  private static final SymptomThresholds THRESHOLDS =
+  static final SymptomThresholds THRESHOLDS =
       new SymptomThresholds(
           new AlertSettings(
               3,
