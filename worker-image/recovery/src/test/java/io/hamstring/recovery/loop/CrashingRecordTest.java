@@ -6,10 +6,14 @@ import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
 import io.hamstring.contract.settings.WorkerSettings.OnPoison;
 import io.hamstring.recovery.simulation.RebalanceProtocol;
+import io.hamstring.stage.InputRecord;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -103,6 +107,35 @@ class CrashingRecordTest {
     assertThat(counters.recordsIn() / counters.commits())
         .as("records per commit")
         .isGreaterThan(300);
+  }
+
+  /** A crash before that commit would count against no record, and so repeat for ever. */
+  @Test
+  void aSuspectedRecordWaitsUntilItsAttemptIsCommitted() {
+    var failing =
+        new AtomicReference<Predicate<InputRecord>>(
+            record -> {
+              throw new SimulatedWorker.ProcessCrash();
+            });
+    var scenario =
+        Scenario.of(CopyProcessor.except(record -> failing.get().test(record)), new String[0]);
+    scenario.writeNumbers(0, 20);
+    scenario.start("pod");
+    for (int crashes = 0; crashes < 3; crashes++) {
+      var worker = scenario.workers.get(crashes);
+      scenario.runUntil(() -> worker.dead);
+      scenario.killAndRestart(worker);
+    }
+    var committed = new ArrayList<String>();
+    failing.set(
+        record -> {
+          committed.add(scenario.kafka.offset(record.partition()).orElseThrow().metadata());
+          return false;
+        });
+
+    scenario.runUntilNoLag();
+
+    assertThat(committed).hasSize(20).allMatch(metadata -> metadata.contains("attempting=1"));
   }
 
   @Test

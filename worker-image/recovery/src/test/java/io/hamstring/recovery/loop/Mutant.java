@@ -72,6 +72,8 @@ enum Mutant {
           "if (batch == null) {")),
   THE_STATE_IS_NOT_RESET(new Edit("partition/PartitionState", "checkpoint.rollBack();", "")),
   A_SUSPECTED_RECORD_IS_PROCESSED_LIKE_ANY_OTHER(
+      CrashingRecordTest.class,
+      "aSuspectedRecordWaitsUntilItsAttemptIsCommitted",
       new Edit(
           "partition/CrashTracker",
           "return startCommitted && (!isSuspect() || mayTry || hasNoAttemptsLeft());",
@@ -189,6 +191,8 @@ enum Mutant {
           "snapshot.leaderEpoch(partition) > position.leaderEpoch()",
           "snapshot.leaderEpoch(partition) < 0")),
   FREED_RECORDS_ARE_NOT_READ_AGAIN(
+      BatchSeriesTest.class,
+      "quickBatchesAreReadAgainAfterAnAbort",
       new Edit("commit/PendingBatches", "seek.accept(partition.partition, position)", "{}")),
   A_RECORD_OVERTAKES_ITS_KEY(
       new Edit("partition/Lanes", "if (previous == null) {", "if (call != null) {")),
