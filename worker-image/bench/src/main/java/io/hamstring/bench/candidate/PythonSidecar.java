@@ -7,6 +7,7 @@ import io.hamstring.bench.support.WorkerJvm;
 import io.hamstring.bench.support.WorkerProcess;
 import io.hamstring.bench.workload.Input;
 import io.hamstring.broker.ChildProcess;
+import io.hamstring.broker.WorkerLauncher;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.names.ChangelogSettings;
 import io.hamstring.contract.names.ChangelogTopics;
@@ -76,7 +77,7 @@ public record PythonSidecar(String name, boolean counts, Path checkout, WorkerJv
 
   @Override
   public RunningTask start(CopyTask task) throws IOException {
-    int port = WorkerProcess.freePort();
+    int port = WorkerLauncher.freePort();
     var python = startPython(task.folder(), port);
     try {
       var worker = startWorker(task, port);

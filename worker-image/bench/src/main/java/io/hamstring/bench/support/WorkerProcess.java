@@ -4,19 +4,15 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hamstring.broker.ChildProcess;
-import io.hamstring.contract.names.WorkerPodConstants;
+import io.hamstring.broker.WorkerLauncher;
 import io.hamstring.contract.settings.WorkerConfigFormat;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.worker.WorkerMain;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 
 /** A real worker in a process of its own. */
@@ -44,34 +40,13 @@ public final class WorkerProcess implements AutoCloseable {
   public static WorkerProcess start(
       WorkerJvm jvm, Path folder, WorkerSettings settings, Map<String, String> variables)
       throws IOException {
-    var config = Files.createDirectories(folder).resolve("config.yaml");
     // JSON is valid YAML.
-    JSON.writeValue(config.toFile(), WorkerConfigFormat.toDocument(settings));
-    var command = new ArrayList<String>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(jvm.options());
-    command.add("-Dlogback.configurationFile=logback.xml");
-    command.addAll(List.of("-cp", jvm.classPath(), WorkerMain.class.getName()));
-    var log = folder.resolve("log");
-    var builder =
-        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
-    int port = freePort();
-    var environment = builder.environment();
-    environment.put(WorkerPodConstants.CONFIG, config.toString());
-    environment.put(WorkerPodConstants.STATE_DIR, folder.resolve("state").toString());
-    environment.put(WorkerPodConstants.TERMINATION_LOG, folder.resolve("termination").toString());
-    environment.put(WorkerPodConstants.POD_NAME, folder.getFileName().toString());
-    environment.put(WorkerPodConstants.POD_IP, "127.0.0.1");
-    environment.put(WorkerPodConstants.HTTP_PORT, String.valueOf(port));
-    environment.putAll(variables);
-    return new WorkerProcess(ChildProcess.start(builder), port, log);
-  }
-
-  /** A port of the loopback interface that is not in use. */
-  public static int freePort() throws IOException {
-    try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
+    var config = JSON.writeValueAsString(WorkerConfigFormat.toDocument(settings));
+    var launcher = WorkerLauncher.create(folder, config);
+    return new WorkerProcess(
+        launcher.start(jvm.options(), jvm.classPath(), variables, WorkerMain.class),
+        launcher.port(),
+        launcher.log());
   }
 
   /** Waits until the worker reports this number of partitions. */

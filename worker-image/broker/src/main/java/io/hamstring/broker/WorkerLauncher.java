@@ -1,0 +1,93 @@
+package io.hamstring.broker;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Starts a worker for a test or a benchmark, with the files and variables that its pod would give
+ * it. The files outlast a restart.
+ *
+ * @param folder for the configuration, the state and the log; its name is that of the pod
+ * @param port where the worker answers HTTP requests
+ */
+public record WorkerLauncher(Path folder, int port) {
+
+  /** The JVM options that the worker's image results in, with the default limit of 384 MiB. */
+  public static final List<String> DEFAULT_POD_OPTIONS =
+      List.of(
+          "-Xmx254m",
+          "-XX:InitialHeapSize=154m",
+          "-XX:+UseSerialGC",
+          "-XX:+ExitOnOutOfMemoryError",
+          "-XX:-UsePerfData");
+
+  /** Creates the folder with the worker's configuration, and chooses a port. */
+  public static WorkerLauncher create(Path folder, String config) throws IOException {
+    var launcher = new WorkerLauncher(Files.createDirectories(folder), freePort());
+    Files.writeString(launcher.config(), config);
+    return launcher;
+  }
+
+  /** A port of the loopback interface that is not in use. */
+  public static int freePort() throws IOException {
+    try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      return socket.getLocalPort();
+    }
+  }
+
+  /**
+   * Starts a main class, and appends its output to the log.
+   *
+   * @param variables are added to those of the pod, or replace them
+   */
+  public ChildProcess start(
+      List<String> jvmOptions,
+      String classPath,
+      Map<String, String> variables,
+      Class<?> main,
+      String... arguments)
+      throws IOException {
+    var command = new ArrayList<String>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(jvmOptions);
+    command.add("-Dlogback.configurationFile=logback.xml");
+    command.addAll(List.of("-cp", classPath, main.getName()));
+    command.addAll(List.of(arguments));
+    var builder =
+        new ProcessBuilder(command)
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()));
+    builder.environment().putAll(podVariables());
+    builder.environment().putAll(variables);
+    return ChildProcess.start(builder);
+  }
+
+  public Path log() {
+    return folder.resolve("log");
+  }
+
+  public Path terminationLog() {
+    return folder.resolve("termination");
+  }
+
+  private Path config() {
+    return folder.resolve("config.yaml");
+  }
+
+  /** These names are released, so this module needs no dependency on the contract for them. */
+  private Map<String, String> podVariables() {
+    return Map.of(
+        "HAMSTRING_CONFIG", config().toString(),
+        "HAMSTRING_STATE_DIR", folder.resolve("state").toString(),
+        "HAMSTRING_TERMINATION_LOG", terminationLog().toString(),
+        "HAMSTRING_POD_NAME", folder.getFileName().toString(),
+        "HAMSTRING_POD_IP", "127.0.0.1",
+        "HAMSTRING_HTTP_PORT", String.valueOf(port));
+  }
+}
