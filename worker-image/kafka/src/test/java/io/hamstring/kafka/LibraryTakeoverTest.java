@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -27,7 +26,6 @@ class LibraryTakeoverTest {
   @TempDir Path folder;
 
   @Test
-  @SuppressWarnings("removal")
   void theNextOwnerDoesNotWaitForTheTransactionTimeout(TestKafka kafka) throws IOException {
     var in = kafka.createTopic(1);
     var out = kafka.createTopic(1);
@@ -37,8 +35,7 @@ class LibraryTakeoverTest {
     try (var dead = beginTransaction(kafka, group, out);
         var neighbour = beginTransaction(kafka, "another-group", otherOut)) {
       dead.sendOffsetsToTransaction(
-          Map.of(new TopicPartition(in, 0), new OffsetAndMetadata(1)),
-          new ConsumerGroupMetadata(group));
+          Map.of(new TopicPartition(in, 0), new OffsetAndMetadata(1)), kafka.nonMemberOf(group));
 
       try (var next =
           ExactlyOnceProcessor.builder(kafka.broker().bootstrapServers(), group)

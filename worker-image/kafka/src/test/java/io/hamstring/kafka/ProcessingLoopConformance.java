@@ -17,11 +17,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.RangeAssignor;
@@ -51,7 +49,6 @@ abstract class ProcessingLoopConformance {
   }
 
   @Test
-  @SuppressWarnings("removal") // There is no other way to commit offsets without a member.
   void anUnstableOffsetDelaysOnlyItsPartition() throws Exception {
     var in = kafka.createTopic(2);
     var settings =
@@ -63,7 +60,7 @@ abstract class ProcessingLoopConformance {
     try (var deadWorker = kafka.beginTransaction(in, 0)) {
       deadWorker.sendOffsetsToTransaction(
           Map.of(new TopicPartition(in, 0), new OffsetAndMetadata(0)),
-          new ConsumerGroupMetadata(settings.group(), -1, "", Optional.empty()));
+          kafka.nonMemberOf(settings.group()));
 
       run(
           settings,

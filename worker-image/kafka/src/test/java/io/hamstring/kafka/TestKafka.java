@@ -32,13 +32,16 @@ import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.TransactionState;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** A real Kafka broker with clients for writing test data and checking results. */
@@ -264,6 +267,17 @@ public final class TestKafka implements AutoCloseable {
     }
     writer.flush();
     return writer;
+  }
+
+  /** Lets a transaction commit offsets for a group of which it is no member. */
+  public ConsumerGroupMetadata nonMemberOf(String group) {
+    var properties = properties();
+    properties.put("group.id", group);
+    properties.put("enable.auto.commit", "false");
+    try (var consumer =
+        new KafkaConsumer<>(properties, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+      return consumer.groupMetadata();
+    }
   }
 
   /** Writes each value in its own transaction, so that each is followed by a transaction marker. */

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
-import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Tag;
@@ -31,7 +30,6 @@ class UnstableOffsetTest {
 
   @ParameterizedTest
   @MethodSource("io.hamstring.kafka.TestKafka#protocols")
-  @SuppressWarnings("removal")
   void thePartitionWaitsInPlaceWhileTheOthersContinue(GroupProtocol protocol, TestKafka kafka)
       throws IOException {
     var in = kafka.createTopic(2);
@@ -52,8 +50,7 @@ class UnstableOffsetTest {
 
     try (var hanging = kafka.beginTransaction(kafka.createTopic(1), 0, "any")) {
       hanging.sendOffsetsToTransaction(
-          Map.of(new TopicPartition(in, 0), new OffsetAndMetadata(0)),
-          new ConsumerGroupMetadata(in));
+          Map.of(new TopicPartition(in, 0), new OffsetAndMetadata(0)), kafka.nonMemberOf(in));
       try (var processor = builder.start((record, output) -> output.send(null, record.value()))) {
         await().atMost(TIMEOUT).until(() -> processor.report().counters().recordsIn() == 1);
         await()

@@ -7,12 +7,10 @@ import io.hamstring.worker.scenario.InjectedFault.FaultAction;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
@@ -180,7 +178,6 @@ final class ScenarioSteps {
    * A worker is killed and removed from its group, and an open transaction may still change the
    * offset of one of its partitions.
    */
-  @SuppressWarnings("removal") // There is no other way to commit offsets without a member.
   static void unstableOffsetAtTakeover(ScenarioEnvironment scenarioEnvironment) {
     var in = scenarioEnvironment.inputTopic();
     int unstable = scenarioEnvironment.anyPartitionOfFirst();
@@ -188,7 +185,7 @@ final class ScenarioSteps {
     try (var transaction = scenarioEnvironment.brokers().single().beginTransaction(in, unstable)) {
       transaction.sendOffsetsToTransaction(
           Map.of(partition, new OffsetAndMetadata(0)),
-          new ConsumerGroupMetadata(scenarioEnvironment.group(), -1, "", Optional.empty()));
+          scenarioEnvironment.brokers().single().nonMemberOf(scenarioEnvironment.group()));
       kill(scenarioEnvironment, ProcessingPoint.BEFORE_PROCESSING);
       scenarioEnvironment.fenceAndRemoveFirst();
       scenarioEnvironment.measureFromNow(other -> other != unstable);
