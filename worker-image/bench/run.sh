@@ -43,7 +43,16 @@ build() {
 [ "${BENCH_BUILD:-}" = no ] || up_to_date || build
 
 # The candidates have the JVM flags of a worker in a pod with the default memory limit.
+heap='-XX:MaxRAM=384m -XX:MaxRAMPercentage=66 -XX:InitialRAMPercentage=40'
+release=$("$java" -version 2>&1 | sed -n 's/^[a-z]* version "\([0-9][0-9]*\).*/\1/p')
+# Java 26 warns of MaxRAM, and later releases lack it. These are the sizes that it gives.
+if [ "${release:-17}" -ge 26 ]; then
+  case ${BENCH_JAVA_OPTIONS:-} in
+    *-Xmx* | *MaxHeapSize=* | *MaxRAMPercentage=*) heap= ;;
+    *) heap='-Xmx254m -XX:InitialHeapSize=154m' ;;
+  esac
+fi
 # shellcheck disable=SC2086
-exec "$java" -XX:MaxRAM=384m -XX:MaxRAMPercentage=66 -XX:InitialRAMPercentage=40 -XX:+UseSerialGC -XX:-UsePerfData \
+exec "$java" $heap -XX:+UseSerialGC -XX:-UsePerfData \
   ${BENCH_JAVA_OPTIONS:-} \
   -Dlogback.configurationFile=logback-bench.xml -cp "$bench/target/classes:$(cat "$path")" io.hamstring.bench.BenchmarkMain "$@"

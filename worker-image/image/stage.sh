@@ -129,6 +129,19 @@ aws_class_path() {
   (cd "$app" && find libs -name '*.jar' -exec grep -qE "$login_packages" {} \; -print | LC_ALL=C sort | sed 's/^/:/' | tr -d '\n')
 }
 
+# The release of the image's Java, such as 17. If nothing has looked into the base, its tag tells it, or else it counts as 17.
+java_release() {
+  local file=$java_home/release tag='^[^@]*:(1[7-9]|[2-9][0-9])([^0-9/][^/]*)?$'
+  [ "$base_has_java" != true ] || file=$base_folder/release
+  if [ "$file" != none/release ]; then
+    sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$file"
+  elif [[ ${base%@*} =~ $tag ]]; then
+    echo "${BASH_REMATCH[1]}"
+  else
+    echo 17
+  fi
+}
+
 arguments() {
   printf '%s\n' "-XX:Flags=jvm.flags" -cp "$(class_path)$jars/*$(aws_class_path)" "$main" >"$app/java.args"
   # Defaults, which JDK_JAVA_OPTIONS can override.
@@ -137,12 +150,18 @@ arguments() {
   # The collector's threads cost little, and a limit for them could conflict with a user's ConcGCThreads.
   echo CICompilerCount=2 >>"$app/jvm.flags"
   if [[ $main == io.hamstring.operator.* ]]; then
-    # The serial collector would delay fencing by a second in a large fleet. This selects G1, unless the user names a collector.
-    printf '%s\n' +AlwaysActAsServerClassMachine +UseStringDeduplication >>"$app/jvm.flags"
+    # From Java 27 on, G1 is the default on each machine, and its threshold has a new name.
+    local threshold=G1IHOP
+    if [[ $(java_release) -lt 27 ]]; then
+      threshold=InitiatingHeapOccupancyPercent
+      # The serial collector would delay fencing by a second in a large fleet. This selects G1, unless the user names a collector.
+      echo +AlwaysActAsServerClassMachine >>"$app/jvm.flags"
+    fi
+    echo +UseStringDeduplication >>"$app/jvm.flags"
     # The heap follows what it holds, instead of growing to its maximum. With adaptive marking, it would never shrink.
     printf '%s\n' MinHeapFreeRatio=10 MaxHeapFreeRatio=30 -G1UseAdaptiveIHOP GCTimeRatio=1 >>"$app/jvm.flags"
     # The heap shrinks until it is this full. With a lower threshold, G1 would mark without a break.
-    echo InitiatingHeapOccupancyPercent=70 >>"$app/jvm.flags"
+    echo "$threshold=70" >>"$app/jvm.flags"
     # G1 ignores MaxNewSize in this file.
     printf '%s\n' +UnlockExperimentalVMOptions G1MaxNewSizePercent=15 >>"$app/jvm.flags"
   fi

@@ -11,11 +11,17 @@ import java.util.Optional;
  */
 public final class MemoryLimitCheck {
 
-  private static final String WARNING =
-      "the heap may grow to %1$s MiB, but the container's memory limit is %2$s MiB, so the process"
-          + " can be OOMKilled. If you have set -Xmx or -XX:MaxRAM, lower it. Otherwise Java %3$s does"
-          + " not see the limit: use an image with Java 17.0.20, 21.0.10, 25 or a later update, or"
-          + " add -XX:MaxRAM=%2$sm to %4$s";
+  /** Later releases deprecate or lack {@code MaxRAM}, and all of them see the limit. */
+  private static final int LAST_WITH_MAX_RAM = 25;
+
+  private static final String PROBLEM =
+      "the heap may grow to %s MiB, but the container's memory limit is %s MiB, so the process can be OOMKilled. ";
+
+  private static final String MAX_RAM_REMEDY =
+      "If you have set -Xmx or -XX:MaxRAM, lower it. Otherwise Java %s does not see the limit: use an"
+          + " image with Java 17.0.20, 21.0.10, 25 or a later update, or add -XX:MaxRAM=%sm to %s";
+
+  private static final String HEAP_SIZE_REMEDY = "Set -Xmx%sm in %s";
 
   private MemoryLimitCheck() {}
 
@@ -25,14 +31,25 @@ public final class MemoryLimitCheck {
    * @param setting where users put the JVM options of this program
    */
   public static Optional<String> warning(String setting) {
-    return warning(Path.of("/sys/fs/cgroup"), Runtime.getRuntime().maxMemory(), setting);
+    return warning(
+        Path.of("/sys/fs/cgroup"), Runtime.getRuntime().maxMemory(), Runtime.version(), setting);
   }
 
-  static Optional<String> warning(Path cgroup, long heapBytes, String setting) {
+  static Optional<String> warning(
+      Path cgroup, long heapBytes, Runtime.Version java, String setting) {
     return bytesIn(cgroup.resolve("memory.max"))
         .or(() -> bytesIn(cgroup.resolve("memory/memory.limit_in_bytes")))
         .filter(limit -> heapBytes > limit)
-        .map(limit -> WARNING.formatted(heapBytes >> 20, limit >> 20, Runtime.version(), setting));
+        .map(
+            limit ->
+                PROBLEM.formatted(heapBytes >> 20, limit >> 20)
+                    + remedy(limit >> 20, java, setting));
+  }
+
+  private static String remedy(long limitMebibytes, Runtime.Version java, String setting) {
+    return java.feature() <= LAST_WITH_MAX_RAM
+        ? MAX_RAM_REMEDY.formatted(java, limitMebibytes, setting)
+        : HEAP_SIZE_REMEDY.formatted(limitMebibytes * 2 / 3, setting);
   }
 
   private static Optional<Long> bytesIn(Path file) {

@@ -156,10 +156,11 @@ class ImageTest {
       Files.writeString(cgroup.resolve("memory.max"), (384 << 20) + "\n");
       options.add("--volume=" + cgroup + ":/sys/fs/cgroup:ro");
     }
-    var remedy = "-XX:MaxRAM=384m";
+    var remedy = Podman.HAS_MAX_RAM ? "-XX:MaxRAM=384m" : "-Xmx256m";
+    var advice = Podman.HAS_MAX_RAM ? "17.0.20" : "Set -Xmx";
 
     assertThat(podman.run(options, program).output())
-        .contains("the heap may grow to", "limit is 384 MiB", "17.0.20", remedy, lastWords);
+        .contains("the heap may grow to", "limit is 384 MiB", advice, remedy, lastWords);
 
     options.add("--env=JDK_JAVA_OPTIONS=" + remedy);
     assertThat(podman.run(options, program).output())

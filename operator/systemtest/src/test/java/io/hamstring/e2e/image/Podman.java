@@ -20,6 +20,9 @@ final class Podman {
   /** Without root, podman can refuse a memory limit. */
   static final boolean LIMITS_MEMORY = "root".equals(System.getProperty("user.name"));
 
+  /** The images have the Java of this build. */
+  static final boolean HAS_MAX_RAM = Runtime.version().feature() <= 25;
+
   private static final String DEFAULT_WORKER_MEMORY = "384m";
 
   private static final List<String> RESTRICTED_OPTIONS =
@@ -63,6 +66,7 @@ final class Podman {
     assumeTrue(
         Files.isReadable(image),
         image + " is not built; ./mvnw -Pimage -DskipTests package builds it");
+    assumeTrue(LIMITS_MEMORY || HAS_MAX_RAM, "only root can limit the memory of this Java");
     for (var program : List.of("podman", "runc")) {
       assumeTrue(
           Arrays.stream(System.getenv("PATH").split(":"))

@@ -119,7 +119,8 @@ class BrokenNeighboursTest {
             "operator",
             0,
             log,
-            "-XX:MaxRAM=" + memoryOfTheChart(),
+            "-Xmx" + memoryOfTheChart() * 66 / 100,
+            "-XX:InitialHeapSize=" + memoryOfTheChart() / 64,
             "-Dorg.apache.kafka.sasl.oauthbearer.allowed.urls=" + tokenEndpoint());
     awaitEachProblem();
     alias.awaitCondition("IdentityConflict", "True", "UsedByAnotherPipeline", "in Kafka cluster");
