@@ -10,6 +10,7 @@ import io.hamstring.operator.symptom.ObservedCondition;
 import io.hamstring.operator.symptom.SymptomCauses;
 import io.hamstring.operator.symptom.SymptomEvaluator;
 import io.hamstring.operator.symptom.SymptomType;
+import io.hamstring.operator.telemetry.Runbook;
 import io.hamstring.operator.telemetry.StagePhase;
 import io.hamstring.operator.telemetry.StageWorkerStatus;
 import java.util.LinkedHashMap;
@@ -118,7 +119,7 @@ record SummaryConditions(
     }
     var failed = describe(workers -> workers.phase() == StagePhase.ROLLOUT_FAILED);
     if (!failed.isEmpty()) {
-      return ObservedCondition.of(FALSE, ROLLOUT_FAILED, failed);
+      return ObservedCondition.of(FALSE, ROLLOUT_FAILED, Runbook.pointTo(ROLLOUT_FAILED, failed));
     }
     var replaying = describe(workers -> workers.phase() == StagePhase.STOPPED_FOR_REPLAY);
     if (!replaying.isEmpty()) {
@@ -148,8 +149,8 @@ record SummaryConditions(
     return ObservedCondition.of(
         FALSE,
         APPLY_FAILED,
-        String.join("; ", look.applyProblems())
-            + "; running workers continue, and the operator tries again until this is corrected");
+        Runbook.pointTo(STALLED, String.join("; ", look.applyProblems()))
+            + ". Running workers continue, and the operator tries again until this is corrected");
   }
 
   /** Flux and other tools that use kstatus stop waiting if this is {@code True}. */
@@ -169,7 +170,9 @@ record SummaryConditions(
     }
     if (look.reconcileBlocker().kind() == ReconcileBlocker.Kind.CONFLICT) {
       return ObservedCondition.of(
-          FALSE, SymptomType.IDENTITY_CONFLICT.id(), look.reconcileBlocker().message());
+          FALSE,
+          SymptomType.IDENTITY_CONFLICT.id(),
+          symptoms.get(SymptomType.IDENTITY_CONFLICT).observed().message());
     }
     if (!isRolledOut && !look.applyProblems().isEmpty()) {
       return applyFailed();
@@ -234,7 +237,7 @@ record SummaryConditions(
         .map(
             cause ->
                 ObservedCondition.of(
-                    FALSE, cause.id(), active.get(cause).message() + "; " + workers));
+                    FALSE, cause.id(), active.get(cause).message() + ". Stage " + workers));
   }
 
   private Map<SymptomType, ObservedCondition> activeIn(String stage) {
@@ -260,7 +263,8 @@ record SummaryConditions(
       return ObservedCondition.of(
           FALSE,
           first.id(),
-          symptoms.get(first).observed().message() + (others.isEmpty() ? "" : "; also " + others));
+          symptoms.get(first).observed().message()
+              + (others.isEmpty() ? "" : ". Other problems: " + others));
     }
     if (PERMANENT.contains(progressing.reason())) {
       return progressing;

@@ -1,6 +1,7 @@
 package io.hamstring.operator.condition;
 
 import io.hamstring.operator.symptom.ObservedCondition;
+import io.hamstring.operator.symptom.ProblemReason;
 import io.hamstring.operator.symptom.SymptomType;
 import io.hamstring.operator.telemetry.StagePhase;
 import io.hamstring.operator.telemetry.StageWorkerStatus;
@@ -31,15 +32,15 @@ public final class WorkersSymptom {
     }
     return ObservedCondition.alert(
             switch (workers.phase()) {
-              case ROLLOUT_HALTED -> "RolloutHalted";
-              case ROLLOUT_FAILED -> SummaryConditions.ROLLOUT_FAILED;
-              default -> "PodsNotReady";
+              case ROLLOUT_HALTED -> ProblemReason.ROLLOUT_HALTED;
+              case ROLLOUT_FAILED -> ProblemReason.ROLLOUT_FAILED;
+              default -> ProblemReason.PODS_NOT_READY;
             },
             Math.max(1, workers.wanted() - workers.ready()),
             "stage "
                 + workers.describe()
                 + (workers.detail().isEmpty()
-                    ? "; kubectl describe pod shows what its pods wait for"
+                    ? "; see what its pods wait for with kubectl describe pod"
                     : ""))
         .stoppingStage(!workers.isWorking());
   }

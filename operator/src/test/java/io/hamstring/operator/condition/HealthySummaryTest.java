@@ -60,7 +60,7 @@ class HealthySummaryTest {
                 ObservedCondition.alert(reason, 1, type.id())));
 
     assertThat(healthy.reason()).isEqualTo(first);
-    assertThat(healthy.message()).isEqualTo(first + "; also " + also);
+    assertThat(healthy.message()).isEqualTo(first + ". Other problems: " + also);
   }
 
   @Test

@@ -112,6 +112,10 @@ class PipelineConditionsTest {
     assertThat(clash.conditions().get("Ready").observed().reason()).isEqualTo("IdentityConflict");
     assertThat(clash.conditions().get("Progressing").observed().message())
         .contains("group g belongs to security/other");
+    assertThat(List.of("IdentityConflict", "Ready", "Healthy"))
+        .map(type -> clash.conditions().get(type).observed().message())
+        .containsOnly(
+            "group g belongs to security/other (see UsedByAnotherPipeline in the runbook)");
 
     reconcileBlocker = ReconcileBlocker.NONE;
     assertThat(status(clash.afterObservation(look(), TimeScale.REAL_TIME, T0), "IdentityConflict"))
@@ -210,7 +214,8 @@ class PipelineConditionsTest {
     var healthy = conditions.get("Healthy").observed();
     assertThat(healthy.status()).isEqualTo(FALSE);
     assertThat(healthy.reason()).isEqualTo("InputWithoutOutput");
-    assertThat(healthy.message()).isEqualTo("stage b committed nothing; also PoisonRecords");
+    assertThat(healthy.message())
+        .isEqualTo("stage b committed nothing. Other problems: PoisonRecords");
     var ready = conditions.get("Ready").observed();
     assertThat(ready.status()).isEqualTo(FALSE);
     assertThat(ready.message()).isEqualTo("stage b committed nothing");
@@ -323,7 +328,9 @@ class PipelineConditionsTest {
 
     assertThat(WorkersSymptom.of(starting, T0.plusSeconds(179)).status()).isEqualTo(FALSE);
     assertThat(WorkersSymptom.of(starting, T0.plusSeconds(180)).message())
-        .isEqualTo("stage a: 1/2 workers ready; kubectl describe pod shows what its pods wait for");
+        .isEqualTo(
+            "stage a: 1/2 workers ready; see what its pods wait for with kubectl describe pod"
+                + " (see PodsNotReady in the runbook)");
     assertThat(WorkersSymptom.of(missing("a", 2, 1), T0).reason()).isEqualTo("PodsNotReady");
     assertThat(WorkersSymptom.of(missing("a", 2, 1), T0).stopsStage()).isFalse();
     assertThat(WorkersSymptom.of(missing("a", 2, 0), T0).stopsStage()).isTrue();
@@ -377,8 +384,8 @@ class PipelineConditionsTest {
     assertThat(ready.reason()).isEqualTo("ApplyFailed");
     assertThat(ready.message())
         .isEqualTo(
-            "Deployment/a: exceeded quota; running workers continue, and the operator tries again"
-                + " until this is corrected");
+            "Deployment/a: exceeded quota (see Stalled in the runbook). Running workers continue,"
+                + " and the operator tries again until this is corrected");
     assertThat(List.of(message("Healthy"), message("Stalled"))).containsOnly(ready.message());
   }
 

@@ -1,0 +1,94 @@
+package io.hamstring.operator.symptom;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.SoftAssertions.assertSoftly;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Each message says what is wrong, then one action, then the section of the runbook. */
+class MessageFormTest {
+
+  private static final List<ObservedCondition> PROBLEMS = ProblemExamples.all();
+
+  private static final int MAX_LENGTH = 300;
+
+  private static final String POINTER = " \\(see \\w+ in the runbook\\)$";
+
+  private static final String COMMAND = "(kubectl|hamstring replay|kafka-[a-z-]+\\.sh) .*";
+
+  /** The names in the examples, and what they quote. */
+  private static final String NOT_COUNTED =
+      "<error>|<action>|IllegalArgumentException: bad|detector|[\\w/-]+-\\d+|" + COMMAND;
+
+  private static Stream<String> messagesOf(String reason) {
+    return PROBLEMS.stream()
+        .filter(problem -> problem.reason().equals(reason))
+        .map(ObservedCondition::message);
+  }
+
+  @Test
+  void eachReasonHasAnExample() {
+    assertThat(Stream.of(ProblemReason.values()))
+        .filteredOn(reason -> messagesOf(reason.id()).findAny().isEmpty())
+        .as("no rule raises this one, so PipelineConditionsTest checks it")
+        .containsExactly(ProblemReason.USED_BY_ANOTHER_PIPELINE);
+  }
+
+  @Test
+  void eachMessageHasTheForm() {
+    assertSoftly(
+        softly -> {
+          for (var problem : PROBLEMS) {
+            var text = problem.message().replaceAll(POINTER, "");
+            softly.assertThat(problem.message()).containsPattern(POINTER);
+            softly.assertThat(text).as("one action").containsOnlyOnce("; ");
+            softly
+                .assertThat(text.replaceAll(NOT_COUNTED, ""))
+                .hasSizeLessThanOrEqualTo(MAX_LENGTH);
+            softly
+                .assertThat(text)
+                .as("punctuation after a setting or in a command")
+                .doesNotContainPattern("\\b[a-z]\\w+(\\.[a-zA-Z]+)+[.,;)](\\s|$)")
+                .doesNotContainPattern(COMMAND + "[.,;:](\\s|$)");
+          }
+        });
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiterString = "->",
+      textBlock =
+          """
+          \\bskip (it|the|this)|action skip -> has no result
+          \\babort\\b                       -> can (lose or )?repeat records
+          fromTime                          -> repeats the stage's results
+          """)
+  void aStepThatCanLoseOrRepeatRecordsHasItsRisk(String step, String risk) {
+    assertThat(PROBLEMS)
+        .extracting(ObservedCondition::message)
+        .filteredOn(Pattern.compile(step).asPredicate())
+        .isNotEmpty()
+        .allSatisfy(message -> assertThat(message).containsPattern(risk));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"kafka-transactions.sh", "--reset-offsets", "keepState", "discardState"})
+  void aStepThatNeedsChecksFirstIsLeftToTheRunbook(String step) {
+    assertThat(PROBLEMS)
+        .extracting(ObservedCondition::message)
+        .noneMatch(one -> one.contains(step));
+  }
+
+  @Test
+  void aBlockOffersToSkipItsRecordOnlyAtTheEnd() {
+    assertThat(messagesOf("PartitionBlocked"))
+        .hasSizeGreaterThan(3)
+        .allSatisfy(
+            message -> assertThat(message.split("As a last resort", 2)[0]).doesNotContain("skip"));
+  }
+}

@@ -1,0 +1,275 @@
+package io.hamstring.operator.symptom;
+
+import static io.hamstring.operator.symptom.ObservedStage.caughtUp;
+import static io.hamstring.operator.telemetry.StageObservations.T0;
+
+import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.report.DatabaseFailure;
+import io.hamstring.contract.report.Diagnostics;
+import io.hamstring.contract.report.OffsetJump;
+import io.hamstring.contract.report.SinkFailure;
+import io.hamstring.contract.report.StateReport;
+import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.WorkerProblem;
+import io.hamstring.contract.report.WorkerReport.WaitReason;
+import io.hamstring.operator.condition.WorkersSymptom;
+import io.hamstring.operator.symptom.SymptomEvaluator.MonitoredStage;
+import io.hamstring.operator.telemetry.ClusterConnectivity;
+import io.hamstring.operator.telemetry.FencingStatus;
+import io.hamstring.operator.telemetry.FencingStatus.GhostKind;
+import io.hamstring.operator.telemetry.GroupMembers.GroupMember;
+import io.hamstring.operator.telemetry.KafkaContent;
+import io.hamstring.operator.telemetry.MaybeUnknownLong;
+import io.hamstring.operator.telemetry.Partition;
+import io.hamstring.operator.telemetry.PipelineKey;
+import io.hamstring.operator.telemetry.StageChangelogs;
+import io.hamstring.operator.telemetry.StageObservations;
+import io.hamstring.operator.telemetry.StageObservations.Report;
+import io.hamstring.operator.telemetry.StagePhase;
+import io.hamstring.operator.telemetry.StageRetention;
+import io.hamstring.operator.telemetry.StageTransactions;
+import io.hamstring.operator.telemetry.StageTransactions.BlockedPartition;
+import io.hamstring.operator.telemetry.StageTransactions.OpenTransaction;
+import io.hamstring.operator.telemetry.StageWorkerStatus;
+import io.hamstring.operator.telemetry.TopicProblem;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** Raises each problem with the real rules, and collects the conditions. */
+final class ProblemExamples {
+
+  /** Stands for a quoted error. */
+  static final String ERROR = "<error>";
+
+  /** Stands for a text of a worker or another package that has its own action. */
+  static final String ADVICE = ERROR + "; <action>";
+
+  private static final Duration HOUR = Duration.ofHours(1);
+
+  private final List<ObservedCondition> found = new ArrayList<>();
+
+  private ProblemExamples() {}
+
+  static List<ObservedCondition> all() {
+    var examples = new ProblemExamples();
+    examples.kafkaRefuses();
+    examples.workersRecover();
+    examples.recordsWait();
+    examples.recordsFail();
+    examples.stateIsDamaged();
+    examples.groupHasTrouble();
+    examples.historyIsLost();
+    examples.retentionEnds();
+    examples.lagGrows();
+    examples.podsFail();
+    return examples.found.stream()
+        .filter(one -> one.status() == ConditionStatus.TRUE)
+        .distinct()
+        .toList();
+  }
+
+  private void kafkaRefuses() {
+    for (var state : ClusterConnectivity.State.values()) {
+      var detail = state == ClusterConnectivity.State.INCOMPATIBLE ? ADVICE : ERROR;
+      see(caughtUp(0).cluster(new ClusterConnectivity(state, detail)));
+    }
+    for (var kind : TopicProblem.Kind.values()) {
+      see(caughtUp(0).topicProblem("in", kind, ERROR));
+    }
+    see(caughtUp(0).unknown(1, MaybeUnknownLong.NO_ANSWER));
+    see(caughtUp(0).missingPermission("Describe on group g"));
+    see(caughtUp(0).fencing(new FencingStatus(List.of(), List.of("Read on group g"))));
+  }
+
+  private void workersRecover() {
+    for (var kind : FailureKind.values()) {
+      waitFor(60, worker().recovering(kind, 0, ERROR));
+    }
+    Stream.of(
+            Stream.of(SinkFailure.values()).map(failure -> failure.describe(ERROR)),
+            Stream.of(DatabaseFailure.values()).map(failure -> failure.describe(ERROR)),
+            Stream.of("the sidecar on port 8090 " + ERROR, "the webhook at host " + ERROR),
+            Stream.of(ERROR + "; set config.sidecar.state"))
+        .flatMap(details -> details)
+        .forEach(detail -> see(worker().recovering(FailureKind.PROCESSOR_UNAVAILABLE, 0, detail)));
+    for (var detail : List.of(ERROR, "the log ends there", "the log was truncated there")) {
+      see(worker().recovered(FailureKind.OFFSETS_LOST, 0, detail));
+    }
+  }
+
+  private void recordsWait() {
+    var withAction =
+        Set.of(
+            WorkerProblem.Kind.NO_RECORD_SUCCEEDS,
+            WorkerProblem.Kind.DATABASE_AHEAD,
+            WorkerProblem.Kind.TRANSACTION_NOT_ENDED);
+    for (var kind : WorkerProblem.Kind.values()) {
+      var problem = new WorkerProblem(kind, withAction.contains(kind) ? ADVICE : ERROR, T0);
+      waitFor(
+          60, worker().diagnostics(new Diagnostics(List.of(problem), List.of(), Duration.ZERO)));
+    }
+    for (var reason : WaitReason.values()) {
+      waitFor(60, worker().waiting(0, reason));
+    }
+    for (var isHanging : List.of(false, true)) {
+      var open = List.of(new OpenTransaction(41, "billing-3", T0.minus(HOUR), isHanging));
+      var blocked = new BlockedPartition(new Partition("in", 0), 7, T0, open, null);
+      see(caughtUp(0).transactions(new StageTransactions(List.of(blocked), List.of())));
+    }
+    watch(
+        new ObservedStage(),
+        100,
+        at -> StageObservations.at(at).partition(0, 5, 90).partition(1, at, 900).member("w-0", 0));
+  }
+
+  private void recordsFail() {
+    var sql =
+        new MonitoredStage("dns", "detector", "p-detector", "dead", true, StagePace.UNLIMITED);
+    for (var stage : List.of(new ObservedStage(), new ObservedStage(sql, 0))) {
+      var failed = worker().recordsIn(1000).deadLettered(2).invalid(200).filtered(200);
+      watch(stage, 5, at -> caughtUp(at, at == 0 ? worker() : failed));
+    }
+    see(worker().atLimit(0, 5));
+    watch(
+        new ObservedStage("dead"),
+        0,
+        at -> caughtUp(at, worker().waiting(0, WaitReason.POISON_RECORD)));
+  }
+
+  private void stateIsDamaged() {
+    var withAction =
+        Set.of(WaitCause.STATE_MISMATCH, WaitCause.STATE_MEMORY, WaitCause.STATE_RESTORE);
+    for (var cause : WaitCause.values()) {
+      see(worker().blocked(0, cause, withAction.contains(cause) ? ADVICE : ERROR));
+    }
+    for (var kind : StateReport.Warning.Kind.values()) {
+      var warnings = List.of(new StateReport.Warning(kind, ADVICE, T0));
+      var state = new StateReport(1, 100, 1, 0, 0, Duration.ZERO, null, 0, null, warnings);
+      see(worker().diagnostics(new Diagnostics(List.of(), List.of(), Duration.ZERO, state)));
+    }
+    see(worker().state(ERROR, null));
+    see(worker().state(null, new StateReport.Loss("in", 3, true, ERROR, T0)));
+    see(caughtUp(0).changelogs(new StageChangelogs(List.of(), List.of("changelog"), List.of())));
+  }
+
+  private void groupHasTrouble() {
+    var member = new GroupMember("m-1", "w-9", "c", "/10.0.0.7", Set.of(new Partition("in", 2)));
+    for (var kind : GhostKind.values()) {
+      var ghost = new FencingStatus.GhostMember(kind, member, T0.minusSeconds(50));
+      see(caughtUp(0).fencing(new FencingStatus(List.of(ghost), List.of())));
+    }
+    see(caughtUp(0).sharing("topic t", new PipelineKey("dns", "twin")));
+    see(worker().pollIntervalMax(HOUR).batchP99(HOUR));
+    var unstable = worker();
+    watch(
+        new ObservedStage(),
+        120,
+        at -> {
+          if (at % 40 == 0) {
+            unstable.recovered(FailureKind.MEMBERSHIP_LOST, at, ERROR).aborts(at);
+          }
+          return StageObservations.at(at).partition(0, 0, 10 + at).worker(unstable.report());
+        });
+  }
+
+  private void historyIsLost() {
+    Stream.of(
+            new KafkaContent("B"),
+            new KafkaContent("A").workerCommits(0, 400),
+            new KafkaContent("A").workerCommits(0, 400).logEnds(0, 1000))
+        .forEach(
+            after -> {
+              var before = new KafkaContent("A").workerCommits(0, 1000);
+              watch(new ObservedStage(), 20, at -> (at < 10 ? before : after).polledAt(at));
+            });
+    var jump = new OffsetJump(OffsetJump.Kind.OFFSET_VANISHED, "in", 0, -1, 10, T0);
+    see(worker().diagnostics(new Diagnostics(List.of(), List.of(jump), Duration.ZERO)));
+  }
+
+  private void retentionEnds() {
+    var retention =
+        new StageRetention(
+            "group",
+            Duration.ofMinutes(1),
+            Map.of("in", HOUR),
+            Map.of("out", HOUR),
+            Map.of(new Partition("in", 0), 50L),
+            Set.of());
+    UnaryOperator<StageObservations> expiring = poll -> poll.retention(retention);
+    watch(new ObservedStage(), 30, at -> expiring.apply(caughtUp(at)));
+    watch(
+        new ObservedStage(),
+        5,
+        at -> expiring.apply(StageObservations.at(at).partition(0, at == 0 ? 100 : -1, 100)));
+    see(expiring.apply(StageObservations.at(0).partition(0, 20, 40, 100)));
+    see(
+        expiring.apply(
+            caughtUp(0, worker().diagnostics(new Diagnostics(List.of(), List.of(), HOUR)))));
+  }
+
+  private void lagGrows() {
+    var both = worker().owning(0).owning(1);
+    fallBehind(0, 20, 0, both);
+    fallBehind(0, 20, 1, both);
+    fallBehind(2, 20, 1, both);
+    fallBehind(0, 1, 1, both);
+    fallBehind(0, 20, 1, worker().owning(0), Report.of("w-1", 1).owning(1));
+  }
+
+  /** The first partition gets 20 records per second, and the second one {@code arriving}. */
+  private void fallBehind(int limit, long arriving, long processed, Report... workers) {
+    var pace = new StagePace(Duration.ZERO, limit, false);
+    watch(
+        new ObservedStage(
+            new MonitoredStage("dns", "detector", "p-detector", null, false, pace), 0),
+        400,
+        at -> {
+          var poll =
+              StageObservations.at(at)
+                  .partition(0, processed * at, 20L * at)
+                  .partition(1, processed * at, arriving * at);
+          Stream.of(workers).forEach(worker -> poll.worker(worker.report()));
+          return poll;
+        });
+  }
+
+  private void podsFail() {
+    var workers =
+        new StageWorkerStatus("detector", 2, 0, 0, StagePhase.RUNNING, null, "", false, List.of());
+    Stream.of(workers, workers.withRolloutFailed(ADVICE), workers.withRolloutHalted(ERROR))
+        .forEach(one -> found.add(WorkersSymptom.of(one, T0)));
+  }
+
+  private static Report worker() {
+    return Report.of("w-0", 1);
+  }
+
+  private void see(Report worker) {
+    see(caughtUp(0, worker));
+  }
+
+  private void see(StageObservations poll) {
+    watch(new ObservedStage(), 0, at -> poll);
+  }
+
+  private void waitFor(int seconds, Report worker) {
+    watch(
+        new ObservedStage(),
+        seconds,
+        at -> StageObservations.at(at).partition(0, 5, 90).worker(worker.report()));
+  }
+
+  private void watch(ObservedStage stage, int seconds, IntFunction<StageObservations> polls) {
+    for (int at = 0; at <= seconds; at += 5) {
+      stage.see(at, polls.apply(at));
+    }
+    found.addAll(stage.verdicts(seconds).values());
+    found.add(stage.verdictWithoutWorkers(SymptomType.DATA_LOSS));
+  }
+}
