@@ -325,10 +325,15 @@ public final class StartOffsetResolver {
           isUnstable ? WaitReason.UNSTABLE_OFFSET : WaitReason.LEADER, context.now());
     }
 
-    /** The next poll can come before the pauses are updated. */
+    /**
+     * Pauses at once, because the next poll can come before the pauses are updated. A second pause
+     * could make the consumer forget the partition's position.
+     */
     private void pause(PartitionState partitionState) {
-      consumer.pause(Set.of(partitionState.partition));
-      partitionState.setPaused(true);
+      if (!partitionState.isPaused()) {
+        consumer.pause(Set.of(partitionState.partition));
+        partitionState.setPaused(true);
+      }
     }
 
     /**
