@@ -27,9 +27,12 @@ public final class LivenessCheck {
     this.longestRunningTask = longestRunningTask;
   }
 
-  /** Whether the operator can do its work; if not, the log says why. */
+  /**
+   * Whether the started operator can do its work; if not, the log says why. An informer without
+   * permissions keeps running.
+   */
   public boolean isLive() {
-    if (informers.get().anyMatch(informer -> informer.hasSynced() && !informer.isRunning())) {
+    if (informers.get().anyMatch(informer -> !informer.isRunning())) {
       LOG.error("a watch of the API server has ended for good; the operator needs a restart");
       return false;
     }
