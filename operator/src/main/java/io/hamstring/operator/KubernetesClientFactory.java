@@ -43,16 +43,22 @@ public final class KubernetesClientFactory {
 
   /** The same, and {@code observer} sees each of its requests. */
   static KubernetesClient create(Config config, Interceptor observer) {
+    var adapted =
+        new ConfigBuilder(config)
+            // HTTP/2 sends all calls over one connection. If that connection is dead, all calls
+            // time out until TCP gives up, after 15 minutes.
+            .withHttp2Disable(true)
+            // To renew a watch, the client closes its web socket with a handshake. On a dead
+            // connection it waits two minutes for the answer.
+            .withOnlyHttpWatches(true)
+            .build();
+    // The builder would replace an empty list with that of the environment.
+    if (adapted.getNoProxy() != null) {
+      adapted.setNoProxy(NoProxyList.forClient(adapted.getNoProxy()));
+    }
     return new KubernetesClientBuilder()
-        .withConfig(
-            new ConfigBuilder(config)
-                // HTTP/2 sends all calls over one connection. If that connection is dead, all calls
-                // time out until TCP gives up, after 15 minutes.
-                .withHttp2Disable(true)
-                // To renew a watch, the client closes its web socket with a handshake. On a dead
-                // connection it waits two minutes for the answer.
-                .withOnlyHttpWatches(true)
-                .build())
+        .withConfig(adapted)
+        .withKubernetesSerialization(new ApiSerialization())
         .withHttpClientBuilderConsumer(
             http ->
                 http.addOrReplaceInterceptor("workarounds", new Workarounds())

@@ -9,13 +9,16 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.informers.ExceptionHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import io.hamstring.api.v1alpha1.StageStatus;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -50,6 +53,9 @@ class KubernetesWatchTest {
                 .withMasterUrl("http://127.0.0.1:" + server.getAddress().getPort())
                 .build());
     informer = client.configMaps().inNamespace("a").runnableInformer(0);
+    // As JOSDK does.
+    informer.exceptionHandler(
+        (isStarted, failure) -> !ExceptionHandler.isDeserializationException(failure));
     informer.start();
   }
 
@@ -64,7 +70,7 @@ class KubernetesWatchTest {
   private void answer(HttpExchange exchange) throws IOException {
     try (exchange) {
       exchange.getResponseHeaders().add("Content-Type", "application/json");
-      var isWatch = exchange.getRequestURI().getQuery().contains("watch=true");
+      var isWatch = exchange.getRequestURI().toString().contains("watch=true");
       exchange.sendResponseHeaders(isWatch && forbidden ? 403 : 200, 0);
       var body = exchange.getResponseBody();
       // The server of JDK 25 does not send the headers by itself.
@@ -91,6 +97,12 @@ class KubernetesWatchTest {
         {"namespace":"a","name":"%s","resourceVersion":"2"},"data":{"value":"%s"}}}
         """
         .formatted(name, value)
+        .getBytes(StandardCharsets.UTF_8);
+  }
+
+  private static byte[] addedWithMetadata(String name, String field) {
+    return new String(added(name, "read"), StandardCharsets.UTF_8)
+        .replace("\"namespace\"", field + ",\"namespace\"")
         .getBytes(StandardCharsets.UTF_8);
   }
 
@@ -123,6 +135,41 @@ class KubernetesWatchTest {
     forbidden = false;
 
     await().atMost(PATIENCE).until(informer::isWatching);
+  }
+
+  @Test
+  void eventsBeyondTheLimitsOfJacksonAreRead() {
+    var fields =
+        Map.of(
+            "deep", "{\"f:a\":".repeat(10_000) + "{}" + "}".repeat(10_000),
+            "name", "{\"" + "k".repeat(60_000) + "\":{}}",
+            "emoji", "{\"f:🐹\":{}}",
+            "number", "{\"f:a\":" + "9".repeat(2_000) + "}");
+
+    fields.forEach(
+        (name, value) ->
+            parts.add(addedWithMetadata(name, "\"managedFields\":[{\"fieldsV1\":" + value + "}]")));
+
+    fields.keySet().forEach(name -> holds(name, "read"));
+    assertThat(lists).hasValue(1);
+  }
+
+  @Test
+  void integerOfAStatusThatNeedsMoreThan32BitsIsMissing() {
+    var stage =
+        client
+            .getKubernetesSerialization()
+            .unmarshal("{\"replicas\": 3000000000, \"partitions\": 2147483647}", StageStatus.class);
+
+    assertThat(stage.replicas).isNull();
+    assertThat(stage.partitions).isEqualTo(Integer.MAX_VALUE);
+  }
+
+  @Test
+  void watchStartsAgainAfterAnUnreadableEvent() {
+    parts.add(addedWithMetadata("odd", "\"generation\":\"first\""));
+
+    await().atMost(PATIENCE).until(() -> lists.get() > 1 && informer.isWatching());
   }
 
   @Test

@@ -58,7 +58,10 @@ public final class SpecResolver {
 
   /** Resolves a spec that is about to be applied. */
   public static SpecResolution resolve(HamstringPipeline resource) {
-    return BuiltInStageSettings.check(resolveApplied(resource));
+    var exceeded = SpecLimits.problemsOf(writtenIn(resource));
+    return exceeded.isEmpty()
+        ? BuiltInStageSettings.check(resolveApplied(resource))
+        : SpecResolution.invalid(exceeded, List.of());
   }
 
   /** Resolves a spec whose workers run already, and so have checked their settings themselves. */
@@ -69,11 +72,13 @@ public final class SpecResolver {
             metadata.getNamespace() == null ? "default" : metadata.getNamespace(),
             metadata.getName(),
             metadata.getUid() == null ? "" : metadata.getUid());
-    var spec = resource.getSpec();
     return PipelineAnnotations.of(metadata.getAnnotations())
-        .applyTo(
-            resolve(
-                spec == null ? JsonNodeFactory.instance.objectNode() : spec.toJson(), identity));
+        .applyTo(resolve(writtenIn(resource), identity));
+  }
+
+  private static JsonNode writtenIn(HamstringPipeline resource) {
+    var spec = resource.getSpec();
+    return spec == null ? JsonNodeFactory.instance.objectNode() : spec.toJson();
   }
 
   /**

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.hamstring.operator.runtime.RequestThreads;
 import io.hamstring.operator.runtime.TaskThread;
 import io.hamstring.operator.spec.Mappers;
+import io.hamstring.operator.spec.StoredJson;
 import io.hamstring.operator.webhook.AdmissionReviewHandler;
 import io.hamstring.operator.webhook.WebhookCertificate;
 import io.hamstring.operator.webhook.WebhookSettings;
@@ -155,7 +156,7 @@ public final class ValidatingWebhook implements AutoCloseable {
 
   private void answer(HttpExchange exchange, byte[] body) throws IOException {
     try {
-      var answer = reviews.review(Mappers.JSON.readTree(body));
+      var answer = reviews.review(StoredJson.read(body));
       exchange.getResponseHeaders().set("Content-Type", "application/json");
       send(exchange, 200, Mappers.JSON.writeValueAsString(answer));
     } catch (IOException | IllegalArgumentException noReview) {

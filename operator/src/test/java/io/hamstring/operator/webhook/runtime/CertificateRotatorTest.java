@@ -251,6 +251,23 @@ class CertificateRotatorTest {
   }
 
   @Test
+  void serverRejectsASpecThatIsTooDeepForJackson() throws Exception {
+    var reviews = new AdmissionReviewHandler(names -> Stream.empty());
+    var clock = Clock.fixed(T0, ZoneOffset.UTC);
+    var config = "{\"a\":".repeat(9_000) + "1" + "}".repeat(9_000);
+    try (var webhook = new ValidatingWebhook(client, SETTINGS, reviews, () -> false, clock)) {
+      await().atMost(Duration.ofMinutes(1)).until(webhook::isReady);
+
+      ask(
+          webhook.port(),
+          caBundle(),
+          T0,
+          "{\"stages\": [{\"config\": " + config + "}]}",
+          "spec.stages[0].config.a: is nested more than 100 levels deep");
+    }
+  }
+
+  @Test
   void expiredCertificateIsInvalid() {
     var leader = new Replica(true);
     leader.check(T0);
@@ -261,6 +278,12 @@ class CertificateRotatorTest {
 
   /** Sends a review over TLS and returns the serial number of the server certificate. */
   private static String ask(int port, String bundle, Instant at) throws Exception {
+    return ask(port, bundle, at, "{}", "spec: violates a rule of the CRD");
+  }
+
+  /** The same, and checks that the spec is rejected with this problem. */
+  private static String ask(int port, String bundle, Instant at, String spec, String problem)
+      throws Exception {
     var trusted = KeyStore.getInstance(KeyStore.getDefaultType());
     trusted.load(null, null);
     var number = 0;
@@ -290,15 +313,15 @@ class CertificateRotatorTest {
             """
             {"apiVersion": "admission.k8s.io/v1", "kind": "AdmissionReview",
              "request": {"uid": "u", "operation": "CREATE", "namespace": "security",
-               "object": {"metadata": {"name": "dns", "namespace": "security"}, "spec": {}}}}
+               "object": {"metadata": {"name": "dns", "namespace": "security"}, "spec": %s}}}
             """
+                .formatted(spec)
                 .getBytes());
     try (var body = connection.getInputStream()) {
       var certificate = (X509Certificate) connection.getServerCertificates()[0];
       JsonNode answer = new ObjectMapper().readTree(body);
       assertThat(answer.at("/response/allowed").asBoolean()).isFalse();
-      assertThat(answer.at("/response/status/message").asText())
-          .startsWith("spec: violates a rule of the CRD");
+      assertThat(answer.at("/response/status/message").asText()).startsWith(problem);
       return certificate.getSerialNumber().toString(16);
     } finally {
       connection.disconnect();

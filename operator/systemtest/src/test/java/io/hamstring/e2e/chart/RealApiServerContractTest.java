@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs the tests with a kube-apiserver. Skipped if none is installed. */
 @Tag("slow")
-class RealApiServerContractTest extends ApiServerContract {
+class RealApiServerContractTest extends ExtremeObjectsContract {
 
   private RealApiServer server;
   private KubernetesClient client;
@@ -48,6 +48,11 @@ class RealApiServerContractTest extends ApiServerContract {
   @Override
   KubernetesClient client() {
     return client;
+  }
+
+  @Override
+  String kubeconfig() {
+    return server.kubeconfig();
   }
 
   @Override

@@ -1,0 +1,55 @@
+package io.hamstring.operator;
+
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.hamstring.operator.spec.StoredJson;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+
+/**
+ * Reads the API server's answers as {@link StoredJson}.
+ *
+ * <p>An answer can still be unreadable, for example under another CRD. JOSDK 5.2.3 ends a watch for
+ * good if an exception of Jackson is among the causes of its failure. The exceptions of this class
+ * have no cause, so the informer lists again until it succeeds.
+ */
+final class ApiSerialization extends KubernetesSerialization {
+
+  ApiSerialization() {
+    super(StoredJson.newMapper(), true);
+  }
+
+  @Override
+  protected void configureMapper(ObjectMapper mapper) {
+    super.configureMapper(mapper);
+    // The module that comes last wins.
+    mapper.registerModule(new SimpleModule().addDeserializer(Integer.class, new LenientInteger()));
+  }
+
+  /** The other methods of this name call this one. */
+  @Override
+  public <T> T unmarshal(InputStream answer, TypeReference<T> type) {
+    try (answer) {
+      var json = answer.readAllBytes();
+      StoredJson.blankDeepLevels(json);
+      return super.unmarshal(new ByteArrayInputStream(json), type);
+    } catch (IOException | KubernetesClientException unreadable) {
+      var reason = unreadable.getCause() == null ? unreadable : unreadable.getCause();
+      throw new KubernetesClientException("cannot read an object: " + reason.getMessage());
+    }
+  }
+
+  /** A watch calls this for an event that it could not read at first. */
+  @Override
+  public <T> T convertValue(Object value, Class<T> type) {
+    try {
+      return super.convertValue(value, type);
+    } catch (IllegalArgumentException unreadable) {
+      throw new IllegalArgumentException("cannot read an object: " + unreadable.getMessage());
+    }
+  }
+}

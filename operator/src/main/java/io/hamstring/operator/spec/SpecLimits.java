@@ -1,0 +1,52 @@
+package io.hamstring.operator.spec;
+
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/** Finds what the API server stores in a free-form field, and operator or workers cannot read. */
+final class SpecLimits {
+
+  static final int MAX_LEVELS = 100;
+
+  private static final int MAX_KEY_BYTES = StreamReadConstraints.DEFAULT_MAX_NAME_LEN;
+
+  /** This many steps of a path lead to each free-form field. */
+  private static final int NAMED_LEVELS = 4;
+
+  private static final int NAMED_KEY_LENGTH = 100;
+
+  private final ProblemCollector problems = new ProblemCollector();
+
+  private SpecLimits() {}
+
+  static List<String> problemsOf(JsonNode spec) {
+    var limits = new SpecLimits();
+    limits.check(spec, "spec", 1);
+    return limits.problems.problems();
+  }
+
+  private void check(JsonNode node, String path, int level) {
+    if (node.isContainerNode() && level > MAX_LEVELS) {
+      problems.add(
+          path,
+          "is nested more than " + MAX_LEVELS + " levels deep",
+          "use fewer levels, or give the value as text");
+      return;
+    }
+    var isNamed = level <= NAMED_LEVELS;
+    for (int i = 0; node.isArray() && i < node.size(); i++) {
+      check(node.get(i), isNamed ? path + "[" + i + "]" : path, level + 1);
+    }
+    for (var field : node.properties()) {
+      var key = field.getKey();
+      if (key.getBytes(StandardCharsets.UTF_8).length > MAX_KEY_BYTES) {
+        problems.add(path, "has a key of more than " + MAX_KEY_BYTES + " bytes", "shorten the key");
+      } else {
+        var isShown = isNamed && key.length() <= NAMED_KEY_LENGTH;
+        check(field.getValue(), isShown ? ProblemCollector.pathOf(path, key) : path, level + 1);
+      }
+    }
+  }
+}

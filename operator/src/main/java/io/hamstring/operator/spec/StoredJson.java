@@ -1,0 +1,79 @@
+package io.hamstring.operator.spec;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonFactoryBuilder;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.util.Arrays;
+
+/**
+ * Reads whatever the API server can store, because one unreadable object would stop the watch of
+ * all others. {@link SpecLimits} reports a spec that goes too far.
+ */
+public final class StoredJson {
+
+  /**
+   * The API server stores 10,000 levels, which overflow the stack when they are copied, compared or
+   * written. This is well above the limit of a spec, so a spec that was cut is still invalid.
+   */
+  private static final int KEPT_LEVELS = 2 * SpecLimits.MAX_LEVELS;
+
+  private static final ObjectMapper MAPPER = newMapper();
+
+  private StoredJson() {}
+
+  /** Reads a request of the API server. */
+  public static JsonNode read(byte[] json) throws IOException {
+    var shallow = json.clone();
+    blankDeepLevels(shallow);
+    return MAPPER.readTree(shallow);
+  }
+
+  /** A mapper without limits of length; the API server limits the size of a whole object. */
+  public static ObjectMapper newMapper() {
+    var factory =
+        new JsonFactoryBuilder()
+            .streamReadConstraints(
+                StreamReadConstraints.builder()
+                    .maxNameLength(Integer.MAX_VALUE)
+                    .maxNumberLength(Integer.MAX_VALUE)
+                    .maxStringLength(Integer.MAX_VALUE)
+                    .build())
+            .disable(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
+            .build();
+    return new ObjectMapper(factory);
+  }
+
+  /** Overwrites the content of objects and arrays that lie too deep with spaces. */
+  public static void blankDeepLevels(byte[] json) {
+    int level = 0;
+    int deepFrom = 0;
+    for (int i = 0; i < json.length; i = next(json, i)) {
+      if (json[i] == '{' || json[i] == '[') {
+        level++;
+        if (level == KEPT_LEVELS) {
+          deepFrom = i + 1;
+        }
+      } else if (json[i] == '}' || json[i] == ']') {
+        if (level == KEPT_LEVELS) {
+          Arrays.fill(json, deepFrom, i, (byte) ' ');
+        }
+        level--;
+      }
+    }
+  }
+
+  /** The position after this byte, or after the whole string that it opens. */
+  private static int next(byte[] json, int start) {
+    int end = start + 1;
+    if (json[start] != '"') {
+      return end;
+    }
+    while (end < json.length && json[end] != '"') {
+      end += json[end] == '\\' ? 2 : 1;
+    }
+    return end + 1;
+  }
+}
