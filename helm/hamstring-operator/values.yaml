@@ -144,7 +144,7 @@ securityContext:
   readOnlyRootFilesystem: true
   capabilities: {drop: [ALL]}
 
-# Labels and annotations of all objects, and of the operator's pods.
+# Labels and annotations of all objects, and of the operator's pods. They cannot replace the two labels of the selector.
 commonLabels: {}
 commonAnnotations: {}
 podLabels: {}
@@ -171,8 +171,8 @@ networkPolicy:
   enabled: false
   # Who may read /metrics, as in `from` of an ingress rule. Default: everyone.
   metricsFrom: []
-  # Egress rules. Default: none, so everything is allowed. The operator needs DNS, the API server, Kafka, and port 8080 of
-  # the workers; for logins with OAuth or IAM, also the token endpoints or AWS STS.
+  # Egress rules. Without any, this policy neither restricts nor allows egress, so a default deny blocks the operator. It needs
+  # DNS, the API server, Kafka, and port 8080 of the workers; for logins with OAuth or IAM, also the token endpoints or AWS STS.
   egress: []
 
 metrics:

@@ -31,22 +31,19 @@ At most 43 characters, because some objects add a suffix and names may have 63.
 
 {{/* Constant for the life of a release: selectors cannot change. */}}
 {{- define "hamstring.selector" -}}
-app.kubernetes.io/name: {{ include "hamstring.name" . }}
-app.kubernetes.io/instance: {{ .Release.Name }}
+app.kubernetes.io/name: {{ include "hamstring.name" . | quote }}
+app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- end }}
 
+{{/* commonLabels replace the labels of the chart, except those of the selector. */}}
 {{- define "hamstring.labels" -}}
-{{ include "hamstring.selector" . }}
-app.kubernetes.io/managed-by: {{ .Release.Service }}
-app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
-helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" | trunc 63 }}
-{{- with .Values.commonLabels }}
-{{ toYaml . }}
-{{- end }}
+{{- $chart := printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" | trunc 63 }}
+{{- $own := dict "app.kubernetes.io/managed-by" .Release.Service "app.kubernetes.io/version" .Chart.AppVersion "helm.sh/chart" $chart }}
+{{- merge (include "hamstring.selector" . | fromYaml) (default dict .Values.commonLabels) $own | toYaml }}
 {{- end }}
 
 {{- define "hamstring.metadata" -}}
-namespace: {{ .Release.Namespace }}
+namespace: {{ .Release.Namespace | quote }}
 labels:
   {{- include "hamstring.labels" . | nindent 2 }}
 {{- with .Values.commonAnnotations }}

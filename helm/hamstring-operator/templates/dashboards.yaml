@@ -3,8 +3,8 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: {{ include "hamstring.fullname" $ }}-dashboard-{{ base $path | trimSuffix ".json" }}
-  namespace: {{ default $.Release.Namespace $.Values.dashboards.namespace }}
+  name: {{ printf "%s-dashboard-%s" (include "hamstring.fullname" $) (base $path | trimSuffix ".json") | quote }}
+  namespace: {{ default $.Release.Namespace $.Values.dashboards.namespace | quote }}
   labels:
     {{- merge (include "hamstring.labels" $ | fromYaml) $.Values.dashboards.labels | toYaml | nindent 4 }}
   {{- with merge (dict) $.Values.dashboards.annotations $.Values.commonAnnotations }}

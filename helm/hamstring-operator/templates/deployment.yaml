@@ -5,7 +5,7 @@
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: {{ include "hamstring.fullname" . }}
+  name: {{ include "hamstring.fullname" . | quote }}
   {{- include "hamstring.metadata" . | nindent 2 }}
 spec:
   replicas: {{ int .Values.replicaCount }}
@@ -29,7 +29,7 @@ spec:
         {{- $own := dict "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes" "tmp" }}
         {{- mergeOverwrite $own (merge (dict) .Values.podAnnotations .Values.commonAnnotations) | toYaml | nindent 8 }}
     spec:
-      serviceAccountName: {{ include "hamstring.serviceAccount" . }}
+      serviceAccountName: {{ include "hamstring.serviceAccount" . | quote }}
       automountServiceAccountToken: true
       enableServiceLinks: false
       terminationGracePeriodSeconds: {{ int .Values.terminationGracePeriodSeconds }}
@@ -40,7 +40,7 @@ spec:
       securityContext:
         {{- include "hamstring.podSecurityContext" . | nindent 8 }}
       {{- with .Values.priorityClassName }}
-      priorityClassName: {{ . }}
+      priorityClassName: {{ . | quote }}
       {{- end }}
       {{- with .Values.nodeSelector }}
       nodeSelector:
@@ -62,18 +62,20 @@ spec:
       {{- end }}
       containers:
         - name: operator
-          image: {{ include "hamstring.image" (list . .Values.image) }}
-          imagePullPolicy: {{ .Values.image.pullPolicy }}
+          image: {{ include "hamstring.image" (list . .Values.image) | quote }}
+          imagePullPolicy: {{ .Values.image.pullPolicy | quote }}
           env:
             - name: HAMSTRING_WORKER_IMAGE
               value: {{ include "hamstring.image" (list . .Values.worker.image) | quote }}
             {{- with .Values.worker.image.pullPolicy }}
             - name: HAMSTRING_WORKER_IMAGE_PULL_POLICY
-              value: {{ . }}
+              value: {{ . | quote }}
             {{- end }}
             {{- with .Values.imagePullSecrets }}
+            {{- $names := list }}
+            {{- range . }}{{ $names = append $names .name }}{{ end }}
             - name: HAMSTRING_WORKER_IMAGE_PULL_SECRETS
-              value: {{ range $n, $secret := . }}{{ if $n }},{{ end }}{{ $secret.name }}{{ end }}
+              value: {{ join "," $names | quote }}
             {{- end }}
             {{- if not (dig "disruptionBudgets" true .Values.worker) }}
             - name: HAMSTRING_WORKER_DISRUPTION_BUDGETS
@@ -103,11 +105,11 @@ spec:
             - name: HAMSTRING_WEBHOOK_PORT
               value: {{ int .Values.webhook.port | quote }}
             - name: HAMSTRING_WEBHOOK_SERVICE
-              value: {{ include "hamstring.fullname" . }}-webhook
+              value: {{ printf "%s-webhook" (include "hamstring.fullname" .) | quote }}
             - name: HAMSTRING_WEBHOOK_SECRET
-              value: {{ include "hamstring.fullname" . }}-webhook
+              value: {{ printf "%s-webhook" (include "hamstring.fullname" .) | quote }}
             - name: HAMSTRING_WEBHOOK_CONFIGURATION
-              value: {{ include "hamstring.clusterName" . }}-webhook
+              value: {{ printf "%s-webhook" (include "hamstring.clusterName" .) | quote }}
             {{- end }}
             {{- with .Values.kafka.tokenFiles }}
             - name: HAMSTRING_TOKEN_FILES
@@ -124,11 +126,11 @@ spec:
             {{- /* Server-side apply refuses two variables with the same name. */}}
             {{- if not (has "HAMSTRING_LOG_LEVEL" $extraNames) }}
             - name: HAMSTRING_LOG_LEVEL
-              value: {{ .Values.log.level }}
+              value: {{ .Values.log.level | quote }}
             {{- end }}
             {{- if not (has "HAMSTRING_LOG_FORMAT" $extraNames) }}
             - name: HAMSTRING_LOG_FORMAT
-              value: {{ .Values.log.format }}
+              value: {{ .Values.log.format | quote }}
             {{- end }}
             - name: HAMSTRING_POD_NAME
               valueFrom: {fieldRef: {fieldPath: metadata.name}}

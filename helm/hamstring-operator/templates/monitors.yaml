@@ -2,8 +2,8 @@
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:
-  name: {{ include "hamstring.fullname" . }}
-  namespace: {{ .Release.Namespace }}
+  name: {{ include "hamstring.fullname" . | quote }}
+  namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- merge (include "hamstring.labels" . | fromYaml) .Values.metrics.serviceMonitor.labels | toYaml | nindent 4 }}
 spec:
@@ -14,7 +14,7 @@ spec:
     # The namespace in a series is the pipeline's, not the operator's.
     - port: http
       path: /metrics
-      interval: {{ .Values.metrics.serviceMonitor.interval }}
+      interval: {{ .Values.metrics.serviceMonitor.interval | quote }}
       honorLabels: true
       {{- with .Values.metrics.serviceMonitor.metricRelabelings }}
       metricRelabelings:
@@ -26,8 +26,8 @@ spec:
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
-  name: {{ include "hamstring.fullname" . }}-workers
-  namespace: {{ .Release.Namespace }}
+  name: {{ printf "%s-workers" (include "hamstring.fullname" .) | quote }}
+  namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- merge (include "hamstring.labels" . | fromYaml) .Values.metrics.podMonitor.labels | toYaml | nindent 4 }}
 spec:
@@ -44,7 +44,7 @@ spec:
   podMetricsEndpoints:
     - port: http
       path: /metrics
-      interval: {{ .Values.metrics.podMonitor.interval }}
+      interval: {{ .Values.metrics.podMonitor.interval | quote }}
       honorLabels: true
       # With honorLabels, the rules below see the target's namespace only under another name.
       relabelings:

@@ -2,7 +2,7 @@
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
-  name: {{ include "hamstring.fullname" . }}
+  name: {{ include "hamstring.fullname" . | quote }}
   {{- include "hamstring.metadata" . | nindent 2 }}
 spec:
   podSelector:

@@ -3,10 +3,10 @@
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  name: {{ include "hamstring.fullname" . }}
+  name: {{ include "hamstring.fullname" . | quote }}
   {{- include "hamstring.metadata" . | nindent 2 }}
 spec:
-  maxUnavailable: {{ $budget.maxUnavailable }}
+  maxUnavailable: {{ toJson $budget.maxUnavailable }}
   # A sick one never stands in the way of a drain.
   unhealthyPodEvictionPolicy: AlwaysAllow
   selector:

@@ -78,8 +78,8 @@
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
-  name: {{ include "hamstring.fullname" . }}
-  namespace: {{ .Release.Namespace }}
+  name: {{ include "hamstring.fullname" . | quote }}
+  namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- merge (include "hamstring.labels" . | fromYaml) $values.labels | toYaml | nindent 4 }}
 spec:

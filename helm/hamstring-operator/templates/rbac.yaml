@@ -5,8 +5,8 @@
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
-  name: {{ $name }}
-  namespace: {{ $namespace }}
+  name: {{ $name | quote }}
+  namespace: {{ $namespace | quote }}
   labels:
     {{- include "hamstring.labels" $ | nindent 4 }}
   {{- with $.Values.commonAnnotations }}
@@ -19,8 +19,8 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  name: {{ $name }}
-  namespace: {{ $namespace }}
+  name: {{ $name | quote }}
+  namespace: {{ $namespace | quote }}
   labels:
     {{- include "hamstring.labels" $ | nindent 4 }}
   {{- with $.Values.commonAnnotations }}
@@ -30,18 +30,18 @@ metadata:
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
-  name: {{ $name }}
+  name: {{ $name | quote }}
 subjects:
   - kind: ServiceAccount
-    name: {{ include "hamstring.serviceAccount" $ }}
-    namespace: {{ $.Release.Namespace }}
+    name: {{ include "hamstring.serviceAccount" $ | quote }}
+    namespace: {{ $.Release.Namespace | quote }}
 ---
 {{- end }}
 {{- else }}
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
-  name: {{ include "hamstring.clusterName" . }}
+  name: {{ include "hamstring.clusterName" . | quote }}
   labels:
     {{- include "hamstring.labels" . | nindent 4 }}
   {{- with .Values.commonAnnotations }}
@@ -54,7 +54,7 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:
-  name: {{ include "hamstring.clusterName" . }}
+  name: {{ include "hamstring.clusterName" . | quote }}
   labels:
     {{- include "hamstring.labels" . | nindent 4 }}
   {{- with .Values.commonAnnotations }}
@@ -64,11 +64,11 @@ metadata:
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
-  name: {{ include "hamstring.clusterName" . }}
+  name: {{ include "hamstring.clusterName" . | quote }}
 subjects:
   - kind: ServiceAccount
-    name: {{ include "hamstring.serviceAccount" . }}
-    namespace: {{ .Release.Namespace }}
+    name: {{ include "hamstring.serviceAccount" . | quote }}
+    namespace: {{ .Release.Namespace | quote }}
 ---
 {{- end }}
 {{- range $namespace, $names := .Values.rbac.secrets }}
@@ -76,8 +76,8 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
-  name: {{ $name }}-secrets
-  namespace: {{ $namespace }}
+  name: {{ printf "%s-secrets" $name | quote }}
+  namespace: {{ $namespace | quote }}
   labels:
     {{- include "hamstring.labels" $ | nindent 4 }}
 rules:
@@ -90,18 +90,18 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  name: {{ $name }}-secrets
-  namespace: {{ $namespace }}
+  name: {{ printf "%s-secrets" $name | quote }}
+  namespace: {{ $namespace | quote }}
   labels:
     {{- include "hamstring.labels" $ | nindent 4 }}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
-  name: {{ $name }}-secrets
+  name: {{ printf "%s-secrets" $name | quote }}
 subjects:
   - kind: ServiceAccount
-    name: {{ include "hamstring.serviceAccount" $ }}
-    namespace: {{ $.Release.Namespace }}
+    name: {{ include "hamstring.serviceAccount" $ | quote }}
+    namespace: {{ $.Release.Namespace | quote }}
 ---
 {{- end }}
 {{- end }}
@@ -109,7 +109,7 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
-  name: {{ $name }}-roles
+  name: {{ printf "%s-roles" $name | quote }}
   {{- include "hamstring.metadata" . | nindent 2 }}
 rules:
   # A name cannot be asked for at create.
@@ -124,23 +124,23 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  name: {{ $name }}-roles
+  name: {{ printf "%s-roles" $name | quote }}
   {{- include "hamstring.metadata" . | nindent 2 }}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
-  name: {{ $name }}-roles
+  name: {{ printf "%s-roles" $name | quote }}
 subjects:
   - kind: ServiceAccount
-    name: {{ include "hamstring.serviceAccount" . }}
-    namespace: {{ .Release.Namespace }}
+    name: {{ include "hamstring.serviceAccount" . | quote }}
+    namespace: {{ .Release.Namespace | quote }}
 ---
 {{- end }}
 {{- if include "hamstring.isElected" . }}
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
-  name: {{ $name }}-lease
+  name: {{ printf "%s-lease" $name | quote }}
   {{- include "hamstring.metadata" . | nindent 2 }}
 rules:
   # A name cannot be asked for at create.
@@ -155,15 +155,15 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  name: {{ $name }}-lease
+  name: {{ printf "%s-lease" $name | quote }}
   {{- include "hamstring.metadata" . | nindent 2 }}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
-  name: {{ $name }}-lease
+  name: {{ printf "%s-lease" $name | quote }}
 subjects:
   - kind: ServiceAccount
-    name: {{ include "hamstring.serviceAccount" . }}
-    namespace: {{ .Release.Namespace }}
+    name: {{ include "hamstring.serviceAccount" . | quote }}
+    namespace: {{ .Release.Namespace | quote }}
 {{- end }}
 {{- end }}

@@ -1,8 +1,8 @@
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ include "hamstring.fullname" . }}
-  namespace: {{ .Release.Namespace }}
+  name: {{ include "hamstring.fullname" . | quote }}
+  namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- include "hamstring.labels" . | nindent 4 }}
   {{- with merge (dict) .Values.metrics.service.annotations .Values.commonAnnotations }}

@@ -2,8 +2,8 @@
 apiVersion: v1
 kind: ServiceAccount
 metadata:
-  name: {{ include "hamstring.serviceAccount" . }}
-  namespace: {{ .Release.Namespace }}
+  name: {{ include "hamstring.serviceAccount" . | quote }}
+  namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- include "hamstring.labels" . | nindent 4 }}
   {{- with merge (dict) .Values.serviceAccount.annotations .Values.commonAnnotations }}

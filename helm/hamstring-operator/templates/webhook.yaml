@@ -5,7 +5,7 @@
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
 metadata:
-  name: {{ $clusterName }}
+  name: {{ $clusterName | quote }}
   labels:
     {{- include "hamstring.labels" . | nindent 4 }}
   {{- with .Values.commonAnnotations }}
@@ -16,7 +16,7 @@ webhooks:
   - name: pipelines.hamstring.io
     admissionReviewVersions: [v1]
     sideEffects: None
-    failurePolicy: {{ .Values.webhook.failurePolicy }}
+    failurePolicy: {{ .Values.webhook.failurePolicy | quote }}
     timeoutSeconds: {{ int .Values.webhook.timeoutSeconds }}
     rules:
       - apiGroups: [hamstring.io]
@@ -30,12 +30,12 @@ webhooks:
         - {key: kubernetes.io/metadata.name, operator: In, values: {{ uniq . | toJson }}}
     {{- end }}
     clientConfig:
-      service: {name: {{ $name }}, namespace: {{ .Release.Namespace }}, path: /validate, port: 443}
+      service: {name: {{ $name | quote }}, namespace: {{ .Release.Namespace | quote }}, path: /validate, port: 443}
 ---
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ $name }}
+  name: {{ $name | quote }}
   {{- include "hamstring.metadata" . | nindent 2 }}
 spec:
   selector:
@@ -47,7 +47,7 @@ spec:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
-  name: {{ $name }}
+  name: {{ $name | quote }}
   {{- include "hamstring.metadata" . | nindent 2 }}
 rules:
   # A name cannot be asked for at create.
@@ -56,48 +56,48 @@ rules:
     verbs: [create]
   - apiGroups: [""]
     resources: [secrets]
-    resourceNames: [{{ $name }}]
+    resourceNames: [{{ $name | quote }}]
     verbs: [get, update]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  name: {{ $name }}
+  name: {{ $name | quote }}
   {{- include "hamstring.metadata" . | nindent 2 }}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
-  name: {{ $name }}
+  name: {{ $name | quote }}
 subjects:
   - kind: ServiceAccount
-    name: {{ include "hamstring.serviceAccount" . }}
-    namespace: {{ .Release.Namespace }}
+    name: {{ include "hamstring.serviceAccount" . | quote }}
+    namespace: {{ .Release.Namespace | quote }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
-  name: {{ $clusterName }}
+  name: {{ $clusterName | quote }}
   labels:
     {{- include "hamstring.labels" . | nindent 4 }}
 rules:
   - apiGroups: [admissionregistration.k8s.io]
     resources: [validatingwebhookconfigurations]
-    resourceNames: [{{ $clusterName }}]
+    resourceNames: [{{ $clusterName | quote }}]
     verbs: [get, update]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:
-  name: {{ $clusterName }}
+  name: {{ $clusterName | quote }}
   labels:
     {{- include "hamstring.labels" . | nindent 4 }}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
-  name: {{ $clusterName }}
+  name: {{ $clusterName | quote }}
 subjects:
   - kind: ServiceAccount
-    name: {{ include "hamstring.serviceAccount" . }}
-    namespace: {{ .Release.Namespace }}
+    name: {{ include "hamstring.serviceAccount" . | quote }}
+    namespace: {{ .Release.Namespace | quote }}
 {{- end }}
 {{- end }}

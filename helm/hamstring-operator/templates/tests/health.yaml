@@ -20,8 +20,8 @@ volumes:
     emptyDir: {sizeLimit: 64Mi}
 {{- end }}
 {{- define "hamstring.testContainer" -}}
-image: {{ include "hamstring.image" (list . .Values.image) }}
-imagePullPolicy: {{ .Values.image.pullPolicy }}
+image: {{ include "hamstring.image" (list . .Values.image) | quote }}
+imagePullPolicy: {{ .Values.image.pullPolicy | quote }}
 resources:
   {{- toYaml .Values.resources | nindent 2 }}
 securityContext:
@@ -32,8 +32,8 @@ volumeMounts:
 apiVersion: v1
 kind: Pod
 metadata:
-  name: {{ include "hamstring.fullname" . }}-test-health
-  namespace: {{ .Release.Namespace }}
+  name: {{ printf "%s-test-health" (include "hamstring.fullname" .) | quote }}
+  namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- omit (include "hamstring.labels" . | fromYaml) "app.kubernetes.io/name" | toYaml | nindent 4 }}
   annotations:
@@ -44,5 +44,5 @@ spec:
   {{- include "hamstring.testPod" . | nindent 2 }}
   containers:
     - name: check
-      args: [check, "http://{{ include "hamstring.fullname" . }}.{{ .Release.Namespace }}.svc:{{ int .Values.httpPort }}/readyz"]
+      args: [check, {{ printf "http://%s.%s.svc:%d/readyz" (include "hamstring.fullname" .) .Release.Namespace (int .Values.httpPort) | quote }}]
       {{- include "hamstring.testContainer" . | nindent 6 }}

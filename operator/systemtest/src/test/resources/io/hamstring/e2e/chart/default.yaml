@@ -5,9 +5,9 @@ metadata:
   name: "hamstring-operator"
   namespace: "ops"
   labels:
-    app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
+    app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/version: "VERSION"
     helm.sh/chart: "hamstring-operator-VERSION"
 automountServiceAccountToken: false
@@ -17,14 +17,14 @@ kind: "ClusterRole"
 metadata:
   name: "ops-hamstring-operator-view"
   labels:
-    app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
+    app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/version: "VERSION"
     helm.sh/chart: "hamstring-operator-VERSION"
-    rbac.authorization.k8s.io/aggregate-to-view: "true"
-    rbac.authorization.k8s.io/aggregate-to-edit: "true"
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
+    rbac.authorization.k8s.io/aggregate-to-edit: "true"
+    rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
 - apiGroups:
   - "hamstring.io"
@@ -40,13 +40,13 @@ kind: "ClusterRole"
 metadata:
   name: "ops-hamstring-operator-edit"
   labels:
-    app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
+    app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/version: "VERSION"
     helm.sh/chart: "hamstring-operator-VERSION"
-    rbac.authorization.k8s.io/aggregate-to-edit: "true"
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
+    rbac.authorization.k8s.io/aggregate-to-edit: "true"
 rules:
 - apiGroups:
   - "hamstring.io"
@@ -64,9 +64,9 @@ kind: "ClusterRole"
 metadata:
   name: "ops-hamstring-operator"
   labels:
-    app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
+    app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/version: "VERSION"
     helm.sh/chart: "hamstring-operator-VERSION"
 rules:
@@ -152,9 +152,9 @@ kind: "ClusterRoleBinding"
 metadata:
   name: "ops-hamstring-operator"
   labels:
-    app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
+    app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/version: "VERSION"
     helm.sh/chart: "hamstring-operator-VERSION"
 roleRef:
@@ -172,9 +172,9 @@ metadata:
   name: "hamstring-operator"
   namespace: "ops"
   labels:
-    app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
+    app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/version: "VERSION"
     helm.sh/chart: "hamstring-operator-VERSION"
 spec:
@@ -244,9 +244,9 @@ metadata:
   name: "hamstring-operator"
   namespace: "ops"
   labels:
-    app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
+    app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/version: "VERSION"
     helm.sh/chart: "hamstring-operator-VERSION"
 spec:

@@ -5,9 +5,9 @@ metadata:
   name: "hamstring-operator"
   namespace: "ops"
   labels:
-    app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
+    app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/version: "VERSION"
     helm.sh/chart: "hamstring-operator-VERSION"
 automountServiceAccountToken: false
@@ -18,9 +18,9 @@ metadata:
   name: "hamstring-operator"
   namespace: "a"
   labels:
-    app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
+    app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/version: "VERSION"
     helm.sh/chart: "hamstring-operator-VERSION"
 rules:
@@ -107,9 +107,9 @@ metadata:
   name: "hamstring-operator"
   namespace: "b"
   labels:
-    app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
+    app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/version: "VERSION"
     helm.sh/chart: "hamstring-operator-VERSION"
 rules:
@@ -196,9 +196,9 @@ metadata:
   name: "hamstring-operator"
   namespace: "a"
   labels:
-    app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
+    app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/version: "VERSION"
     helm.sh/chart: "hamstring-operator-VERSION"
 roleRef:
@@ -216,9 +216,9 @@ metadata:
   name: "hamstring-operator"
   namespace: "b"
   labels:
-    app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
+    app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/version: "VERSION"
     helm.sh/chart: "hamstring-operator-VERSION"
 roleRef:
@@ -236,9 +236,9 @@ metadata:
   name: "hamstring-operator"
   namespace: "ops"
   labels:
-    app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
+    app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/version: "VERSION"
     helm.sh/chart: "hamstring-operator-VERSION"
 spec:
@@ -308,9 +308,9 @@ metadata:
   name: "hamstring-operator"
   namespace: "ops"
   labels:
-    app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/instance: "hamstring"
     app.kubernetes.io/managed-by: "Helm"
+    app.kubernetes.io/name: "hamstring-operator"
     app.kubernetes.io/version: "VERSION"
     helm.sh/chart: "hamstring-operator-VERSION"
 spec:
