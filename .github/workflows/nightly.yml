@@ -45,3 +45,4 @@ jobs:
           path: |
             target/ci
             target/cluster-test
+            operator/systemtest/target/cluster

@@ -4,14 +4,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /** Counts by record ID what has become of the records of one pipeline. Not thread-safe. */
-final class RecordTally {
+public final class RecordTally {
 
   /** When each record was sent, in seconds; the index is its ID. */
   private final List<Double> sentAt = new ArrayList<>();
@@ -21,41 +20,34 @@ final class RecordTally {
   private double slowest;
 
   /** Returns the ID of a record that is sent now. */
-  int send(double now) {
+  public int send(double now) {
     sentAt.add(now);
     return sentAt.size() - 1;
   }
 
-  void addOutput(int id) {
+  public void addOutput(int id) {
     if (outputs.merge(id, 1, Integer::sum) == 1 && id < sentAt.size()) {
       slowest = Math.max(slowest, sentAt.get(sentAt.size() - 1) - sentAt.get(id));
     }
   }
 
-  void addDeadLetter(int id) {
+  public void addDeadLetter(int id) {
     deadLetters.add(id);
   }
 
-  /**
-   * The counts as {@code name=value}. A record waits until it has an output or a dead letter, so a
-   * short {@code wait} shows that no earlier record is missing. {@code slowestMs} is the longest
-   * time from a record to its output since the previous call, in steps of the interval between two
-   * records.
-   */
-  String describe(double now) {
+  /** Returns the counts, and starts a new period for the slowest record. */
+  public RecordCounts counts(double now) {
     var waiting = ids(id -> !outputs.containsKey(id) && !deadLetters.contains(id));
     var repeated = ids(id -> outputs.getOrDefault(id, 0) > 1);
-    long slowestMs = Math.round(slowest * 1000);
+    int slowestMillis = (int) Math.round(slowest * 1000);
     slowest = 0;
-    return String.format(
-        Locale.ROOT,
-        "sent=%d slowestMs=%d waiting=%d wait=%.0f firstWaiting=%d secondWait=%.0f dead=%d onlyDead=%d repeated=%d firstRepeated=%d lastRepeated=%d thrice=%d",
+    return new RecordCounts(
         sentAt.size(),
-        slowestMs,
+        slowestMillis,
         waiting.size(),
-        waiting.isEmpty() ? 0 : now - sentAt.get(waiting.get(0)),
+        waiting.isEmpty() ? 0 : (int) Math.round(now - sentAt.get(waiting.get(0))),
         waiting.isEmpty() ? -1 : waiting.get(0),
-        waiting.size() < 2 ? 0 : now - sentAt.get(waiting.get(1)),
+        waiting.size() < 2 ? 0 : (int) Math.round(now - sentAt.get(waiting.get(1))),
         deadLetters.size(),
         ids(id -> deadLetters.contains(id) && !outputs.containsKey(id)).size(),
         repeated.size(),

@@ -7,11 +7,11 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 
 /** Packs a stage of one class, for a container. */
-final class StageJar {
+public final class StageJar {
 
   private StageJar() {}
 
-  static Path write(Class<?> stage, Path jar) throws IOException {
+  public static Path write(Class<?> stage, Path jar) throws IOException {
     var entry = stage.getName().replace('.', '/') + ".class";
     try (var out = new JarOutputStream(Files.newOutputStream(jar));
         var bytes = stage.getResourceAsStream("/" + entry)) {

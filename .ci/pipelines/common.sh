@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2034,SC2154
-# What the tests with traffic on a cluster share. The caller sets $work, the folder for logs.
+# What the scripts that run pipelines on a cluster share. The caller sets $work, the folder for logs.
 
 chart=helm/hamstring-operator
 version=$(sed -n 's/^appVersion: *//p' $chart/Chart.yaml | tr -d '"')
@@ -34,8 +34,8 @@ collect_evidence() {
 
 # BROKER_SETTINGS names another file with the settings of the broker.
 start_kafka() {
-  kubectl create secret generic password --from-literal=right=right --from-literal=wrong=wrong
-  kubectl create configmap kafka --from-file=server.properties="${BROKER_SETTINGS:-.ci/changes/server.properties}"
+  kubectl create secret generic password --from-literal=right=right
+  kubectl create configmap kafka --from-file=server.properties="${BROKER_SETTINGS:-.ci/pipelines/server.properties}"
   kubectl apply -f - <<YAML
 ---
 {apiVersion: v1, kind: Pod, metadata: {name: kafka, labels: {app: kafka}}, spec: {
@@ -56,11 +56,8 @@ program() {
   printf ']'
 }
 
-# sidecar PATTERN: the field of a stage whose sidecar rejects the records with this pattern.
-sidecar() { echo "processor: {container: {$(program sidecar "$1"), restartPolicy: Always}}"; }
-
-# apply_pipeline NAME PARTITIONS FIELDS [PASSWORD]: one stage that copies records, with these further fields.
-# STAGE gives the stage another name, TYPE another type, and SPEC adds a field to the spec.
+# apply_pipeline NAME PARTITIONS FIELDS: one stage that copies records, with these further fields.
+# SPEC adds a field to the spec.
 apply_pipeline() {
   kubectl apply -f - >/dev/null <<YAML
 apiVersion: hamstring.io/v1alpha1
@@ -69,32 +66,35 @@ metadata: {name: $1}
 spec:
   kafka:
     bootstrapServers: kafka-bootstrap:9095
-    authentication: {type: plain, username: test, passwordSecret: {name: password, key: ${4:-right}}}
+    authentication: {type: plain, username: test, passwordSecret: {name: password, key: right}}
     topics: {partitions: $2, replicationFactor: 1}
   ${SPEC:-}
   # The node has few cores.
   template: {resources: {requests: {cpu: 50m}}}
   stages:
-    - {name: ${STAGE:-work}, type: ${TYPE:-logserver}, inputs: {topics: [$1-in]}, outputs: {topics: [$1-out]}, $3}
+    - {name: work, type: logserver, inputs: {topics: [$1-in]}, outputs: {topics: [$1-out]}, $3}
 YAML
 }
 
-# start_traffic PIPELINE...: files in $work/control change the traffic, as ChangesTestMain describes.
+# start_traffic PIPELINE...: files in $work/control change the traffic, as NumberedTraffic describes.
 start_traffic() {
+  local name
   mkdir -p "$work/control"
   kubectl delete pod traffic --ignore-not-found --now >/dev/null
+  rm -f "$work"/control/*.fed
+  for name in "$@"; do touch "$work/control/$name.fed"; done
   kubectl apply -f - >/dev/null <<YAML
 ---
 {apiVersion: v1, kind: Pod, metadata: {name: traffic}, spec: {restartPolicy: Never,
   volumes: [{name: control, hostPath: {path: "$work/control"}}], containers: [
-  {name: traffic, volumeMounts: [{name: control, mountPath: /control}], $(program traffic kafka-bootstrap:9092 "$@")}]}}
+  {name: traffic, volumeMounts: [{name: control, mountPath: /control}], $(program traffic kafka-bootstrap:9092)}]}}
 YAML
   kubectl wait --for=condition=Ready pod/traffic --timeout=2m >/dev/null
   kubectl logs --follow traffic >>"$work/traffic.log" &
   wait_until 90 count_is "$1" sent -gt 0
 }
 
-# count PIPELINE FIGURE: the latest value of a figure of RecordTally.
+# count PIPELINE FIGURE: the latest value of a figure of RecordCounts.
 count() { grep "^$1 sent=.* thrice=[0-9]" "$work/traffic.log" | tail -n 1 | grep -o " $2=[-0-9]*" | cut -d= -f2; }
 count_is() { test "$(count "$1" "$2")" "$3" "$4"; }
 
@@ -103,18 +103,10 @@ expect() { count_is "$@" || fail "$1: $2 is $(count "$1" "$2"), but not $3 $4"; 
 
 # condition PIPELINE TYPE FIELD
 condition() { kubectl get "hpl/$1" -o "jsonpath={.status.conditions[?(@.type=='$2')].$3}"; }
-has_reason() { [ "$(condition "$1" "$2" reason)" = "$3" ]; }
 
 # is_settled PIPELINE: whether all workers have its latest spec.
 is_settled() {
   [[ $(kubectl get "hpl/$1" -o "jsonpath={.metadata.generation} {.status.observedGeneration} \
 {.status.conditions[?(@.type=='Progressing')].reason}") =~ ^([0-9]+)\ ([0-9]+)\ Settled$ ]] &&
     [ "${BASH_REMATCH[1]}" = "${BASH_REMATCH[2]}" ]
-}
-
-# kill_process NAMESPACE POD: ends the process of the pod's first container with SIGKILL.
-kill_process() {
-  local container
-  container=$(kubectl -n "$1" get pod "$2" -o 'jsonpath={.status.containerStatuses[0].containerID}')
-  kill -KILL "$(ctr -a /run/containerd.sock -n k8s.io tasks list | awk -v id="${container##*/}" '$1 == id { print $2 }')"
 }

@@ -1,0 +1,155 @@
+package io.hamstring.e2e.cluster;
+
+import static io.hamstring.e2e.cluster.Waits.throughout;
+import static io.hamstring.e2e.cluster.Waits.within;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
+
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A version that rejects each record meets something else, and no record is given up. */
+@Tag("nightly")
+@Tag("trials")
+@Execution(CONCURRENT)
+class TrialsTest {
+
+  @RegisterExtension static final TestCluster CLUSTER = new TestCluster();
+
+  /** It includes the time in which the operator notices a failure and the proven version starts. */
+  private static final int LONGEST_WAIT = 90;
+
+  private static Manifest manifest(String name, String fields) {
+    return Manifest.withLogin(name, 6).withDeadLetters().withStage(fields);
+  }
+
+  /** New records have a result soon, and so have all earlier ones. */
+  static void assertKeepsWorking(TestPipeline pipeline) {
+    pipeline.traffic().awaitResultsOfNext(20, LONGEST_WAIT);
+    pipeline.traffic().assertUndisturbed(0, LONGEST_WAIT);
+  }
+
+  /** A new worker does not get that one of six partitions by itself. */
+  @Test
+  @ResourceLock("first turn")
+  void aVersionFailsAlthoughAllRecordsAreInOnePartition() {
+    var pipeline = CLUSTER.create(manifest("skewed", "replicas: 3"));
+    pipeline.traffic().skew();
+    pipeline.traffic().start();
+
+    pipeline.apply(pipeline.first().broken());
+    pipeline.awaitFailedRollout();
+    assertKeepsWorking(pipeline);
+
+    pipeline.apply(pipeline.first().withStage("batch: {size: 40}"));
+    pipeline.awaitSettled(300);
+    assertKeepsWorking(pipeline);
+    assertThat(pipeline.condition("Healthy").reason).isNotEqualTo("RepeatedMembershipLoss");
+  }
+
+  /** The pause is longer than a failed worker waits before its next attempt. */
+  @Test
+  @ResourceLock("second turn")
+  void aPauseOfTheTrafficDoesNotEndAFailure() {
+    var pipeline = CLUSTER.start(manifest("pause", "replicas: 1"));
+    var old = pipeline.podNames();
+    pipeline.apply(pipeline.first().broken());
+    pipeline.awaitFailedRollout();
+
+    pipeline.traffic().pause();
+    throughout(
+        90,
+        () -> {
+          pipeline.assertStillRuns(old);
+          pipeline.assertReason("Stalled", "RolloutFailed");
+        });
+
+    pipeline.traffic().resume();
+    assertKeepsWorking(pipeline);
+  }
+
+  @Test
+  @ResourceLock("third turn")
+  void theProvenVersionReturnsIfTheFirstRecordsComeAfterTheRollout() {
+    var pipeline = CLUSTER.start(manifest("late", "replicas: 1"));
+    pipeline.traffic().drain();
+    pipeline.apply(pipeline.first().broken());
+    pipeline.awaitSettled(180);
+
+    pipeline.traffic().resume();
+
+    pipeline.awaitFailedRollout();
+    pipeline.awaitMessage("Stalled", "has brought the last proven version back", 30);
+    assertKeepsWorking(pipeline);
+  }
+
+  @Test
+  @ResourceLock("second turn")
+  void aRewindInTheSameEditWaitsAlsoAfterASuspension() {
+    var pipeline = CLUSTER.start(manifest("with-replay", "replicas: 1"));
+    var old = pipeline.podNames();
+
+    pipeline.apply(
+        pipeline
+            .first()
+            .broken()
+            .with("replays: [{stage: work, id: again, action: fromBeginning}]"));
+    pipeline.awaitFailedRollout();
+    pipeline.assertStillRuns(old);
+    assertKeepsWorking(pipeline);
+
+    pipeline.edit("suspend: true");
+    within(60, () -> assertThat(pipeline.pods()).isEmpty());
+    pipeline.edit("suspend: false");
+    assertKeepsWorking(pipeline);
+    assertThat(pipeline.replay(0).phase).isEqualTo("Pending");
+  }
+
+  @Test
+  @ResourceLock("third turn")
+  void aRenamedStageRunsUntilItsSuccessorWorks() {
+    var pipeline = CLUSTER.start(manifest("rename", "replicas: 1, group: renamed"));
+    var old = pipeline.podNames();
+    var renamed = pipeline.first().withStage("name: other");
+
+    pipeline.apply(renamed.broken());
+    pipeline.awaitFailedRollout();
+    pipeline.assertStillRuns(old);
+    assertKeepsWorking(pipeline);
+
+    pipeline.apply(renamed);
+    within(
+        180,
+        () -> assertThat(CLUSTER.kubernetes().find(pipeline.pathOfDeployment("work"))).isEmpty());
+    assertKeepsWorking(pipeline);
+  }
+
+  @Test
+  @ResourceLock("first turn")
+  void aStageWithoutReplicasThatWasCreatedSuspendedStarts() {
+    var running = manifest("suspended", "concurrency: 1");
+    var pipeline = CLUSTER.start(running.with("suspend: true"));
+
+    pipeline.apply(running);
+
+    assertKeepsWorking(pipeline);
+  }
+
+  static List<ControllerCase> controllerCases() throws IOException {
+    return ControllerCase.readAll();
+  }
+
+  /** These pods are idle, so they can run beside the other cases. */
+  @ParameterizedTest
+  @MethodSource("controllerCases")
+  void kubernetesDoesWhatOurModelOfItsDeploymentControllerDoes(ControllerCase model) {
+    model.assertHoldsOn(CLUSTER.kubernetes());
+  }
+}
