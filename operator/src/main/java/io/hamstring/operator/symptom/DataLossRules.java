@@ -59,7 +59,7 @@ final class DataLossRules {
               1,
               "stage %s: the Kafka cluster at its address has the ID %s instead of %s,"
                   + " and lacks the group's offsets%s. Its state and its unread records may be"
-                  + " gone too; suspend the pipeline until you have checked that the address"
+                  + " gone too; set spec.suspend until you have checked that the address"
                   + " leads to the right cluster",
               loss.clusterId(),
               loss.formerClusterId(),
@@ -69,8 +69,8 @@ final class DataLossRules {
               ProblemReason.LOG_TRUNCATED,
               loss.falls().size(),
               "stage %s: the log ends before the offset that the stage had reached (%s),"
-                  + " so Kafka was restored or has lost records; start the workers before the"
-                  + " producers, so that they skip no new record",
+                  + " so Kafka was restored or has lost records; stop the producers until the"
+                  + " workers run, or the workers may skip new records",
               falls(loss));
       case OFFSETS_WENT_BACK ->
           evidence.alert(
@@ -78,7 +78,7 @@ final class DataLossRules {
               loss.falls().size(),
               "stage %s: the committed offsets went back while it had no workers (%s), so"
                   + " Kafka was restored or has lost commits, and results can repeat; keep the"
-                  + " stage stopped, and check whether its output still has them",
+                  + " stage stopped, and check whether its output still has the latest results",
               falls(loss));
     };
   }

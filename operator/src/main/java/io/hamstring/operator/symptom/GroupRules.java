@@ -169,12 +169,13 @@ final class GroupRules {
               all,
               "stage %s: its consumer group lists %s for %s%s, but the operator has never"
                   + " seen this pod; look for it in another Kubernetes cluster. Only if it runs"
-                  + " nowhere, remove it: kubectl annotate -n %s hpl <pipeline> --overwrite"
+                  + " nowhere, remove it: kubectl annotate -n %s hpl %s --overwrite"
                   + " hamstring.io/remove-members=%s",
               name,
               age,
               client,
               evidence.stage().namespace(),
+              evidence.pipelineName(),
               name);
       case LISTED_TWICE ->
           evidence.alert(

@@ -45,8 +45,8 @@ final class OffsetRules {
                 ProblemReason.OFFSETS_MISSING,
                 vanished.size(),
                 "stage %s: the committed offsets of %s expired or were deleted, so new"
-                    + " workers repeat or skip records; start no worker until you have set the"
-                    + " offsets with the runbook's steps",
+                    + " workers repeat or skip records; keep the stage stopped with"
+                    + " spec.suspend until you have set the offsets with the runbook's steps",
                 StageEvidence.listed(vanished)));
   }
 

@@ -395,8 +395,8 @@ final class ProgressRules {
             : StageEvidence.listed(
                 oldest.transactions().stream().map(ProgressRules::describe).toList()),
         isHanging
-            ? "check whether the operator lacks Describe on the transactional id of this producer."
-                + " If not, the transaction's marker is missing. Then follow the runbook's steps,"
+            ? "make sure that the operator has Describe on this transactional id."
+                + " If it has, the transaction's marker is missing. Then follow the runbook's steps,"
                 + " because an abort by hand can lose or repeat records"
             : "stop or restart its producer, because the operator fences only dead workers of this stage");
   }

@@ -15,7 +15,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** Symptoms of records that a stage rejects or cannot process. */
 final class RecordRules {
@@ -75,7 +74,8 @@ final class RecordRules {
         "stage %s could not process %s within %s%s. %s",
         (mayBeMore ? "at least " : "") + poison + (poison == 1 ? " record" : " records"),
         StageEvidence.text(window),
-        anyReported(evidence, WorkerReport::lastPoisonRecord)
+        evidence
+            .anyReported(WorkerReport::lastPoisonRecord)
             .map(
                 record ->
                     ", such as offset %s of %s-%s: %s"
@@ -138,16 +138,11 @@ final class RecordRules {
     return "hamstring replay -n %s %s %s --action skip --topic %s --partition %s --offset %s"
         .formatted(
             evidence.stage().namespace(),
-            anyReported(evidence, WorkerReport::pipeline).orElse("PIPELINE"),
+            evidence.pipelineName(),
             evidence.stage().name(),
             blocked.topic(),
             blocked.partition(),
             blocked.waiting().offset());
-  }
-
-  private static <T> Optional<T> anyReported(
-      StageEvidence evidence, Function<WorkerReport, T> value) {
-    return evidence.freshReports().stream().map(value).filter(Objects::nonNull).findFirst();
   }
 
   static ObservedCondition recordsRejected(StageEvidence evidence) {
@@ -169,7 +164,8 @@ final class RecordRules {
             + " config.requiredLogInformation",
         percent,
         StageEvidence.text(window),
-        anyReported(evidence, WorkerReport::lastBrokenRule)
+        evidence
+            .anyReported(WorkerReport::lastBrokenRule)
             .map(rule -> ". The latest one broke the rule '" + rule + "'")
             .orElse(""));
   }

@@ -47,7 +47,7 @@ final class RetentionRules {
             1,
             "stage %s has had no workers since %s, and Kafka deletes unused offsets"
                 + " after %s%s. The stage would then repeat or skip records; run a worker for"
-                + " a minute, in which it processes records",
+                + " a minute to renew them. It will process records meanwhile",
             since.truncatedTo(ChronoUnit.SECONDS),
             StageEvidence.text(retention),
             stated == null ? " by default" : ""));

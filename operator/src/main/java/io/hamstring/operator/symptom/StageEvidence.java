@@ -26,9 +26,11 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -59,6 +61,18 @@ record StageEvidence(
 
   StageObservation latest() {
     return window.latest();
+  }
+
+  /**
+   * The pipeline's name for a command. Only workers report it; without one, it is a placeholder.
+   */
+  String pipelineName() {
+    return anyReported(WorkerReport::pipeline).orElse("PIPELINE");
+  }
+
+  /** The first value that a fresh report has. */
+  <T> Optional<T> anyReported(Function<WorkerReport, T> value) {
+    return freshReports.stream().map(value).filter(Objects::nonNull).findFirst();
   }
 
   /**

@@ -101,7 +101,7 @@ class FencingSymptomsTest {
 
     assertThat(verdict(hanging, SymptomType.BLOCKED_BY_TRANSACTION, 900).message())
         .containsSubsequence(
-            "lacks Describe on the transactional id",
+            "has Describe on this transactional id",
             "marker is missing",
             "an abort by hand can lose or repeat records");
   }
