@@ -8,7 +8,14 @@ import java.util.List;
 /** Finds what the API server stores in a free-form field, and operator or workers cannot read. */
 final class SpecLimits {
 
-  static final int MAX_LEVELS = 100;
+  /** Jackson reads and writes 1,000 levels, and the objects around a spec need some of them. */
+  static final int MAX_LEVELS = 900;
+
+  /**
+   * The workers' file indents each value by its level. Many deep values would fill the operator's
+   * memory with spaces, long before the API server refuses a ConfigMap of more than 1 MiB.
+   */
+  private static final long MAX_SUM_OF_LEVELS = 4_000_000;
 
   private static final int MAX_KEY_BYTES = StreamReadConstraints.DEFAULT_MAX_NAME_LEN;
 
@@ -18,6 +25,7 @@ final class SpecLimits {
   private static final int NAMED_KEY_LENGTH = 100;
 
   private final ProblemCollector problems = new ProblemCollector();
+  private long sumOfLevels;
 
   private SpecLimits() {}
 
@@ -28,6 +36,13 @@ final class SpecLimits {
   }
 
   private void check(JsonNode node, String path, int level) {
+    sumOfLevels += level;
+    if (sumOfLevels > MAX_SUM_OF_LEVELS) {
+      if (sumOfLevels - level <= MAX_SUM_OF_LEVELS) {
+        problems.add(path, "has too many deeply nested values", "give the value as text");
+      }
+      return;
+    }
     if (node.isContainerNode() && level > MAX_LEVELS) {
       problems.add(
           path,

@@ -16,9 +16,9 @@ public final class StoredJson {
 
   /**
    * The API server stores 10,000 levels, which overflow the stack when they are copied, compared or
-   * written. This is well above the limit of a spec, so a spec that was cut is still invalid.
+   * written. This is above the limit of a spec, so a spec that was cut is still invalid.
    */
-  private static final int KEPT_LEVELS = 2 * SpecLimits.MAX_LEVELS;
+  private static final int KEPT_LEVELS = SpecLimits.MAX_LEVELS + 50;
 
   private static final ObjectMapper MAPPER = newMapper();
 

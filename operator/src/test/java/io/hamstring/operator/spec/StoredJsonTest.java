@@ -34,11 +34,20 @@ class StoredJsonTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {97, 195, 196, 999, 10_000})
+  @ValueSource(ints = {897, 945, 946, 999, 10_000})
   void deepConfigIsAProblemOfItsField(int levels) throws IOException {
     assertThat(resolve("{\"rules\": " + lists(levels) + "}").problems())
         .containsExactly(
-            "spec.stages[0].config.rules: is nested more than 100 levels deep; use fewer levels, or give the value as text");
+            "spec.stages[0].config.rules: is nested more than 900 levels deep; use fewer levels, or give the value as text");
+  }
+
+  @Test
+  void wideAndDeepConfigIsAProblemOfItsField() throws IOException {
+    var rules = lists(90).replace("1", "1,".repeat(50_000) + "1");
+
+    assertThat(resolve("{\"rules\": " + rules + "}").problems())
+        .containsExactly(
+            "spec.stages[0].config.rules: has too many deeply nested values; give the value as text");
   }
 
   @Test
@@ -50,18 +59,18 @@ class StoredJsonTest {
 
   @Test
   void configAtTheLimitsIsValid() throws IOException {
-    var config = "{\"" + "k".repeat(50_000) + "\": " + lists(96) + "}";
+    var config = "{\"" + "k".repeat(50_000) + "\": " + lists(896) + "}";
 
     assertThat(resolve(config).problems()).isEmpty();
   }
 
   @Test
   void onlyDeepLevelsAreLeftOut() throws IOException {
-    var text = "\"\\\\\\\"" + "[{".repeat(300) + "\\\\\"";
+    var text = "\"\\\\\\\"" + "[{".repeat(1_000) + "\\\\\"";
     var shallow = "{\"text\": " + text + ", \"after\": [1]}";
     var deep =
         "{\"a\": %s, \"text\": %s, \"b\": %s, \"after\": [1]}"
-            .formatted(lists(300).replace("1", "\"]\""), text, lists(2_000));
+            .formatted(lists(1_000).replace("1", "\"]\""), text, lists(2_000));
 
     var read = (ObjectNode) StoredJson.read(bytes(deep));
 

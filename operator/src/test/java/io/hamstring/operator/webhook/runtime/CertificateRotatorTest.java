@@ -263,7 +263,7 @@ class CertificateRotatorTest {
           caBundle(),
           T0,
           "{\"stages\": [{\"config\": " + config + "}]}",
-          "spec.stages[0].config.a: is nested more than 100 levels deep");
+          "spec.stages[0].config.a: is nested more than 900 levels deep");
     }
   }
 

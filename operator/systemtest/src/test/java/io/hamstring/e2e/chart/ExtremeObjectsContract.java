@@ -46,11 +46,11 @@ abstract class ExtremeObjectsContract extends ApiServerContract {
         awaitProblem(client, "spec.stages[0].config: has a key of more than 50000 bytes");
 
         storeConfig(nested(1_200));
-        awaitProblem(client, "spec.stages[0].config.a: is nested more than 100 levels deep");
+        awaitProblem(client, "spec.stages[0].config.a: is nested more than 900 levels deep");
       }
       storeConfigMapWithDeepManagedFields();
       patch(pipelinePath() + "/status", "{\"status\": {\"stages\": [%s]}}".formatted(hugeStage()));
-      assertThat(status(folder)).contains("alerter", "100 levels");
+      assertThat(status(folder)).contains("alerter", "900 levels");
 
       // A new operator gets these objects from lists, and supervises the earlier spec.
       try (var operator = start(client)) {
@@ -58,8 +58,14 @@ abstract class ExtremeObjectsContract extends ApiServerContract {
         eventually(() -> assertThat(read(client).getStatus().stages.get(0).replicas).isEqualTo(2));
         assertThat(specValid(client).status).isEqualTo("False");
 
-        storeConfig("{}");
-        eventually(() -> assertThat(specValid(client).status).isEqualTo("True"));
+        storeStage(
+            "\"type\": \"custom\", \"processor\": {\"className\": \"org.example.Own\"}",
+            nested(890));
+        eventually(
+            () ->
+                assertThat(specValid(client).status)
+                    .as(specValid(client).message)
+                    .isEqualTo("True"));
       }
     }
   }
@@ -117,13 +123,17 @@ abstract class ExtremeObjectsContract extends ApiServerContract {
   }
 
   private void storeConfig(String config) {
+    storeStage("\"type\": \"alerter\"", config);
+  }
+
+  private void storeStage(String kind, String config) {
     patch(
         pipelinePath(),
         """
-        {"spec": {"stages": [{"name": "alerter", "type": "alerter", "inputs": {"topics": ["in"]},
+        {"spec": {"stages": [{"name": "alerter", %s, "inputs": {"topics": ["in"]},
           "replicas": 2, "config": %s}]}}
         """
-            .formatted(config));
+            .formatted(kind, config));
   }
 
   private void storeConfigMapWithDeepManagedFields() {
