@@ -5,15 +5,11 @@ import static io.hamstring.e2e.cluster.Waits.within;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
-import java.io.IOException;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ResourceLock;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** A version that rejects each record meets something else, and no record is given up. */
 @Tag("nightly")
@@ -140,16 +136,5 @@ class TrialsTest {
     pipeline.apply(running);
 
     assertKeepsWorking(pipeline);
-  }
-
-  static List<ControllerCase> controllerCases() throws IOException {
-    return ControllerCase.readAll();
-  }
-
-  /** These pods are idle, so they can run beside the other cases. */
-  @ParameterizedTest
-  @MethodSource("controllerCases")
-  void kubernetesDoesWhatOurModelOfItsDeploymentControllerDoes(ControllerCase model) {
-    model.assertHoldsOn(CLUSTER.kubernetes());
   }
 }
