@@ -31,7 +31,7 @@ public final class ChangesTestMain {
   @Command
   void traffic(@Parameters String bootstrapServers) throws IOException, InterruptedException {
     try (var traffic = new NumberedTraffic(bootstrapServers, CONTROL)) {
-      traffic.run();
+      traffic.run(System.out);
     }
   }
 

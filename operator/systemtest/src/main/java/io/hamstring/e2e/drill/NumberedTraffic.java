@@ -1,6 +1,7 @@
 package io.hamstring.e2e.drill;
 
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -65,7 +66,7 @@ final class NumberedTraffic implements AutoCloseable {
   }
 
   /** Runs until the process is stopped. */
-  void run() throws IOException, InterruptedException {
+  void run(PrintStream out) throws IOException, InterruptedException {
     while (true) {
       addPipelines();
       double next = now();
@@ -74,7 +75,7 @@ final class NumberedTraffic implements AutoCloseable {
         next += 1.0 / RECORDS_PER_SECOND;
         readUntil(next);
       }
-      tallies.forEach((name, tally) -> System.out.println(name + " " + tally.counts(now())));
+      tallies.forEach((name, tally) -> out.println(name + " " + tally.counts(now())));
     }
   }
 
