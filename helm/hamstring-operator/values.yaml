@@ -145,6 +145,7 @@ securityContext:
   capabilities: {drop: [ALL]}
 
 # Labels and annotations of all objects, and of the operator's pods. They cannot replace the two labels of the selector.
+# Helm sets app.kubernetes.io/managed-by on the objects itself.
 commonLabels: {}
 commonAnnotations: {}
 podLabels: {}

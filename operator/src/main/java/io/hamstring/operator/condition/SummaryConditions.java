@@ -149,8 +149,10 @@ record SummaryConditions(
     return ObservedCondition.of(
         FALSE,
         APPLY_FAILED,
-        Runbook.pointTo(STALLED, String.join("; ", look.applyProblems()))
-            + ". Running workers continue, and the operator tries again until this is corrected");
+        Runbook.pointTo(
+            STALLED,
+            String.join(". Also, ", look.applyProblems())
+                + "; correct this, and the operator tries again. Until then, workers can still have the former spec"));
   }
 
   /** Flux and other tools that use kstatus stop waiting if this is {@code True}. */

@@ -130,7 +130,7 @@ final class GroupRules {
         .unknown(
             "PodsNotWatched",
             "stage %s: the operator cannot watch pods, so it does not know which members of the"
-                + " consumer group are live workers. Give its ServiceAccount the verbs list and"
+                + " consumer group are live workers. Give its Role or ClusterRole the verbs list and"
                 + " watch on pods in namespace %s if they are missing.",
             evidence.stage().namespace())
         .withEndedReasons(

@@ -384,8 +384,8 @@ class PipelineConditionsTest {
     assertThat(ready.reason()).isEqualTo("ApplyFailed");
     assertThat(ready.message())
         .isEqualTo(
-            "Deployment/a: exceeded quota (see Stalled in the runbook). Running workers continue,"
-                + " and the operator tries again until this is corrected");
+            "Deployment/a: exceeded quota; correct this, and the operator tries again. Until then,"
+                + " workers can still have the former spec (see Stalled in the runbook)");
     assertThat(List.of(message("Healthy"), message("Stalled"))).containsOnly(ready.message());
   }
 
