@@ -388,7 +388,7 @@ class RandomStageLifeTest {
         assertThat(holder.version()).isEqualTo(plan.memory().proven());
         assertThat(holder.replicas()).isEqualTo(wantedPods(plan));
       }
-      if (message.contains("if the version is not at fault")) {
+      if (message.contains("trust the version")) {
         assertThat(Behaviour.of(plan.memory().trial().version()).works())
             .as("a good version is blamed")
             .isFalse();

@@ -230,7 +230,10 @@ class ChangelogTest {
               () ->
                   assertThat(counter.report().diagnostics().state().warnings())
                       .extracting(StateReport.Warning::detail)
-                      .anyMatch(text -> text.contains(changelog() + "; set its cleanup.policy"))
+                      .anyMatch(
+                          text ->
+                              text.contains(
+                                  changelog() + " because of its settings; set its cleanup.policy"))
                       .anyMatch(text -> text.contains(refunds) && text.contains("merge them")));
     }
   }
