@@ -82,6 +82,7 @@ class ForbiddenNamespaceTest {
     assertThat(OperatorHttp.get(operator, "/readyz").statusCode()).isEqualTo(200);
     eventually(() -> assertThat(unwatchable(CLOSED)).isEqualTo("1.0"));
     assertThat(unwatchable(MockApiServer.NAMESPACE)).isEqualTo("0.0");
+    assertThat(OperatorHttp.get(operator, "/livez").statusCode()).isEqualTo(200);
 
     api.dispatcher.forbid("");
 
