@@ -92,7 +92,14 @@ record Benchmark(BenchBroker broker, Path folder, int size, PrintStream out) {
     var own = Files.createTempDirectory(folder, SIDECAR_LIMIT);
     double rate = PythonSidecar.recordsPerSecondFromMemory(input, own, schedule.window());
     return new Throughput(
-        SIDECAR_LIMIT, rate, Double.NaN, Double.NaN, Double.NaN, Double.NaN, Double.NaN);
+        SIDECAR_LIMIT,
+        rate,
+        Double.NaN,
+        Double.NaN,
+        Double.NaN,
+        Double.NaN,
+        Double.NaN,
+        Double.NaN);
   }
 
   List<List<Latency>> latency(List<Candidate> candidates, Schedule schedule) throws IOException {

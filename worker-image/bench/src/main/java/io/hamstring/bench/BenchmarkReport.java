@@ -119,6 +119,7 @@ record BenchmarkReport(
                   "start s",
                   "bytes/record",
                   "CPU µs/record",
+                  "collector µs/record",
                   "broker µs/record"),
               result.statistics().candidates().stream().map(name -> row(result, name)).toList()));
     }
@@ -145,6 +146,7 @@ record BenchmarkReport(
         number("%.1f", runs.median(name, Throughput::startSeconds)),
         number("%,.0f", runs.median(name, Throughput::bytesPerRecord)),
         number("%.2f", runs.median(name, Throughput::cpuMicros)),
+        number("%.2f", runs.median(name, Throughput::collectorMicros)),
         number("%.2f", runs.median(name, Throughput::brokerCpuMicros)));
   }
 

@@ -101,20 +101,7 @@ record Ratio(String name, Estimate estimate, String reference, Goal goal) {
       case TRANSFORM, LARGE -> ofTransform(result);
       case MALFORMED -> ofMalformed(result);
       case STATEFUL -> ofCounts(result);
-      case ORDERS ->
-          Stream.concat(
-              toBest(
-                  "orders/streams",
-                  result,
-                  LibraryCandidate.DEFAULT,
-                  StreamsCandidate.PREFIX + 1,
-                  1),
-              toBest(
-                  "orders2/streams2",
-                  result,
-                  LibraryCandidate.TWO_THREADS,
-                  StreamsCandidate.PREFIX + 2,
-                  1));
+      case ORDERS -> ofOrders(result);
       case SLOW ->
           Stream.concat(
               toLimit("slow/limit", result, SlowService.even(), 0.85),
@@ -131,6 +118,28 @@ record Ratio(String name, Estimate estimate, String reference, Goal goal) {
           toBest("sidecar/keys", result, PythonSidecar.FEW_KEYS, PythonSidecar.MANY_KEYS, 0.7);
       case LATENCY -> Stream.empty();
     };
+  }
+
+  /** Both sides have equal threads. The collector is compared with that of the fastest Streams. */
+  private static Stream<Ratio> ofOrders(WorkloadResult result) {
+    var runs = result.statistics();
+    var ours = LibraryCandidate.TWO_THREADS;
+    var peers = StreamsCandidate.PREFIX + 2;
+    var collector =
+        runs.best(peers, Throughput::recordsPerSecond).stream()
+            .map(
+                best ->
+                    new Ratio(
+                        "orders2-collector/streams2",
+                        runs.ratio(ours, best, Throughput::collectorMicros),
+                        best,
+                        Goal.atMost(1.5)));
+    return Stream.of(
+            toBest(
+                "orders/streams", result, LibraryCandidate.DEFAULT, StreamsCandidate.PREFIX + 1, 1),
+            toBest("orders2/streams2", result, ours, peers, 1),
+            collector)
+        .flatMap(ratios -> ratios);
   }
 
   /** The fastest Streams need not be the one with the least CPU time. */

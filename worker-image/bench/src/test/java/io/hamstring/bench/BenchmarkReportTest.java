@@ -48,7 +48,7 @@ class BenchmarkReportTest {
                   new Latency("10ms-streams1", 2_000, 4, 9, 100))));
 
   private static Throughput run(String candidate, double rate) {
-    return new Throughput(candidate, rate, 0.5, 320, 2, 1, 10);
+    return new Throughput(candidate, rate, 0.5, 320, 2, 0.25, 1, 10);
   }
 
   private static WorkloadResult oneRound(Workload workload, Throughput... runs) {
@@ -71,8 +71,8 @@ class BenchmarkReportTest {
   void tablesContainEveryCandidate() {
     assertThat(report.lines())
         .contains(
-            "| default | 900 (800 - 1,000) |  | 0.5 | 320 | 2.00 | 1.00 |",
-            "| streams1 | 500 (300 - 800) | 2.00 × | 0.5 | 320 | 2.00 | 1.00 |",
+            "| default | 900 (800 - 1,000) |  | 0.5 | 320 | 2.00 | 0.25 | 1.00 |",
+            "| streams1 | 500 (300 - 800) | 2.00 × | 0.5 | 320 | 2.00 | 0.25 | 1.00 |",
             "| default | 2,000 | 5.0 | 40.0 | 150 |");
   }
 
@@ -126,6 +126,19 @@ class BenchmarkReportTest {
   }
 
   @Test
+  void theCollectorIsComparedWithThatOfTheFastestStreams() {
+    var orders =
+        oneRound(
+            Workload.ORDERS,
+            new Throughput("threads2", 300, 1, 1, 45, 8, 1, 10),
+            new Throughput("streams2", 200, 1, 1, 45, 2, 1, 10),
+            new Throughput("streams2-batch", 400, 1, 1, 45, 4, 1, 10));
+
+    assertThat(report(List.of(orders), List.of()).ratios())
+        .contains(entry("orders2-collector/streams2", 2.0));
+  }
+
+  @Test
   void anotherBuildIsComparedInEachWorkload() {
     var slow = oneRound(Workload.SLOW, run("parallel", 6_400), run("baseline", 8_000));
     var latencies =
@@ -141,10 +154,10 @@ class BenchmarkReportTest {
     var counts =
         oneRound(
             Workload.STATEFUL,
-            new Throughput("default", 300, 1, 1, 4, 1, 10),
-            new Throughput("baseline", 200, 1, 1, 5, 1, 10),
-            new Throughput("streams1", 100, 1, 1, 8, 1, 10),
-            new Throughput("streams2", 150, 1, 1, 10, 1, 10));
+            new Throughput("default", 300, 1, 1, 4, 1, 1, 10),
+            new Throughput("baseline", 200, 1, 1, 5, 1, 1, 10),
+            new Throughput("streams1", 100, 1, 1, 8, 1, 1, 10),
+            new Throughput("streams2", 150, 1, 1, 10, 1, 1, 10));
 
     assertThat(report(List.of(counts), List.of()).ratios())
         .contains(

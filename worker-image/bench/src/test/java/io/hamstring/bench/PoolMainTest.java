@@ -99,8 +99,8 @@ class PoolMainTest {
   private Path run(double rate) throws IOException {
     var round =
         List.of(
-            new Throughput("default", rate, 1, Double.NaN, 2, 1, 10),
-            new Throughput("streams1", 100_000, 1, 1, 3, 1, 10));
+            new Throughput("default", rate, 1, Double.NaN, 2, 1, 1, 10),
+            new Throughput("streams1", 100_000, 1, 1, 3, 1, 1, 10));
     var own = Files.createTempDirectory(folder, "run");
     new BenchmarkReport(
             100,

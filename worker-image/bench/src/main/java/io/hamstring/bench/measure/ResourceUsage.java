@@ -1,6 +1,7 @@
 package io.hamstring.bench.measure;
 
 import com.sun.management.ThreadMXBean;
+import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.stream.LongStream;
@@ -11,8 +12,10 @@ import java.util.stream.Stream;
  *
  * @param allocatedBytes by the running threads of this JVM
  * @param cpuNanos of this JVM and its children, except the broker
+ * @param collectorMillis the pauses of this JVM's garbage collector
  */
-record ResourceUsage(long allocatedBytes, long cpuNanos, long brokerCpuNanos) {
+record ResourceUsage(
+    long allocatedBytes, long cpuNanos, long collectorMillis, long brokerCpuNanos) {
 
   static ResourceUsage now(long brokerPid) {
     var threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
@@ -23,7 +26,11 @@ record ResourceUsage(long allocatedBytes, long cpuNanos, long brokerCpuNanos) {
     var self = ProcessHandle.current();
     long all = cpuNanos(Stream.concat(Stream.of(self), self.descendants()));
     long broker = cpuNanos(ProcessHandle.of(brokerPid).stream());
-    return new ResourceUsage(bytes, all - broker, broker);
+    long pauses =
+        ManagementFactory.getGarbageCollectorMXBeans().stream()
+            .mapToLong(GarbageCollectorMXBean::getCollectionTime)
+            .sum();
+    return new ResourceUsage(bytes, all - broker, pauses, broker);
   }
 
   private static long cpuNanos(Stream<ProcessHandle> processes) {
@@ -37,6 +44,7 @@ record ResourceUsage(long allocatedBytes, long cpuNanos, long brokerCpuNanos) {
     return new ResourceUsage(
         allocatedBytes - earlier.allocatedBytes,
         cpuNanos - earlier.cpuNanos,
+        collectorMillis - earlier.collectorMillis,
         brokerCpuNanos - earlier.brokerCpuNanos);
   }
 }

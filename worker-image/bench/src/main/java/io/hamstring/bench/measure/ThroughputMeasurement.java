@@ -105,6 +105,7 @@ public final class ThroughputMeasurement implements AutoCloseable {
         startSeconds,
         candidate.runsInThisJvm() ? used.allocatedBytes() / processed : Double.NaN,
         used.cpuNanos() / 1e3 / processed,
+        candidate.runsInThisJvm() ? used.collectorMillis() * 1e3 / processed : Double.NaN,
         used.brokerCpuNanos() / 1e3 / processed,
         (broker.transactions(run.task().outputTopic()) - transactionsBefore) / seconds);
   }
