@@ -12,7 +12,8 @@ reports=target/bench-runs
 
 rm -rf $reports
 for number in 1 2 3; do
-  $run --workloads transform,stateful,orders,latency,slow --rounds 5 --seconds 1 --report $reports/java-$number
-  $run --workloads sidecar --rounds 4 --report $reports/python-$number
+  $run --workloads transform,stateful,orders --rounds 5 --report $reports/peers-$number
+  $run --workloads latency --only default,10ms-default --rounds 3 --seconds 2 --report $reports/latency-$number
+  $run --workloads slow,sidecar --only parallel,python --rounds 4 --seconds 2 --report $reports/calls-$number
 done
 $run pool --page operator/docs/performance.md $reports/*

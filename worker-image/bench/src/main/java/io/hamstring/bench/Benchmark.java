@@ -19,9 +19,11 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 
 /**
  * Measures the candidates of each workload on one broker.
@@ -64,21 +66,23 @@ record Benchmark(BenchBroker broker, Path folder, int size, PrintStream out) {
           new ArrayList<>(
               entries(
                   candidates,
-                  one ->
+                  (one, window) ->
                       one.name().equals(PythonSidecar.FEW_KEYS)
-                          ? ofFewKeys.measure(one, newCheck(workload, one, fewKeys))
-                          : measurement.measure(one, newCheck(workload, one, input))));
+                          ? ofFewKeys.measure(one, newCheck(workload, one, fewKeys), window)
+                          : measurement.measure(one, newCheck(workload, one, input), window)));
       if (workload == Workload.SIDECAR) {
-        entries.add(new RoundRunner.Entry<>(SIDECAR_LIMIT, () -> sidecarLimit(input, schedule)));
+        entries.add(new RoundRunner.Entry<>(SIDECAR_LIMIT, window -> sidecarLimit(input, window)));
       }
-      var rounds =
+      var runner =
           new RoundRunner<Throughput>(
-                  workload,
-                  out,
-                  Throughput::recordsPerSecond,
-                  run -> format("%,12.0f records/s", run.recordsPerSecond()))
-              .run(entries, schedule);
-      return new WorkloadResult(workload, input.valueSize(), rounds);
+              workload,
+              out,
+              Throughput::recordsPerSecond,
+              run -> format("%,12.0f records/s", run.recordsPerSecond()));
+      Function<List<List<Throughput>>, WorkloadResult> result =
+          rounds -> new WorkloadResult(workload, input.valueSize(), rounds);
+      var chosen = new PeerChoice<>(runner, result.andThen(Ratio::of)).choose(entries, schedule);
+      return result.apply(runner.run(chosen, schedule));
     }
   }
 
@@ -88,9 +92,9 @@ record Benchmark(BenchBroker broker, Path folder, int size, PrintStream out) {
         broker, folder, input, maxRate, schedule.warmUp(), schedule.window());
   }
 
-  private Throughput sidecarLimit(Input input, Schedule schedule) throws IOException {
+  private Throughput sidecarLimit(Input input, Duration window) throws IOException {
     var own = Files.createTempDirectory(folder, SIDECAR_LIMIT);
-    double rate = PythonSidecar.recordsPerSecondFromMemory(input, own, schedule.window());
+    double rate = PythonSidecar.recordsPerSecondFromMemory(input, own, window);
     return new Throughput(
         SIDECAR_LIMIT,
         rate,
@@ -103,15 +107,24 @@ record Benchmark(BenchBroker broker, Path folder, int size, PrintStream out) {
   }
 
   List<List<Latency>> latency(List<Candidate> candidates, Schedule schedule) throws IOException {
-    var measurement =
-        new LatencyMeasurement(
-            broker, folder, input(Workload.LATENCY), schedule.warmUp(), schedule.window());
-    return new RoundRunner<Latency>(
+    var input = input(Workload.LATENCY);
+    var entries =
+        entries(
+            candidates,
+            (one, window) ->
+                new LatencyMeasurement(broker, folder, input, schedule.warmUp(), window)
+                    .measure(one));
+    var runner =
+        new RoundRunner<Latency>(
             Workload.LATENCY,
             out,
             run -> 1 / run.p50(),
-            run -> format("%12.1f ms, %.0f transactions/s", run.p50(), run.transactionsPerSecond()))
-        .run(entries(candidates, measurement::measure), schedule);
+            run ->
+                format("%12.1f ms, %.0f transactions/s", run.p50(), run.transactionsPerSecond()));
+    var choice =
+        new PeerChoice<>(
+            runner, rounds -> Ratio.of(List.of(), new Rounds<>(rounds, Latency::candidate)));
+    return runner.run(choice.choose(entries, schedule), schedule);
   }
 
   private Input input(Workload workload) {
@@ -148,13 +161,14 @@ record Benchmark(BenchBroker broker, Path folder, int size, PrintStream out) {
   }
 
   private interface Measurement<R> {
-    R measure(Candidate candidate) throws IOException;
+    R measure(Candidate candidate, Duration window) throws IOException;
   }
 
   private static <R> List<RoundRunner.Entry<R>> entries(
       List<Candidate> candidates, Measurement<R> measurement) {
     return candidates.stream()
-        .map(one -> new RoundRunner.Entry<R>(one.name(), () -> measurement.measure(one)))
+        .map(
+            one -> new RoundRunner.Entry<R>(one.name(), window -> measurement.measure(one, window)))
         .toList();
   }
 

@@ -94,7 +94,8 @@ public final class BenchmarkMain implements Callable<Integer> {
       split = ",",
       paramLabel = "NAME",
       showDefaultValue = Visibility.NEVER,
-      description = "Names of the only candidates to run; see README.md.")
+      description =
+          "Names of the only candidates to run, in place of each peer's best; see README.md.")
   private List<String> only = List.of();
 
   @Option(
@@ -110,13 +111,13 @@ public final class BenchmarkMain implements Callable<Integer> {
       names = "--seconds",
       description =
           "How long each candidate is measured in each round; twice as long with slow calls.")
-  private double seconds = 2;
+  private double seconds = 2.5;
 
   @Option(
       names = "--rounds",
       description =
           "Number of measured rounds; half as many for slow calls and the sidecar. An interval needs five.")
-  private int rounds = 9;
+  private int rounds = 10;
 
   @Option(
       names = "--warm-up-rounds",
@@ -275,7 +276,8 @@ public final class BenchmarkMain implements Callable<Integer> {
 
   private Schedule schedule(Workload workload, boolean isFirst) {
     var window = Duration.ofMillis((long) (seconds * 1_000));
-    var full = Schedule.of(workload, rounds, window, isFirst);
+    var usual = Schedule.of(workload, rounds, window, isFirst);
+    var full = candidateNames(workload).isEmpty() ? usual : usual.withoutChoice();
     var schedule = smoke ? full.forSmokeRun(workload) : full;
     return warmUpRounds == null ? schedule : schedule.withWarmUpRounds(warmUpRounds);
   }

@@ -120,7 +120,7 @@ record Candidates(List<Candidate> standard, List<Candidate> optional) {
                 LOW_LATENCY_COMMIT_INTERVAL,
                 StreamsCandidate.mapping(Work::transform),
                 clients)
-            .withEachLinger());
+            .withEachSetting());
     return new Candidates(standard, optional);
   }
 
@@ -183,7 +183,7 @@ record Candidates(List<Candidate> standard, List<Candidate> optional) {
                     commitInterval,
                     step,
                     clients))
-        .flatMap(streams -> streams.withEachLinger().stream())
+        .flatMap(streams -> streams.withEachSetting().stream())
         .toList();
   }
 }

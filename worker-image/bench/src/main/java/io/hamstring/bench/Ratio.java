@@ -57,6 +57,10 @@ record Ratio(String name, Estimate estimate, String reference, Goal goal) {
     return goal.isMetBy(estimate.median()) ? "met" : "missed";
   }
 
+  static List<Ratio> of(WorkloadResult result) {
+    return of(List.of(result), new Rounds<>(List.of(), Latency::candidate));
+  }
+
   /** The ratios for which both sides were measured. */
   static List<Ratio> of(List<WorkloadResult> results, Rounds<Latency> latencies) {
     return Stream.of(

@@ -25,20 +25,25 @@ record RoundRunner<R>(
 
   /** One run of a candidate. */
   interface Run<R> {
-    R measure() throws IOException;
+    R measure(Duration window) throws IOException;
   }
 
   record Entry<R>(String name, Run<R> run) {}
 
   /** Returns the runs of each round after the warm-up. */
   List<List<R>> run(List<Entry<R>> entries, Schedule schedule) throws IOException {
+    return run(entries, schedule, "");
+  }
+
+  /** The same, with a note after each printed result. */
+  List<List<R>> run(List<Entry<R>> entries, Schedule schedule, String note) throws IOException {
     var order = new ArrayList<>(entries);
     var warmUp = new WarmUp(schedule.warmUpRounds());
     var rounds = new ArrayList<List<R>>();
     while (rounds.size() < schedule.rounds()) {
       long startedAt = System.nanoTime();
       long compiledBefore = compilingNanos();
-      var runs = round(order, warmUp.isOver() ? "" : " (warm-up)");
+      var runs = round(order, schedule.window(), warmUp.isOver() ? note : " (warm-up)");
       if (warmUp.isOver()) {
         rounds.add(List.copyOf(runs.values()));
       } else {
@@ -60,17 +65,18 @@ record RoundRunner<R>(
         .toNanos();
   }
 
-  private Map<String, R> round(List<Entry<R>> order, String note) throws IOException {
+  private Map<String, R> round(List<Entry<R>> order, Duration window, String note)
+      throws IOException {
     var runs = new LinkedHashMap<String, R>();
     for (var entry : order) {
       try {
-        runs.put(entry.name(), entry.run().measure());
+        runs.put(entry.name(), entry.run().measure(window));
       } catch (IllegalStateException failed) {
         throw new IllegalStateException(
             workload + ", " + entry.name() + ": " + failed.getMessage(), failed.getCause());
       }
       var text = summary.apply(runs.get(entry.name()));
-      out.printf(Locale.ROOT, "%-10s %-20s %s%s%n", workload, entry.name(), text, note);
+      out.printf(Locale.ROOT, "%-10s %-28s %s%s%n", workload, entry.name(), text, note);
     }
     return runs;
   }

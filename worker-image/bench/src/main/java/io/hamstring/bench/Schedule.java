@@ -5,12 +5,18 @@ import java.time.Duration;
 /**
  * How often and how long the candidates of a workload run.
  *
+ * @param choiceRounds rounds of the {@link PeerChoice}; with 0, all candidates are measured
  * @param warmUpRounds rounds in which the JVMs compile their code; they do not count
  * @param warmUp time at the beginning of each run that does not count
  * @param window measured time of each run
  */
-record Schedule(WarmUp.Length warmUpRounds, int rounds, Duration warmUp, Duration window) {
+record Schedule(
+    int choiceRounds, WarmUp.Length warmUpRounds, int rounds, Duration warmUp, Duration window) {
 
+  /** The median of three leaves out the round of a cold JVM. */
+  private static final int CHOICE_ROUNDS = 3;
+
+  private static final Duration CHOICE_WINDOW = Duration.ofSeconds(1);
   private static final Duration FIRST_COMMITS = Duration.ofMillis(300);
   private static final Duration STEADY_STATE = Duration.ofSeconds(1);
 
@@ -30,13 +36,16 @@ record Schedule(WarmUp.Length warmUpRounds, int rounds, Duration warmUp, Duratio
     var steady = isFirst ? OF_FIRST_WORKLOAD : UNTIL_STEADY;
     int fewer = (rounds + 1) / 2;
     return switch (workload) {
-      case TRANSFORM, MALFORMED, LARGE -> new Schedule(steady, rounds, FIRST_COMMITS, window);
-      case STATEFUL, ORDERS, LATENCY -> new Schedule(steady, rounds, STEADY_STATE, window);
-      case SLOW, SKEWED -> new Schedule(steady, fewer, STEADY_STATE, window.multipliedBy(2));
+      case TRANSFORM, MALFORMED, LARGE ->
+          new Schedule(CHOICE_ROUNDS, steady, rounds, FIRST_COMMITS, window);
+      case STATEFUL, ORDERS, LATENCY ->
+          new Schedule(CHOICE_ROUNDS, steady, rounds, STEADY_STATE, window);
+      case SLOW, SKEWED -> new Schedule(0, steady, fewer, STEADY_STATE, window.multipliedBy(2));
       case KEYS ->
-          new Schedule(WarmUp.Length.exactly(0), fewer, NEW_JVMS_OF_EQUALS, window.multipliedBy(2));
+          new Schedule(
+              0, WarmUp.Length.exactly(0), fewer, NEW_JVMS_OF_EQUALS, window.multipliedBy(2));
       case SIDECAR ->
-          new Schedule(WarmUp.Length.exactly(0), fewer, NEW_JVM, window.multipliedBy(2));
+          new Schedule(0, WarmUp.Length.exactly(0), fewer, NEW_JVM, window.multipliedBy(2));
     };
   }
 
@@ -44,10 +53,20 @@ record Schedule(WarmUp.Length warmUpRounds, int rounds, Duration warmUp, Duratio
   Schedule forSmokeRun(Workload workload) {
     return workload == Workload.TRANSFORM
         ? withWarmUpRounds(2)
-        : new Schedule(WarmUp.Length.exactly(0), 1, warmUp, window);
+        : new Schedule(0, WarmUp.Length.exactly(0), 1, warmUp, window);
   }
 
   Schedule withWarmUpRounds(int count) {
-    return new Schedule(WarmUp.Length.exactly(count), rounds, warmUp, window);
+    return new Schedule(choiceRounds, WarmUp.Length.exactly(count), rounds, warmUp, window);
+  }
+
+  Schedule withoutChoice() {
+    return new Schedule(0, warmUpRounds, rounds, warmUp, window);
+  }
+
+  /** The rounds of the {@link PeerChoice} itself. */
+  Schedule forChoice() {
+    var shorter = window.compareTo(CHOICE_WINDOW) < 0 ? window : CHOICE_WINDOW;
+    return new Schedule(0, WarmUp.Length.exactly(0), choiceRounds, warmUp, shorter);
   }
 }

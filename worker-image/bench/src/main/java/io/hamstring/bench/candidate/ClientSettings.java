@@ -55,6 +55,12 @@ public record ClientSettings(Map<String, String> consumer, Map<String, String> p
     return new ClientSettings(consumer, others);
   }
 
+  ClientSettings withBatchSize(int bytes) {
+    var others = new TreeMap<>(producer);
+    others.put("batch.size", Integer.toString(bytes));
+    return new ClientSettings(consumer, others);
+  }
+
   /** The properties of a consumer that commits its offsets itself. */
   Map<String, Object> consumerOf(Candidate.CopyTask task) {
     var properties = new HashMap<String, Object>(consumer);

@@ -27,6 +27,7 @@ public record StreamsCandidate(
   public static final String PREFIX = "streams";
 
   private static final String STORE = "counts";
+  private static final int LARGE_BATCH_BYTES = 256 << 10;
 
   /** The part of the topology between the input and the output topic. */
   public interface Step {
@@ -54,12 +55,21 @@ public record StreamsCandidate(
     };
   }
 
-  /** Streams has its own {@code linger.ms} of 100. The workload decides which value is better. */
-  public List<Candidate> withEachLinger() {
+  /**
+   * This candidate with our producer's settings, with its own {@code linger.ms} of 100, with larger
+   * batches, and with both. The workload decides which is best.
+   */
+  public List<Candidate> withEachSetting() {
+    var ownLinger = clients.withoutLinger();
     return List.of(
         this,
-        new StreamsCandidate(
-            name + "-linger", threads, commitInterval, step, clients.withoutLinger()));
+        with("-linger", ownLinger),
+        with("-batch", clients.withBatchSize(LARGE_BATCH_BYTES)),
+        with("-linger-batch", ownLinger.withBatchSize(LARGE_BATCH_BYTES)));
+  }
+
+  private Candidate with(String suffix, ClientSettings settings) {
+    return new StreamsCandidate(name + suffix, threads, commitInterval, step, settings);
   }
 
   @Override

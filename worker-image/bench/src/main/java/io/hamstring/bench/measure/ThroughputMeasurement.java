@@ -30,7 +30,6 @@ public final class ThroughputMeasurement implements AutoCloseable {
   private final BenchBroker broker;
   private final Path folder;
   private final Duration warmUp;
-  private final Duration window;
   private final boolean countsOutputs;
   private final int records;
   private final String topic;
@@ -45,13 +44,12 @@ public final class ThroughputMeasurement implements AutoCloseable {
       Input input,
       double maxRate,
       Duration warmUp,
-      Duration window) {
+      Duration longestWindow) {
     this.broker = broker;
     this.folder = folder;
     this.warmUp = warmUp;
-    this.window = window;
     countsOutputs = maxRate <= MAX_READ_RATE;
-    records = (int) (maxRate * START.plus(warmUp).plus(window).toMillis() / 1e3);
+    records = (int) (maxRate * START.plus(warmUp).plus(longestWindow).toMillis() / 1e3);
     topic = broker.newTopic("input", Input.PARTITIONS);
     broker.write(records, number -> input.record(topic, number));
   }
@@ -61,7 +59,8 @@ public final class ThroughputMeasurement implements AutoCloseable {
    *
    * @throws IllegalStateException if the candidate failed or its output is wrong
    */
-  public Throughput measure(Candidate candidate, OutputCheck check) throws IOException {
+  public Throughput measure(Candidate candidate, OutputCheck check, Duration window)
+      throws IOException {
     var run = CandidateRun.prepare(broker, candidate, topic, folder);
     Throughput result;
     long startedAt = System.nanoTime();
@@ -71,25 +70,27 @@ public final class ThroughputMeasurement implements AutoCloseable {
       CandidateRun.awaitThat("all its threads have partitions", running::isBalanced);
       result =
           countsOutputs
-              ? measureOutputs(run, startSeconds)
-              : measureProgress(run, startSeconds, run::committedRecords);
+              ? measureOutputs(run, startSeconds, window)
+              : measureProgress(run, startSeconds, window, run::committedRecords);
     }
     run.finish(check);
     return result;
   }
 
   /** Unlike the offsets, the outputs also show what a candidate has committed out of order. */
-  private Throughput measureOutputs(CandidateRun run, double startSeconds) {
+  private Throughput measureOutputs(CandidateRun run, double startSeconds, Duration window) {
     var outputs = new AtomicLong();
     try (var reader = broker.reader(run.task().outputTopic(), Duration.ofMillis(100))) {
       return measureProgress(
           run,
           startSeconds,
+          window,
           () -> outputs.addAndGet(reader.poll(CandidateRun.POLL_INTERVAL).count()));
     }
   }
 
-  private Throughput measureProgress(CandidateRun run, double startSeconds, LongSupplier progress) {
+  private Throughput measureProgress(
+      CandidateRun run, double startSeconds, Duration window, LongSupplier progress) {
     var candidate = run.candidate();
     watch(progress, warmUp, 0);
     long transactionsBefore = broker.transactions(run.task().outputTopic());
