@@ -10,6 +10,7 @@ import io.hamstring.contract.names.ChangelogTopics;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,7 @@ class LedgerTest {
   private static final int PAYMENTS = 30_000;
   private static final int ACCOUNTS = 200;
   private static final int CLOSED_ACCOUNTS = 20;
+  private static final int LATE_PARTITION = 0;
   private static final String CHANGELOG =
       ChangelogTopics.name(LedgerMain.LEDGER_GROUP, LedgerMain.UNIQUE);
 
@@ -73,13 +75,15 @@ class LedgerTest {
   @Test
   @Timeout(900)
   void everyBalanceEqualsTheModel() throws Exception {
-    writeBacklog();
+    var lateRecords = writeBacklogExceptOnePartition();
     restart("one");
     restart("two");
     awaitRecordsIn(LedgerMain.UNIQUE);
     restart("one");
     awaitRecordsIn(LedgerMain.BALANCES);
     restart("two");
+    awaitEndOfBacklogIn(LedgerMain.BY_ID);
+    lateRecords.forEach(producer::send);
     assertBalances();
     assertThat(largestDelayIn(LedgerMain.BY_ID)).isGreaterThan(BACKLOG.dividedBy(2));
 
@@ -96,28 +100,36 @@ class LedgerTest {
     assertBalances();
   }
 
-  private void writeBacklog() {
+  /** Returns the records of that partition. Sent later, they are hours out of order. */
+  private List<ProducerRecord<byte[], byte[]>> writeBacklogExceptOnePartition() {
+    var backlog = new ArrayList<ProducerRecord<byte[], byte[]>>();
     long start = System.currentTimeMillis() - BACKLOG.toMillis();
     for (int i = 0; i < PAYMENTS; i++) {
-      pay(
-          random.nextInt(ACCOUNTS),
-          1 + random.nextInt(999),
-          start + BACKLOG.toMillis() * i / PAYMENTS);
+      long time = start + BACKLOG.toMillis() * i / PAYMENTS;
+      backlog.addAll(newPayment(random.nextInt(ACCOUNTS), 1 + random.nextInt(999), time));
     }
+    backlog.stream().filter(each -> each.partition() != LATE_PARTITION).forEach(producer::send);
     producer.flush();
+    return backlog.stream().filter(each -> each.partition() == LATE_PARTITION).toList();
+  }
+
+  private void pay(int account, long amount, long time) {
+    newPayment(account, amount, time).forEach(producer::send);
   }
 
   /** One payment in twenty is sent again a little later, mostly to another partition. */
-  private void pay(int account, long amount, long time) {
+  private List<ProducerRecord<byte[], byte[]>> newPayment(int account, long amount, long time) {
     model.merge("account" + account, amount, Long::sum);
     var payment = bytes("payment%d account%d %d".formatted(payments++, account, amount));
+    var records = new ArrayList<ProducerRecord<byte[], byte[]>>();
     int copies = random.nextInt(20) == 0 ? 2 : 1;
     for (int copy = 0; copy < copies; copy++) {
       int partition = random.nextInt(LedgerBrokers.PARTITIONS);
-      producer.send(
+      records.add(
           new ProducerRecord<>(
               LedgerMain.PAYMENTS, partition, time + copy * 60_000L, null, payment));
     }
+    return records;
   }
 
   private void closeAccountsAndPayUntilTheyAreCompacted() {
@@ -158,6 +170,13 @@ class LedgerTest {
         .atMost(TIMEOUT)
         .pollInterval(Duration.ofMillis(300))
         .until(() -> !brokers.records(topic).isEmpty());
+  }
+
+  private void awaitEndOfBacklogIn(String topic) {
+    long lastHour = System.currentTimeMillis() - Duration.ofHours(1).toMillis();
+    await()
+        .atMost(TIMEOUT)
+        .until(() -> brokers.records(topic).stream().anyMatch(each -> each.timestamp() > lastHour));
   }
 
   /** How much older a record was at most than an earlier one of its partition. */
