@@ -565,6 +565,8 @@
                   <!-- Each of these takes several seconds. -->
                   <exclude>FailureRuleTest, OutageOrBadRecordTest, StateCopyTest, ImmutableTreeTest, BlockedCloseTest</exclude>
                   <exclude>AlertTotalsTest, LateLinesTest, AnyLogRecordTest, PollWithoutKafkaTest, LargeReplaysTest</exclude>
+                  <exclude>KubernetesWatchTest, FallingBehindTest, DocumentedDelaysTest, FieldEffectTest, DocumentationTest</exclude>
+                  <exclude>MovingGuideTest, ResolverLogsTest, DetectionTest, ReplayCommandTest, UsersFilesTest</exclude>
                 </excludes>
                 <systemPropertyVariables>
                   <hamstring.simulation.seeds>2</hamstring.simulation.seeds>
