@@ -4,18 +4,23 @@ import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.ReportPhrase;
 import io.hamstring.operator.telemetry.HistoryLoss;
 import io.hamstring.operator.telemetry.WorkerRecovery;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
 
 /** Chooses the cause of {@code DataLoss}, and describes a history that Kafka has lost. */
 final class DataLossRules {
 
+  /** A worker's report from this long before the operator saw a loss is about another one. */
+  private static final Duration SAME_LOSS = Duration.ofMinutes(1);
+
   private DataLossRules() {}
 
   /**
    * The condition of a running stage. A replaced cluster takes precedence over the workers'
    * reports, because a worker mistakes it for recreated topics. A worker knows more about a
-   * truncated log.
+   * truncated log, but its earlier reports must not hide a later restore.
    */
   static ObservedCondition dataLoss(StageEvidence evidence) {
     var recent = evidence.window().kafka().loss().filter(loss -> isRecent(evidence, loss));
@@ -25,7 +30,10 @@ final class DataLossRules {
                 recent
                     .filter(loss -> loss.kind() == HistoryLoss.Kind.CLUSTER_REPLACED)
                     .map(loss -> alertOf(evidence, loss)))
-        .or(() -> reportedByWorkers(evidence))
+        .or(
+            () ->
+                reportedByWorkers(
+                    evidence, recent.map(loss -> loss.at().minus(SAME_LOSS)).orElse(Instant.MIN)))
         .or(() -> recent.map(loss -> alertOf(evidence, loss)))
         .or(() -> OffsetRules.vanishedOffsets(evidence))
         .or(() -> OffsetRules.deletedBeforeFirstRead(evidence))
@@ -69,18 +77,26 @@ final class DataLossRules {
               ProblemReason.LOG_TRUNCATED,
               loss.falls().size(),
               "stage %s: the log ends before the offset that the stage had reached (%s),"
-                  + " so Kafka was restored or has lost records; stop the producers until the"
-                  + " workers run, or the workers may skip new records",
+                  + " so Kafka was restored or has lost records; start the workers before the"
+                  + " producers, or they may skip new records",
               falls(loss));
       case OFFSETS_WENT_BACK ->
           evidence.alert(
               ProblemReason.OFFSETS_WENT_BACK,
               loss.falls().size(),
               "stage %s: the committed offsets went back while it had no workers (%s), so"
-                  + " Kafka was restored or has lost commits, and results can repeat; keep the"
-                  + " stage stopped, and check whether its output still has the latest results",
-              falls(loss));
+                  + " Kafka was restored or has lost commits%s",
+              falls(loss),
+              riskAndActionOfFall(evidence));
     };
+  }
+
+  private static String riskAndActionOfFall(StageEvidence evidence) {
+    return evidence.stage().isSql()
+        ? ". After a restore, the stage can leave out new records; keep it stopped, and if"
+            + " Kafka was restored, reset its rows in hamstring_offsets first"
+        : ", and results can repeat; keep the stage stopped, and check whether its output"
+            + " still has the latest results";
   }
 
   private static String formerOffsets(HistoryLoss loss) {
@@ -101,10 +117,12 @@ final class DataLossRules {
    * The alert for lost offsets that workers report. Of several losses, its message prefers the
    * latest one whose records can still be read.
    */
-  private static Optional<ObservedCondition> reportedByWorkers(StageEvidence evidence) {
+  private static Optional<ObservedCondition> reportedByWorkers(
+      StageEvidence evidence, Instant since) {
     var losses =
         evidence.recoveriesWithin(evidence.thresholds().recordWindow(), FailureKind.OFFSETS_LOST);
     return losses.stream()
+        .filter(loss -> !loss.startedAt().isBefore(since))
         .max(
             Comparator.comparing((WorkerRecovery loss) -> ReportPhrase.LOG_END.isIn(loss.detail()))
                 .thenComparing(WorkerRecovery::startedAt))
@@ -129,8 +147,12 @@ final class DataLossRules {
           + " since then and clears its state";
     }
     if (ReportPhrase.LOG_DIVERGENCE.isIn(detail)) {
-      return ". The stage has skipped nothing there, but has results of records that"
-          + " Kafka no longer has; check for an unclean leader election";
+      return ". The stage has skipped nothing there, but can have results of records that"
+          + " Kafka no longer has; check for a restore or an unclean leader election";
+    }
+    if (ReportPhrase.TOPIC_RECREATED.isIn(detail)) {
+      return ". Unread records of the former topic are lost to this stage; check who has"
+          + " deleted the topic, or whether Kafka was replaced";
     }
     return ". These records are lost to this stage; if they have waited for longer"
         + " than the topic keeps them, raise its retention.ms";

@@ -162,12 +162,16 @@ public final class KafkaHistory {
 
   private KafkaHistory inOtherCluster(ClusterChange change, StageObservation poll) {
     var lacking = change.lackingOf(known.positions());
+    var isReturn =
+        loss != null
+            && loss.kind() == Kind.CLUSTER_REPLACED
+            && loss.formerClusterId().equals(poll.origins().clusterId());
     var isLost = known.hadOffsets() && (!change.hasAnyOffset() || !lacking.isEmpty());
     return new KafkaHistory(
         Known.first(poll),
         Doubt.NONE,
         isLost ? lossOf(Kind.CLUSTER_REPLACED, lacking, poll) : null,
-        change.hasOffsetOfWorker()
+        change.hasOffsetOfWorker() && !isReturn
             ? new Copy(known.clusterId(), poll.origins().clusterId(), poll.at())
             : null);
   }

@@ -106,6 +106,18 @@ class CopiedOffsetsTest implements PollListener {
     assertThat(events).isEmpty();
   }
 
+  @Test
+  void theReturnFromAnEmptyClusterIsNoCopy() {
+    poll(former, 3);
+    var empty = new KafkaContent("C");
+    poll(empty, 1);
+    poll(empty.workerCommits(0, 2), 3);
+
+    poll(former, 3);
+
+    assertThat(events).isEmpty();
+  }
+
   @Override
   public void onPolled(Set<PipelineKey> pipelines) {}
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.Diagnostics;
 import io.hamstring.contract.report.OffsetJump;
+import io.hamstring.operator.symptom.SymptomEvaluator.MonitoredStage;
 import io.hamstring.operator.telemetry.KafkaContent;
 import io.hamstring.operator.telemetry.StageObservations;
 import io.hamstring.operator.telemetry.StageObservations.Report;
@@ -141,6 +142,30 @@ class HistorySymptomsTest {
     }
 
     assertLoss(pollTwice(), "OffsetsWentBack", "in-0 at 400 instead of 1000");
+  }
+
+  @Test
+  void aSqlStageIsWarnedOfRecordsThatItWouldLeaveOut() {
+    stage =
+        new ObservedStage(
+            new MonitoredStage("dns", "rows", "p-rows", null, true, StagePace.UNLIMITED), 0);
+    poll();
+    kafka = snapshot.logEnds(0, 1000);
+
+    assertLoss(pollTwice(), "OffsetsWentBack", "can leave out new records", "reset its rows");
+  }
+
+  @Test
+  void anEarlierLossOfAWorkerDoesNotHideARestore() {
+    var earlier =
+        Report.of("w-0", 1).recovered(FailureKind.OFFSETS_LOST, 6, "the log was truncated there");
+    assertThat(pollWith(earlier).reason()).isEqualTo("OffsetsLost");
+    second += 120;
+    poll();
+    kafka = snapshot.logEnds(0, 1000);
+    pollTwice();
+
+    assertLoss(pollWith(Report.of("w-1", 1)), "OffsetsWentBack", "at 400 instead of 1000");
   }
 
   @Test
@@ -292,7 +317,8 @@ class HistorySymptomsTest {
       value = {
         "the log ends there | New records may have been skipped | fromTime",
         "the log ends there, and new records before this offset may have been skipped | New records may have been skipped | clears its state",
-        "the log was truncated there | results of records that Kafka no longer has | unclean leader election"
+        "the log was truncated there | results of records that Kafka no longer has | a restore or an unclean leader election",
+        "it belongs to a recreated topic | records of the former topic are lost | who has deleted the topic"
       })
   void workerThatMeetsATruncationSaysWhetherItMayHaveSkippedRecords(
       String cause, String effect, String action) {

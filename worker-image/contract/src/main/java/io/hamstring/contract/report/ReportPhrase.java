@@ -19,6 +19,8 @@ public enum ReportPhrase {
   LOG_END("the log ends there"),
   /** A partition continues where a truncated log differs from what it has read. */
   LOG_DIVERGENCE("the log was truncated there"),
+  /** A partition begins again, because its topic has another ID. */
+  TOPIC_RECREATED("belongs to a recreated topic"),
   /** Written by the stage API and {@code sidecar.py}, which cannot use this class. */
   NO_OUTPUT_TOPIC("the stage has no output topic"),
   /** Python's own text for the exception. */

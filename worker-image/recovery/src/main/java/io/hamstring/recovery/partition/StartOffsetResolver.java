@@ -406,7 +406,9 @@ public final class StartOffsetResolver {
       reportJump(Kind.TOPIC_RECREATED, partitionState.partition, -1, range.start());
       lostOffsets.add(
           partitionState.partition
-              + " belongs to a recreated topic and continues at offset "
+              + " "
+              + ReportPhrase.TOPIC_RECREATED.text()
+              + " and continues at offset "
               + range.start());
     }
 
