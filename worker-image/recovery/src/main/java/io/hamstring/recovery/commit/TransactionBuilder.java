@@ -21,10 +21,14 @@ public final class TransactionBuilder {
 
   /**
    * Maximum memory of quick batches that are not sent yet. A stage that is faster than the producer
-   * would pile up records, and the garbage collector would copy each of them. It has room for
-   * several calls with their changes of the state, or stage and producer would take turns.
+   * would pile up records, and the garbage collector would copy each of them.
    */
   private static final long MAX_UNSENT_BYTES = 4L << 20;
+
+  /** Within that, there is room for this many calls, or stage and producer would take turns. */
+  private static final int UNSENT_CALLS = 3;
+
+  private static final long MIN_UNSENT_BYTES = MAX_UNSENT_BYTES / 2;
 
   public final PendingBatches pending;
   final AssignedPartitions partitions;
@@ -37,6 +41,7 @@ public final class TransactionBuilder {
 
   private Transaction openTransaction;
   private long checkedEpoch;
+  private long latestQuickBytes;
 
   /**
    * @param keepsOutputs whether a transaction keeps its output records until it is committed; if
@@ -86,7 +91,9 @@ public final class TransactionBuilder {
   public boolean isFull() {
     long unsent =
         pending.quickBytes() + (openTransaction == null ? 0 : openTransaction.unsentBytes());
-    return pending.isFull(groupCommit) || (groupCommit.enabled() && unsent >= MAX_UNSENT_BYTES);
+    long room =
+        Math.max(MIN_UNSENT_BYTES, Math.min(MAX_UNSENT_BYTES, UNSENT_CALLS * latestQuickBytes));
+    return pending.isFull(groupCommit) || (groupCommit.enabled() && unsent >= room);
   }
 
   /**
@@ -125,6 +132,7 @@ public final class TransactionBuilder {
       return;
     }
     pending.add(batch);
+    latestQuickBytes = batch.isQuick() ? batch.quickBytes() : latestQuickBytes;
     if (openTransaction != null) {
       // The first output of a new partition does not wait for the second.
       boolean isSecondOutput =

@@ -20,7 +20,10 @@ final class ReadAhead {
   /** About what one response has for a partition. */
   private static final long ENOUGH_BYTES = 256 << 10;
 
-  private static final long PLENTY_BYTES_PER_THREAD = 2 << 20;
+  private static final long PLENTY_BYTES_PER_THREAD = 512 << 10;
+
+  /** A stage whose batches grow needs enough records for the next ones. */
+  private static final long PLENTY_BYTES_FOR_GROWN_BATCHES = 2 << 20;
 
   private final AssignedPartitions partitions;
   private final long responseBytes;
@@ -50,7 +53,10 @@ final class ReadAhead {
       unpaused += partition.isPaused() ? 0 : bytes;
     }
     long shortest = queued < ENOUGH_BYTES ? 0 : Poller.BUSY_POLL.toNanos();
-    if (unpaused < PLENTY_BYTES_PER_THREAD * partitions.settings.threads()) {
+    var settings = partitions.settings;
+    long plenty =
+        settings.growsBatches() ? PLENTY_BYTES_FOR_GROWN_BATCHES : PLENTY_BYTES_PER_THREAD;
+    if (unpaused < plenty * settings.threads()) {
       return shortest;
     }
     long share = TIME_PER_RESPONSE.toNanos() * Math.min(polledBytes, responseBytes) / responseBytes;

@@ -44,11 +44,17 @@ record StageCaller(
   /** After this time no further batch starts, and the thread is offered to the other partitions. */
   private static final long TURN_NANOS = 20_000_000;
 
+  /**
+   * With this much output no further batch starts. A call keeps all its records in memory, and more
+   * of them would outlive young collections.
+   */
+  private static final long TURN_BYTES = 256 << 10;
+
   /** A slower batch ends its call. */
   private static final long QUICK_BATCH_NANOS = 5_000_000;
 
   /** What the stage has made of one batch; {@code result} is null if no record has one. */
-  private record Attempt(
+  record Attempt(
       int records, Result<?> result, Throwable failure, int failedRecords, long outputBytes) {
 
     static Attempt failed(Throwable failure, int failedRecords) {
@@ -87,7 +93,9 @@ record StageCaller(
       boolean hasTime = now - startedAt < TURN_NANOS && now - batchStartedAt < QUICK_BATCH_NANOS;
       boolean mayContinue = to < all.size() && hasPassed && hasTime;
       bytes += last.outputBytes();
-      if (!mayContinue || bytes >= maxOutputBytes || shouldStop.getAsBoolean()) {
+      if (!mayContinue
+          || bytes >= Math.min(TURN_BYTES, maxOutputBytes)
+          || shouldStop.getAsBoolean()) {
         return outcome(earlier, from, last, hasPassed, now - batchStartedAt);
       }
       earlier = (earlier == null ? new JoinedResult(all.size()) : earlier).add(last.result());
@@ -204,31 +212,39 @@ record StageCaller(
         null);
   }
 
-  private CallOutcome outcome(
+  /** How a call has ended whose earlier batches were quick and whose last one took that long. */
+  CallOutcome outcome(
       JoinedResult earlier, int earlierRecords, Attempt last, boolean hasPassed, long lastNanos) {
     int records = earlierRecords + last.records();
     long quickNanos = QUICK_BATCH_NANOS * Math.max(1, last.records() / settings.batchSize());
-    if (hasPassed && records / 2 >= settings.batchSize() && lastNanos < quickNanos) {
+    if (hasPassed && isSeries(records) && lastNanos < quickNanos) {
       var result = earlier == null ? last.result() : earlier.add(last.result()).build();
-      var all = new CallOutcome.Part(records, result);
-      return new CallOutcome(List.of(all), null, 0, true, true, lastNanos);
+      var all = new CallOutcome.Part(records, result, true);
+      return new CallOutcome(List.of(all), null, 0, true, lastNanos);
     }
     var parts = new ArrayList<CallOutcome.Part>(2);
     if (earlier != null && earlier.hasRejections() && last.records() > 0) {
-      parts.add(new CallOutcome.Part(records, earlier.add(last.result()).build()));
+      parts.add(new CallOutcome.Part(records, earlier.add(last.result()).build(), false));
     } else {
       if (earlier != null) {
-        parts.add(new CallOutcome.Part(earlierRecords, earlier.build()));
+        // A pause of the JVM makes the last batch slow. If the others then stayed in memory until
+        // their commit, they would cause the next pause.
+        boolean isQuick = hasPassed && isSeries(earlierRecords);
+        parts.add(new CallOutcome.Part(earlierRecords, earlier.build(), isQuick));
       }
       if (last.records() > 0) {
-        parts.add(new CallOutcome.Part(last.records(), last.result()));
+        parts.add(new CallOutcome.Part(last.records(), last.result(), false));
       }
     }
     boolean isReady =
         last.failure() == null
             || FailureCause.of(last.failure()) != FailureCause.OUTAGE
             || isProcessorReady();
-    return new CallOutcome(parts, last.failure(), last.failedRecords(), isReady, false, lastNanos);
+    return new CallOutcome(parts, last.failure(), last.failedRecords(), isReady, lastNanos);
+  }
+
+  private boolean isSeries(int records) {
+    return records / 2 >= settings.batchSize();
   }
 
   private boolean isProcessorReady() {

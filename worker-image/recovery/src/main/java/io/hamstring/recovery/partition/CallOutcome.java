@@ -11,7 +11,6 @@ import java.util.List;
  * @param failure null if nothing was thrown
  * @param failedRecords one of this many records after the parts has caused the failure
  * @param processorReady whether the stage's processor could process other batches
- * @param isQuick whether several batches took so little time that they cannot have waited
  * @param lastBatchNanos how long the stage took for the last batch
  */
 public record CallOutcome(
@@ -19,11 +18,14 @@ public record CallOutcome(
     Throwable failure,
     int failedRecords,
     boolean processorReady,
-    boolean isQuick,
     long lastBatchNanos) {
 
-  /** The result of consecutive records. */
-  public record Part(int records, Result<?> result) {}
+  /**
+   * The result of consecutive records.
+   *
+   * @param isQuick whether several batches took so little time that they cannot have waited
+   */
+  public record Part(int records, Result<?> result, boolean isQuick) {}
 
   /** How many records the stage has seen. */
   public int passedRecords() {
@@ -47,10 +49,10 @@ public record CallOutcome(
   /** Replaces the failure. Without one, the last result is not trusted, and its records fail. */
   public CallOutcome failedWith(Throwable thrown) {
     if (failure != null) {
-      return new CallOutcome(parts, thrown, failedRecords, processorReady, false, lastBatchNanos);
+      return new CallOutcome(parts, thrown, failedRecords, processorReady, lastBatchNanos);
     }
     int last = parts.size() - 1;
     return new CallOutcome(
-        parts.subList(0, last), thrown, parts.get(last).records(), true, false, lastBatchNanos);
+        parts.subList(0, last), thrown, parts.get(last).records(), true, lastBatchNanos);
   }
 }

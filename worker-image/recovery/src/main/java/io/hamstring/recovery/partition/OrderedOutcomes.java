@@ -62,7 +62,7 @@ final class OrderedOutcomes {
     var joined = new JoinedResult(calls.size());
     calls.forEach(call -> joined.add(call.outcome.parts().get(0).result()));
     return new CallOutcome(
-        List.of(new CallOutcome.Part(calls.size(), joined.build())), null, 0, true, false, 0);
+        List.of(new CallOutcome.Part(calls.size(), joined.build(), false)), null, 0, true, 0);
   }
 
   private static long earliestStart(List<Call> calls) {
@@ -80,7 +80,7 @@ final class OrderedOutcomes {
     for (var part : outcome.parts()) {
       int queued = queue.size();
       batch = partition.firstBatch(first, part.records(), startedAt);
-      handler.succeeded(partition, batch, part.result(), outcome.isQuick());
+      handler.succeeded(partition, batch, part.result(), part.isQuick());
       if (queue.size() == queued) {
         return;
       }

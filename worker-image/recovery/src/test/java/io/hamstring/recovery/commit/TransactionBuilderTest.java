@@ -130,6 +130,19 @@ class TransactionBuilderTest {
     assertThat(transactionBuilder.isFull()).isFalse();
   }
 
+  @Test
+  void withSmallCallsItRunsOnlyTwoMebibytesAhead() {
+    assign(FIRST);
+    committed(FIRST, 1, 0);
+    for (int call = 0; call < 3; call++) {
+      addQuickBatch(512 << 10);
+    }
+    assertThat(transactionBuilder.isFull()).isFalse();
+
+    addQuickBatch(512 << 10);
+    assertThat(transactionBuilder.isFull()).isTrue();
+  }
+
   private void addQuickBatch(int outputBytes) {
     transactionBuilder.add(
         assignedPartitions.find(FIRST).orElseThrow(),

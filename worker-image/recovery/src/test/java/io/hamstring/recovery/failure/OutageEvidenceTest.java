@@ -95,8 +95,8 @@ public class OutageEvidenceTest {
   }
 
   private void succeeds(InputRecord record) {
-    var parts = List.of(new CallOutcome.Part(1, new Result.Builder().build()));
-    evidence.callEnded(partition, start(record), new CallOutcome(parts, null, 0, true, false, 0));
+    var parts = List.of(new CallOutcome.Part(1, new Result.Builder().build(), false));
+    evidence.callEnded(partition, start(record), new CallOutcome(parts, null, 0, true, 0));
   }
 
   private Call start(InputRecord record) {

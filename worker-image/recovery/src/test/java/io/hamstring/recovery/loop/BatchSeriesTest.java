@@ -1,7 +1,12 @@
 package io.hamstring.recovery.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
+import io.hamstring.recovery.partition.CallOutcome;
+import io.hamstring.recovery.partition.JoinedResult;
+import io.hamstring.recovery.partition.TestPartitions;
+import io.hamstring.stage.Result;
 import io.hamstring.stage.StageProcessor;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -9,6 +14,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests how much a processing thread does in one turn. */
 class BatchSeriesTest {
@@ -60,6 +67,24 @@ class BatchSeriesTest {
             IntStream.range(0, RECORDS).filter(n -> n != 300).mapToObj(String::valueOf).toList());
   }
 
+  /** A pause of the JVM can make any batch slow. */
+  @ParameterizedTest
+  @CsvSource({"30, true", "10, false"})
+  void aSeriesStaysQuickIfASlowBatchEndsItsCall(int earlierRecords, boolean isQuick) {
+    var settings = TestPartitions.create(10, false).settings;
+    var caller = new StageCaller(null, null, null, settings, false, null, () -> false);
+    var result = new Result.Builder().build();
+    var earlier = new JoinedResult(earlierRecords).add(result);
+    var slow = new StageCaller.Attempt(10, result, null, 0, 0);
+
+    var outcome =
+        caller.outcome(earlier, earlierRecords, slow, true, Duration.ofMillis(6).toNanos());
+
+    assertThat(outcome.parts())
+        .extracting(CallOutcome.Part::records, CallOutcome.Part::isQuick)
+        .containsExactly(tuple(earlierRecords, isQuick), tuple(10, false));
+  }
+
   @Test
   void aStageThatBecomesSlowEndsItsTurnAfterOneBatch() {
     var turns = slowFrom(100, Duration.ofMillis(1));
@@ -73,6 +98,28 @@ class BatchSeriesTest {
 
     assertThat(turns.stream().mapToInt(turn -> Collections.frequency(turns, turn)).max())
         .hasValue(50);
+  }
+
+  @Test
+  void aTurnEndsAfterAQuarterOfAMebibyteOfOutput() {
+    var turns = new ArrayList<Integer>();
+    StageProcessor<Void> enlarging =
+        (batch, state) -> {
+          var result = new Result.Builder();
+          for (var record : batch.records()) {
+            turns.add(scenario.workers.get(0).turns);
+            result.output(Scenario.OUT, null, new byte[512], record);
+          }
+          return result.build();
+        };
+    backlog(enlarging);
+    scenario.start("pod");
+
+    scenario.runUntilNoLag();
+
+    assertThat(turns.stream().mapToInt(turn -> Collections.frequency(turns, turn)).max())
+        .hasValue(520);
+    assertThat(scenario.outputs()).hasSize(RECORDS);
   }
 
   @Test

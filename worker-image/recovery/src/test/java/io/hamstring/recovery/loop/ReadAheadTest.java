@@ -27,8 +27,8 @@ class ReadAheadTest {
   @ParameterizedTest(name = "{0}")
   @CsvSource({
     "a short queue is filled at once, 1000, 1024, false, 0",
-    "enough records, 12000, 1024, false, 10",
-    "plenty of records, 13000, 1024, false, 100",
+    "enough records, 3000, 1024, false, 10",
+    "plenty of records, 3100, 1024, false, 100",
     "two polls share the time of their response, 13000, 512, false, 50",
     "small records need many polls for a response, 13000, 50, false, 10",
     "a compressed response waits no longer, 13000, 4096, false, 100",
