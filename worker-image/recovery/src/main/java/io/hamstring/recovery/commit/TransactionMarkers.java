@@ -27,6 +27,10 @@ import java.util.TreeSet;
  * a partition without a leader, and still complete the transaction (KAFKA-20734). The producer's
  * next marker then decides about those records too, so a commit would make aborted records visible.
  * Used by the producer thread only, except for {@link #obstacle} and {@link #isWriting}.
+ *
+ * <p>There are two proofs that no marker was lost: each broker is older than 4.3, or the partition
+ * has the same leader epoch as before the write. Both epochs come from the coordinator, because its
+ * view decides.
  */
 final class TransactionMarkers {
 
