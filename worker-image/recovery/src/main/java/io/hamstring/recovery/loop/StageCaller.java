@@ -45,8 +45,8 @@ record StageCaller(
   private static final long TURN_NANOS = 20_000_000;
 
   /**
-   * With this much output no further batch starts. A call keeps all its records in memory, and more
-   * of them would outlive young collections.
+   * With this much output a series of batches ends. A call keeps all its records in memory, and
+   * more of them would outlive young collections.
    */
   private static final long TURN_BYTES = 256 << 10;
 
@@ -93,9 +93,8 @@ record StageCaller(
       boolean hasTime = now - startedAt < TURN_NANOS && now - batchStartedAt < QUICK_BATCH_NANOS;
       boolean mayContinue = to < all.size() && hasPassed && hasTime;
       bytes += last.outputBytes();
-      if (!mayContinue
-          || bytes >= Math.min(TURN_BYTES, maxOutputBytes)
-          || shouldStop.getAsBoolean()) {
+      boolean isFull = bytes >= outputLimitAfter(to, maxOutputBytes);
+      if (!mayContinue || isFull || shouldStop.getAsBoolean()) {
         return outcome(earlier, from, last, hasPassed, now - batchStartedAt);
       }
       earlier = (earlier == null ? new JoinedResult(all.size()) : earlier).add(last.result());
@@ -241,6 +240,10 @@ record StageCaller(
             || FailureCause.of(last.failure()) != FailureCause.OUTAGE
             || isProcessorReady();
     return new CallOutcome(parts, last.failure(), last.failedRecords(), isReady, lastNanos);
+  }
+
+  private long outputLimitAfter(int records, long maxOutputBytes) {
+    return isSeries(records) ? Math.min(TURN_BYTES, maxOutputBytes) : maxOutputBytes;
   }
 
   private boolean isSeries(int records) {

@@ -100,15 +100,20 @@ class BatchSeriesTest {
         .hasValue(50);
   }
 
-  @Test
-  void aTurnEndsAfterAQuarterOfAMebibyteOfOutput() {
+  /** A single batch would not count as quick, and stay in memory until its commit. */
+  @ParameterizedTest
+  @CsvSource({"1, 520", "60, 20"})
+  void aTurnEndsAfterAQuarterOfAMebibyteOfOutputAndTwoBatches(int outputs, int recordsPerTurn) {
     var turns = new ArrayList<Integer>();
+    var value = new byte[512];
     StageProcessor<Void> enlarging =
         (batch, state) -> {
           var result = new Result.Builder();
           for (var record : batch.records()) {
             turns.add(scenario.workers.get(0).turns);
-            result.output(Scenario.OUT, null, new byte[512], record);
+            for (int output = 0; output < outputs; output++) {
+              result.output(Scenario.OUT, null, value, record);
+            }
           }
           return result.build();
         };
@@ -118,8 +123,8 @@ class BatchSeriesTest {
     scenario.runUntilNoLag();
 
     assertThat(turns.stream().mapToInt(turn -> Collections.frequency(turns, turn)).max())
-        .hasValue(520);
-    assertThat(scenario.outputs()).hasSize(RECORDS);
+        .hasValue(recordsPerTurn);
+    assertThat(scenario.outputs()).hasSize(RECORDS * outputs);
   }
 
   @Test
