@@ -78,7 +78,7 @@ final class DataLossRules {
               loss.falls().size(),
               "stage %s: the log ends before the offset that the stage had reached (%s),"
                   + " so Kafka was restored or has lost records; start the workers before the"
-                  + " producers, or they may skip new records",
+                  + " producers, so that the workers skip no new records",
               falls(loss));
       case OFFSETS_WENT_BACK ->
           evidence.alert(
