@@ -13,7 +13,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 /** The state that the records of a stage's changelogs add up to. Not thread-safe. */
 public final class StateEntries {
 
-  // The stored format: the section "Records of a changelog" of the reference describes it.
+  // The stored format: the README of the recovery core has it under "Records of a changelog".
   private static final byte KEY_OF_STAGE = 'k';
   private static final byte FORMAT_VERSION = 1;
   private static final int VALUE_HEADER = 1 + Long.BYTES;
