@@ -23,6 +23,7 @@ import traceback
 from binascii import a2b_base64, b2a_base64
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from copy import deepcopy
+from contextlib import ContextDecorator
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from decimal import Decimal
@@ -204,8 +205,16 @@ class Output:
         return {"value": _decode(value), **({} if time_to_live is None else {"timeToLive": time_to_live})}
 
 
-class _Thread(threading.local):
-    is_in_call = False
+class _InCall(threading.local, ContextDecorator):
+    """Counts the calls of the stage that run on this thread."""
+
+    depth = 0
+
+    def __enter__(self) -> None:
+        self.depth += 1
+
+    def __exit__(self, *_: object) -> None:
+        self.depth -= 1
 
 
 class _Losses:
@@ -223,16 +232,16 @@ class _Losses:
         )
         if self._first.acquire(blocking=False):
             print(f"ERROR {message}\n", end="", file=sys.stderr, flush=True)  # one write, which no thread can split
-        if not _THREAD.is_in_call:  # in a call, it would fail a record that is not at fault
+        if _IN_CALL.depth == 0:  # in a call, it would fail a record that is not at fault
             raise RuntimeError(message)
 
     def fail_test(self) -> None:
-        if self._unseen is not None and not _THREAD.is_in_call:
+        if self._unseen is not None and _IN_CALL.depth == 0:
             message, self._unseen = self._unseen, None
             raise AssertionError(message)
 
 
-_THREAD = _Thread()
+_IN_CALL = _InCall()
 _LOSSES = _Losses()
 
 Stage = Callable[[Record, Output], object]
@@ -260,7 +269,8 @@ def run_record(stage: Stage, record: Record) -> Output:
     """For tests: returns the output of the record, and raises what the stage raises."""
     _require_plain(stage)
     output = Output(record)
-    _call(stage, (record, output), (output,))
+    with _IN_CALL:
+        _call(stage, record, output)
     _LOSSES.fail_test()
     return output
 
@@ -289,16 +299,10 @@ def _require_plain(stage: Callable[..., object]) -> None:
         raise TypeError(f"a call of {getattr(stage, '__name__', 'the stage')} would not run its code; {_WRITE_PLAIN}")
 
 
-def _call(stage: Callable[..., object], arguments: Sequence[object], outputs: Iterable[Output]) -> None:
-    was_in_call, _THREAD.is_in_call = _THREAD.is_in_call, True
-    try:
-        returned = stage(*arguments)
-    finally:
-        _THREAD.is_in_call = was_in_call
-    if returned is not None:
+def _call(stage: Stage, record: Record, output: Output) -> None:
+    if (returned := stage(record, output)) is not None:
         _require_finished(returned)
-    for output in outputs:
-        output._has_succeeded = output.rejection is None
+    output._has_succeeded = output.rejection is None
 
 
 def _require_finished(returned: object) -> None:
@@ -384,11 +388,15 @@ def _respond_to_batch(request: dict[str, Any], stage: BatchStage) -> _Response:
 
 
 def _call_batch(stage: BatchStage, batch: Batch) -> None:
-    _call(stage, (list(batch),), (output for _, output in batch))  # the stage may sort or empty its list
+    with _IN_CALL:
+        _require_finished(stage(list(batch)))  # the stage may sort or empty its list
+    for _, output in batch:
+        output._has_succeeded = output.rejection is None
     if any(output._state is not None for _, output in batch):
         raise Unavailable("a batch function cannot call set_state; use serve, and set config.sidecar.state to true")
 
 
+@_IN_CALL  # once for all records, because it costs as much as a small stage
 def answer(request: dict[str, Any], stage: Stage) -> dict[str, Any]:
     """Calls the stage for the records of a request, until one fails or the worker needs the answer."""
     limits = request.get("stopAfter", {"millis": math.inf, "bytes": math.inf})
@@ -403,7 +411,7 @@ def answer(request: dict[str, Any], stage: Stage) -> dict[str, Any]:
         key = record.key
         output = Output(record, has_topics)
         try:
-            _call(stage, (record, output), (output,))
+            _call(stage, record, output)
         except Rejected as rejection:
             output.reject(str(rejection))
         except Exception as failure:
