@@ -1,5 +1,5 @@
 #!/bin/sh
-# Compares the ratios with their goals, in one run of about 25 minutes.
+# Compares the ratios with their goals, in one run.
 # The arguments go to the first part, for example --report FOLDER.
 set -eu
 

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Measures three separate runs, in about 45 minutes, and writes their medians and ranges into the performance page.
+# Measures three separate runs, in about 55 minutes, and writes their medians and ranges into the performance page.
 # Their number and length are fixed, and each one counts. The reports are in target/bench-runs. Needs python3.
 # It takes no arguments; for other measurements see run.sh --help.
 set -eu
