@@ -55,7 +55,7 @@ class SleepScenarioTest {
       setPaused(true);
       pipeline.awaitCondition("Progressing", "False", "Paused");
       pipeline.send(0, Stream.of("second"));
-      pipeline.awaitCondition("WorkersNotReady", "True", "PodsNotReady", "is paused");
+      pipeline.awaitCondition("WorkersNotReady", "True", "PodsNotReady", "Progressing");
       setPaused(false);
       awaitAssertion(() -> assertThat(pipeline.outputs()).containsExactlyInAnyOrder("1", "2"));
       awaitSleep();
