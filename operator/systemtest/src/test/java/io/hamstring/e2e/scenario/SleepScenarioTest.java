@@ -55,7 +55,11 @@ class SleepScenarioTest {
       setPaused(true);
       pipeline.awaitCondition("Progressing", "False", "Paused");
       pipeline.send(0, Stream.of("second"));
-      pipeline.awaitCondition("WorkersNotReady", "True", "PodsNotReady", "Progressing");
+      pipeline.awaitCondition(
+          "WorkersNotReady",
+          "True",
+          "PodsNotReady",
+          "has not scaled its Deployment up; correct what the condition Progressing names");
       setPaused(false);
       awaitAssertion(() -> assertThat(pipeline.outputs()).containsExactlyInAnyOrder("1", "2"));
       awaitSleep();
