@@ -3,6 +3,8 @@ package io.hamstring.recovery;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -83,6 +85,13 @@ class ArchitectureTest {
           .allow("state", "client", "commit", "context", "partition")
           .allow("runtime", "client", "context", "plan")
           .rule();
+
+  /** A decorator would inherit a default method instead of forwarding the call. */
+  @ArchTest
+  static final ArchRule clientInterfacesHaveNoDefaultMethods =
+      methods().that().areDeclaredInClassesThat().resideInAPackage(RECOVERY + ".client")
+          .and().areDeclaredInClassesThat().areInterfaces().and().areNotStatic()
+          .should().haveModifier(JavaModifier.ABSTRACT);
 
   @ArchTest
   static void theRulesFindTheClasses(JavaClasses classes) {

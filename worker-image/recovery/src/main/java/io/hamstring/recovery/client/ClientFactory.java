@@ -39,9 +39,7 @@ public interface ClientFactory {
    *
    * @return the new incarnation; empty if the worker has to keep its IDs
    */
-  default Optional<Incarnation> renewIncarnation() {
-    return Optional.empty();
-  }
+  Optional<Incarnation> renewIncarnation();
 
   /** Lets the next consumer offer every partition assignor that it knows, not only its own. */
   void offerAllAssignors();
@@ -51,12 +49,8 @@ public interface ClientFactory {
    *
    * @throws KafkaCallException if the brokers do not answer
    */
-  default boolean topicExists(String topic) {
-    return true;
-  }
+  boolean topicExists(String topic);
 
   /** What slows or prevents the writing of records now. It does not ask the brokers. */
-  default List<WorkerProblem> writeProblems() {
-    return List.of();
-  }
+  List<WorkerProblem> writeProblems();
 }

@@ -26,7 +26,7 @@ public interface ConsumerClient {
    *
    * @throws KafkaCallException if no broker answers
    */
-  default void keepConnectionsOpen(Duration timeout) {}
+  void keepConnectionsOpen(Duration timeout);
 
   /**
    * Fetches records and takes part in the group protocol. It does not fail during an outage; it
@@ -40,24 +40,22 @@ public interface ConsumerClient {
    * Makes a waiting poll return at once, or the next poll if none is waiting. Safe to call from any
    * thread.
    */
-  default void wakeUp() {}
+  void wakeUp();
 
   /**
    * Searches for partitions of a member that was just removed from the group, without waiting for
    * the next heartbeat. A new member does this on its own.
    */
-  default void searchReleasedPartitions() {}
+  void searchReleasedPartitions();
 
   /** Whether the search has found partitions that this member can get if it joins again. */
-  default boolean mustJoinAgain() {
-    return false;
-  }
+  boolean mustJoinAgain();
 
   /**
    * Leaves the group for a moment. The next polls return the partitions that this member had and
    * those that are free for it. Must not be called while a batch is running.
    */
-  default void joinAgain() {}
+  void joinAgain();
 
   /** The group membership after the latest poll. */
   GroupMembership membership();
@@ -66,14 +64,10 @@ public interface ConsumerClient {
    * How many offsets of a partition follow the consumer's position, as of the last fetch. Empty if
    * that is unknown. It does not wait for a broker and never throws.
    */
-  default OptionalLong lag(Partition partition) {
-    return OptionalLong.empty();
-  }
+  OptionalLong lag(Partition partition);
 
   /** Whether the consumer may have switched to a recreated topic since its ID was last read. */
-  default boolean mayBeRecreated(String topic) {
-    return false;
-  }
+  boolean mayBeRecreated(String topic);
 
   /** Stops fetching from partitions; ignores those that are not assigned. */
   void pause(Set<Partition> partitions);
@@ -95,14 +89,10 @@ public interface ConsumerClient {
    * How long ago a broker last answered this consumer. A poll does not fail during an outage, so
    * this is the only sign of one.
    */
-  default Duration timeSinceLastResponse() {
-    return Duration.ZERO;
-  }
+  Duration timeSinceLastResponse();
 
   /** Why records do not arrive although brokers answer and polls succeed, if that is so. */
-  default Optional<WorkerProblem> problem() {
-    return Optional.empty();
-  }
+  Optional<WorkerProblem> problem();
 
   /** Leaves the group, even as a static member, and releases all resources. Never throws. */
   void close(Duration timeout);

@@ -22,15 +22,13 @@ public interface ProducerClient {
   void send(OutputRecord record);
 
   /** Delivers the records that were sent, without waiting for more. It only saves time. */
-  default void flush() {}
+  void flush();
 
   /**
    * Leaves the transaction open until there is a permit, and takes it. Returns false after the
-   * timeout. It only saves transactions, so by default it does not wait.
+   * timeout. It only saves transactions, so an implementation need not wait.
    */
-  default boolean await(Semaphore signal, Duration timeout) {
-    return false;
-  }
+  boolean await(Semaphore signal, Duration timeout);
 
   /** Adds offsets to the transaction. Waits until the previous transaction has completed. */
   void sendOffsets(Map<Partition, CommittedOffset> offsets, GroupMembership groupMembership);
@@ -45,9 +43,7 @@ public interface ProducerClient {
   void abortTransaction();
 
   /** Empty if this producer leaves nothing in partitions. */
-  default Optional<TransactionAdmin> transactionAdmin() {
-    return Optional.empty();
-  }
+  Optional<TransactionAdmin> transactionAdmin();
 
   /** Releases all resources without waiting for unsent records. Never throws. */
   void close(Duration timeout);

@@ -1,5 +1,9 @@
 package io.hamstring.recovery.commit;
 
+import io.hamstring.recovery.client.TransactionAdmin;
+import io.hamstring.contract.report.WorkerProblem;
+import io.hamstring.contract.names.Incarnation;
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.settings.BatchSettings.GroupCommit;
@@ -147,6 +151,26 @@ class LingerTest {
     }
 
     @Override
+public Optional<Incarnation> renewIncarnation() {
+    return Optional.empty();
+  }
+
+@Override
+public boolean topicExists(String topic) {
+    return true;
+  }
+
+@Override
+public List<WorkerProblem> writeProblems() {
+    return List.of();
+  }
+
+@Override
+public Optional<TransactionAdmin> transactionAdmin() {
+    return Optional.empty();
+  }
+
+@Override
     public ChangelogReader changelogReader() {
       throw new UnsupportedOperationException();
     }

@@ -1,5 +1,10 @@
 package io.hamstring.recovery.commit;
 
+import java.util.concurrent.Semaphore;
+import io.hamstring.recovery.client.TransactionAdmin;
+import io.hamstring.contract.names.Incarnation;
+import io.hamstring.contract.report.WorkerProblem;
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -175,6 +180,34 @@ class TransactionalWriterTest {
     }
 
     @Override
+public Optional<Incarnation> renewIncarnation() {
+    return Optional.empty();
+  }
+
+@Override
+public boolean topicExists(String topic) {
+    return true;
+  }
+
+@Override
+public List<WorkerProblem> writeProblems() {
+    return List.of();
+  }
+
+@Override
+public void flush() {}
+
+@Override
+public boolean await(Semaphore signal, Duration timeout) {
+    return false;
+  }
+
+@Override
+public Optional<TransactionAdmin> transactionAdmin() {
+    return Optional.empty();
+  }
+
+@Override
     public void close(Duration timeout) {
       call("close");
     }

@@ -1,5 +1,9 @@
 package io.hamstring.recovery.simulation;
 
+import java.util.OptionalLong;
+import io.hamstring.contract.report.WorkerProblem;
+import io.hamstring.recovery.client.TransactionAdmin;
+import java.util.Optional;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.recovery.client.ConsumerClient;
 import io.hamstring.recovery.client.GroupMembership;
@@ -269,6 +273,25 @@ final class SimulatedConsumer implements ConsumerClient {
   }
 
   @Override
+public void keepConnectionsOpen(Duration timeout) {}
+
+@Override
+public void wakeUp() {}
+
+@Override
+public void searchReleasedPartitions() {}
+
+@Override
+public OptionalLong lag(Partition partition) {
+    return OptionalLong.empty();
+  }
+
+@Override
+public Optional<WorkerProblem> problem() {
+    return Optional.empty();
+  }
+
+@Override
   public void close(Duration timeout) {
     if (member != null && kafka.group.knows(member)) {
       listener.onPartitionsRevoked(Set.copyOf(member.owned));

@@ -1,5 +1,6 @@
 package io.hamstring.recovery.simulation;
 
+import java.util.concurrent.Semaphore;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.GroupMembership;
@@ -185,6 +186,14 @@ final class SimulatedProducer implements ProducerClient {
   }
 
   @Override
+public void flush() {}
+
+@Override
+public boolean await(Semaphore signal, Duration timeout) {
+    return false;
+  }
+
+@Override
   public void close(Duration timeout) {
     // The coordinator keeps the transaction open.
   }

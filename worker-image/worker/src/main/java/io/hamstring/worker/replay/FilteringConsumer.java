@@ -1,5 +1,7 @@
 package io.hamstring.worker.replay;
 
+import io.hamstring.recovery.client.TransactionAdmin;
+import java.util.OptionalLong;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.recovery.client.ConsumerClient;
 import io.hamstring.recovery.client.GroupMembership;
@@ -88,6 +90,12 @@ record FilteringConsumer(ConsumerClient consumer, UnaryOperator<PollResult> filt
   }
 
   @Override
+public OptionalLong lag(Partition partition) { return consumer.lag(partition); }
+
+@Override
+public boolean mayBeRecreated(String topic) { return consumer.mayBeRecreated(topic); }
+
+@Override
   public void close(Duration timeout) {
     consumer.close(timeout);
   }

@@ -1,5 +1,8 @@
 package io.hamstring.worker.runtime;
 
+import java.util.concurrent.Semaphore;
+import io.hamstring.recovery.client.TransactionAdmin;
+import java.util.Optional;
 import io.hamstring.contract.names.Incarnation;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.kafka.KafkaClientFactory;
@@ -171,6 +174,19 @@ final class StandbyWarmUp {
     }
 
     @Override
+public void flush() {}
+
+@Override
+public boolean await(Semaphore signal, Duration timeout) {
+    return false;
+  }
+
+@Override
+public Optional<TransactionAdmin> transactionAdmin() {
+    return Optional.empty();
+  }
+
+@Override
     public void close(Duration timeout) {
       producerClient.close(timeout);
     }

@@ -1,5 +1,11 @@
 package io.hamstring.worker.process;
 
+import java.util.concurrent.Semaphore;
+import java.util.List;
+import io.hamstring.contract.names.Incarnation;
+import io.hamstring.recovery.client.TransactionAdmin;
+import io.hamstring.contract.report.WorkerProblem;
+import java.util.Optional;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.recovery.client.ChangelogReader;
 import io.hamstring.recovery.client.ClientFactory;
@@ -68,6 +74,15 @@ public final class HangBeforeCommitMain {
     }
 
     @Override
+public Optional<Incarnation> renewIncarnation() { return real.renewIncarnation(); }
+
+@Override
+public boolean topicExists(String topic) { return real.topicExists(topic); }
+
+@Override
+public List<WorkerProblem> writeProblems() { return real.writeProblems(); }
+
+@Override
     public ProducerClient openProducer() {
       return new HangingOutput(real.openProducer(), reached);
     }
@@ -122,6 +137,17 @@ public final class HangBeforeCommitMain {
     }
 
     @Override
+public void flush() { real.flush(); }
+
+@Override
+public boolean await(Semaphore signal, Duration timeout) {
+    return false;
+  }
+
+@Override
+public Optional<TransactionAdmin> transactionAdmin() { return real.transactionAdmin(); }
+
+@Override
     public void close(Duration timeout) {
       real.close(timeout);
     }
