@@ -1,7 +1,6 @@
 package io.hamstring.operator.status;
 
 import io.hamstring.api.v1alpha1.HamstringPipeline;
-import io.hamstring.contract.StageType;
 import io.hamstring.operator.autoscaler.ScalingPlan;
 import io.hamstring.operator.condition.PipelineConditions;
 import io.hamstring.operator.condition.PipelineObservation;
@@ -258,7 +257,7 @@ public final class StateEvaluator {
             stage.name(),
             stage.objectName(),
             stage.settings().stage().onPoison().deadLetterTopic(),
-            stage.type() == StageType.SQL,
+            stage.settings().stage().processorKind(),
             StagePace.of(stage.settings()));
     var thresholds = telemetryConfig.thresholds(pipeline);
     var evaluated =

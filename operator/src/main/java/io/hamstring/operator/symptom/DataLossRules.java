@@ -1,7 +1,8 @@
 package io.hamstring.operator.symptom;
 
 import io.hamstring.contract.FailureKind;
-import io.hamstring.contract.report.ReportPhrase;
+import io.hamstring.contract.report.ReportClassifier;
+import io.hamstring.contract.report.ReportClassifier.OffsetLoss;
 import io.hamstring.operator.telemetry.HistoryLoss;
 import io.hamstring.operator.telemetry.WorkerRecovery;
 import java.time.Duration;
@@ -124,7 +125,7 @@ final class DataLossRules {
     return losses.stream()
         .filter(loss -> !loss.startedAt().isBefore(since))
         .max(
-            Comparator.comparing((WorkerRecovery loss) -> ReportPhrase.LOG_END.isIn(loss.detail()))
+            Comparator.comparing((WorkerRecovery loss) -> causeOf(loss) == OffsetLoss.LOG_END)
                 .thenComparing(WorkerRecovery::startedAt))
         .map(
             shown ->
@@ -133,28 +134,32 @@ final class DataLossRules {
                     losses.size(),
                     "stage %s: %s reported at %s that the log no longer contains the next records"
                         + " to read%s%s"
-                        + effectAndAction(shown.detail()),
+                        + effectAndAction(causeOf(shown)),
                     shown.pod(),
                     shown.startedAt(),
                     shown.detail() == null ? "" : " (" + shown.detail() + ")",
                     losses.size() == 1 ? "" : ", " + losses.size() + " times in total"));
   }
 
-  private static String effectAndAction(String detail) {
-    if (ReportPhrase.LOG_END.isIn(detail)) {
-      return ". New records may have been skipped; to process them, add a fromTime"
-          + " request with the time of the truncation, which repeats the stage's results"
-          + " since then and clears its state";
-    }
-    if (ReportPhrase.LOG_DIVERGENCE.isIn(detail)) {
-      return ". The stage has skipped nothing there, but can have results of records that"
-          + " Kafka no longer has; check for a restore or an unclean leader election";
-    }
-    if (ReportPhrase.TOPIC_RECREATED.isIn(detail)) {
-      return ". Unread records of the former topic are lost to this stage; check who has"
-          + " deleted the topic, or whether Kafka was replaced";
-    }
-    return ". These records are lost to this stage; if they have waited for longer"
-        + " than the topic keeps them, raise its retention.ms";
+  private static OffsetLoss causeOf(WorkerRecovery loss) {
+    return ReportClassifier.offsetLoss(loss.detail());
+  }
+
+  private static String effectAndAction(OffsetLoss cause) {
+    return switch (cause) {
+      case LOG_END ->
+          ". New records may have been skipped; to process them, add a fromTime"
+              + " request with the time of the truncation, which repeats the stage's results"
+              + " since then and clears its state";
+      case LOG_DIVERGENCE ->
+          ". The stage has skipped nothing there, but can have results of records that"
+              + " Kafka no longer has; check for a restore or an unclean leader election";
+      case TOPIC_RECREATED ->
+          ". Unread records of the former topic are lost to this stage; check who has"
+              + " deleted the topic, or whether Kafka was replaced";
+      case RECORDS_DELETED ->
+          ". These records are lost to this stage; if they have waited for longer"
+              + " than the topic keeps them, raise its retention.ms";
+    };
   }
 }

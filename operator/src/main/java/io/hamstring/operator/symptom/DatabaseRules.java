@@ -24,11 +24,11 @@ final class DatabaseRules {
   static Optional<ObservedCondition> unavailable(StageEvidence evidence) {
     var waiting =
         evidence.recoveringFrom(FailureKind.PROCESSOR_UNAVAILABLE).stream()
-            .filter(report -> failureOf(report).isPresent())
+            .filter(report -> failureOf(evidence, report).isPresent())
             .toList();
     return waiting.stream()
         .findFirst()
-        .flatMap(DatabaseRules::failureOf)
+        .flatMap(report -> failureOf(evidence, report))
         .map(
             failure ->
                 evidence.alertOf(
@@ -106,8 +106,9 @@ final class DatabaseRules {
             StageEvidence.text(window)));
   }
 
-  private static Optional<DatabaseFailure> failureOf(WorkerReport report) {
-    return DatabaseFailure.findIn(report.recovery().detail());
+  private static Optional<DatabaseFailure> failureOf(StageEvidence evidence, WorkerReport report) {
+    var recovery = report.recovery();
+    return evidence.stage().classifier().databaseFailure(recovery.cause(), recovery.detail());
   }
 
   private static ProblemReason reasonOf(DatabaseFailure failure) {

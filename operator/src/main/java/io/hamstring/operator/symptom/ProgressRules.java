@@ -2,8 +2,7 @@ package io.hamstring.operator.symptom;
 
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.names.MonitoringTopics;
-import io.hamstring.contract.report.ReportPhrase;
-import io.hamstring.contract.report.SinkFailure;
+import io.hamstring.contract.report.ReportClassifier;
 import io.hamstring.contract.report.WaitKind;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport;
@@ -101,7 +100,7 @@ final class ProgressRules {
                     outage.pod(),
                     outage.detail() == null ? outage.cause() : outage.detail(),
                     effect,
-                    symptomOf(outage).orElseThrow().id()))
+                    symptomOf(evidence, outage).orElseThrow().id()))
         .orElseGet(
             () ->
                 evidence.alert(
@@ -120,14 +119,17 @@ final class ProgressRules {
         .flatMap(report -> WorkerRecovery.runningIn(report).stream())
         .findFirst()
         .or(() -> failureWithoutCommit(evidence).filter(last -> evidence.waits().isEmpty()))
-        .filter(failure -> symptomOf(failure).isPresent());
+        .filter(failure -> symptomOf(evidence, failure).isPresent());
   }
 
-  private static Optional<SymptomType> symptomOf(WorkerRecovery failure) {
-    if (ReportPhrase.MISSING_MARKER.isIn(failure.detail())) {
+  private static Optional<SymptomType> symptomOf(StageEvidence evidence, WorkerRecovery failure) {
+    if (ReportClassifier.isMissingMarker(failure.cause(), failure.detail())) {
       return Optional.of(SymptomType.BLOCKED_BY_TRANSACTION);
     }
-    return SinkFailure.findIn(failure.detail())
+    return evidence
+        .stage()
+        .classifier()
+        .sinkFailure(failure.cause(), failure.detail())
         .map(sink -> SymptomType.SINK_UNAVAILABLE)
         .or(() -> Optional.ofNullable(failure.cause()).map(OUTAGES::get));
   }

@@ -1,7 +1,6 @@
 package io.hamstring.operator.symptom;
 
 import io.hamstring.contract.FailureKind;
-import io.hamstring.contract.report.ReportPhrase;
 import io.hamstring.contract.report.SinkFailure;
 import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WaitKind;
@@ -178,7 +177,7 @@ final class RecordRules {
     }
     var waiting =
         evidence.recoveringFrom(FailureKind.PROCESSOR_UNAVAILABLE).stream()
-            .filter(report -> sinkFailureOf(report).isEmpty())
+            .filter(report -> sinkFailureOf(evidence, report).isEmpty())
             .toList();
     if (waiting.isEmpty()) {
       return failingStage(evidence)
@@ -189,14 +188,15 @@ final class RecordRules {
                       FailureKind.PROCESSOR_UNAVAILABLE));
     }
     var detail = waiting.get(0).recovery().detail();
-    var remedy = "; repair what the message names, such as a service that is down or a full volume";
-    if (ReportPhrase.SIDECAR_SETTING.isIn(detail)) {
-      remedy = " and then apply the pipeline again";
-    } else if (ReportPhrase.SIDECAR.isIn(detail)) {
-      remedy = "; " + remedyForSidecar(evidence, waiting.get(0).pod());
-    } else if (ReportPhrase.WEBHOOK.isIn(detail) || ReportPhrase.WEBHOOK_SETTING.isIn(detail)) {
-      remedy = "; repair the webhook. If it works, correct its URL in the stage's config";
-    }
+    var remedy =
+        switch (evidence.stage().classifier().outage(detail)) {
+          case SIDECAR_SETTING -> " and then apply the pipeline again";
+          case SIDECAR -> "; " + remedyForSidecar(evidence, waiting.get(0).pod());
+          case WEBHOOK ->
+              "; repair the webhook. If it works, correct its URL in the stage's config";
+          case OTHER ->
+              "; repair what the message names, such as a service that is down or a full volume";
+        };
     return evidence.alertOf(
         waiting,
         ProblemReason.BATCHES_POSTPONED,
@@ -245,12 +245,12 @@ final class RecordRules {
   static ObservedCondition sinkUnavailable(StageEvidence evidence) {
     var waiting =
         evidence.recoveringFrom(FailureKind.PROCESSOR_UNAVAILABLE).stream()
-            .filter(report -> sinkFailureOf(report).isPresent())
+            .filter(report -> sinkFailureOf(evidence, report).isPresent())
             .toList();
     if (waiting.isEmpty()) {
       return evidence.healthyIfAllReported(SymptomType.SINK_UNAVAILABLE);
     }
-    var failure = sinkFailureOf(waiting.get(0)).orElseThrow();
+    var failure = sinkFailureOf(evidence, waiting.get(0)).orElseThrow();
     var reason =
         switch (failure) {
           case UNREACHABLE -> ProblemReason.CLICKHOUSE_UNREACHABLE;
@@ -278,7 +278,8 @@ final class RecordRules {
         remedy);
   }
 
-  private static Optional<SinkFailure> sinkFailureOf(WorkerReport report) {
-    return SinkFailure.findIn(report.recovery().detail());
+  private static Optional<SinkFailure> sinkFailureOf(StageEvidence evidence, WorkerReport report) {
+    var recovery = report.recovery();
+    return evidence.stage().classifier().sinkFailure(recovery.cause(), recovery.detail());
   }
 }

@@ -2,6 +2,8 @@ package io.hamstring.operator.symptom;
 
 import static java.util.Map.entry;
 
+import io.hamstring.contract.ProcessorKind;
+import io.hamstring.contract.report.ReportClassifier;
 import io.hamstring.operator.telemetry.ObservationWindow;
 import io.hamstring.operator.telemetry.SymptomThresholds;
 import java.time.Instant;
@@ -120,15 +122,22 @@ public final class SymptomEvaluator {
    * The names that messages about a stage contain.
    *
    * @param deadLetterTopic topic for records that it cannot process, or null
-   * @param isSql whether it has the type {@code sql}
    */
   public record MonitoredStage(
       String namespace,
       String name,
       String deployment,
       String deadLetterTopic,
-      boolean isSql,
+      ProcessorKind processor,
       StagePace pace) {
+
+    boolean isSql() {
+      return processor == ProcessorKind.SQL;
+    }
+
+    ReportClassifier classifier() {
+      return new ReportClassifier(processor);
+    }
 
     String logsCommand(String pod) {
       return "kubectl logs -n " + namespace + " " + pod;

@@ -4,6 +4,7 @@ import static io.hamstring.operator.telemetry.StageObservations.T0;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.ProcessorKind;
 import io.hamstring.contract.report.Diagnostics;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerRole;
@@ -313,6 +314,7 @@ class DyingWorkersTest {
 
   @Test
   void deathsOfTheSidecarCountOnceAndNameItsContainer() {
+    stage.setProcessor(ProcessorKind.SIDECAR);
     stage.run(10);
     for (boolean isOutOfMemory : List.of(true, false, true)) {
       worker.loseSidecar(isOutOfMemory);

@@ -3,6 +3,7 @@ package io.hamstring.operator.condition;
 import static io.hamstring.operator.telemetry.StageObservations.T0;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.contract.ProcessorKind;
 import io.hamstring.operator.spec.Pipeline.AlertSettings;
 import io.hamstring.operator.symptom.ConditionStatus;
 import io.hamstring.operator.symptom.StagePace;
@@ -61,7 +62,8 @@ class FirstLooksTest {
             Map.of(
                 "a",
                 SymptomEvaluator.evaluate(
-                    new MonitoredStage("dns", "a", "p-a", null, false, StagePace.UNLIMITED),
+                    new MonitoredStage(
+                        "dns", "a", "p-a", null, ProcessorKind.JAVA, StagePace.UNLIMITED),
                     window,
                     THRESHOLDS,
                     now,

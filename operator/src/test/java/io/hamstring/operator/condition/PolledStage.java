@@ -5,6 +5,7 @@ import static io.hamstring.operator.condition.SimulatedOperator.STAGE;
 import static io.hamstring.operator.telemetry.StageObservations.T0;
 
 import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.ProcessorKind;
 import io.hamstring.operator.symptom.StagePace;
 import io.hamstring.operator.symptom.SymptomCauses;
 import io.hamstring.operator.symptom.SymptomType;
@@ -174,6 +175,10 @@ final class PolledStage {
 
   void setPace(StagePace other) {
     pace = other;
+  }
+
+  void setProcessor(ProcessorKind kind) {
+    operator.setProcessor(kind);
   }
 
   void setKafkaDown(boolean isDown) {

@@ -3,6 +3,7 @@ package io.hamstring.operator.condition;
 import static io.hamstring.operator.telemetry.StageObservations.T0;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.hamstring.contract.ProcessorKind;
 import io.hamstring.operator.spec.Mappers;
 import io.hamstring.operator.spec.Pipeline.AlertSettings;
 import io.hamstring.operator.symptom.StagePace;
@@ -51,6 +52,11 @@ final class SimulatedOperator {
 
   private final TelemetryStore store = new TelemetryStore();
   private PipelineConditions conditions = PipelineConditions.notObserved();
+  private ProcessorKind processor = ProcessorKind.JAVA;
+
+  void setProcessor(ProcessorKind kind) {
+    processor = kind;
+  }
 
   void record(StageObservation poll) {
     store.record(KEY, THRESHOLDS.longestWindow(), poll);
@@ -68,7 +74,7 @@ final class SimulatedOperator {
         store.of(KEY).isEmpty()
             ? SymptomEvaluator.notObserved(STAGE)
             : SymptomEvaluator.evaluate(
-                new MonitoredStage("security", STAGE, "p-a", null, false, pace),
+                new MonitoredStage("security", STAGE, "p-a", null, processor, pace),
                 window(),
                 THRESHOLDS,
                 now,

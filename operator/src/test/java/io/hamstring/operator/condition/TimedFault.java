@@ -5,6 +5,7 @@ import static io.hamstring.operator.telemetry.StageObservations.T0;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.ProcessorKind;
 import io.hamstring.contract.report.Diagnostics;
 import io.hamstring.contract.report.SinkFailure;
 import io.hamstring.contract.report.WaitCause;
@@ -101,8 +102,11 @@ final class TimedFault {
       case "TopicMissing" -> atOnce(() -> stage.find(poll -> poll.missingTopic("out")));
       case "IdentityConflict" -> failure(FailureKind.INSTANCE_FENCED, "fenced");
       case "DataLoss" -> atOnce(() -> report.recovered(FailureKind.OFFSETS_LOST, START));
-      case "SinkUnavailable" ->
-          failure(FailureKind.PROCESSOR_UNAVAILABLE, SinkFailure.UNREACHABLE.describe("refused"));
+      case "SinkUnavailable" -> {
+        stage.setProcessor(ProcessorKind.CLICKHOUSE_SINK);
+        yield failure(
+            FailureKind.PROCESSOR_UNAVAILABLE, SinkFailure.UNREACHABLE.describe("refused"));
+      }
       case "ProcessorUnavailable" -> failure(FailureKind.PROCESSOR_UNAVAILABLE, "refused");
       case "WorkersNotReady (crash)" -> atOnce(() -> worker.die(false));
       case "StateDegraded (mismatch)" ->

@@ -3,6 +3,7 @@ package io.hamstring.operator.status;
 import static io.hamstring.operator.telemetry.StageObservations.T0;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.contract.ProcessorKind;
 import io.hamstring.contract.report.RolloutState;
 import io.hamstring.operator.autoscaler.ScalingDecision;
 import io.hamstring.operator.autoscaler.ScalingPlan;
@@ -54,7 +55,7 @@ class SleepingWorkersTest {
           .orElseThrow();
   private static final StageKey KEY = PipelineKey.of(PIPELINE).stage("a");
   private static final MonitoredStage STAGE =
-      new MonitoredStage("security", "a", "dns-a", null, false, StagePace.UNLIMITED);
+      new MonitoredStage("security", "a", "dns-a", null, ProcessorKind.JAVA, StagePace.UNLIMITED);
   private static final SymptomThresholds THRESHOLDS =
       new TelemetryConfig(Duration.ofSeconds(5), TimeScale.REAL_TIME).thresholds(PIPELINE);
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hamstring.api.v1alpha1.HamstringPipelineStatus;
 import io.hamstring.contract.BuildInfo;
 import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.ProcessorKind;
 import io.hamstring.contract.report.Diagnostics;
 import io.hamstring.contract.report.StateReport;
 import io.hamstring.operator.autoscaler.ScalingPlan;
@@ -106,7 +107,7 @@ class StatusBuilderTest {
                     stage.stage(),
                     "dns-" + stage.stage(),
                     null,
-                    false,
+                    ProcessorKind.SIDECAR,
                     StagePace.UNLIMITED),
                 telemetryStore.of(key).orElseThrow(),
                 thresholds,

@@ -5,6 +5,7 @@ import static io.hamstring.operator.telemetry.StageObservations.T0;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.ProcessorKind;
 import io.hamstring.contract.report.DatabaseFailure;
 import io.hamstring.contract.report.Diagnostics;
 import io.hamstring.contract.report.TrialReport;
@@ -109,7 +110,8 @@ class DatabaseSymptomsTest {
   void recordsThatAreLeftOutAreReportedOnlyForADatabase() {
     var sql =
         new ObservedStage(
-            new MonitoredStage("bank", "balances", "p-balances", null, true, StagePace.UNLIMITED),
+            new MonitoredStage(
+                "bank", "balances", "p-balances", null, ProcessorKind.SQL, StagePace.UNLIMITED),
             0);
     for (var observed : List.of(sql, stage)) {
       observed.see(0, caughtUp(0, Report.of("w-0", 1)));

@@ -3,6 +3,7 @@ package io.hamstring.operator.symptom;
 import static io.hamstring.operator.telemetry.StageObservations.T0;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.contract.ProcessorKind;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.operator.spec.Pipeline.AlertSettings;
 import io.hamstring.operator.symptom.SymptomEvaluator.MonitoredStage;
@@ -27,7 +28,8 @@ import org.junit.jupiter.api.Test;
 class FencingSymptomsTest {
 
   private static final MonitoredStage STAGE =
-      new MonitoredStage("dns", "detector", "p-detector", null, false, StagePace.UNLIMITED);
+      new MonitoredStage(
+          "dns", "detector", "p-detector", null, ProcessorKind.JAVA, StagePace.UNLIMITED);
 
   private static final SymptomThresholds THRESHOLDS =
       new SymptomThresholds(

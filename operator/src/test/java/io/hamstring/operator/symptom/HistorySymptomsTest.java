@@ -5,6 +5,7 @@ import static io.hamstring.operator.telemetry.StageObservations.T0;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.ProcessorKind;
 import io.hamstring.contract.report.Diagnostics;
 import io.hamstring.contract.report.OffsetJump;
 import io.hamstring.operator.symptom.SymptomEvaluator.MonitoredStage;
@@ -148,7 +149,9 @@ class HistorySymptomsTest {
   void aSqlStageIsWarnedOfRecordsThatItWouldLeaveOut() {
     stage =
         new ObservedStage(
-            new MonitoredStage("dns", "rows", "p-rows", null, true, StagePace.UNLIMITED), 0);
+            new MonitoredStage(
+                "dns", "rows", "p-rows", null, ProcessorKind.SQL, StagePace.UNLIMITED),
+            0);
     poll();
     kafka = snapshot.logEnds(0, 1000);
 

@@ -3,6 +3,7 @@ package io.hamstring.operator.symptom;
 import static io.hamstring.operator.telemetry.StageObservations.T0;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.hamstring.contract.ProcessorKind;
 import io.hamstring.operator.spec.Mappers;
 import io.hamstring.operator.spec.Pipeline.AlertSettings;
 import io.hamstring.operator.symptom.SymptomEvaluator.MonitoredStage;
@@ -36,7 +37,12 @@ final class ObservedStage {
   ObservedStage(String deadLetterTopic, int deadLetterPercent) {
     this(
         new MonitoredStage(
-            "dns", "detector", "p-detector", deadLetterTopic, false, StagePace.UNLIMITED),
+            "dns",
+            "detector",
+            "p-detector",
+            deadLetterTopic,
+            ProcessorKind.JAVA,
+            StagePace.UNLIMITED),
         deadLetterPercent);
   }
 
@@ -55,6 +61,12 @@ final class ObservedStage {
             Duration.ofMinutes(5),
             Duration.ofSeconds(30),
             Duration.ofMinutes(10));
+  }
+
+  static ObservedStage of(ProcessorKind processor) {
+    return new ObservedStage(
+        new MonitoredStage("dns", "detector", "p-detector", null, processor, StagePace.UNLIMITED),
+        0);
   }
 
   /** A stage whose workers have processed everything. */

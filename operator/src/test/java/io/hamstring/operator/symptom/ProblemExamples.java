@@ -4,6 +4,7 @@ import static io.hamstring.operator.symptom.ObservedStage.caughtUp;
 import static io.hamstring.operator.telemetry.StageObservations.T0;
 
 import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.ProcessorKind;
 import io.hamstring.contract.report.DatabaseFailure;
 import io.hamstring.contract.report.Diagnostics;
 import io.hamstring.contract.report.OffsetJump;
@@ -91,13 +92,15 @@ final class ProblemExamples {
     for (var kind : FailureKind.values()) {
       waitFor(60, worker().recovering(kind, 0, ERROR));
     }
-    Stream.of(
-            Stream.of(SinkFailure.values()).map(failure -> failure.describe(ERROR)),
-            Stream.of(DatabaseFailure.values()).map(failure -> failure.describe(ERROR)),
-            Stream.of("the sidecar on port 8090 " + ERROR, "the webhook at host " + ERROR),
-            Stream.of(ERROR + "; set config.sidecar.state"))
-        .flatMap(details -> details)
-        .forEach(detail -> see(worker().recovering(FailureKind.PROCESSOR_UNAVAILABLE, 0, detail)));
+    for (var failure : SinkFailure.values()) {
+      seeOutage(ProcessorKind.CLICKHOUSE_SINK, failure.describe(ERROR));
+    }
+    for (var failure : DatabaseFailure.values()) {
+      seeOutage(ProcessorKind.SQL, failure.describe(ERROR));
+    }
+    seeOutage(ProcessorKind.SIDECAR, "the sidecar on port 8090 " + ERROR);
+    seeOutage(ProcessorKind.SIDECAR, ERROR + "; set config.sidecar.state");
+    seeOutage(ProcessorKind.ALERTER, "the webhook at host " + ERROR);
     for (var detail : List.of(ERROR, "the log ends there", "the log was truncated there")) {
       see(worker().recovered(FailureKind.OFFSETS_LOST, 0, detail));
     }
@@ -130,7 +133,8 @@ final class ProblemExamples {
 
   private void recordsFail() {
     var sql =
-        new MonitoredStage("dns", "detector", "p-detector", "dead", true, StagePace.UNLIMITED);
+        new MonitoredStage(
+            "dns", "detector", "p-detector", "dead", ProcessorKind.SQL, StagePace.UNLIMITED);
     for (var stage : List.of(new ObservedStage(), new ObservedStage(sql, 0))) {
       var failed = worker().recordsIn(1000).deadLettered(2).invalid(200).filtered(200);
       watch(stage, 5, at -> caughtUp(at, at == 0 ? worker() : failed));
@@ -227,7 +231,7 @@ final class ProblemExamples {
     var pace = new StagePace(Duration.ZERO, limit, false);
     watch(
         new ObservedStage(
-            new MonitoredStage("dns", "detector", "p-detector", null, false, pace), 0),
+            new MonitoredStage("dns", "detector", "p-detector", null, ProcessorKind.JAVA, pace), 0),
         400,
         at -> {
           var poll =
@@ -248,6 +252,11 @@ final class ProblemExamples {
 
   private static Report worker() {
     return Report.of("w-0", 1);
+  }
+
+  private void seeOutage(ProcessorKind processor, String detail) {
+    var worker = worker().recovering(FailureKind.PROCESSOR_UNAVAILABLE, 0, detail);
+    watch(ObservedStage.of(processor), 0, at -> caughtUp(0, worker));
   }
 
   private void see(Report worker) {

@@ -6,6 +6,7 @@ import static io.hamstring.operator.symptom.ObservedStage.caughtUp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.ProcessorKind;
 import io.hamstring.contract.report.SinkFailure;
 import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
@@ -18,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Symptoms of records that a stage cannot process. */
 class RecordSymptomsTest {
 
-  private final ObservedStage stage = new ObservedStage();
+  private ObservedStage stage = new ObservedStage();
 
   @Test
   void anUndecidedRecordIsNamedWithoutTheAdviceToAddADeadLetterTopic() {
@@ -136,6 +137,7 @@ class RecordSymptomsTest {
   })
   void unavailableSinkIsReportedWithReasonAndRemedy(
       SinkFailure trouble, String reason, String remedy) {
+    stage = ObservedStage.of(ProcessorKind.CLICKHOUSE_SINK);
     var detail = trouble.describe("in its own words");
     stage.see(
         0,
@@ -159,16 +161,18 @@ class RecordSymptomsTest {
       delimiter = '|',
       textBlock =
           """
-          the sidecar on port 8090 returned status 500: boom    | repair the sidecar, and begin with its log: kubectl logs -n dns w-0 --all-containers
-          the webhook at example.org returned status 503        | repair the webhook
-          the stage has no state; set config.sidecar.state      | then apply the pipeline again
-          alerts cannot be appended to their file: disk is full | repair what the message names
-          java.net.UnknownHostException: auth-sidecar           | repair what the message names
-          java.net.UnknownHostException: webhook-gateway        | repair what the message names
-          the webhook at auth-sidecar returned status 503       | repair the webhook
-          the Secret of config.webhook.url has no URL           | repair the webhook
+          SIDECAR | the sidecar on port 8090 returned status 500: boom    | repair the sidecar, and begin with its log: kubectl logs -n dns w-0 --all-containers
+          ALERTER | the webhook at example.org returned status 503        | repair the webhook
+          SIDECAR | the stage has no state; set config.sidecar.state      | then apply the pipeline again
+          ALERTER | alerts cannot be appended to their file: disk is full | repair what the message names
+          SIDECAR | java.net.UnknownHostException: auth-sidecar           | repair what the message names
+          ALERTER | java.net.UnknownHostException: webhook-gateway        | repair what the message names
+          ALERTER | the webhook at auth-sidecar returned status 503       | repair the webhook
+          ALERTER | the Secret of config.webhook.url has no URL           | repair the webhook
           """)
-  void unavailableProcessorIsReportedWithItsErrorAndARemedy(String detail, String remedy) {
+  void unavailableProcessorIsReportedWithItsErrorAndARemedy(
+      ProcessorKind kind, String detail, String remedy) {
+    stage = ObservedStage.of(kind);
     stage.see(
         0,
         caughtUp(0, Report.of("w-0", 1).recovering(FailureKind.PROCESSOR_UNAVAILABLE, 0, detail)));

@@ -351,7 +351,6 @@ class ClickHouseSinkProcessorTest {
     assertThatThrownBy(call)
         .isInstanceOf(ProcessorUnavailableException.class)
         .hasMessageContaining(text)
-        .satisfies(
-            failure -> assertThat(SinkFailure.findIn(failure.getMessage())).contains(problem));
+        .hasMessageStartingWith(problem.describe(""));
   }
 }

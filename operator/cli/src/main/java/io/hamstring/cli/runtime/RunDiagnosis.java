@@ -6,6 +6,8 @@ import io.hamstring.cli.view.ProgressDisplay;
 import io.hamstring.cli.watch.PipelineMonitor;
 import io.hamstring.cli.watch.ReplayProgress;
 import io.hamstring.cli.watch.WorkerWaits;
+import io.hamstring.contract.ProcessorKind;
+import io.hamstring.contract.settings.WorkerSettings;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -87,7 +89,15 @@ final class RunDiagnosis {
   }
 
   private Optional<String> permanentWait() {
-    return workers.permanentWaits().stream().findFirst().map(LocalRemedies::in);
+    return workers.permanentWaits(this::processorOf).stream().findFirst().map(LocalRemedies::in);
+  }
+
+  private ProcessorKind processorOf(String stageName) {
+    return pipeline.settings().stages().stream()
+        .filter(stage -> stage.name().equals(stageName))
+        .map(WorkerSettings.Stage::processorKind)
+        .findFirst()
+        .orElse(ProcessorKind.OTHER_BUILT_IN);
   }
 
   private Optional<String> condition(Predicate<PipelineCondition> selected) {

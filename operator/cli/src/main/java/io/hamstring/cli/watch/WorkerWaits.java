@@ -7,8 +7,9 @@ import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.hamstring.contract.PrintableText;
+import io.hamstring.contract.ProcessorKind;
 import io.hamstring.contract.names.WorkerPodConstants;
-import io.hamstring.contract.report.ReportPhrase;
+import io.hamstring.contract.report.ReportClassifier;
 import io.hamstring.contract.report.WaitCause;
 import io.hamstring.operator.spec.ReservedPodNames;
 import java.io.IOException;
@@ -16,6 +17,8 @@ import java.net.Proxy;
 import java.net.URI;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Says what the workers of a local run wait for and warn of, earlier than the operator does. */
@@ -23,12 +26,6 @@ public record WorkerWaits(KubernetesClient client, String namespace) {
 
   private static final Set<String> CANNOT_START =
       Set.of("CreateContainerConfigError", "RunContainerError");
-  private static final Set<ReportPhrase> NEED_AN_EDIT =
-      Set.of(
-          ReportPhrase.SIDECAR_SETTING,
-          ReportPhrase.NO_OUTPUT_TOPIC,
-          ReportPhrase.PYTHON_IMPORT,
-          ReportPhrase.PYTHON_MODULE);
   private static final int MAX_FAILED_STARTS = 4;
   private static final int TIMEOUT_MILLIS = 2_000;
   private static final int MAX_LINES_PER_POD = 2;
@@ -76,28 +73,39 @@ public record WorkerWaits(KubernetesClient client, String namespace) {
         .toList();
   }
 
-  /** A line for each wait that only a change of the code or of the pipeline can end. */
-  public List<String> permanentWaits() {
+  /**
+   * A line for each wait that only a change of the code or of the pipeline can end.
+   *
+   * @param processorOf looks up a stage by name; called only if the stage is waiting
+   */
+  public List<String> permanentWaits(Function<String, ProcessorKind> processorOf) {
     return pods()
         .flatMap(
             pod ->
-                permanentWaits(reportOf(pod))
+                permanentWaits(reportOf(pod), () -> processorOf.apply(stageOf(pod)))
                     .map(detail -> "stage %s cannot continue: %s".formatted(stageOf(pod), detail)))
         .map(PrintableText::of)
         .toList();
   }
 
-  private static Stream<String> permanentWaits(JsonNode report) {
-    return Stream.of(
-            report.path("partitions").valueStream().map(one -> one.path("waiting")),
-            report.at("/diagnostics/problems").valueStream(),
-            Stream.of(report.path("recovery")))
-        .flatMap(waits -> waits)
+  private static Stream<String> permanentWaits(JsonNode report, Supplier<ProcessorKind> processor) {
+    var waits =
+        Stream.of(
+                report.path("partitions").valueStream().map(one -> one.path("waiting")),
+                report.at("/diagnostics/problems").valueStream(),
+                Stream.of(report.path("recovery")))
+            .flatMap(some -> some)
+            .filter(JsonNode::isObject)
+            .toList();
+    if (waits.isEmpty()) {
+      return Stream.empty();
+    }
+    var classifier = new ReportClassifier(processor.get());
+    return waits.stream()
         .filter(
             wait ->
                 WaitCause.STAGE_FAULT.name().equals(wait.path("cause").asText())
-                    || NEED_AN_EDIT.stream()
-                        .anyMatch(one -> one.isIn(wait.path("detail").asText())))
+                    || classifier.requiresEdit(wait.path("detail").asText()))
         .map(wait -> wait.path("detail").asText());
   }
 

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.hamstring.broker.BrokerOptions;
 import io.hamstring.broker.BrokerProcess;
+import io.hamstring.contract.ProcessorKind;
 import io.hamstring.operator.spec.Pipeline.AlertSettings;
 import io.hamstring.operator.symptom.ConditionStatus;
 import io.hamstring.operator.symptom.ObservedCondition;
@@ -98,7 +99,12 @@ class FencingConditionsTest {
             window ->
                 SymptomEvaluator.evaluate(
                         new MonitoredStage(
-                            "dns", group.name, group.name, null, false, StagePace.UNLIMITED),
+                            "dns",
+                            group.name,
+                            group.name,
+                            null,
+                            ProcessorKind.JAVA,
+                            StagePace.UNLIMITED),
                         window,
                         THRESHOLDS,
                         Instant.now())

@@ -65,7 +65,7 @@ class ConditionScenariosTest {
   private static BrokerProcess authenticatedBroker;
 
   private static ScenarioPipeline disconnected;
-  private static ScenarioPipeline sidecar;
+  private static ScenarioPipeline unavailable;
   private static ScenarioPipeline invalidTopicConfig;
   private static ScenarioPipeline older;
   private static ScenarioPipeline newer;
@@ -83,9 +83,9 @@ class ConditionScenariosTest {
   static void createPipelines() throws Exception {
     scenarioCluster = ScenarioCluster.start(folder, new TimeScale(60));
     disconnected = newPipeline("cutoff").create("kafka: {bootstrapServers: '127.0.0.1:1'}");
-    sidecar =
-        newPipeline("sidecar")
-            .create("stage: {config: {unavailable: the sidecar on port 9000 returned status 500}}");
+    unavailable =
+        newPipeline("unavailable")
+            .create("stage: {config: {unavailable: the service on port 9000 returned status 500}}");
     invalidTopicConfig =
         newPipeline("refused").create("kafka: {topics: {config: {cleanup.policy: nonsense}}}");
     older = newPipeline("contested-a").create("stage: {group: contested}");
@@ -183,23 +183,23 @@ class ConditionScenariosTest {
   }
 
   @Test
-  void sidecarRejectsEveryBatch() {
-    sidecar.awaitConditionFalse("TopicMissing");
-    sidecar.send(0, Stream.of("fine"));
-    sidecar.awaitCondition(
+  void serviceRejectsEveryBatch() {
+    unavailable.awaitConditionFalse("TopicMissing");
+    unavailable.send(0, Stream.of("fine"));
+    unavailable.awaitCondition(
         "ProcessorUnavailable",
         "True",
         "BatchesPostponed",
         "stage work",
-        "the sidecar on port 9000 returned status 500",
-        "repair the sidecar");
-    sidecar.awaitCondition("Ready", "False", "ProcessorUnavailable", "returned status 500");
-    sidecar.awaitProblemOnStatusPage("ProcessorUnavailable", "repair the sidecar");
+        "the service on port 9000 returned status 500",
+        "repair what the message names");
+    unavailable.awaitCondition("Ready", "False", "ProcessorUnavailable", "returned status 500");
+    unavailable.awaitProblemOnStatusPage("ProcessorUnavailable", "repair what the message names");
 
-    sidecar.edit("stage: {config: {unavailable: null}}");
+    unavailable.edit("stage: {config: {unavailable: null}}");
 
-    sidecar.awaitConditionFalse("ProcessorUnavailable");
-    sidecar.awaitCondition("Ready", "True", "AllStagesReady");
+    unavailable.awaitConditionFalse("ProcessorUnavailable");
+    unavailable.awaitCondition("Ready", "True", "AllStagesReady");
   }
 
   @Test

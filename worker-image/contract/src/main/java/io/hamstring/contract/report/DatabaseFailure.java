@@ -1,9 +1,5 @@
 package io.hamstring.contract.report;
 
-import java.util.Comparator;
-import java.util.Optional;
-import java.util.stream.Stream;
-
 /** Why a stage cannot write to its SQL database. The detail in a report contains this text. */
 public enum DatabaseFailure {
   UNREACHABLE("The database cannot be reached"),
@@ -25,12 +21,5 @@ public enum DatabaseFailure {
 
   public String describe(String details) {
     return summary + ": " + details;
-  }
-
-  /** The failure that the text names first; a later one may be part of a quoted record. */
-  public static Optional<DatabaseFailure> findIn(String detail) {
-    return Stream.of(values())
-        .filter(failure -> detail != null && detail.contains(failure.summary))
-        .min(Comparator.comparingInt(failure -> detail.indexOf(failure.summary)));
   }
 }

@@ -3,8 +3,9 @@ package io.hamstring.contract.report;
 import java.util.regex.Pattern;
 
 /**
- * Words in the detail of a report by which the operator or the command decides. Released workers
- * and copies of {@code sidecar.py} write them too, so they never change.
+ * Frozen phrases in report details, which {@link ReportClassifier} reads. Released operators,
+ * workers and copies of {@code sidecar.py} depend on their wording and position. Do not add
+ * phrases; report a new fact as an optional JSON field instead.
  */
 public enum ReportPhrase {
   /** Too many records in a row were given up. The detail begins with it. */
@@ -39,13 +40,7 @@ public enum ReportPhrase {
     return text;
   }
 
-  /** Whether the detail, which may be null, has this phrase. */
-  public boolean isIn(String detail) {
-    return detail != null && atStartOfWord.matcher(detail).find();
-  }
-
-  /** Whether the detail, which may be null, begins with this phrase, so that it is no quotation. */
-  public boolean begins(String detail) {
-    return detail != null && detail.startsWith(text);
+  Pattern atStartOfWord() {
+    return atStartOfWord;
   }
 }

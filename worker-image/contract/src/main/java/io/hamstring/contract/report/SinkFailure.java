@@ -1,7 +1,5 @@
 package io.hamstring.contract.report;
 
-import java.util.Optional;
-
 /**
  * Why the monitoring sink cannot write to ClickHouse. The detail of a recovery starts with this
  * text.
@@ -25,14 +23,5 @@ public enum SinkFailure {
 
   public String describe(String details) {
     return summary + ": " + details;
-  }
-
-  public static Optional<SinkFailure> findIn(String detail) {
-    for (var failure : values()) {
-      if (detail != null && detail.contains(failure.summary)) {
-        return Optional.of(failure);
-      }
-    }
-    return Optional.empty();
   }
 }

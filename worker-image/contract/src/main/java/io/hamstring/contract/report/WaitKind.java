@@ -32,8 +32,7 @@ public enum WaitKind {
       return UNKNOWN;
     }
     return switch (wait.reason()) {
-      case POISON_RECORD ->
-          ReportPhrase.FAILURE_LIMIT.begins(wait.detail()) ? FAILURE_LIMIT : BAD_RECORD;
+      case POISON_RECORD -> ReportClassifier.isAtFailureLimit(wait) ? FAILURE_LIMIT : BAD_RECORD;
       case DEAD_LETTER_TOPIC -> DEAD_LETTER_TOPIC;
       case UNSTABLE_OFFSET -> OPEN_TRANSACTION;
       case LEADER -> LEADER;

@@ -1,5 +1,6 @@
 package io.hamstring.contract.settings;
 
+import io.hamstring.contract.ProcessorKind;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.records.StateDecision;
 import io.hamstring.contract.settings.BatchSettings.BatchLimits;
@@ -258,6 +259,24 @@ public record WorkerSettings(
     /** The most calls of the processor that can run at the same time. */
     public int maxCalls() {
       return recordLimits.isParallel() ? recordLimits.parallelRecords() : concurrency;
+    }
+
+    /** A class or a sidecar replaces the built-in code of every type except {@code sql}. */
+    public ProcessorKind processorKind() {
+      if (type == StageType.SQL) {
+        return ProcessorKind.SQL;
+      }
+      if (className != null) {
+        return ProcessorKind.JAVA;
+      }
+      if (config.containsKey(SidecarSettings.KEY)) {
+        return ProcessorKind.SIDECAR;
+      }
+      return switch (type) {
+        case MONITORING -> ProcessorKind.CLICKHOUSE_SINK;
+        case ALERTER -> ProcessorKind.ALERTER;
+        default -> ProcessorKind.OTHER_BUILT_IN;
+      };
     }
 
     public List<String> outputTopics(Predicate<StageType> reader) {
