@@ -12,6 +12,7 @@
 {{/*
 The name of the release's objects. The release "hamstring" gets "hamstring-operator", "dns" gets "dns-hamstring-operator".
 At most 43 characters, because some objects add a suffix and names may have 63.
+A subchart alias can contain capitals and underscores, which are valid in the immutable selector but not in object names.
 */}}
 {{- define "hamstring.fullname" -}}
 {{- $name := include "hamstring.name" . -}}
@@ -20,7 +21,7 @@ At most 43 characters, because some objects add a suffix and names may have 63.
 {{- else if contains $name .Release.Name }}
 {{- .Release.Name | trunc 43 | trimSuffix "-" }}
 {{- else }}
-{{- include "hamstring.prefixed" (list .Release.Name $name) | trunc 43 | trimSuffix "-" }}
+{{- include "hamstring.prefixed" (list .Release.Name $name) | lower | replace "_" "-" | trunc 43 | trimSuffix "-" }}
 {{- end }}
 {{- end }}
 
