@@ -18,14 +18,20 @@ data:
       return {status = "Progressing", message = "The operator has not applied this version yet"}
     end
     if ready.reason == "Suspended" then
-      return {status = "Suspended", message = ready.message}
+      -- Argo CD's Suspended status would block later sync waves, and the commit that resumes the pipeline.
+      return {status = "Healthy", message = ready.message}
+    end
+    local stalled = conditions["Stalled"]
+    if stalled ~= nil and stalled.status == "True" then
+      -- Ready can be True after a rollback, although the version in Git is not running.
+      return {status = "Degraded", message = stalled.message}
     end
     if ready.status == "True" then
       -- A problem that does not stop a stage must not stop a sync.
       return {status = "Healthy", message = conditions["Healthy"].message}
     end
     local problem = conditions[ready.reason]
-    if conditions["Stalled"].status == "True" or problem ~= nil and problem.status == "True" then
+    if problem ~= nil and problem.status == "True" then
       return {status = "Degraded", message = ready.message}
     end
     return {status = "Progressing", message = ready.message}

@@ -123,6 +123,15 @@ class ArgoHealthCheckTest {
     assertThat(health(1)).as("the spec is invalid").isEqualTo("Degraded");
 
     see(Activity.SUSPENDED, List.of(), workers(2), null);
-    assertThat(health(1)).isEqualTo("Suspended");
+    assertThat(health(1)).as("a suspension must not block a sync").isEqualTo("Healthy");
+  }
+
+  @Test
+  void aRollbackAfterACompletedRolloutIsDegraded() throws Exception {
+    see(Activity.ACTIVE, List.of(), workers(2), null);
+    see(Activity.ACTIVE, List.of(), workers(2).withRolloutFailed("rolled back"), null);
+
+    assertThat(conditions.conditions().get("Ready").observed().status().text()).isEqualTo("True");
+    assertThat(health(1)).isEqualTo("Degraded");
   }
 }
