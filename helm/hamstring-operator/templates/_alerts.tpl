@@ -67,3 +67,9 @@ or ({{ $firing }}
 {{ printf "{{ range printf `%s` $labels.namespace $labels.pipeline | query | sortByLabel `stage` }}" $query -}}
 {{ "{{ with .Labels.stage }}Stage {{ . }}: {{ end }}{{ .Labels.reason }}. {{ end }}" -}}
 {{- end }}
+
+{{/* The namespaces that the operator cannot watch. No AlertmanagerConfig matches "*", so that alert uses the release's namespace. */}}
+{{- define "hamstring.alerts.unwatched" -}}
+{{- $unwatched := "max by (namespace) (hamstring_operator_unwatched_namespace) == 1" -}}
+label_replace(label_replace({{ $unwatched }}, "watched_namespace", "$1", "namespace", "(.*)"), "namespace", {{ .Release.Namespace | quote }}, "namespace", "[*]")
+{{- end }}

@@ -12,7 +12,7 @@ metadata:
     {{- toYaml . | nindent 4 }}
   {{- end }}
 data:
-  {{ base $path }}: |-
+  hamstring-{{ base $path }}: |-
     {{- $.Files.Get $path | nindent 4 }}
 ---
 {{- end }}

@@ -56,15 +56,15 @@
       "summary" "no operator runs and leads, or Prometheus does not scrape it"
       "description" "The workers continue, but they are not monitored, repaired or scaled. Read the log of the operator's pod.")
     (dict "name" "HamstringOperatorCannotWatch" "for" "5m" "severity" "warning"
-      "expr" "max by (namespace) (hamstring_operator_unwatched_namespace) == 1"
-      "summary" "the operator cannot watch namespace {{ $labels.namespace }}"
+      "expr" (include "hamstring.alerts.unwatched" .)
+      "summary" "the operator cannot watch namespace {{ $labels.watched_namespace }}"
       "description" "The operator misses changes of pipelines there, and their status can be wrong. Either it lacks permissions or the API server does not answer; the operator's log says which. It keeps trying.")
     (dict "name" "HamstringOperatorCrdOutdated" "for" "5m" "severity" "warning"
-      "expr" "max(hamstring_operator_crd_missing_fields) > 0"
+      "expr" "max by (namespace) (hamstring_operator_crd_missing_fields) > 0"
       "summary" "the CRD HamstringPipeline is older than the operator"
       "description" "Fields that the CRD lacks cannot be set in a spec and are missing in the status. The operator's log names them; apply the CRD of this release.")
     (dict "name" "HamstringOperatorReconcileFails" "for" "10m" "severity" "warning"
-      "expr" (printf "sum by (exception) (increase(hamstring_operator_unexpected_errors_total[10m]) or increase(operator_sdk_reconciliations_failed_total{%s}[10m])) > 3" $job)
+      "expr" (printf "sum by (namespace, exception) (increase(hamstring_operator_unexpected_errors_total[10m]) or increase(operator_sdk_reconciliations_failed_total{%s}[10m])) > 3" $job)
       "summary" "reconciliations fail repeatedly: {{ $labels.exception }}"
       "description" "The operator's log names the pipeline and the cause.")
     (dict "name" "HamstringOperatorQueueStuck" "for" "10m" "severity" "warning"
@@ -72,7 +72,7 @@
       "summary" "more than 10 pipelines have been waiting for the operator for minutes"
       "description" "The API server is slow, or the operator has too little CPU. Check the operator's CPU usage first.")
     (dict "name" "HamstringOperatorMemory" "for" "10m" "severity" "warning"
-      "expr" (printf "sum by (pod) (jvm_memory_used_bytes{%s,area=\"heap\",id=~\".*Old.*|.*Tenured.*\"}) / sum by (pod) (jvm_memory_max_bytes{%s,area=\"heap\",id=~\".*Old.*|.*Tenured.*\"}) > 0.9" $job $job)
+      "expr" (printf "sum by (namespace, pod) (jvm_memory_used_bytes{%s,area=\"heap\",id=~\".*Old.*|.*Tenured.*\"}) / sum by (namespace, pod) (jvm_memory_max_bytes{%s,area=\"heap\",id=~\".*Old.*|.*Tenured.*\"}) > 0.9" $job $job)
       "summary" "the operator's heap is nearly full"
       "description" "Raise resources.limits.memory in the chart's values. The heap is two thirds of it.") }}
 apiVersion: monitoring.coreos.com/v1

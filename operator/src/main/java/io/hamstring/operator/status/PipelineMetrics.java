@@ -5,6 +5,7 @@ import io.hamstring.operator.condition.PipelineConditions;
 import io.hamstring.operator.fencing.AdminCallResult;
 import io.hamstring.operator.fencing.FencingTask;
 import io.hamstring.operator.runtime.ErrorBoundary;
+import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.symptom.ConditionStatus;
 import io.hamstring.operator.symptom.SymptomType;
 import io.hamstring.operator.telemetry.PipelineKey;
@@ -175,11 +176,33 @@ public final class PipelineMetrics implements MultiCollector {
         workers.build(),
         lags.build(),
         blockedOffsets.build(),
+        membershipLosses(all),
         statusWrites.build(),
         leading.build(),
         unjudged(known.orElse(Coverage.NONE), all),
         unexpectedErrors(),
         buildInfo());
+  }
+
+  private GaugeSnapshot membershipLosses(Map<PipelineKey, PipelineState> all) {
+    var gauge =
+        gauge(
+            "hamstring_stage_membership_losses",
+            "group memberships lost within spec.alerts.membershipLoss.window");
+    all.forEach(
+        (key, state) -> state.pipeline().ifPresent(pipeline -> addLosses(gauge, key, pipeline)));
+    return gauge.build();
+  }
+
+  private void addLosses(GaugeSnapshot.Builder gauge, PipelineKey key, Pipeline pipeline) {
+    var period = pipeline.alerts().membershipLossWindow();
+    var labels = Labels.of("namespace", key.namespace(), "pipeline", key.name());
+    for (var stage : pipeline.stages()) {
+      telemetryStore
+          .of(key.stage(stage.name()))
+          .map(window -> window.lossesAfter(window.latest().at().minus(period)))
+          .ifPresent(losses -> add(gauge, labels.add("stage", stage.name()), losses.size()));
+    }
   }
 
   private static InfoSnapshot buildInfo() {

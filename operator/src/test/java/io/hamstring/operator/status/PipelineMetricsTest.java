@@ -3,9 +3,14 @@ package io.hamstring.operator.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.BuildInfo;
+import io.hamstring.contract.FailureKind;
 import io.hamstring.operator.autoscaler.ScalingPlan;
 import io.hamstring.operator.condition.PipelineConditions;
+import io.hamstring.operator.condition.ReconcileBlocker;
 import io.hamstring.operator.condition.ReportedCondition;
+import io.hamstring.operator.resources.ApplyResult;
+import io.hamstring.operator.spec.SpecResolver;
+import io.hamstring.operator.spec.TestSpecs;
 import io.hamstring.operator.symptom.ObservedCondition;
 import io.hamstring.operator.symptom.SymptomType;
 import io.hamstring.operator.telemetry.PipelineKey;
@@ -41,7 +46,7 @@ class PipelineMetricsTest {
     states.put(
         DNS,
         new PipelineState(
-            null,
+            outcome(),
             List.of(new StageWorkerStatus("detector", 2, ready, 0, StagePhase.RUNNING, null, "")),
             Map.of(),
             ScalingPlan.NONE,
@@ -127,7 +132,7 @@ class PipelineMetricsTest {
                 "b",
                 Map.of(SymptomType.POISON_RECORDS, active("RecordsSkipped"))));
     states.put(
-        DNS, new PipelineState(null, List.of(), Map.of(), ScalingPlan.NONE, conditions, null));
+        DNS, new PipelineState(outcome(), List.of(), Map.of(), ScalingPlan.NONE, conditions, null));
 
     var series =
         "hamstring_pipeline_problem{condition=\"%s\",namespace=\"security\",pipeline=\"dns\",reason=\"%s\",stage=\"%s\"} 1.0";
@@ -141,5 +146,40 @@ class PipelineMetricsTest {
 
   private static ReportedCondition active(String reason) {
     return new ReportedCondition(ObservedCondition.alert(reason, 1, ""), Instant.EPOCH);
+  }
+
+  @Test
+  void membershipLossesCountWithinTheAlertWindow() {
+    publish(1);
+    var stage = DNS.stage("alerter");
+    var report =
+        StageObservations.Report.of("w-0", 1)
+            .recovered(FailureKind.MEMBERSHIP_LOST, 10)
+            .recovered(FailureKind.MEMBERSHIP_LOST, 100)
+            .report();
+    var series =
+        "hamstring_stage_membership_losses{namespace=\"security\",pipeline=\"dns\",stage=\"alerter\"} ";
+    assertThat(registry.scrape()).doesNotContain(series);
+
+    telemetryStore.record(
+        stage, Duration.ofHours(1), StageObservations.at(110).worker(report).build());
+    assertThat(registry.scrape()).contains(series + "2.0");
+
+    telemetryStore.record(
+        stage, Duration.ofHours(1), StageObservations.at(650).worker(report).build());
+    assertThat(registry.scrape()).contains(series + "1.0");
+  }
+
+  private static PipelineState.ReconcileOutcome outcome() {
+    var resource = TestSpecs.sample("minimal-pipeline");
+    var resolved = SpecResolver.resolve(resource);
+    return new PipelineState.ReconcileOutcome(
+        resource,
+        resolved,
+        resolved.pipeline().orElseThrow(),
+        null,
+        ApplyResult.SUCCESS,
+        null,
+        ReconcileBlocker.NONE);
   }
 }

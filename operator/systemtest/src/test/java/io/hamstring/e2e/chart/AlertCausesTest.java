@@ -210,7 +210,7 @@ class AlertCausesTest {
 
   @Test
   void failuresOfTheOperatorRaiseTheirAlerts() {
-    awaitAlert("HamstringOperatorCrdOutdated", "pod", "");
+    awaitAlert("HamstringOperatorCrdOutdated", "namespace", "ops");
     awaitAlert("HamstringOperatorDown", "job");
     awaitAlert("HamstringOperatorCannotWatch", "namespace");
     awaitAlert("HamstringOperatorQueueStuck", "pod");
@@ -227,7 +227,8 @@ class AlertCausesTest {
     awaitAlert("HamstringOperatorQueueStuck", "pod");
 
     api.close();
-    awaitAlert("HamstringOperatorCannotWatch", "namespace", "*");
+    awaitAlert("HamstringOperatorCannotWatch", "watched_namespace", "*");
+    awaitAlert("HamstringOperatorCannotWatch", "namespace", "ops");
 
     operator.close();
     operator = null;

@@ -76,6 +76,7 @@ class MonitoringTest {
       expression =
           expression
               .replace("$__rate_interval", "5m")
+              .replace("$__interval", "1h")
               .replace("$namespace", "default")
               .replaceAll("\\$\\w+", ".*");
     }
@@ -283,6 +284,8 @@ class MonitoringTest {
     var inputs = new ArrayList<Map<String, String>>();
     var labels = new LinkedHashMap<String, String>();
     labels.put("severity", rule.at("/labels/severity").asText());
+    // An AlertmanagerConfig routes only the alerts of its own namespace.
+    labels.put("namespace", "ops");
     inputs.add(input("hamstring_operator_leading", "1x200"));
     var stages = "";
     // The problem starts after 20 minutes and ends 40 minutes later.
@@ -290,12 +293,11 @@ class MonitoringTest {
       case "HamstringOperatorDown" -> {
         inputs.set(0, input("hamstring_operator_leading", "1x40 _x80 1x80"));
         labels.put("job", "hamstring-operator");
-        labels.put("namespace", "ops");
       }
       case "HamstringOperatorCannotWatch" -> {
         var series = input("hamstring_operator_unwatched_namespace", "0x40 1x80 0x80");
         inputs.add(series);
-        labels.put("namespace", labels(series.get("series")).get("namespace"));
+        labels.put("watched_namespace", "*");
       }
       case "HamstringOperatorCrdOutdated" ->
           inputs.add(input("hamstring_operator_crd_missing_fields", "0x40 3x80 0x80"));
