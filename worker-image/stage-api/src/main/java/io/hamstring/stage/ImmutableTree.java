@@ -1,10 +1,11 @@
 package io.hamstring.stage;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Collection;
+import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 
 /**
  * A sorted set that never changes. A changed copy shares all nodes with the original, except those
@@ -26,11 +27,12 @@ final class ImmutableTree<E> {
     this.root = root;
   }
 
-  /** A tree of elements that all differ in {@code order}. */
-  static <E> ImmutableTree<E> of(TreeOrder<E> order, Collection<E> elements) {
-    var sorted = new ArrayList<>(elements);
-    sorted.sort(order.comparator());
-    return withRoot(order, TreeNode.leaf(sorted, order));
+  /**
+   * A tree of elements that all differ in {@code order}. Sorts the list in place to save memory.
+   */
+  static <E> ImmutableTree<E> of(TreeOrder<E> order, List<E> elements) {
+    RankSort.sort(elements, order);
+    return withRoot(order, TreeNode.ofSorted(elements, MAX_SLOTS, order));
   }
 
   /** Adds or removes levels until the root has an allowed size. */
@@ -79,8 +81,8 @@ final class ImmutableTree<E> {
   }
 
   private boolean visit(TreeNode<E> node, E probe, Predicate<E> visitor) {
-    int start = node.isLeaf() ? node.search(probe, order) : childFor(node, probe);
-    for (int i = start < 0 ? ~start : start; i < node.size(); i++) {
+    int start = node.isLeaf() ? ceilingIn(node, probe) : childFor(node, probe);
+    for (int i = start; i < node.size(); i++) {
       boolean continues =
           node.isLeaf() ? visitor.test(node.firstOf(i)) : visit(node.child(i), probe, visitor);
       if (!continues) {
@@ -88,6 +90,27 @@ final class ImmutableTree<E> {
       }
     }
     return true;
+  }
+
+  /**
+   * The total weight of the elements before {@code probe}. Nodes cache their weights, so the cost
+   * depends on the changes since the last call, and all calls must pass the same weigher.
+   */
+  long weightBefore(E probe, ToLongFunction<E> weigher) {
+    long sum = 0;
+    var node = root;
+    while (!node.isLeaf()) {
+      int index = childFor(node, probe);
+      sum += node.weightBefore(index, weigher);
+      node = node.child(index);
+    }
+    return sum + node.weightBefore(ceilingIn(node, probe), weigher);
+  }
+
+  /** The index of a leaf's first element that is not before {@code probe}, or the leaf's size. */
+  private int ceilingIn(TreeNode<E> leaf, E probe) {
+    int index = leaf.search(probe, order);
+    return index < 0 ? ~index : index;
   }
 
   ImmutableTree<E> with(E element) {
@@ -136,9 +159,36 @@ final class ImmutableTree<E> {
    * the time depends on the number of changes and not on the size.
    */
   void changesSince(ImmutableTree<E> earlier, Consumer<E> written, Consumer<E> removed) {
-    var before = new Cursor<>(earlier.root);
-    var after = new Cursor<>(root);
-    while (before.hasMore() || after.hasMore()) {
+    compare(new Cursor<>(earlier.root), new Cursor<>(root), written, removed, () -> true);
+  }
+
+  /** Reports only the changes from {@code probe} on, and only while {@code continues} is true. */
+  void changesSince(
+      ImmutableTree<E> earlier,
+      E probe,
+      Consumer<E> written,
+      Consumer<E> removed,
+      BooleanSupplier continues) {
+    compare(earlier.cursorAt(probe), cursorAt(probe), written, removed, continues);
+  }
+
+  private Cursor<E> cursorAt(E probe) {
+    var cursor = new Cursor<>(root);
+    while (!cursor.node.isLeaf()) {
+      cursor.moveTo(childFor(cursor.node, probe));
+      cursor.descend();
+    }
+    cursor.moveTo(ceilingIn(cursor.node, probe));
+    return cursor;
+  }
+
+  private void compare(
+      Cursor<E> before,
+      Cursor<E> after,
+      Consumer<E> written,
+      Consumer<E> removed,
+      BooleanSupplier continues) {
+    while ((before.hasMore() || after.hasMore()) && continues.getAsBoolean()) {
       if (before.slot() == after.slot()) {
         before.skip();
         after.skip();
@@ -200,7 +250,11 @@ final class ImmutableTree<E> {
     }
 
     void skip() {
-      index++;
+      moveTo(index + 1);
+    }
+
+    void moveTo(int slot) {
+      index = slot;
       while (!hasMore() && !parents.isEmpty()) {
         var parent = parents.pop();
         node = parent.node;

@@ -139,6 +139,14 @@ record StateExpiry(
     return free(store, bytes, new Search(Math.max(agreed, timestamp), agreed));
   }
 
+  /** The memory that a store can release for a blocked partition. */
+  long expiredBytes(StateSnapshot store) {
+    long agreed = Math.min(Math.max(recordTime, recentTime), StateEntry.NEVER - 1);
+    var firstUnexpired =
+        StateEntry.expiring(TreeOrder.NO_BYTES, TreeOrder.NO_BYTES, agreed + 1, null);
+    return store.byExpiry().weightBefore(firstUnexpired, StateEntry::bytes);
+  }
+
   /**
    * The entries that a restore may drop so that {@code bytes} are free while it keeps their keys.
    * They are those that a running store gives up for a partition that waits.

@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The content of a partition's {@link StateStore} between two batches. It never changes, so a
@@ -31,7 +32,7 @@ public final class StateSnapshot {
   /** Null if there are none. The totals include their entries. */
   private final PendingTombstones pending;
 
-  private record Notes(long lateEvents, long lossyKeys) {}
+  private record Notes(long lateEvents, long lossyKeys, CatchUpStep.Position catchUp) {}
 
   private record Limits(long storeBytes, int recordBytes) {}
 
@@ -104,7 +105,10 @@ public final class StateSnapshot {
     this.pending = pending;
   }
 
-  /** Restores a snapshot from the last change of each key that was not deleted. */
+  /**
+   * Restores a snapshot from the last change of each key that was not deleted. Iterates over the
+   * changes once.
+   */
   public static StateSnapshot fromChangelog(Collection<Change> changes) {
     var entries = new ArrayList<StateEntry>(changes.size());
     var totals = new Totals(0, 0, 0, 0, 0);
@@ -113,15 +117,21 @@ public final class StateSnapshot {
       entries.add(entry);
       totals = totals.plus(entry, 1);
     }
+    // The changelog is almost in order of expiry, so that tree is built before sorting by key.
+    var byExpiry =
+        ImmutableTree.of(
+            StateEntry.BY_EXPIRY,
+            entries.stream()
+                .filter(StateEntry::expires)
+                .collect(Collectors.toCollection(ArrayList::new)));
     var byKey = ImmutableTree.of(StateEntry.BY_KEY, entries);
     return new StateSnapshot(
         byKey,
-        ImmutableTree.of(
-            StateEntry.BY_EXPIRY, entries.stream().filter(StateEntry::expires).toList()),
+        byExpiry,
         totals,
         new Limits(Long.MAX_VALUE, Integer.MAX_VALUE),
         StateExpiry.restored(byKey.find(StateEntry.probe(StateExpiry.TIMES_KEY))),
-        new Notes(0, 0),
+        new Notes(0, 0, null),
         null);
   }
 
@@ -216,18 +226,7 @@ public final class StateSnapshot {
     if (hasPackedEntries()) {
       return withoutFirstPackedPart().towards(target, bytes);
     }
-    var changes = new ArrayList<StateEntry>();
-    target.byKey.changesSince(
-        byKey, changes::add, removed -> changes.add(StateEntry.probe(removed.key())));
-    var step = this;
-    for (var change : changes) {
-      if (step.totals.changedBytes - totals.changedBytes >= bytes) {
-        return step;
-      }
-      step = step.without(change.key());
-      step = change.value() == null ? step : step.with(change);
-    }
-    return target;
+    return new CatchUpStep(this, bytes).towards(target, notes.catchUp);
   }
 
   /** A store that starts with this content. Writing to it does not change this snapshot. */
@@ -242,6 +241,14 @@ public final class StateSnapshot {
 
   public Totals totals() {
     return totals;
+  }
+
+  /**
+   * The memory that the store requires after removing the entries that have expired according to
+   * the timestamps of recent records. Repeated calls do not scan the store.
+   */
+  public long unexpiredBytes() {
+    return totals.bytes - expiry.expiredBytes(this);
   }
 
   /** The number of late events that the stage has counted since the store was restored. */
@@ -364,11 +371,15 @@ public final class StateSnapshot {
   }
 
   StateSnapshot withLate(int events) {
-    return with(new Notes(notes.lateEvents + events, notes.lossyKeys));
+    return with(new Notes(notes.lateEvents + events, notes.lossyKeys, notes.catchUp));
   }
 
   StateSnapshot withLossyKey() {
-    return with(new Notes(notes.lateEvents, notes.lossyKeys + 1));
+    return with(new Notes(notes.lateEvents, notes.lossyKeys + 1, notes.catchUp));
+  }
+
+  StateSnapshot with(CatchUpStep.Position position) {
+    return with(new Notes(notes.lateEvents, notes.lossyKeys, position));
   }
 
   private StateSnapshot with(Notes other) {

@@ -2,6 +2,7 @@ package io.hamstring.stage;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.ToLongFunction;
 
 /**
  * A node of an {@link ImmutableTree}. Its slots hold the elements of a leaf, or else its children.
@@ -22,6 +23,9 @@ final class TreeNode<E> {
   /** Null in an empty leaf. */
   private final E first;
 
+  /** Caches {@link #weight}; 0 until first requested, so that writes do not pay for it. */
+  private volatile long weight;
+
   private TreeNode(Object[] slots, byte[] prefix, long[] ranks, int height) {
     this.prefix = prefix;
     this.slots = slots;
@@ -40,8 +44,11 @@ final class TreeNode<E> {
     this.first = index == 0 ? firstOf(0) : original.first;
   }
 
-  static <E> TreeNode<E> leaf(List<E> sorted, TreeOrder<E> order) {
-    return ranked(sorted.toArray(), 0, order);
+  /** A parent of as few leaves as possible, or an empty leaf if there are no elements. */
+  static <E> TreeNode<E> ofSorted(List<E> elements, int maxSlots, TreeOrder<E> order) {
+    return elements.isEmpty()
+        ? ranked(new Object[0], 0, order)
+        : split(elements, 0, maxSlots, order);
   }
 
   /** A node with the longest prefix. It reads all its slots. */
@@ -123,6 +130,22 @@ final class TreeNode<E> {
     return ~low;
   }
 
+  /** The total weight of the elements in or below the slots before {@code end}. */
+  long weightBefore(int end, ToLongFunction<E> weigher) {
+    long sum = 0;
+    for (int i = 0; i < end; i++) {
+      sum += isLeaf() ? weigher.applyAsLong(firstOf(i)) : child(i).weight(weigher);
+    }
+    return sum;
+  }
+
+  private long weight(ToLongFunction<E> weigher) {
+    if (weight == 0) {
+      weight = weightBefore(size(), weigher);
+    }
+    return weight;
+  }
+
   /** A leaf with another element that has the same place. */
   TreeNode<E> withElement(int index, E element) {
     return new TreeNode<>(this, index, element, ranks);
@@ -172,12 +195,17 @@ final class TreeNode<E> {
 
   /** A parent of as few children as possible, which share this node's slots evenly. */
   TreeNode<E> split(int maxSlots, TreeOrder<E> order) {
-    int count = (size() + maxSlots - 1) / maxSlots;
+    return split(Arrays.asList(slots), height, maxSlots, order);
+  }
+
+  private static <E> TreeNode<E> split(
+      List<?> slots, int height, int maxSlots, TreeOrder<E> order) {
+    int count = (slots.size() + maxSlots - 1) / maxSlots;
     var children = new Object[count];
     for (int i = 0; i < count; i++) {
-      int from = (int) ((long) size() * i / count);
-      int to = (int) ((long) size() * (i + 1) / count);
-      children[i] = ranked(Arrays.copyOfRange(slots, from, to), height, order);
+      int from = (int) ((long) slots.size() * i / count);
+      int to = (int) ((long) slots.size() * (i + 1) / count);
+      children[i] = ranked(slots.subList(from, to).toArray(), height, order);
     }
     return ranked(children, height + 1, order);
   }

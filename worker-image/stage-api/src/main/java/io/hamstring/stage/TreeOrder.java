@@ -2,6 +2,7 @@ package io.hamstring.stage;
 
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
@@ -56,6 +57,17 @@ record TreeOrder<E>(Comparator<E> comparator, Function<E, byte[]> key, Rank<E> r
     return common <= 0 || Math.max(from.length, to.length) <= Long.BYTES
         ? NO_BYTES
         : Arrays.copyOf(from, common);
+  }
+
+  /** The number of leading bytes that the ranks of these unsorted elements can skip. */
+  int commonPrefixLength(List<E> elements) {
+    var first = key.apply(elements.get(0));
+    int common = Math.min(first.length, MAX_PREFIX);
+    for (int i = 1; i < elements.size() && common > 0; i++) {
+      int mismatch = Arrays.mismatch(first, key.apply(elements.get(i)));
+      common = mismatch < 0 ? common : Math.min(common, mismatch);
+    }
+    return common;
   }
 
   /**

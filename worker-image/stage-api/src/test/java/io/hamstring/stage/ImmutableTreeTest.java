@@ -8,7 +8,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -18,6 +20,10 @@ class ImmutableTreeTest {
   private static final int ROUNDS = 60;
 
   private record Item(int key, int version) {
+
+    long weight() {
+      return key + version + 2L;
+    }
 
     /** Keys with long common parts at several places, in the order of the numbers. */
     byte[] bytes() {
@@ -43,7 +49,7 @@ class ImmutableTreeTest {
                 Comparator.comparingInt(Item::key), item -> item.key() / keysPerRank);
     var expected = new TreeMap<Integer, Item>();
     IntStream.range(0, firstSize).forEach(key -> expected.put(key, new Item(key, -1)));
-    var tree = ImmutableTree.of(order, expected.descendingMap().values());
+    var tree = ImmutableTree.of(order, new ArrayList<>(expected.descendingMap().values()));
 
     for (int round = 0; round < ROUNDS; round++) {
       var earlier = tree;
@@ -63,6 +69,8 @@ class ImmutableTreeTest {
 
       int from = random.nextInt(KEYS);
       assertThat(visit(tree, from)).isEqualTo(List.copyOf(expected.tailMap(from).values()));
+      assertThat(tree.weightBefore(new Item(from, 0), Item::weight))
+          .isEqualTo(expected.headMap(from).values().stream().mapToLong(Item::weight).sum());
       var firstFew = new ArrayList<Item>();
       tree.visitFrom(new Item(from, 0), item -> firstFew.add(item) && firstFew.size() < 50);
       assertThat(firstFew).isEqualTo(expected.tailMap(from).values().stream().limit(50).toList());
@@ -72,6 +80,21 @@ class ImmutableTreeTest {
       assertChanges(earlier, expectedEarlier, tree, expected);
       assertChanges(tree, expected, earlier, expectedEarlier);
     }
+  }
+
+  @Test
+  void weighingAgainReadsOnlyTheChangedLeaves() {
+    var items =
+        new ArrayList<>(IntStream.range(0, KEYS).mapToObj(key -> new Item(key, 0)).toList());
+    var tree = ImmutableTree.of(TreeOrder.byBytes(Item::bytes), items);
+    var weighed = new ArrayList<Item>();
+    ToLongFunction<Item> one = item -> weighed.add(item) ? 1 : 0;
+    tree.weightBefore(new Item(KEYS, 0), one);
+    weighed.clear();
+
+    assertThat(tree.without(items.get(100)).weightBefore(new Item(KEYS, 0), one))
+        .isEqualTo(KEYS - 1);
+    assertThat(weighed).hasSizeLessThanOrEqualTo(64);
   }
 
   private static List<Item> visit(ImmutableTree<Item> tree, int from) {

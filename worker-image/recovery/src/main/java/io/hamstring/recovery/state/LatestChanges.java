@@ -1,9 +1,6 @@
 package io.hamstring.recovery.state;
 
 import io.hamstring.stage.StateSnapshot;
-import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
-import java.util.Map;
 
 /**
  * Collects the last value of each key of a changelog within a limited memory. A store may once have
@@ -21,8 +18,7 @@ final class LatestChanges {
   /** What the earlier passes have found. */
   private StateSnapshot content = StateSnapshot.EMPTY;
 
-  /** Each transaction writes its keys in order, and keeping this order makes sorting fast. */
-  private final Map<String, StateSnapshot.Change> byKey = new LinkedHashMap<>();
+  private final ChangeTable byKey = new ChangeTable();
 
   private long bytes;
 
@@ -48,11 +44,8 @@ final class LatestChanges {
 
   /** Takes the next record of a pass. Returns false if the content cannot fit. */
   boolean add(StateSnapshot.Change change) {
-    var key = new String(change.key(), StandardCharsets.ISO_8859_1);
-    int bucket = bucketOf(key);
-    if (bucket >= firstBucket && bucket < endBucket) {
-      var replaced = change.value() == null ? byKey.remove(key) : byKey.put(key, change);
-      bytes += size(change) - size(replaced);
+    if (isInPass(change.key())) {
+      bytes += size(change) - size(byKey.apply(change));
     }
     while (isFull() && endBucket - firstBucket > 1) {
       leaveOutHalfOfTheKeys();
@@ -66,14 +59,15 @@ final class LatestChanges {
 
   private void leaveOutHalfOfTheKeys() {
     endBucket = (firstBucket + endBucket) / 2;
-    var entries = byKey.entrySet().iterator();
-    while (entries.hasNext()) {
-      var entry = entries.next();
-      if (bucketOf(entry.getKey()) >= endBucket) {
-        bytes -= size(entry.getValue());
-        entries.remove();
-      }
+    byKey.removeIf(change -> !isInPass(change.key()), removed -> bytes -= size(removed));
+  }
+
+  private boolean isInPass(byte[] key) {
+    if (endBucket - firstBucket == BUCKETS) {
+      return true;
     }
+    int bucket = bucketOf(key);
+    return bucket >= firstBucket && bucket < endBucket;
   }
 
   /** Ends a pass. Returns whether it has left out keys that may fit. */
@@ -82,10 +76,7 @@ final class LatestChanges {
       return false;
     }
     content =
-        firstBucket == 0
-            ? StateSnapshot.fromChangelog(byKey.values())
-            : content.plus(byKey.values());
-    byKey.clear();
+        firstBucket == 0 ? StateSnapshot.fromChangelog(byKey.drain()) : content.plus(byKey.drain());
     if (room.dropsExpired) {
       content = content.packExpired(content.totals().bytes() - room.bytes * endBucket / BUCKETS);
     }
@@ -120,8 +111,12 @@ final class LatestChanges {
    * The multiplication spreads keys that differ only in their last bytes. The first pass has the
    * store's own entries, whose keys have one byte, because they say what has expired.
    */
-  private static int bucketOf(String key) {
-    return key.length() == 1 ? 0 : key.hashCode() * 0x9e3779b9 >>> Integer.SIZE - BUCKET_BITS;
+  private static int bucketOf(byte[] key) {
+    int hash = 0;
+    for (byte next : key) {
+      hash = 31 * hash + Byte.toUnsignedInt(next);
+    }
+    return key.length == 1 ? 0 : hash * 0x9e3779b9 >>> Integer.SIZE - BUCKET_BITS;
   }
 
   private static long size(StateSnapshot.Change change) {

@@ -1,0 +1,55 @@
+package io.hamstring.stage;
+
+/**
+ * One step of {@link StateSnapshot#towards}. It resumes at the key where the previous step stopped,
+ * so the total cost of all steps is linear in the number of keys.
+ */
+final class CatchUpStep {
+
+  private final long changedBytesAtStart;
+  private final long maxBytes;
+  private StateSnapshot content;
+
+  /** The key of the first change that exceeds this step, or null. */
+  private byte[] nextKey;
+
+  /** Records that two trees contain the same entries before {@code nextKey}. */
+  record Position(
+      ImmutableTree<StateEntry> reached, ImmutableTree<StateEntry> target, byte[] nextKey) {}
+
+  CatchUpStep(StateSnapshot start, long maxBytes) {
+    this.changedBytesAtStart = start.totals().changedBytes();
+    this.maxBytes = maxBytes;
+    this.content = start;
+  }
+
+  /**
+   * @param previous where the previous step stopped, or null; ignored if either side has changed
+   */
+  StateSnapshot towards(StateSnapshot target, Position previous) {
+    boolean resumes =
+        previous != null
+            && previous.reached == content.byKey()
+            && previous.target == target.byKey();
+    target
+        .byKey()
+        .changesSince(
+            content.byKey(),
+            StateEntry.probe(resumes ? previous.nextKey : TreeOrder.NO_BYTES),
+            this::apply,
+            removed -> apply(StateEntry.probe(removed.key())),
+            () -> nextKey == null);
+    return nextKey == null
+        ? target
+        : content.with(new Position(content.byKey(), target.byKey(), nextKey));
+  }
+
+  private void apply(StateEntry change) {
+    if (content.totals().changedBytes() - changedBytesAtStart >= maxBytes) {
+      nextKey = change.key();
+    } else {
+      var rest = content.without(change.key());
+      content = change.value() == null ? rest : rest.with(change);
+    }
+  }
+}
