@@ -1,5 +1,6 @@
 package io.hamstring.operator.polling;
 
+import io.hamstring.contract.report.ReportExtensions;
 import io.hamstring.contract.report.WorkerReport;
 import java.io.IOException;
 import java.time.Instant;
@@ -45,6 +46,14 @@ final class ReportValidator {
       requireTime(deliveries.at(), "deliveries.at");
       for (var checked : deliveries.partitions()) {
         require(checked.topic(), "deliveries.topic");
+      }
+    }
+  }
+
+  static void validate(ReportExtensions extensions) throws IOException {
+    if (extensions.stateUsage() != null) {
+      for (var store : extensions.stateUsage().stores()) {
+        require(store.topic(), "stateUsage.stores.topic");
       }
     }
   }

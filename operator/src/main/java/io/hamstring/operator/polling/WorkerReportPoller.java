@@ -2,7 +2,8 @@ package io.hamstring.operator.polling;
 
 import static java.util.stream.Collectors.toSet;
 
-import io.hamstring.contract.report.WorkerReport;
+import io.hamstring.contract.report.ExtendedReport;
+import io.hamstring.contract.report.ReportExtensions;
 import io.hamstring.operator.telemetry.WorkerObservation;
 import io.hamstring.operator.telemetry.WorkerPod;
 import java.net.URI;
@@ -94,7 +95,7 @@ final class WorkerReportPoller {
       return CompletableFuture.completedFuture(null);
     }
     return client
-        .fetchReport(URI.create(pod.reportUri()))
+        .fetchExtendedReport(URI.create(pod.reportUri()))
         .handle(
             (report, failure) ->
                 observation(pod, report, failure == null ? null : reasonOf(failure, pod)))
@@ -117,17 +118,19 @@ final class WorkerReportPoller {
             : "");
   }
 
-  private WorkerObservation observation(WorkerPod pod, WorkerReport report, String noReportReason) {
+  private WorkerObservation observation(
+      WorkerPod pod, ExtendedReport response, String noReportReason) {
     return new WorkerObservation(
         pod.name(),
         pod.phase(),
         pod.ready(),
         pod.restarts(),
         pod.lastDeadRestart(),
-        report,
+        response == null ? null : response.report(),
         null,
         noReportReason,
         pod.terminating(),
-        pod.lastEnd());
+        pod.lastEnd(),
+        response == null ? ReportExtensions.NONE : response.extensions());
   }
 }

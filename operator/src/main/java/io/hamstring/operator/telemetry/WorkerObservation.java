@@ -1,5 +1,6 @@
 package io.hamstring.operator.telemetry;
 
+import io.hamstring.contract.report.ReportExtensions;
 import io.hamstring.contract.report.WorkerReport;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,6 +12,7 @@ import java.time.Instant;
  * @param report the latest report, or null
  * @param reportedAt end of the poll that brought the report, or null
  * @param noReportReason why the last request failed, or null
+ * @param extensions the optional fields that came with {@code report}; never null
  */
 public record WorkerObservation(
     String pod,
@@ -22,10 +24,37 @@ public record WorkerObservation(
     Instant reportedAt,
     String noReportReason,
     boolean terminating,
-    ContainerEnd lastEnd) {
+    ContainerEnd lastEnd,
+    ReportExtensions extensions) {
 
   /** The {@link #noReportReason} of a worker that the last poll had no time to ask. */
   public static final String NOT_POLLED_IN_TIME = "the worker was not polled in time";
+
+  /** Creates an observation without report extensions. */
+  public WorkerObservation(
+      String pod,
+      String phase,
+      boolean ready,
+      int restarts,
+      long lastDeadRestart,
+      WorkerReport report,
+      Instant reportedAt,
+      String noReportReason,
+      boolean terminating,
+      ContainerEnd lastEnd) {
+    this(
+        pod,
+        phase,
+        ready,
+        restarts,
+        lastDeadRestart,
+        report,
+        reportedAt,
+        noReportReason,
+        terminating,
+        lastEnd,
+        ReportExtensions.NONE);
+  }
 
   public boolean wasPolled() {
     return !NOT_POLLED_IN_TIME.equals(noReportReason);
@@ -55,27 +84,28 @@ public record WorkerObservation(
 
   /** Adds the end of the poll. Kafka may have delayed it by some seconds after the report. */
   public WorkerObservation at(Instant now) {
-    return report == null ? this : with(report, now);
+    return report == null ? this : withReportOf(this, now);
   }
 
   /** A report outlasts polls without an answer, but it ends with its process. */
   WorkerObservation withEarlierReport(WorkerObservation earlier) {
     var isValid =
         earlier != null && earlier.report != null && earlier.report.restart() > lastDeadRestart;
-    return report == null && isValid ? with(earlier.report, earlier.reportedAt) : this;
+    return report == null && isValid ? withReportOf(earlier, earlier.reportedAt) : this;
   }
 
-  private WorkerObservation with(WorkerReport other, Instant at) {
+  private WorkerObservation withReportOf(WorkerObservation source, Instant at) {
     return new WorkerObservation(
         pod,
         phase,
         ready,
         restarts,
         lastDeadRestart,
-        other,
+        source.report,
         at,
         noReportReason,
         terminating,
-        lastEnd);
+        lastEnd,
+        source.extensions);
   }
 }

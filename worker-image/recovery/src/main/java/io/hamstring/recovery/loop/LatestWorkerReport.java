@@ -1,6 +1,7 @@
 package io.hamstring.recovery.loop;
 
 import io.hamstring.contract.report.Diagnostics;
+import io.hamstring.contract.report.ReportExtensions;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.Memory;
@@ -54,6 +55,7 @@ final class LatestWorkerReport {
   private final Instant startedAt;
   private long publishedAt;
   private volatile WorkerReport latest;
+  private volatile ReportExtensions extensions = ReportExtensions.NONE;
 
   /** What to report if the loop hangs after the latest report. */
   private volatile WorkerReport latestIfNotLive;
@@ -99,6 +101,7 @@ final class LatestWorkerReport {
 
   void publish() {
     publishedAt = context.nanos();
+    extensions = new ReportExtensions(stateManager.usage());
     latest = report(true);
     latestIfNotLive = report(false);
   }
@@ -157,6 +160,10 @@ final class LatestWorkerReport {
             stateManager.report(),
             null,
             deliveryCheck.report()));
+  }
+
+  ReportExtensions extensions() {
+    return extensions;
   }
 
   WorkerReport latest(boolean live) {

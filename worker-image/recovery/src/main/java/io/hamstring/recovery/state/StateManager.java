@@ -3,6 +3,7 @@ package io.hamstring.recovery.state;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.names.ChangelogTopics;
 import io.hamstring.contract.report.StateReport;
+import io.hamstring.contract.report.StateUsage;
 import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.contract.settings.WorkerSettings;
@@ -43,6 +44,7 @@ public final class StateManager {
   private final LoopContext context;
   private final AssignedPartitions partitions;
   private final StateReporter reporter;
+  private final StateUsageTracker usageTracker;
 
   /** Null if the stage has no store. */
   private final ChangelogReader reader;
@@ -71,6 +73,7 @@ public final class StateManager {
     this.reporter = new StateReporter(context, events);
     this.reader =
         processor.initialState() instanceof StateSnapshot ? clients.changelogReader() : null;
+    this.usageTracker = new StateUsageTracker(context.memoryBudget().state(), hasStoreOfUser());
     if (hasStoreOfUser() && stage.inputs().size() > 1) {
       reporter.severalInputs(stage.inputs());
     }
@@ -375,6 +378,15 @@ public final class StateManager {
     var problem =
         assigned.values().stream().flatMap(one -> one.changelog.problem().stream()).findFirst();
     return reporter.report(usedBytes(), entries, problem.map(PartitionWait::detail).orElse(null));
+  }
+
+  /** Null if the stage has no store. */
+  public StateUsage usage() {
+    if (reader == null) {
+      return null;
+    }
+    long awaited = assigned.values().stream().mapToLong(one -> one.neededBytes).sum();
+    return usageTracker.update(partitions.all(), awaited);
   }
 
   /** Closes the connections for reading changelogs. */

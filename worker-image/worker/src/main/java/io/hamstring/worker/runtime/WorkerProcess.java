@@ -112,6 +112,7 @@ public record WorkerProcess(
                 new WorkerHttpServer(
                     address,
                     () -> completed(trial.report(), processor),
+                    processingLoop::reportExtensions,
                     processor::unreadyReason,
                     roleRequests(trial),
                     processingLoop::searchReleasedPartitions,

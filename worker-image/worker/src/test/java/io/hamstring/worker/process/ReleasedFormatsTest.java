@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.hamstring.contract.report.Diagnostics;
+import io.hamstring.contract.report.ReportExtensions;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.contract.settings.WorkerConfigFormat;
@@ -48,6 +49,7 @@ class ReleasedFormatsTest {
             new WorkerHttpServer(
                 new InetSocketAddress("127.0.0.1", 0),
                 () -> report,
+                () -> ReportExtensions.NONE,
                 Optional::empty,
                 Optional.empty(),
                 () -> {},

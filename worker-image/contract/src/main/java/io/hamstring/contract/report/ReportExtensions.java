@@ -1,0 +1,15 @@
+package io.hamstring.contract.report;
+
+/**
+ * Optional report fields that cannot be added to {@link WorkerReport}, whose record components are
+ * public API. {@code GET /report} serves them under {@value #FIELD}. Older workers omit them and
+ * older operators ignore them, so every component can be null. Not public API.
+ *
+ * @param stateUsage null for a stateless stage
+ */
+public record ReportExtensions(StateUsage stateUsage) {
+
+  public static final String FIELD = "extensions";
+
+  public static final ReportExtensions NONE = new ReportExtensions(null);
+}

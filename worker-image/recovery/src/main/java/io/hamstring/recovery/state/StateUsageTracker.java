@@ -1,0 +1,44 @@
+package io.hamstring.recovery.state;
+
+import io.hamstring.contract.report.StateUsage;
+import io.hamstring.recovery.partition.PartitionState;
+import io.hamstring.stage.StateSnapshot;
+import java.util.ArrayList;
+import java.util.Collection;
+
+/** Measures a worker's unexpired state and tracks the warning threshold. Loop thread only. */
+final class StateUsageTracker {
+
+  private final long limit;
+  private final boolean warns;
+  private boolean nearlyFull;
+
+  /**
+   * @param warns false for a stage that bounds its own state
+   */
+  StateUsageTracker(long limit, boolean warns) {
+    this.limit = limit;
+    this.warns = warns;
+  }
+
+  /** The warning clears only when all stores are restored, so it outlasts a rejoin. */
+  StateUsage update(Collection<PartitionState> assigned, long awaitedBytes) {
+    var stores = new ArrayList<StateUsage.Store>();
+    for (var one : assigned) {
+      if (one.hasState() && one.checkpoint.committedState() instanceof StateSnapshot store) {
+        stores.add(
+            new StateUsage.Store(
+                one.partition.topic(), one.partition.number(), store.unexpiredBytes()));
+      }
+    }
+    double percent =
+        100.0 * stores.stream().mapToLong(StateUsage.Store::unexpiredBytes).sum() / limit;
+    boolean isComplete = !stores.isEmpty() && stores.size() == assigned.size();
+    if (percent >= StateUsage.WARNING_PERCENT) {
+      nearlyFull = warns;
+    } else if (percent < StateUsage.CLEAR_PERCENT && isComplete) {
+      nearlyFull = false;
+    }
+    return new StateUsage(stores, awaitedBytes, nearlyFull && !assigned.isEmpty());
+  }
+}
