@@ -22,8 +22,11 @@ final class ReadAhead {
 
   private static final long PLENTY_BYTES_PER_THREAD = 512 << 10;
 
-  /** A stage whose batches grow needs enough records for the next ones. */
-  private static final long PLENTY_BYTES_FOR_GROWN_BATCHES = 2 << 20;
+  /** With fewer complete batches, a thread could become idle before the next poll. */
+  private static final int PLENTY_BATCHES_PER_THREAD = 4;
+
+  /** This much is plenty even if the batches are large or still growing. */
+  private static final long MAX_BYTES_PER_THREAD = 2 << 20;
 
   private final AssignedPartitions partitions;
   private final long responseBytes;
@@ -47,15 +50,19 @@ final class ReadAhead {
   long pollIntervalNanos() {
     long queued = 0;
     long unpaused = 0;
+long batches = 0;
     for (var partition : partitions.all()) {
       long bytes = partition.canProcess() ? partition.load().backlogBytes() : 0;
       queued += bytes;
-      unpaused += partition.isPaused() ? 0 : bytes;
+      if (bytes > 0 && !partition.isPaused()) {
+unpaused += bytes;
+batches += partition.load().backlog() / partitions.settings.batchSize();
+}
     }
     long shortest = queued < ENOUGH_BYTES ? 0 : Poller.BUSY_POLL.toNanos();
     var settings = partitions.settings;
-    long plenty =
-        settings.growsBatches() ? PLENTY_BYTES_FOR_GROWN_BATCHES : PLENTY_BYTES_PER_THREAD;
+boolean hasPlentyBatches = !settings.growsBatches() && batches >= PLENTY_BATCHES_PER_THREAD * settings.threads();
+long plenty = hasPlentyBatches ? PLENTY_BYTES_PER_THREAD : MAX_BYTES_PER_THREAD;
     if (unpaused < plenty * settings.threads()) {
       return shortest;
     }

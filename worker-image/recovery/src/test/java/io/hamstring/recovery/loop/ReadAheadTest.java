@@ -36,7 +36,22 @@ class ReadAheadTest {
   })
   void aLongQueueIsPolledLessOften(
       String situation, int queued, int polledKib, boolean isPaused, long millis) {
-    var partitions = TestPartitions.create(10, false);
+    assertThat(pollInterval(10, queued, polledKib, isPaused)).as(situation).hasMillis(millis);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "less than one batch, 6000, 3100, 10",
+    "two batches, 1500, 3100, 10",
+    "four batches, 1500, 6000, 100",
+    "two mebibytes, 6000, 13000, 100"
+  })
+  void largeBatchesAreFilledBeforePollingSlowsDown(String situation, int batchSize, int queued, long millis) {
+    assertThat(pollInterval(batchSize, queued, 1024, false)).as(situation).hasMillis(millis);
+  }
+
+  private static Duration pollInterval(int batchSize, int queued, int polledKib, boolean isPaused) {
+    var partitions = TestPartitions.create(batchSize, false);
     partitions.add(Set.of(INPUT), Instant.EPOCH);
     var partition = partitions.all().iterator().next();
     TestPartitions.run(partition, 0);
@@ -46,7 +61,7 @@ class ReadAheadTest {
 
     readAhead.polled(new PollResult(Map.of(INPUT, recordsOf(polledKib)), Map.of(), Map.of()));
 
-    assertThat(Duration.ofNanos(readAhead.pollIntervalNanos())).as(situation).hasMillis(millis);
+    return Duration.ofNanos(readAhead.pollIntervalNanos());
   }
 
   private static List<InputRecord> recordsOf(int kibibytes) {
