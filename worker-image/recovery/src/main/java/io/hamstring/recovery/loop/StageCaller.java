@@ -44,17 +44,11 @@ record StageCaller(
   /** After this time no further batch starts, and the thread is offered to the other partitions. */
   private static final long TURN_NANOS = 20_000_000;
 
-  /**
-   * With this much output a series of batches ends. A call keeps all its records in memory, and
-   * more of them would outlive young collections.
-   */
-  private static final long TURN_BYTES = 256 << 10;
-
   /** A slower batch ends its call. */
   private static final long QUICK_BATCH_NANOS = 5_000_000;
 
   /** What the stage has made of one batch; {@code result} is null if no record has one. */
-  record Attempt(
+  private record Attempt(
       int records, Result<?> result, Throwable failure, int failedRecords, long outputBytes) {
 
     static Attempt failed(Throwable failure, int failedRecords) {
@@ -93,7 +87,7 @@ record StageCaller(
       boolean hasTime = now - startedAt < TURN_NANOS && now - batchStartedAt < QUICK_BATCH_NANOS;
       boolean mayContinue = to < all.size() && hasPassed && hasTime;
       bytes += last.outputBytes();
-      boolean isFull = bytes >= outputLimitAfter(to, maxOutputBytes);
+      boolean isFull = bytes >= maxOutputBytes;
       if (!mayContinue || isFull || shouldStop.getAsBoolean()) {
         return outcome(earlier, from, last, hasPassed, now - batchStartedAt);
       }
@@ -212,7 +206,7 @@ record StageCaller(
   }
 
   /** How a call has ended whose earlier batches were quick and whose last one took that long. */
-  CallOutcome outcome(
+  private CallOutcome outcome(
       JoinedResult earlier, int earlierRecords, Attempt last, boolean hasPassed, long lastNanos) {
     int records = earlierRecords + last.records();
     long quickNanos = QUICK_BATCH_NANOS * Math.max(1, last.records() / settings.batchSize());
@@ -226,10 +220,8 @@ record StageCaller(
       parts.add(new CallOutcome.Part(records, earlier.add(last.result()).build(), false));
     } else {
       if (earlier != null) {
-        // A pause of the JVM makes the last batch slow. If the others then stayed in memory until
-        // their commit, they would cause the next pause.
-        boolean isQuick = hasPassed && isSeries(earlierRecords);
-        parts.add(new CallOutcome.Part(earlierRecords, earlier.build(), isQuick));
+        // Reprocessing these records after an abort would also repeat the slow batch behind them.
+        parts.add(new CallOutcome.Part(earlierRecords, earlier.build(), false));
       }
       if (last.records() > 0) {
         parts.add(new CallOutcome.Part(last.records(), last.result(), false));
@@ -240,10 +232,6 @@ record StageCaller(
             || FailureCause.of(last.failure()) != FailureCause.OUTAGE
             || isProcessorReady();
     return new CallOutcome(parts, last.failure(), last.failedRecords(), isReady, lastNanos);
-  }
-
-  private long outputLimitAfter(int records, long maxOutputBytes) {
-    return isSeries(records) ? Math.min(TURN_BYTES, maxOutputBytes) : maxOutputBytes;
   }
 
   private boolean isSeries(int records) {

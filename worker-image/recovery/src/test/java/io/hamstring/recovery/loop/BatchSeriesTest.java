@@ -1,5 +1,11 @@
 package io.hamstring.recovery.loop;
 
+import io.hamstring.recovery.client.KafkaCallException;
+import java.util.stream.LongStream;
+import org.junit.jupiter.params.provider.ValueSource;
+import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
+import io.hamstring.recovery.simulation.RebalanceProtocol;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -67,22 +73,48 @@ class BatchSeriesTest {
             IntStream.range(0, RECORDS).filter(n -> n != 300).mapToObj(String::valueOf).toList());
   }
 
-  /** A pause of the JVM can make any batch slow. */
-  @ParameterizedTest
-  @CsvSource({"30, true", "10, false"})
-  void aSeriesStaysQuickIfASlowBatchEndsItsCall(int earlierRecords, boolean isQuick) {
-    var settings = TestPartitions.create(10, false).settings;
-    var caller = new StageCaller(null, null, null, settings, false, null, () -> false);
-    var result = new Result.Builder().build();
-    var earlier = new JoinedResult(earlierRecords).add(result);
-    var slow = new StageCaller.Attempt(10, result, null, 0, 0);
+  /** Reprocessing the quick records in front of a slow call would repeat that call too. */
+  @ParameterizedTest(name = "outputs of {0} bytes")
+  @ValueSource(ints = {10, 1_000})
+  void aRebalanceRepeatsNoOccasionalSlowCall(int outputBytes) {
+    var slowCalls = new ArrayList<Long>();
+    StageProcessor<Void> stage = (batch, state) -> {
+      var result = new Result.Builder();
+      for (var record : batch.records()) {
+        if (record.offset() % 500 == 499) {
+          slowCalls.add(record.offset());
+          scenario.kafka.advanceTime(Duration.ofMillis(10));
+        }
+        result.output(Scenario.OUT, null, new byte[outputBytes], record);
+      }
+      return result.build();
+    };
+    scenario = new Scenario(RebalanceProtocol.COOPERATIVE, stage, OffsetReset.EARLIEST);
+    scenario.kafka.create(Scenario.IN, 1, 1_000_000);
+    scenario.kafka.maxFetchRecords(RECORDS);
+    scenario.writeNumbers(0, 499);
+    var owner = scenario.start("first");
+    scenario.runUntilNoLag();
 
-    var outcome =
-        caller.outcome(earlier, earlierRecords, slow, true, Duration.ofMillis(6).toNanos());
+    owner.commitsHang = true;
+    owner.batchesHang = true;
+scenario.writeNumbers(0, 1_001);
+scenario.runFor(Duration.ofSeconds(1));
+owner.batchesHang = false;
+    scenario.runUntil(() -> slowCalls.size() == 3);
+    scenario.kafka.beforeNextCommit(() -> {
+      throw new KafkaCallException(FailureKind.COMMIT_REFUSED, "outdated generation", null);
+    });
+    owner.commitsHang = false;
+    scenario.runUntil(() -> owner.processingLoop.recoveryState().ongoing().isPresent());
+    scenario.start("second");
+    scenario.runUntilNoLag();
+    scenario.runFor(Duration.ofSeconds(1));
 
-    assertThat(outcome.parts())
-        .extracting(CallOutcome.Part::records, CallOutcome.Part::isQuick)
-        .containsExactly(tuple(earlierRecords, isQuick), tuple(10, false));
+    assertThat(Scenario.causes(owner)).containsExactly(FailureKind.COMMIT_REFUSED);
+    assertThat(slowCalls).containsExactly(499L, 999L, 1_499L);
+    assertThat(scenario.kafka.outputs(Scenario.OUT)).extracting(output -> output.source().offset())
+        .isEqualTo(LongStream.range(0, 1_500).boxed().toList());
   }
 
   @Test
@@ -98,33 +130,6 @@ class BatchSeriesTest {
 
     assertThat(turns.stream().mapToInt(turn -> Collections.frequency(turns, turn)).max())
         .hasValue(50);
-  }
-
-  /** A single batch would not count as quick, and stay in memory until its commit. */
-  @ParameterizedTest
-  @CsvSource({"1, 520", "60, 20"})
-  void aTurnEndsAfterAQuarterOfAMebibyteOfOutputAndTwoBatches(int outputs, int recordsPerTurn) {
-    var turns = new ArrayList<Integer>();
-    var value = new byte[512];
-    StageProcessor<Void> enlarging =
-        (batch, state) -> {
-          var result = new Result.Builder();
-          for (var record : batch.records()) {
-            turns.add(scenario.workers.get(0).turns);
-            for (int output = 0; output < outputs; output++) {
-              result.output(Scenario.OUT, null, value, record);
-            }
-          }
-          return result.build();
-        };
-    backlog(enlarging);
-    scenario.start("pod");
-
-    scenario.runUntilNoLag();
-
-    assertThat(turns.stream().mapToInt(turn -> Collections.frequency(turns, turn)).max())
-        .hasValue(recordsPerTurn);
-    assertThat(scenario.outputs()).hasSize(RECORDS * outputs);
   }
 
   @Test
