@@ -169,6 +169,14 @@ final class ScenarioEnvironment implements AutoCloseable {
     scenarioBrokers.deleteTopics(in, out);
   }
 
+  /**
+   * Whether another scenario can run here. Added partitions receive no traffic, so a worker that is
+   * assigned only those would never reach its fault.
+   */
+  boolean isReusable() {
+    return inputPartitions == PARTITIONS;
+  }
+
   ScenarioBrokers brokers() {
     return scenarioBrokers;
   }

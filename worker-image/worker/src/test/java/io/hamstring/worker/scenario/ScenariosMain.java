@@ -120,7 +120,7 @@ public final class ScenariosMain implements Callable<Integer> {
     return earlierResults.areAllSuccessful() ? 0 : 1;
   }
 
-  // After a failure the environment may be broken, so the next scenario gets a new one.
+  // After a failure or a permanent change, the next scenario gets a new environment.
   private static void play(
       Deque<ScenarioVariant> left,
       ScenarioEnvironment scenarioEnvironment,
@@ -133,7 +133,7 @@ public final class ScenariosMain implements Callable<Integer> {
         latest = scenarioEnvironment.runScenario(left.remove());
         System.out.println(latest.row() + " " + latest.took() + " s");
         earlierResults.add(latest);
-      } while (latest.isSuccess() && !left.isEmpty() && System.nanoTime() < until);
+      } while (latest.isSuccess() && scenarioEnvironment.isReusable() && !left.isEmpty() && System.nanoTime() < until);
       earlierResults.add(scenarioEnvironment.end(latest));
     }
   }
