@@ -1,5 +1,6 @@
 package io.hamstring.broker;
 
+import java.util.function.IntFunction;
 import java.util.Base64;
 import java.util.List;
 import java.util.Properties;
@@ -37,7 +38,7 @@ public final class BrokerCluster implements AutoCloseable {
    */
   record Ports(int clients, int controller, int internal) {
 
-    private static List<Ports> free(int nodes) {
+    static List<Ports> free(int nodes) {
       var free = ServerProcess.freePorts(3 * nodes);
       return IntStream.range(0, nodes)
           .mapToObj(node -> new Ports(free[3 * node], free[3 * node + 1], free[3 * node + 2]))
@@ -51,6 +52,10 @@ public final class BrokerCluster implements AutoCloseable {
   }
 
   BrokerCluster(BrokerOptions options, List<Ports> ports) {
+    this(id -> ports.size() == 1 ? options : options.in("node-" + id), ports);
+  }
+
+  BrokerCluster(IntFunction<BrokerOptions> optionsOfNode, List<Ports> ports) {
     ThreadLocalRandom.current().nextBytes(clusterId);
     this.ports = ports;
     nodes =
@@ -58,7 +63,7 @@ public final class BrokerCluster implements AutoCloseable {
             .mapToObj(
                 id ->
                     new BrokerProcess(
-                        ports.size() == 1 ? options : options.in("node-" + id), this, id))
+                        optionsOfNode.apply(id), this, id))
             .toList();
   }
 

@@ -26,9 +26,13 @@ public final class TcpRelay implements AutoCloseable {
 
   /** Opens a relay without a target. It needs one thread, and two for each connection. */
   public TcpRelay(Executor threads) {
+    this(threads, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+  }
+
+  TcpRelay(Executor threads, InetSocketAddress address) {
     this.threads = threads;
     try {
-      listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+      listener = new ServerSocket(address.getPort(), 50, address.getAddress());
     } catch (IOException noPort) {
       throw new UncheckedIOException(noPort);
     }
@@ -68,6 +72,12 @@ public final class TcpRelay implements AutoCloseable {
   /** The same for new connections too, as if the network were cut. */
   public void dropDataOfAllConnections() {
     isCutOff = true;
+  }
+
+  /** Ends a cut. Existing connections have lost data, so they are closed. */
+  void reconnect() {
+    closeConnections();
+    isCutOff = false;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.hamstring.e2e.scenario;
 
+import static io.hamstring.e2e.scenario.ReportedProblems.problemsOf;
 import static io.hamstring.e2e.scenario.BankPipeline.BALANCES;
 import static io.hamstring.e2e.scenario.BankPipeline.COUNTER;
 import static io.hamstring.e2e.scenario.BankPipeline.DATABASE;
@@ -100,7 +101,7 @@ class BackupScenarioTest {
    */
   @Test
   void aPlannedMoveLosesAndRepeatsNothing() throws Exception {
-    var losses = recordDataLoss();
+    var losses = ReportedProblems.recordDataLoss(pipeline);
     var emptied = Map.of(new TopicPartition(INPUT, 2), RecordsToDelete.beforeOffset(ROUND));
     pipeline.admin().deleteRecords(emptied).all().get();
     bank.sendAndAbort(oldKafka, inPartitions(bank.next(2), 1));
@@ -267,44 +268,6 @@ class BackupScenarioTest {
         () ->
             assertThat(problemsOf(pipeline.pipeline(), type))
                 .anyMatch(one -> one.startsWith(reason) && one.contains(words)));
-  }
-
-  /** The problems of this type that {@code hamstring status} shows, with reason and message. */
-  private static List<String> problemsOf(HamstringPipeline resource, String type) {
-    var status = resource.getStatus();
-    var ofStages =
-        status.stages.stream()
-            .flatMap(stage -> Stream.ofNullable(stage.problems))
-            .flatMap(List::stream);
-    return Stream.concat(status.conditions.stream(), ofStages)
-        .filter(condition -> condition.type.equals(type) && condition.status.equals("True"))
-        .map(condition -> condition.reason + ": " + condition.message)
-        .toList();
-  }
-
-  /** Collects each DataLoss from now on, however soon it ends. */
-  private Set<String> recordDataLoss() {
-    Set<String> losses = ConcurrentHashMap.newKeySet();
-    var handler =
-        new ResourceEventHandler<HamstringPipeline>() {
-          @Override
-          public void onAdd(HamstringPipeline resource) {
-            losses.addAll(problemsOf(resource, "DataLoss"));
-          }
-
-          @Override
-          public void onUpdate(HamstringPipeline before, HamstringPipeline resource) {
-            onAdd(resource);
-          }
-
-          @Override
-          public void onDelete(HamstringPipeline resource, boolean isStateUnknown) {
-            onAdd(resource);
-          }
-        };
-    closedLater(
-        pipeline.client().resources(HamstringPipeline.class).inAnyNamespace().inform(handler));
-    return losses;
   }
 
   private static void eventually(ThrowingRunnable assertion) {

@@ -1,5 +1,6 @@
 package io.hamstring.e2e.scenario;
 
+import java.util.stream.Stream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -76,13 +77,12 @@ final class BankPipeline {
     }
   }
 
-  /** Creates the table and the resource. */
-  BankPipeline(ScenarioPipeline resource, PostgresServer database) {
+  /** Creates the table and the resource; {@code edits} are merged into its spec. */
+  BankPipeline(ScenarioPipeline resource, PostgresServer database, String... edits) {
     this.database = database;
     database.query(DATABASE, "CREATE TABLE bookings (id int CHECK (id > 0))");
-    resource
-        .setPassword(PASSWORD)
-        .create(SPEC.formatted(database.url(DATABASE), PostgresServer.USER));
+    var spec = SPEC.formatted(database.url(DATABASE), PostgresServer.USER);
+resource.setPassword(PASSWORD).create(Stream.concat(Stream.of(spec), Stream.of(edits)).toArray(String[]::new));
   }
 
   /** Sends this many new payments to each partition. */

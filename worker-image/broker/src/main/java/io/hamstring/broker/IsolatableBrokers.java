@@ -1,0 +1,90 @@
+package io.hamstring.broker;
+
+import io.hamstring.broker.BrokerCluster.Ports;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Three brokers, each of which can be isolated from the controllers while it keeps serving clients.
+ * An isolated broker becomes a stale leader. Requires Linux, where all of 127.0.0.0/8 is loopback.
+ *
+ * <p>A controller advertises the same address to all brokers. Each broker therefore resolves that
+ * host name to a loopback address of its own, where relays listen on the controllers' ports.
+ */
+public final class IsolatableBrokers implements AutoCloseable {
+
+  private static final int NODES = 3;
+  private static final String CONTROLLER_HOST = "controller.test";
+
+  private final List<Ports> ports = Ports.free(NODES);
+  private final Map<Integer, List<TcpRelay>> relaysOfNode = new HashMap<>();
+  private final BrokerCluster cluster;
+
+  /** Opens the relays, which run on {@code threads}, without starting the brokers. */
+  public IsolatableBrokers(BrokerOptions options, Executor threads) {
+    cluster = new BrokerCluster(id -> optionsOf(id, options.in("node-" + id)), ports);
+    for (var node : cluster.nodes()) {
+      var relays = new ArrayList<TcpRelay>();
+      for (var target : ports) {
+        var address = new InetSocketAddress(relayHostOf(node.id()), target.controller());
+        relays.add(new TcpRelay(threads, address).forwardTo(ServerProcess.HOST + ":" + target.controller()));
+      }
+      relaysOfNode.put(node.id(), relays);
+    }
+  }
+
+  /** Starts the brokers and waits until all are ready. */
+  public BrokerCluster start() {
+    cluster.nodes().forEach(BrokerProcess::launch);
+    cluster.nodes().forEach(BrokerProcess::awaitReady);
+    return cluster;
+  }
+
+  /** Drops a node's requests to the controllers. The node must not be the active controller. */
+  public void isolate(int id) {
+    relaysOfNode.get(id).forEach(TcpRelay::dropDataOfAllConnections);
+  }
+
+  /** Ends the isolation of a node. */
+  public void reconnect(int id) {
+    relaysOfNode.get(id).forEach(TcpRelay::reconnect);
+  }
+
+  @Override
+  public void close() {
+    cluster.close();
+    relaysOfNode.values().forEach(relays -> relays.forEach(TcpRelay::close));
+  }
+
+  private BrokerOptions optionsOf(int id, BrokerOptions options) {
+    var hosts = options.folder().resolve("hosts");
+    try {
+      Files.createDirectories(options.folder());
+      Files.write(hosts, List.of("127.0.0.1 localhost", relayHostOf(id) + " " + CONTROLLER_HOST));
+    } catch (IOException failure) {
+      throw new UncheckedIOException("cannot write " + hosts, failure);
+    }
+    var jvmOptions = new ArrayList<>(options.jvmOptions());
+    jvmOptions.add("-Djdk.net.hosts.file=" + hosts);
+    var voters = IntStream.rangeClosed(1, NODES).mapToObj(node -> node + "@" + controllerAddressOf(node)).collect(Collectors.joining(","));
+    var listeners = "CLIENTS://%s:%d,CONTROLLER://%s".formatted(ServerProcess.HOST, ports.get(id - 1).clients(), controllerAddressOf(id));
+    return options.withJvmOptions(jvmOptions).with("controller.quorum.voters", voters).with("advertised.listeners", listeners);
+  }
+
+  private String controllerAddressOf(int id) {
+    return CONTROLLER_HOST + ":" + ports.get(id - 1).controller();
+  }
+
+  private static String relayHostOf(int id) {
+    return "127.0.0." + (250 + id);
+  }
+}
