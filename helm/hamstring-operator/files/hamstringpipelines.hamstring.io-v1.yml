@@ -1718,6 +1718,19 @@ spec:
                       minLength: 1
                       pattern: "^[A-Za-z0-9._-]+$"
                       type: string
+                    trial:
+                      description: Canary trial that each new version of the stage must pass.
+                      properties:
+                        duration:
+                          default: 10s
+                          description: "How long a new version must run without failures after its first output. Increase it to catch rare failures, or if a record takes more than 30s. Tolerated bad records block their partitions until the trial ends. Changing it does not start a rollout."
+                          maxLength: 24
+                          minLength: 2
+                          type: string
+                          x-kubernetes-validations:
+                          - message: "use a whole number and a unit from 10s to 5m, for example 30s"
+                            rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('10s') && duration(self) <= duration('5m')"
+                      type: object
                     type:
                       description: "What the stage does. logserver, collector, prefilter, inspector, detector and alerter are the steps of HAMSTRING. monitoring writes monitoring data to ClickHouse. sql writes records to a SQL database. custom runs your own code."
                       enum:

@@ -136,6 +136,9 @@ public class StageSpec extends ApiObject {
   @Default("{}")
   public PoisonSpec onPoison;
 
+  @JsonPropertyDescription("Canary trial that each new version of the stage must pass.")
+  public TrialSpec trial;
+
   @JsonPropertyDescription(
       "Settings for the pods of this stage. They are merged with spec.template and win over "
           + "it.")
@@ -328,6 +331,18 @@ public class StageSpec extends ApiObject {
             + "what to do with the record, skip logs and counts the record and continues.")
     @Default("stop")
     public PoisonPolicy then;
+  }
+
+  /** Settings of the canary trial. */
+  public static class TrialSpec extends ApiObject {
+
+    @JsonPropertyDescription(
+        "How long a new version must run without failures after its first output. Increase it to "
+            + "catch rare failures, or if a record takes more than 30s. Tolerated bad records block "
+            + "their partitions until the trial ends. Changing it does not start a rollout.")
+    @ValidationRule("duration from 10s to 5m")
+    @Default("10s")
+    public String duration;
   }
 
   public enum PoisonPolicy {

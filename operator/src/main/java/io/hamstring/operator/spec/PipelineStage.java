@@ -4,7 +4,9 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.names.KubernetesNames;
+import io.hamstring.contract.report.TrialPolicy;
 import io.hamstring.contract.settings.WorkerSettings;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +20,7 @@ import java.util.TreeMap;
  * @param secretsHash hash of the Secret values that its pods use; empty if they use none, or before
  *     the Secrets are read
  * @param secretFiles additional files from Secrets, besides those for Kafka
+ * @param trialDuration kept out of the settings, so that changing it creates no new version
  * @param isDraining whether it was removed from the spec and runs until no record waits for it
  */
 public record PipelineStage(
@@ -27,6 +30,7 @@ public record PipelineStage(
     WorkerPodOverrides template,
     String secretsHash,
     SortedMap<String, SecretKeyReference> secretFiles,
+    Duration trialDuration,
     boolean isDraining) {
 
   public PipelineStage {
@@ -42,6 +46,7 @@ public record PipelineStage(
         new WorkerPodOverrides(Map.of(), Map.of(), new PodSpec(), new Container(), null),
         "",
         new TreeMap<>(),
+        TrialPolicy.DEFAULT_DURATION,
         true);
   }
 
@@ -63,13 +68,13 @@ public record PipelineStage(
 
   PipelineStage withSecrets(String hash) {
     return new PipelineStage(
-        settings, replicaPolicy, standby, template, hash, secretFiles, isDraining);
+        settings, replicaPolicy, standby, template, hash, secretFiles, trialDuration, isDraining);
   }
 
   private PipelineStage with(
       WorkerSettings newSettings, int standbys, ReplicaPolicy policy, WorkerPodOverrides pods) {
     return new PipelineStage(
-        newSettings, policy, standbys, pods, secretsHash, secretFiles, isDraining);
+        newSettings, policy, standbys, pods, secretsHash, secretFiles, trialDuration, isDraining);
   }
 
   /**

@@ -15,6 +15,7 @@ import io.hamstring.api.v1alpha1.HamstringPipelineSpec.TimeoutsSpec;
 import io.hamstring.api.v1alpha1.StageSpec;
 import io.hamstring.contract.ByteSizeFormat;
 import io.hamstring.contract.StageType;
+import io.hamstring.contract.report.TrialPolicy;
 import io.hamstring.contract.settings.BatchSettings;
 import io.hamstring.contract.settings.BatchSettings.BatchLimits;
 import io.hamstring.contract.settings.BatchSettings.GroupCommit;
@@ -264,7 +265,14 @@ public final class SpecResolver {
             new Audit(spec.audit.recordIds, spec.audit.topic),
             monitoringTopicPrefix(node));
     return new PipelineStage(
-        settings, workers(stage), stage.standby, template, "", config.files(), false);
+        settings,
+        workers(stage),
+        stage.standby,
+        template,
+        "",
+        config.files(),
+        stage.trial == null ? TrialPolicy.DEFAULT_DURATION : parse(stage.trial.duration),
+        false);
   }
 
   private static OnPoison onPoison(StageSpec.PoisonSpec poison) {

@@ -77,6 +77,7 @@ class FieldEffectTest {
         pipeline.alerts(),
         pipeline.fencing(),
         pipeline.replays(),
+        pipeline.stages().stream().map(PipelineStage::trialDuration).toList(),
         pipeline.stages().stream().map(PipelineStage::standby).toList(),
         pipeline.stages().stream().map(PipelineStage::replicaPolicy).toList());
   }
