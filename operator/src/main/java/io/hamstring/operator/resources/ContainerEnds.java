@@ -1,5 +1,6 @@
 package io.hamstring.operator.resources;
 
+import io.hamstring.operator.telemetry.ContainerExit;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
@@ -43,8 +44,8 @@ final class ContainerEnds {
             .max(Comparator.comparing(end -> Objects.requireNonNullElse(end.at(), Instant.MIN)))
             .orElse(ContainerEnd.NONE);
     return hasFinished(pod)
-        ? new ContainerEnd(count, finishedAt(pod, latest), false, null, kubeletReason(pod))
-        : new ContainerEnd(count, latest.at(), latest.isOutOfMemory(), latest.sidecar(), null);
+        ? new ContainerEnd(count, finishedAt(pod, latest), false, null, kubeletReason(pod), null)
+        : new ContainerEnd(count, latest.at(), latest.isOutOfMemory(), latest.sidecar(), null, latest.exit());
   }
 
   static boolean isWorker(String container) {
@@ -83,11 +84,14 @@ final class ContainerEnds {
                     OOM_KILLED.equals(end.getReason())
                         || isWorker && Objects.equals(end.getExitCode(), HEAP_FULL),
                     isWorker ? null : container.getName(),
-                    null))
+                    null, exitOf(end)))
         .orElseGet(() -> new ContainerEnd(restarts, null, false));
   }
 
-  /** The kubelet may have removed the containers, and their times with them. */
+  private static ContainerExit exitOf(ContainerStateTerminated end) {
+return end.getExitCode() == null ? null : new ContainerExit(end.getExitCode(), end.getReason()); }
+
+/** The kubelet may have removed the containers, and their times with them. */
   private static Instant finishedAt(Pod pod, ContainerEnd latest) {
     var unready =
         WorkerPodReader.condition(pod, "Ready")

@@ -1,6 +1,7 @@
 package io.hamstring.operator.symptom;
 
 import io.hamstring.operator.telemetry.ContainerEnd;
+import io.hamstring.operator.telemetry.ContainerExit;
 import io.hamstring.operator.telemetry.MembershipLoss;
 import java.util.Collections;
 import java.util.Comparator;
@@ -34,15 +35,24 @@ final class MembershipRules {
     return evidence.alert(
         ProblemReason.MEMBERSHIPS_LOST,
         losses.size(),
-        "stage %s lost its group membership %s times within %s (%s): %s; %s",
+        "stage %s lost its group membership %s times within %s (%s)%s: %s; %s",
         losses.size(),
         StageEvidence.text(alerts.membershipLossWindow()),
         StageEvidence.listed(
             byPod.entrySet().stream().map(pod -> pod.getKey() + ": " + pod.getValue()).toList()),
+        describeLastExit(losses),
         byCause.entrySet().stream()
             .map(cause -> cause.getValue().size() + " " + cause.getKey())
             .collect(Collectors.joining(", ")),
         remedyFor(evidence, commonest.get(commonest.size() - 1)));
+  }
+
+  private static String describeLastExit(List<MembershipLoss> losses) {
+    return losses.stream()
+        .filter(loss -> loss.exit() != null)
+        .max(Comparator.comparing(MembershipLoss::at))
+        .map(loss -> ", most recently with " + loss.exit().describe())
+        .orElse("");
   }
 
   private static String describe(MembershipLoss loss) {
@@ -73,14 +83,21 @@ final class MembershipRules {
     return switch (loss.cause()) {
       case OUT_OF_MEMORY -> "raise " + ContainerEnd.memoryField(loss.sidecar() != null);
       case FROZEN -> "check the pods' CPU limit, garbage collection and nodes";
-      case CRASHED ->
-          evidence.latest().workers().stream().anyMatch(one -> one.pod().equals(loss.pod()))
-              ? "read " + evidence.stage().previousLogCommand(loss.pod(), loss.sidecar())
-              : loss.pod() + " is gone, so look for its log where your cluster collects logs";
+      case CRASHED -> remedyForCrash(evidence, loss);
       case UNRESPONSIVE -> "check the pods' nodes and their network";
       case REPORTED ->
           "check for CPU throttling, an unstable network, and pauses longer than the session or maxPollInterval (%s)"
               .formatted(StageEvidence.text(evidence.thresholds().maxPollInterval()));
     };
+  }
+
+  private static String remedyForCrash(StageEvidence evidence, MembershipLoss loss) {
+    if (loss.exit() != null && loss.exit().code() == ContainerExit.SIGKILL) {
+      return "SIGKILL leaves no log entry, so check the node's memory and the pod's Events: kubectl events -n %s --for pod/%s"
+          .formatted(evidence.stage().namespace(), loss.pod());
+    }
+    return evidence.latest().workers().stream().anyMatch(one -> one.pod().equals(loss.pod()))
+        ? "read " + evidence.stage().previousLogCommand(loss.pod(), loss.sidecar())
+        : loss.pod() + " is gone, so look for its log where your cluster collects logs";
   }
 }

@@ -52,16 +52,18 @@ record MembershipHistory(
     }
   }
 
-  private record ProcessEnd(String pod, long restart, Instant at, boolean isOutOfMemory) {
+  private record ProcessEnd(
+      String pod, long restart, Instant at, boolean isOutOfMemory, ContainerExit exit) {
 
     static ProcessEnd shownByKubelet(WorkerObservation worker, Instant now) {
       var end = worker.lastEnd();
       var at = Objects.requireNonNullElse(end.at(), now);
-      return new ProcessEnd(worker.pod(), worker.lastDeadRestart(), at, end.isOutOfMemory());
+      return new ProcessEnd(
+          worker.pod(), worker.lastDeadRestart(), at, end.isOutOfMemory(), end.exit());
     }
 
     static ProcessEnd between(WorkerReport last, WorkerReport successor) {
-      return new ProcessEnd(last.pod(), last.restart(), successor.startedAt(), false);
+      return new ProcessEnd(last.pod(), last.restart(), successor.startedAt(), false, null);
     }
   }
 
@@ -203,7 +205,7 @@ record MembershipHistory(
     var known = losses.stream().filter(isSame).findFirst();
     if (!end.isOutOfMemory()
         && known.filter(loss -> loss.cause() != Cause.UNRESPONSIVE).isPresent()) {
-      return this;
+      return end.exit() == null ? this : with(known.get().withExit(end.exit()), known);
     }
     var lastAnswer =
         known
@@ -212,10 +214,11 @@ record MembershipHistory(
     var cause = lastAnswer.plus(MIN_FREEZE).isBefore(end.at()) ? Cause.FROZEN : Cause.CRASHED;
     return with(
         new MembershipLoss(
-            end.pod(),
-            end.restart(),
-            lastAnswer,
-            end.isOutOfMemory() ? Cause.OUT_OF_MEMORY : cause),
+                end.pod(),
+                end.restart(),
+                lastAnswer,
+                end.isOutOfMemory() ? Cause.OUT_OF_MEMORY : cause)
+            .withExit(end.exit()),
         known);
   }
 
@@ -250,7 +253,8 @@ record MembershipHistory(
 
   private static MembershipLoss lossAt(ContainerEnd end, String pod) {
     var cause = end.isOutOfMemory() ? Cause.OUT_OF_MEMORY : Cause.CRASHED;
-    return new MembershipLoss(pod, 0, end.at(), cause, end.at(), end.sidecar(), end.eviction());
+    return new MembershipLoss(
+        pod, 0, end.at(), cause, end.at(), end.sidecar(), end.eviction(), end.exit());
   }
 
   private MembershipHistory withUnresponsive(WorkerObservation worker) {

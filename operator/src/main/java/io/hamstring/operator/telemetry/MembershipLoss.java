@@ -14,6 +14,7 @@ import java.util.TreeMap;
  * @param incident losses with a common cause have the same value: the time of one of them
  * @param sidecar the name of the container if the sidecar has died, else null
  * @param eviction the kubelet's reason if it has ended the pod, else null
+ * @param exit the container's exit status if the kubelet has reported one, else null
  */
 public record MembershipLoss(
     String pod,
@@ -22,14 +23,19 @@ public record MembershipLoss(
     Cause cause,
     Instant incident,
     String sidecar,
-    String eviction) {
+    String eviction,
+    ContainerExit exit) {
 
   MembershipLoss(String pod, long restart, Instant at, Cause cause) {
-    this(pod, restart, at, cause, at, null, null);
+    this(pod, restart, at, cause, at, null, null, null);
   }
 
   MembershipLoss partOf(Instant other) {
-    return new MembershipLoss(pod, restart, at, cause, other, sidecar, eviction);
+    return new MembershipLoss(pod, restart, at, cause, other, sidecar, eviction, exit);
+  }
+
+  MembershipLoss withExit(ContainerExit status) {
+    return new MembershipLoss(pod, restart, at, cause, incident, sidecar, eviction, status);
   }
 
   /**
@@ -70,7 +76,8 @@ public record MembershipLoss(
                   detail.cause(),
                   detail.incident(),
                   detail.sidecar(),
-                  detail.eviction()));
+                  detail.eviction(),
+                  detail.exit()));
     } catch (DateTimeParseException unreadable) {
       return Optional.empty();
     }

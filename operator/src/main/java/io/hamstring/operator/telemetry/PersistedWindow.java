@@ -44,7 +44,8 @@ public record PersistedWindow(
       @JsonProperty(required = true) MembershipLoss.Cause cause,
       @JsonProperty(required = true) Instant incident,
       String sidecar,
-      String eviction) {}
+      String eviction,
+      ContainerExit exit) {}
 
   /** A partition whose records wait, and whose committed offset has not moved since. */
   public record Stall(String topic, int partition, long committed, Instant since) {}
@@ -100,7 +101,8 @@ public record PersistedWindow(
                     loss.cause(),
                     loss.incident(),
                     loss.sidecar(),
-                    loss.eviction())));
+                    loss.eviction(),
+                    loss.exit())));
     return new PersistedWindow(
         noCommitSince,
         List.copyOf(details.keySet()),

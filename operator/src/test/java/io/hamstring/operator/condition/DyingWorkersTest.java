@@ -17,6 +17,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the conditions say when workers cannot report their own trouble. */
@@ -387,5 +388,24 @@ class DyingWorkersTest {
             "kubectl events -n security --for pod/w-3 (see RepeatedMembershipLoss in the runbook)");
     stage.run(720);
     assertThat(stage.losses()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"137, kubectl events -n security --for pod/w-0", "1, -c worker --previous"})
+  void theLastExitCodeSelectsTheRemedyAndSurvivesAnOperatorRestart(int last, String remedy) {
+    stage.run(10);
+    for (int code : List.of(2, 2, last)) {
+      worker.exit(code);
+      stage.run(10);
+      worker.start();
+      stage.run(10);
+    }
+    var exit = "most recently with exit code " + last + " (Error)";
+    assertThat(stage.condition("RepeatedMembershipLoss")).contains("3 times", exit, remedy);
+
+    worker.terminate();
+    stage.restartOperator();
+    stage.run(10);
+    assertThat(stage.condition("RepeatedMembershipLoss")).contains("3 times", exit);
   }
 }

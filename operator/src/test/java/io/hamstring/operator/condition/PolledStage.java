@@ -10,6 +10,7 @@ import io.hamstring.operator.symptom.StagePace;
 import io.hamstring.operator.symptom.SymptomCauses;
 import io.hamstring.operator.symptom.SymptomType;
 import io.hamstring.operator.telemetry.ContainerEnd;
+import io.hamstring.operator.telemetry.ContainerExit;
 import io.hamstring.operator.telemetry.FencingStatus;
 import io.hamstring.operator.telemetry.MembershipLoss;
 import io.hamstring.operator.telemetry.ObservationWindow;
@@ -98,6 +99,13 @@ final class PolledStage {
       end = new ContainerEnd(end.count() + 1, T0.plusSeconds(second), isOutOfMemory);
     }
 
+    void exit(int code) {
+      die(false);
+      end =
+          new ContainerEnd(
+              end.count(), end.at(), false, null, null, new ContainerExit(code, "Error"));
+    }
+
     /**
      * Restarts the container, although the pod's status does not show the end of the previous one.
      */
@@ -123,13 +131,14 @@ final class PolledStage {
 
     void loseSidecar(boolean isOutOfMemory) {
       end =
-          new ContainerEnd(end.count() + 1, T0.plusSeconds(second), isOutOfMemory, "scorer", null);
+          new ContainerEnd(
+              end.count() + 1, T0.plusSeconds(second), isOutOfMemory, "scorer", null, null);
     }
 
     void evict(String reason) {
       answers = false;
       isListed = false;
-      end = new ContainerEnd(end.count(), T0.plusSeconds(second), false, null, reason);
+      end = new ContainerEnd(end.count(), T0.plusSeconds(second), false, null, reason, null);
     }
 
     void terminate() {

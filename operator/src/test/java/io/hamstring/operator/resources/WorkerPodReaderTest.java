@@ -1,5 +1,6 @@
 package io.hamstring.operator.resources;
 
+import io.hamstring.operator.telemetry.ContainerExit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
@@ -158,7 +159,7 @@ class WorkerPodReaderTest {
             .formatted(state, end, Instant.EPOCH);
 
     assertThat(WorkerPodReader.read(Serialization.unmarshal(yaml, Pod.class)).lastEnd())
-        .isEqualTo(new ContainerEnd(count, Instant.EPOCH, isOutOfMemory));
+        .matches(read -> end.equals("exitCode: " + read.exit().code() + ", reason: " + read.exit().reason())).usingRecursiveComparison().ignoringFields("exit").isEqualTo(new ContainerEnd(count, Instant.EPOCH, isOutOfMemory));
   }
 
   @ParameterizedTest
@@ -175,7 +176,7 @@ class WorkerPodReaderTest {
     var pod = Serialization.unmarshal(yaml, Pod.class);
 
     assertThat(WorkerPodReader.read(pod).lastEnd())
-        .isEqualTo(new ContainerEnd(1, Instant.EPOCH, true, "scorer", null));
+        .isEqualTo(new ContainerEnd(1, Instant.EPOCH, true, "scorer", null, new ContainerExit(137, "OOMKilled")));
     assertThat(WorkerPodReader.failureReasonOf(pod).orElseThrow())
         .endsWith("raise processor.container.resources.limits.memory");
   }
@@ -194,6 +195,6 @@ class WorkerPodReaderTest {
     assertThat(WorkerPodReader.read(Serialization.unmarshal(yaml, Pod.class)).lastEnd())
         .isEqualTo(
             new ContainerEnd(
-                1, Instant.EPOCH, false, null, "Evicted: The node was low on resource: memory."));
+                1, Instant.EPOCH, false, null, "Evicted: The node was low on resource: memory.", null));
   }
 }
