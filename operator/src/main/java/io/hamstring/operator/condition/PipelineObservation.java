@@ -14,6 +14,8 @@ import java.util.Map;
  * @param stageConditions observed symptoms by stage; a stage without workers has only some
  * @param isApplyPending whether a write of this generation has failed, even if it is too early to
  *     report that as a problem
+ * @param isWaitingForSecrets whether the spec problems are missing Secrets within their grace
+ *     period
  */
 public record PipelineObservation(
     long generation,
@@ -24,7 +26,32 @@ public record PipelineObservation(
     ReconcileBlocker reconcileBlocker,
     List<StageWorkerStatus> workers,
     Map<String, Map<SymptomType, ObservedCondition>> stageConditions,
-    boolean isApplyPending) {
+    boolean isApplyPending,
+    boolean isWaitingForSecrets) {
+
+  /** An observation of a pipeline that is not waiting for Secrets. */
+  public PipelineObservation(
+      long generation,
+      Activity activity,
+      List<String> specProblems,
+      List<String> specWarnings,
+      List<String> applyProblems,
+      ReconcileBlocker reconcileBlocker,
+      List<StageWorkerStatus> workers,
+      Map<String, Map<SymptomType, ObservedCondition>> stageConditions,
+      boolean isApplyPending) {
+    this(
+        generation,
+        activity,
+        specProblems,
+        specWarnings,
+        applyProblems,
+        reconcileBlocker,
+        workers,
+        stageConditions,
+        isApplyPending,
+        false);
+  }
 
   /** Whether the pipeline should have workers, and if not, why. */
   public enum Activity {

@@ -70,7 +70,7 @@ record SummaryConditions(
     conditions.put(READY, summary.ready());
     conditions.put(HEALTHY, summary.healthy(progressing));
     conditions.put(PROGRESSING, progressing);
-    conditions.put(STALLED, stalled(progressing));
+    conditions.put(STALLED, summary.stalled(progressing));
     conditions.put(SPEC_VALID, summary.specValid());
     return conditions;
   }
@@ -156,7 +156,13 @@ record SummaryConditions(
   }
 
   /** Flux and other tools that use kstatus stop waiting if this is {@code True}. */
-  private static ObservedCondition stalled(ObservedCondition progressing) {
+  private ObservedCondition stalled(ObservedCondition progressing) {
+    if (look.isWaitingForSecrets() && progressing.reason().equals(SPEC_INVALID)) {
+      return ObservedCondition.of(
+          FALSE,
+          "WaitingForSecrets",
+          "waiting up to a minute for the missing objects listed in the SpecValid condition");
+    }
     return PERMANENT.contains(progressing.reason())
         ? ObservedCondition.of(TRUE, progressing.reason(), progressing.message())
         : ObservedCondition.of(FALSE, "NotStalled", "the operator needs nobody to continue");

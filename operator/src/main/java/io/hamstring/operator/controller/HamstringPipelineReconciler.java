@@ -151,6 +151,7 @@ public final class HamstringPipelineReconciler implements Reconciler<HamstringPi
       return Optional.of(GROUP_RETRY_DELAY);
     }
     if (resolver.lacksSecret(supervisor.key(), valid, outcome.runningPipeline())
+        || outcome.secretGracePeriod().isActive()
         || supervisor.parts().planner().lacksObject()) {
       return Optional.of(SECRET_RETRY_DELAY);
     }

@@ -18,6 +18,7 @@ import io.hamstring.operator.stage.runtime.PlannedStage;
 import io.hamstring.operator.status.EventRecorder;
 import io.hamstring.operator.status.PipelineState;
 import io.hamstring.operator.status.PipelineState.ReconcileOutcome;
+import io.hamstring.operator.status.SecretGracePeriod;
 import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.validation.ClaimUndecidedException;
 import io.hamstring.operator.validation.ConflictDetector;
@@ -217,6 +218,11 @@ record Reconciliation(
     }
     var failingSince =
         supervisor.state().map(state -> state.outcome().failuresSince()).orElseGet(clock::instant);
+    var gracePeriod =
+        supervisor
+            .state()
+            .map(state -> state.outcome().secretGracePeriod())
+            .orElse(SecretGracePeriod.NONE);
     return new ReconcileOutcome(
         resource,
         target.latest(),
@@ -224,7 +230,8 @@ record Reconciliation(
         applied,
         result,
         result.isSuccess() ? null : failingSince,
-        target.blocker());
+        target.blocker(),
+        gracePeriod.next(resource, target.latest(), clock.instant()));
   }
 
   /**

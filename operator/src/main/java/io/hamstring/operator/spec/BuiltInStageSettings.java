@@ -38,7 +38,8 @@ final class BuiltInStageSettings {
         .flatMap(pipeline -> pipeline.stages().stream())
         .forEach(stage -> warnings.addAll(sidecarWarnings(stage)));
     return problems.isEmpty()
-        ? new SpecResolution(resolution.pipeline(), resolution.problems(), warnings)
+        ? new SpecResolution(
+            resolution.pipeline(), resolution.problems(), warnings, resolution.lacksOnlySecrets())
         : SpecResolution.invalid(problems, warnings);
   }
 

@@ -31,6 +31,7 @@ public final class SecretResolver {
   private final Pipeline pipeline;
   private final Map<Source, SecretContent> contents;
   private final ProblemCollector problems = new ProblemCollector();
+  private final ProblemCollector missing = new ProblemCollector();
 
   private SecretResolver(Pipeline pipeline, Map<Source, SecretContent> contents) {
     this.pipeline = pipeline;
@@ -62,7 +63,9 @@ public final class SecretResolver {
     referencesOf(pipeline).forEach(this::check);
     var warnings = Stream.concat(earlierWarnings.stream(), problems.warnings().stream()).toList();
     if (problems.hasProblems()) {
-      return SpecResolution.invalid(problems.problems(), warnings);
+      return problems.problems().equals(missing.problems())
+          ? SpecResolution.missingSecrets(problems.problems(), warnings)
+          : SpecResolution.invalid(problems.problems(), warnings);
     }
     var access = pipeline.access();
     var files = access.operator().files();
@@ -201,8 +204,8 @@ public final class SecretResolver {
         if (content.data.containsKey(key.key())) {
           checkForm(key);
         } else if (key.content() != Content.OPTIONAL) {
-          problems.add(
-              key.field(),
+          addMissing(
+              key,
               "refers to key '%s', which %s does not have (it has: %s)"
                   .formatted(key.key(), key.source(), content.keys()),
               "add the key or correct the name; the operator notices the change");
@@ -210,8 +213,8 @@ public final class SecretResolver {
       }
       case ABSENT -> {
         if (key.content() != Content.OPTIONAL) {
-          problems.add(
-              key.field(),
+          addMissing(
+              key,
               "refers to %s%s, which does not exist in namespace '%s'"
                   .formatted(
                       key.source(),
@@ -234,6 +237,11 @@ public final class SecretResolver {
         }
       }
     }
+  }
+
+  private void addMissing(SecretKeyReference key, String fault, String remedy) {
+    problems.add(key.field(), fault, remedy);
+    missing.add(key.field(), fault, remedy);
   }
 
   /** The command replaces the namespace's list, which other pipelines may need. */

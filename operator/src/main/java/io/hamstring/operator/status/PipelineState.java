@@ -46,7 +46,8 @@ public record PipelineState(
       AppliedSpec appliedSpec,
       ApplyResult applyResult,
       Instant failuresSince,
-      ReconcileBlocker reconcileBlocker) {
+      ReconcileBlocker reconcileBlocker,
+      SecretGracePeriod secretGracePeriod) {
 
     /** Temporary failures are reported after this time. */
     private static final Duration FAILURE_GRACE_PERIOD = Duration.ofSeconds(30);

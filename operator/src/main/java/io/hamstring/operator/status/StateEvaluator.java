@@ -161,7 +161,8 @@ public final class StateEvaluator {
                 outcome.reconcileBlocker(),
                 workers,
                 symptoms(pipeline, workers, before, now),
-                !outcome.applyResult().isSuccess()),
+                !outcome.applyResult().isSuccess(),
+                outcome.secretGracePeriod().isActive()),
             telemetryConfig.timeScale(),
             now);
     return new PipelineState(outcome, workers, plans, scalingPlan, conditions, written);

@@ -34,6 +34,7 @@ class ArgoHealthCheckTest {
   private final ScriptEngine lua = new ScriptEngineManager().getEngineByName("luaj");
   private PipelineConditions conditions = PipelineConditions.notObserved();
   private long second;
+  private boolean isWaitingForSecrets;
 
   /** Observes the pipeline for a minute, so that each symptom is reported. */
   private void see(
@@ -60,7 +61,8 @@ class ArgoHealthCheckTest {
                   ReconcileBlocker.NONE,
                   List.of(workers),
                   new TreeMap<>(activity == Activity.SUSPENDED ? Map.of() : Map.of("a", symptoms)),
-                  false),
+                  false,
+                  isWaitingForSecrets),
               TimeScale.REAL_TIME,
               T0.plusSeconds(second));
     }
@@ -133,5 +135,13 @@ class ArgoHealthCheckTest {
 
     assertThat(conditions.conditions().get("Ready").observed().status().text()).isEqualTo("True");
     assertThat(health(1)).isEqualTo("Degraded");
+  }
+
+  @Test
+  void aMissingSecretIsProgressingDuringItsGracePeriod() throws Exception {
+    isWaitingForSecrets = true;
+    see(Activity.ACTIVE, List.of("a Secret does not exist"), workers(0), null);
+
+    assertThat(health(1)).isEqualTo("Progressing");
   }
 }

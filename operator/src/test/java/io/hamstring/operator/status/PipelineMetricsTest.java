@@ -180,6 +180,7 @@ class PipelineMetricsTest {
         null,
         ApplyResult.SUCCESS,
         null,
-        ReconcileBlocker.NONE);
+        ReconcileBlocker.NONE,
+        SecretGracePeriod.NONE);
   }
 }

@@ -51,7 +51,8 @@ class StateEvaluatorTest {
             null,
             ApplyResult.SUCCESS,
             null,
-            ReconcileBlocker.NONE);
+            ReconcileBlocker.NONE,
+            SecretGracePeriod.NONE);
     state =
         evaluator.afterReconcile(
             state, resource, outcome, Map.of(), ScalingPlan.NONE, T0.plusSeconds(second));
