@@ -1554,6 +1554,11 @@ spec:
                       maximum: 100
                       minimum: 0
                       type: integer
+                    stateMemoryPercent:
+                      description: Percentage of a worker's heap that its state stores can use. Defaults to 25. A higher value requires a memory limit of at least 1Gi and leaves less heap for the stage's own objects.
+                      maximum: 50
+                      minimum: 25
+                      type: integer
                     template:
                       description: Settings for the pods of this stage. They are merged with spec.template and win over it.
                       properties:
@@ -2231,6 +2236,16 @@ spec:
                     standbyReplicas:
                       description: Standby workers that the stage should have. Missing if none.
                       type: integer
+                    state:
+                      description: "State memory usage of the fullest worker. Missing for a stateless stage, and for workers older than 0.5.0."
+                      properties:
+                        limitBytes:
+                          description: Memory available for state. Partitions are blocked at this limit.
+                          type: integer
+                        usedBytes:
+                          description: Memory used by unexpired entries.
+                          type: integer
+                      type: object
                     topics:
                       description: Topics that the stage reads.
                       items:

@@ -31,6 +31,8 @@ context:
   (.*Secret|.*Certificates/0)/(password|certificate): {name: s}
   (/stages/0)/parallelRecords:
     {name: in, type: custom, processor: {className: a.B}, inputs: {topics: [in]}}
+  (/stages/0)/stateMemoryPercent:
+    {name: in, type: logserver, inputs: {topics: [in]}, outputs: {topics: [out]}, template: {resources: {limits: {memory: 1Gi}}}}
   (/replays)/0/.*: [{stage: in, id: a, action: fromBeginning}]
   (/replays)/0/time: [{stage: in, id: a, action: fromTime}]
   (/replays)/0/(?:offsets/.*|action): [{stage: in, id: a, action: skip, offsets: [{topic: in, partition: 0, offset: 0}]}]
@@ -47,6 +49,7 @@ values:
   /replays/0/time: ["2026-01-01T00:00:00Z", "2026-01-02T00:00:00Z"]
   /replays/0/offsets/0/topic: [in, in-too]
   /replays/0/action: [fromOffsets, skip]
+  .*/stateMemoryPercent: [25, 50]
   .*/maxBytes: [1Mi, 2Mi]
   /batch/groupCommit/interval: [10ms, 20ms]
   .*/(url|tokenEndpointUrl): ["https://a", "https://b"]

@@ -132,6 +132,13 @@ public class StageSpec extends ApiObject {
           + "partitions. Set it before a stage whose state expires. A logserver always does.")
   public Boolean oldestFirst;
 
+  @JsonPropertyDescription(
+      "Percentage of a worker's heap that its state stores can use. Defaults to 25. A higher value "
+          + "requires a memory limit of at least 1Gi and leaves less heap for the stage's own objects.")
+  @Min(25)
+  @Max(50)
+  public Integer stateMemoryPercent;
+
   @JsonPropertyDescription("What happens to a record that cannot be processed.")
   @Default("{}")
   public PoisonSpec onPoison;

@@ -74,11 +74,24 @@ public class StageStatus extends ApiObject {
   @JsonPropertyDescription("What can make the results of the stage wrong, although it works.")
   public List<String> warnings;
 
+  @JsonPropertyDescription(
+      "State memory usage of the fullest worker. Missing for a stateless stage, and for workers older than 0.5.0.")
+  public StateStatus state;
+
   @JsonPropertyDescription("The latest recovery of a worker.")
   public RecoveryStatus lastRecovery;
 
   @JsonPropertyDescription("The latest decision of the autoscaler.")
   public ScalingStatus scaling;
+
+  public static class StateStatus extends ApiObject {
+
+    @JsonPropertyDescription("Memory used by unexpired entries.")
+    public Long usedBytes;
+
+    @JsonPropertyDescription("Memory available for state. Partitions are blocked at this limit.")
+    public Long limitBytes;
+  }
 
   public static class RecoveryStatus extends ApiObject {
 

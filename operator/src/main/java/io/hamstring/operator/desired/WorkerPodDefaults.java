@@ -24,6 +24,7 @@ import io.hamstring.operator.spec.KafkaAccess;
 import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.spec.ReservedPodNames;
 import io.hamstring.operator.spec.SecretKeyReference;
+import io.hamstring.operator.spec.WorkerPodOverrides;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,9 +93,9 @@ record WorkerPodDefaults(
         .endPort()
         .withNewResources()
         .addToRequests("cpu", new Quantity("100m"))
-        .addToRequests("memory", new Quantity("384Mi"))
+        .addToRequests("memory", new Quantity(WorkerPodOverrides.DEFAULT_MEMORY))
         // The heap is two thirds of the limit, or without one, of the node's memory.
-        .addToLimits("memory", new Quantity("384Mi"))
+        .addToLimits("memory", new Quantity(WorkerPodOverrides.DEFAULT_MEMORY))
         .endResources()
         .withNewSecurityContext()
         .withReadOnlyRootFilesystem(true)

@@ -190,6 +190,7 @@ public final class SpecResolver {
     formats.validate();
     for (var node : graph.nodes()) {
       templates.put(node, PodTemplateParser.read(spec.template, node, problems));
+      StateMemoryResolver.validate(node, templates.get(node), problems);
       configs.put(node, StageConfig.of(node, spec.monitoring, formats, problems));
     }
     var replays = new ReplayResolver(graph, problems).resolve(spec.replays);
@@ -257,6 +258,7 @@ public final class SpecResolver {
                         Objects.requireNonNullElse(stage.parallelRecords, 0),
                         Objects.requireNonNullElse(stage.maxRecordsPerSecond, 0)))
                 .withOldestFirst(Boolean.TRUE.equals(stage.oldestFirst))
+                .withStateMemory(StateMemoryResolver.resolve(stage))
                 .withFormats(config.formats()),
             kafka,
             timeouts,

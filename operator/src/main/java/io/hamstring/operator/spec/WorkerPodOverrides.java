@@ -5,9 +5,12 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 
 /**
  * The pod settings of a stage. They contain only what the spec sets.
@@ -22,12 +25,39 @@ public record WorkerPodOverrides(
     Container worker,
     Container sidecar) {
 
+  /** The worker container's default memory request and limit. */
+  public static final String DEFAULT_MEMORY = "384Mi";
+
   /** They identify an entry of a list. Volume mounts also have a name, but not a unique one. */
   private static final List<String> KEYS = List.of("mountPath", "name");
 
   public WorkerPodOverrides {
     labels = Map.copyOf(labels);
     annotations = Map.copyOf(annotations);
+  }
+
+  /**
+   * The worker container's memory limit in bytes. Empty if it is not a valid quantity, or if the
+   * spec removes the default by setting only a request or an empty {@code resources} object.
+   */
+  public OptionalLong memoryLimit() {
+    var resources = worker.getResources();
+    var limit = resources == null ? null : resources.getLimits().get("memory");
+    if (limit == null
+        && resources != null
+        && (resources.getRequests().containsKey("memory")
+            || resources.equals(new ResourceRequirements()))) {
+      return OptionalLong.empty();
+    }
+    try {
+      return OptionalLong.of(
+          (long)
+              (limit == null ? new Quantity(DEFAULT_MEMORY) : limit)
+                  .getNumericalAmount()
+                  .doubleValue());
+    } catch (IllegalArgumentException | ArithmeticException invalid) {
+      return OptionalLong.empty();
+    }
   }
 
   WorkerPodOverrides withAnnotations(Map<String, String> others) {

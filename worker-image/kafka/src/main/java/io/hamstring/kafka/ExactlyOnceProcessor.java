@@ -7,6 +7,7 @@ import io.hamstring.contract.settings.BatchSettings;
 import io.hamstring.contract.settings.BatchSettings.BatchLimits;
 import io.hamstring.contract.settings.BatchSettings.GroupCommit;
 import io.hamstring.contract.settings.FormatSettings;
+import io.hamstring.contract.settings.StateMemory;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.contract.settings.WorkerSettings.Audit;
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
@@ -479,6 +480,7 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
               recordLimits,
               oldestFirst,
               onStateMismatch,
+              StateMemory.DEFAULT,
               FormatSettings.NONE),
           clients.kafka(),
           clients.timeouts(),

@@ -93,6 +93,8 @@ public final class WorkerConfigFormat {
             unlessZero(stage.recordLimits().maxRecordsPerSecond()),
             "oldest_first",
             stage.oldestFirst() ? true : null,
+            "state_memory_percent",
+            stage.stateMemory().isRaised() ? stage.stateMemory().percent() : null,
             SCHEMA_REGISTRY,
             stage.formats().usesRegistry() ? stage.formats().toDocument() : null,
             "on_poison",
@@ -276,6 +278,7 @@ public final class WorkerConfigFormat {
             stage.integer("max_records_per_second", 0, 1, Integer.MAX_VALUE)),
         stage.flag("oldest_first", false),
         null,
+        stateMemory(stage),
         formats);
   }
 
@@ -292,6 +295,12 @@ public final class WorkerConfigFormat {
     return type.id()
         + " with a schema registry"
         + (mapping == FormatSettings.Mapping.V1 ? "" : " and mapping " + mapping.id());
+  }
+
+  private static StateMemory stateMemory(ConfigSection stage) {
+    int standard = StateMemory.DEFAULT.percent();
+    return new StateMemory(
+        stage.integer("state_memory_percent", standard, standard, StateMemory.MAX_PERCENT));
   }
 
   private static OnPoison.Retry retry(ConfigSection retry) {

@@ -167,6 +167,7 @@ public record WorkerSettings(
       RecordLimits recordLimits,
       boolean oldestFirst,
       StateDecision onStateMismatch,
+      StateMemory stateMemory,
       FormatSettings formats) {
 
     /** A stage that processes the records of a partition in order, as fast as it can. */
@@ -197,6 +198,7 @@ public record WorkerSettings(
           RecordLimits.NONE,
           false,
           null,
+          StateMemory.DEFAULT,
           FormatSettings.NONE);
     }
 
@@ -222,22 +224,31 @@ public record WorkerSettings(
           recordLimits,
           oldestFirst,
           onStateMismatch,
+          stateMemory,
           formats);
     }
 
     public Stage withRecordLimits(RecordLimits limits) {
-      return with(limits, oldestFirst, formats);
+      return with(limits, oldestFirst, stateMemory, formats);
     }
 
     public Stage withOldestFirst(boolean readsOldestFirst) {
-      return with(recordLimits, readsOldestFirst, formats);
+      return with(recordLimits, readsOldestFirst, stateMemory, formats);
+    }
+
+    public Stage withStateMemory(StateMemory other) {
+      return with(recordLimits, oldestFirst, other, formats);
     }
 
     public Stage withFormats(FormatSettings others) {
-      return with(recordLimits, oldestFirst, others);
+      return with(recordLimits, oldestFirst, stateMemory, others);
     }
 
-    private Stage with(RecordLimits limits, boolean readsOldestFirst, FormatSettings otherFormats) {
+    private Stage with(
+        RecordLimits limits,
+        boolean readsOldestFirst,
+        StateMemory otherStateMemory,
+        FormatSettings otherFormats) {
       return new Stage(
           name,
           type,
@@ -253,6 +264,7 @@ public record WorkerSettings(
           limits,
           readsOldestFirst,
           onStateMismatch,
+          otherStateMemory,
           otherFormats);
     }
 

@@ -106,6 +106,7 @@ final class RandomSettings {
         new WorkerSettings.RecordLimits(random.nextInt(3) * 512, random.nextInt(3) * 1_000),
         random.nextBoolean(),
         null,
+        new StateMemory(random.nextInt(25, 51)),
         FormatSettings.NONE);
   }
 

@@ -1,8 +1,10 @@
 package io.hamstring.recovery.client;
 
+import io.hamstring.contract.settings.StateMemory;
+
 /**
- * How a worker divides its heap. About half of it stays free for the stage, the client library and
- * garbage collection.
+ * How a worker divides its heap. By default, about half of it stays free for the stage, the client
+ * library and garbage collection.
  *
  * @param heap maximum size of the heap in bytes
  */
@@ -15,9 +17,9 @@ public record MemoryBudget(long heap) {
     return heap / 4;
   }
 
-  /** For state stores. Half of what they use is taken from {@link #records}. */
-  public long state() {
-    return heap / 4;
+  /** For state stores. Half of what they use is taken from {@link #records}, up to half of that. */
+  public long state(StateMemory share) {
+    return (long) (heap * (share.percent() / 100.0));
   }
 
   /** For the key, value and headers of the records of one poll. */

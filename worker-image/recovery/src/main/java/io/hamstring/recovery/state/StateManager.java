@@ -41,6 +41,10 @@ public final class StateManager {
 
   private final WorkerSettings.Stage stage;
   private final int lookBack;
+
+  /** The memory for all stores, in bytes. */
+  private final long limit;
+
   private final LoopContext context;
   private final AssignedPartitions partitions;
   private final StateReporter reporter;
@@ -68,12 +72,13 @@ public final class StateManager {
       Consumer<WorkerEvent> events) {
     this.stage = stage;
     this.lookBack = processor.lookBack();
+    this.limit = context.memoryBudget().state(stage.stateMemory());
     this.context = context;
     this.partitions = partitions;
     this.reporter = new StateReporter(context, events);
     this.reader =
         processor.initialState() instanceof StateSnapshot ? clients.changelogReader() : null;
-    this.usageTracker = new StateUsageTracker(context.memoryBudget().state(), hasStoreOfUser());
+    this.usageTracker = new StateUsageTracker(limit, hasStoreOfUser());
     if (hasStoreOfUser() && stage.inputs().size() > 1) {
       reporter.severalInputs(stage.inputs());
     }
@@ -211,7 +216,7 @@ public final class StateManager {
     for (var one : assigned.values()) {
       awaited = Math.max(awaited, one.neededBytes);
     }
-    return MemoryShortage.of(context.memoryBudget().state(), usedBytes(), awaited);
+    return MemoryShortage.of(limit, usedBytes(), awaited);
   }
 
   /** The partition that has waited longest is next, with all that can share its turn. */
@@ -241,12 +246,7 @@ public final class StateManager {
       one.wasRequested = true;
       scans.put(one, one.changelog.scan());
     }
-    var started =
-        new RestoreTurn(
-            List.copyOf(scans.values()),
-            context.memoryBudget().state(),
-            usedBytes(),
-            kept.isEmpty());
+    var started = new RestoreTurn(List.copyOf(scans.values()), limit, usedBytes(), kept.isEmpty());
     turn = started;
     context.restore(
         () -> started.run(reader),
@@ -313,12 +313,11 @@ public final class StateManager {
       kept.clear();
       return;
     }
-    long limit = context.memoryBudget().state();
     // Each attempt repeats the stage's calls, so a few more free bytes are not enough.
     one.neededBytes = Math.max(estimate, tooFewBytes + Math.max(1, limit / 64));
     var detail =
-        "the state needs more than the %d MiB that this worker has for it, a quarter of its heap; give the worker more memory"
-            .formatted(limit >> 20);
+        "the state exceeds this worker's limit of %d MiB (%d%% of its heap), so the worker requires more memory"
+            .formatted(limit >> 20, stage.stateMemory().percent());
     one.waitsSince = context.nanos();
     one.memoryWait =
         reporter.waiting(one.partition, WaitCause.STATE_MEMORY, detail, one.memoryWait);
@@ -359,7 +358,7 @@ public final class StateManager {
   }
 
   private long freeBytes() {
-    return Math.max(0, context.memoryBudget().state() - usedBytes());
+    return Math.max(0, limit - usedBytes());
   }
 
   private static StateSnapshot.Totals totals(Object state) {
@@ -377,7 +376,8 @@ public final class StateManager {
             .sum();
     var problem =
         assigned.values().stream().flatMap(one -> one.changelog.problem().stream()).findFirst();
-    return reporter.report(usedBytes(), entries, problem.map(PartitionWait::detail).orElse(null));
+    return reporter.report(
+        usedBytes(), limit, entries, problem.map(PartitionWait::detail).orElse(null));
   }
 
   /** Null if the stage has no store. */

@@ -160,10 +160,10 @@ final class StateReporter {
     }
   }
 
-  StateReport report(long bytes, long entries, String changelogProblem) {
+  StateReport report(long bytes, long limit, long entries, String changelogProblem) {
     return new StateReport(
         bytes,
-        context.memoryBudget().state(),
+        limit,
         entries,
         evictions,
         lateEvents,

@@ -10,6 +10,7 @@ import io.hamstring.contract.settings.BatchSettings.BatchLimits;
 import io.hamstring.contract.settings.BatchSettings.GroupCommit;
 import io.hamstring.contract.settings.FormatSettings;
 import io.hamstring.contract.settings.KafkaSecurity;
+import io.hamstring.contract.settings.StateMemory;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.contract.settings.WorkerSettings.Audit;
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
@@ -215,6 +216,7 @@ final class Scenario {
             recordLimits,
             false,
             onStateMismatch,
+            StateMemory.DEFAULT,
             FormatSettings.NONE),
         new Kafka(
             "simulated", GroupProtocol.CONSUMER, reset, KafkaSecurity.NONE, Map.of(), Map.of()),

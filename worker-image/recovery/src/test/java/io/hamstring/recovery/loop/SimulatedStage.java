@@ -9,6 +9,7 @@ import io.hamstring.contract.settings.BatchSettings.BatchLimits;
 import io.hamstring.contract.settings.BatchSettings.GroupCommit;
 import io.hamstring.contract.settings.FormatSettings;
 import io.hamstring.contract.settings.KafkaSecurity;
+import io.hamstring.contract.settings.StateMemory;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.contract.settings.WorkerSettings.Audit;
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
@@ -183,6 +184,7 @@ final class SimulatedStage {
             setup.recordLimits(),
             false,
             programs.onStateMismatch(),
+            StateMemory.DEFAULT,
             FormatSettings.NONE),
         new Kafka(
             "simulated",

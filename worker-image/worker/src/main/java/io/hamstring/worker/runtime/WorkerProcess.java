@@ -59,6 +59,7 @@ public record WorkerProcess(
   public ExitCode run() {
     var address = pod.httpAddress();
     pod.incarnation(settings, 1);
+    settings.stage().stateMemory().requireHeap(Runtime.getRuntime().maxMemory());
     var processors =
         new StageProcessorFactory(WorkerProcess.class.getClassLoader(), clock, pod.secretsFolder());
     var monitoringTopics = processors.monitoringTopics(settings);

@@ -6,6 +6,7 @@ import io.hamstring.contract.settings.BatchSettings;
 import io.hamstring.contract.settings.BatchSettings.BatchLimits;
 import io.hamstring.contract.settings.FormatSettings;
 import io.hamstring.contract.settings.KafkaSecurity;
+import io.hamstring.contract.settings.StateMemory;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.contract.settings.WorkerSettings.Audit;
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
@@ -179,6 +180,7 @@ record Workers(
             new RecordLimits(settings.parallelRecords(), 0),
             false,
             null,
+            StateMemory.DEFAULT,
             FormatSettings.NONE),
         new WorkerSettings.Kafka(
             bootstrapServers,

@@ -14,6 +14,7 @@ import io.hamstring.contract.settings.FormatSettings;
 import io.hamstring.contract.settings.FormatSettings.OutputSchemas;
 import io.hamstring.contract.settings.FormatSettings.Registry;
 import io.hamstring.contract.settings.FormatSettings.SchemaVersion;
+import io.hamstring.contract.settings.StateMemory;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
 import io.hamstring.contract.settings.WorkerSettings.OnPoison;
@@ -226,6 +227,7 @@ class RealRegistryTest {
             new RecordLimits(0, 500),
             false,
             null,
+            StateMemory.DEFAULT,
             FormatSettings.NONE);
     return TestWorkerSettings.readingFrom(
             kafka.broker().bootstrapServers(), GroupProtocol.CLASSIC, input)

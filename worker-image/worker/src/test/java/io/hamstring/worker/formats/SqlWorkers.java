@@ -4,6 +4,7 @@ import io.hamstring.broker.PostgresServer;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.names.WorkerPodConstants;
 import io.hamstring.contract.settings.FormatSettings;
+import io.hamstring.contract.settings.StateMemory;
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
 import io.hamstring.contract.settings.WorkerSettings.OnPoison;
 import io.hamstring.contract.settings.WorkerSettings.RecordLimits;
@@ -53,6 +54,7 @@ record SqlWorkers(Path folder, TestKafka kafka, PostgresServer server) {
             new RecordLimits(0, 0),
             false,
             null,
+            StateMemory.DEFAULT,
             FormatSettings.NONE);
     var settings =
         TestWorkerSettings.readingFrom(

@@ -1,0 +1,35 @@
+package io.hamstring.operator.spec;
+
+import io.hamstring.api.v1alpha1.StageSpec;
+import io.hamstring.contract.ByteSizeFormat;
+import io.hamstring.contract.settings.StateMemory;
+
+/** Reads a stage's {@code stateMemoryPercent} and validates it against the pod's memory limit. */
+final class StateMemoryResolver {
+
+  private StateMemoryResolver() {}
+
+  static StateMemory resolve(StageSpec stage) {
+    return stage.stateMemoryPercent == null
+        ? StateMemory.DEFAULT
+        : new StateMemory(stage.stateMemoryPercent);
+  }
+
+  /** Without a limit in the spec, a LimitRange can set one, so the worker checks its heap too. */
+  static void validate(
+      StageGraph.Node node, WorkerPodOverrides template, ProblemCollector problems) {
+    var share = resolve(node.spec());
+    if (!share.isRaised()) {
+      return;
+    }
+    long limit = template.memoryLimit().orElse(Long.MAX_VALUE);
+    if (limit < ByteSizeFormat.parse(StateMemory.MIN_CONTAINER_LIMIT)) {
+      problems.add(
+          node.path() + ".stateMemoryPercent",
+          "is %d, but the worker's memory limit is only %dMi"
+              .formatted(share.percent(), limit >> 20),
+          "set template.resources.limits.memory to at least %s, or remove stateMemoryPercent"
+              .formatted(StateMemory.MIN_CONTAINER_LIMIT));
+    }
+  }
+}
