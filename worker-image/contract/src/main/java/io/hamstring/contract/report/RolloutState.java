@@ -20,7 +20,8 @@ import java.util.function.UnaryOperator;
  * @param alone a version beside which no other one works, so that it has nobody to leave its
  *     partitions to; or empty
  */
-public record RolloutState(String accepted, String failed, String alone, Baseline baseline) {
+public record RolloutState(
+    String accepted, String failed, String alone, Baseline baseline, TrialPolicy policy) {
 
   private static final String OUTDATED = ".outdated";
 
@@ -30,6 +31,9 @@ public record RolloutState(String accepted, String failed, String alone, Baselin
   private static final String BLOCKED = "blocked";
   private static final String RECORDS_PER_FAILURE = "records-per-failure";
   private static final String BATCH_SECONDS = "batch-seconds";
+  private static final String TRIAL_SECONDS = "trial-seconds";
+  private static final String RETRIAL = "retrial";
+  private static final String ON_POISON_ONLY = "on-poison-only";
 
   /**
    * What is normal for the proven version, and therefore says nothing against a new one.
@@ -45,6 +49,11 @@ public record RolloutState(String accepted, String failed, String alone, Baselin
     public Baseline {
       blocked = Collections.unmodifiableSortedSet(new TreeSet<>(blocked));
     }
+  }
+
+  /** Creates a state with the default trial policy. */
+  public RolloutState(String accepted, String failed, String alone, Baseline baseline) {
+    this(accepted, failed, alone, baseline, TrialPolicy.DEFAULT);
   }
 
   /** The state without a rollout. */
@@ -65,7 +74,14 @@ public record RolloutState(String accepted, String failed, String alone, Baselin
         new Baseline(
             new TreeSet<>(entries.apply(BLOCKED).lines().toList()),
             number(entries.apply(RECORDS_PER_FAILURE)),
-            Duration.ofSeconds(number(entries.apply(BATCH_SECONDS)))));
+            Duration.ofSeconds(number(entries.apply(BATCH_SECONDS)))),
+        new TrialPolicy(
+            Duration.ofSeconds(
+                Math.max(
+                    TrialPolicy.DEFAULT_DURATION.toSeconds(),
+                    number(entries.apply(TRIAL_SECONDS)))),
+            entries.apply(RETRIAL).strip(),
+            entries.apply(ON_POISON_ONLY).strip()));
   }
 
   private static long number(String entry) {
@@ -84,6 +100,11 @@ public record RolloutState(String accepted, String failed, String alone, Baselin
     entries.put(BLOCKED, String.join("\n", baseline.blocked()));
     entries.put(RECORDS_PER_FAILURE, entry(baseline.recordsPerFailure()));
     entries.put(BATCH_SECONDS, entry(baseline.batchTime().toSeconds()));
+    if (!policy.duration().equals(TrialPolicy.DEFAULT_DURATION)) {
+      entries.put(TRIAL_SECONDS, entry(policy.duration().toSeconds()));
+    }
+    entries.put(RETRIAL, policy.retrial());
+    entries.put(ON_POISON_ONLY, policy.onPoisonOnly());
     entries.values().removeIf(String::isEmpty);
     entries.put(ACCEPTED, accepted);
     return entries;

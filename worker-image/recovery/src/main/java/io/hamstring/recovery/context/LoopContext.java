@@ -41,9 +41,17 @@ public interface LoopContext {
     return CopyLimits.DEFAULT;
   }
 
-  /** False while the worker's version is on trial. A poison record then blocks its partition. */
-  default boolean mayGiveUpRecords(Partition partition) {
+  /**
+   * Whether the record may be dead-lettered or skipped. A canary trial allows this for at most one
+   * contiguous offset range per partition. Any other poison record blocks its partition.
+   */
+  default boolean mayGiveUpRecord(Partition partition, long offset) {
     return true;
+  }
+
+  /** Whether {@link #mayGiveUpRecord} has no upper bound in this partition. */
+  default boolean mayGiveUpRecords(Partition partition) {
+    return mayGiveUpRecord(partition, Long.MAX_VALUE);
   }
 
   /** The version of the worker's pod, which may become the proven one at any time. */

@@ -63,7 +63,7 @@ public final class FailurePolicy {
   public interface PoisonRecords {
 
     /** Whether a poison record is passed now, and does not block its partition. */
-    boolean canGiveUp(PartitionState partition);
+    boolean canGiveUp(PartitionState partition, InputRecord record);
 
     /** Gives up the only record of a batch, or blocks the partition. */
     void giveUp(PartitionState partition, InFlightBatch batch, RecordFailure failure);
@@ -261,7 +261,8 @@ public final class FailurePolicy {
     }
     boolean isToleranceOver = failing.useTolerance(tolerance, context.nanos());
     // Blocking a partition loses nothing, so only passing a record needs proof.
-    boolean needsProof = poisonRecords.canGiveUp(partition) || batch.isReplay();
+    boolean needsProof =
+        poisonRecords.canGiveUp(partition, batch.firstRecord()) || batch.isReplay();
     return failing.attempts() >= onPoison.maxAttempts()
         && (failing.isAtFault() || isToleranceOver || !needsProof);
   }

@@ -22,13 +22,16 @@ import io.hamstring.recovery.partition.PartitionState;
 import io.hamstring.recovery.partition.RecordFailure;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.OutputRecord;
+import io.hamstring.stage.Partition;
 import io.hamstring.stage.RecordOutcome;
 import io.hamstring.stage.RecordWithoutOutput;
 import io.hamstring.stage.RejectedRecord;
 import io.hamstring.stage.Result;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -54,6 +57,9 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
   private final TransactionBuilder transactions;
   private final AuditTrail auditTrail;
   private final LoopMetrics metrics;
+
+  /** Per partition, the offset of the latest record that blocked during the canary trial. */
+  private final Map<Partition, Long> blockedByTrial = new HashMap<>();
 
   /** The latest record that has had to wait for the topic. */
   private RecordFailure latestHeld;
@@ -85,19 +91,19 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
   }
 
   @Override
-  public boolean canGiveUp(PartitionState partition) {
+  public boolean canGiveUp(PartitionState partition, InputRecord record) {
     return (onPoison.deadLetterTopic() != null || onPoison.then() == OnPoison.Then.SKIP)
         && partition.checkpoint.unprovenSuccessor().isEmpty()
         && partition.series.hasRoomFor(1)
-        && trialAllows(partition, true);
+        && trialAllows(partition, record, true);
   }
 
   /**
    * A trial that may give up the record at which the proven version has reached its limit needs the
    * rest of that series too, or a higher limit could never prove itself.
    */
-  private boolean trialAllows(PartitionState partition, boolean isUnbroken) {
-    return context.mayGiveUpRecords(partition.partition)
+  private boolean trialAllows(PartitionState partition, InputRecord record, boolean isUnbroken) {
+    return context.mayGiveUpRecord(partition.partition, record.offset())
         || (isUnbroken && partition.series.extendsEarlierSeries());
   }
 
@@ -105,15 +111,16 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
    * Whether none of the next records could block the partition. A stage with its own offsets cannot
    * take back what it has written behind one.
    */
-  public boolean canGiveUpAnyOf(PartitionState partition, int records) {
-    return canGiveUp(partition)
-        && partition.series.hasRoomFor(records)
-        && trialAllows(partition, records == 1);
+  public boolean canGiveUpAnyOf(PartitionState partition, List<? extends InputRecord> records) {
+    return canGiveUp(partition, records.get(0))
+        && partition.series.hasRoomFor(records.size())
+        && trialAllows(partition, records.get(records.size() - 1), records.size() == 1);
   }
 
   /** Whether nothing is known that would keep the partition at its next rejected record. */
-  public boolean passesRejections(PartitionState partition) {
-    return canGiveUp(partition)
+  public boolean passesRejections(PartitionState partition, List<? extends InputRecord> records) {
+    return canGiveUp(partition, records.get(0))
+        && trialAllows(partition, records.get(records.size() - 1), true)
         && isTopicAvailable()
         && !partition.failures().separatesDeadLetterAt(partition.offset.stateOffset());
   }
@@ -139,10 +146,12 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
         result.rejectedRecords().stream()
             .map(one -> new RecordFailure(one.record(), one.reason(), one.cause(), 1))
             .toList();
+    boolean isUnbroken = failures.size() == batch.batch().size();
     boolean passes =
-        canGiveUp(partitionState)
+        canGiveUp(partitionState, failures.get(0).record())
             && partitionState.series.allows(batch.batch(), failures)
-            && trialAllows(partitionState, failures.size() == batch.batch().size());
+            && failures.stream()
+                .allMatch(one -> trialAllows(partitionState, one.record(), isUnbroken));
     if (batch.batch().size() > 1 && !passes) {
       partitionState.passSingly();
       return;
@@ -156,7 +165,7 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
       Result<?> result,
       List<RecordFailure> failures,
       boolean isQuick) {
-    if (!canGiveUp(partitionState)) {
+    if (!canGiveUp(partitionState, failures.get(0).record())) {
       block(partitionState, failures.get(0));
       return;
     }
@@ -193,6 +202,27 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
             .orElseGet(
                 () -> new PartitionWait(WaitReason.POISON_RECORD, offset, reason, context.now()));
     partitionState.block(wait, context.nanos());
+    if (!context.mayGiveUpRecord(partitionState.partition, offset)) {
+      blockedByTrial.put(partitionState.partition, offset);
+    }
+  }
+
+  /**
+   * Retries blocking records as soon as the trial releases them, skipping up to 30 s of backoff.
+   */
+  public void retryAfterTrial(long now) {
+    if (blockedByTrial.isEmpty()) {
+      return;
+    }
+    for (var entries = blockedByTrial.entrySet().iterator(); entries.hasNext(); ) {
+      var blocked = entries.next();
+      if (context.mayGiveUpRecord(blocked.getKey(), blocked.getValue())) {
+        partitions.all().stream()
+            .filter(state -> state.partition.equals(blocked.getKey()))
+            .forEach(state -> state.failures().retryNow(blocked.getValue(), now));
+        entries.remove();
+      }
+    }
   }
 
   private ProcessedBatch withDeadLetters(

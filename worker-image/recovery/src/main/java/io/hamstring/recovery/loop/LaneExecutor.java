@@ -165,13 +165,12 @@ final class LaneExecutor implements RunningBatches {
 
   private void start(PartitionState partition, Call call, long now) {
     var batch =
-        partition.startCall(
-            call, poisonRecords.canGiveUpAnyOf(partition, call.records.size()), now);
+        partition.startCall(call, poisonRecords.canGiveUpAnyOf(partition, call.records), now);
     rateLimit.started(call.records.size());
     var name = partition.partition;
     var state = stateManager.stateForBatch(partition);
     long maxBytes = memory.maxOutputBytesOfCall(transactions.sizeLimit().groupCommit());
-    boolean passesRejections = poisonRecords.passesRejections(partition);
+    boolean passesRejections = poisonRecords.passesRejections(partition, call.records);
     policy.callStarted(call);
     if (!settings.isBlocking()) {
       callEnded(name, call, caller.call(call, batch, state, maxBytes, passesRejections));

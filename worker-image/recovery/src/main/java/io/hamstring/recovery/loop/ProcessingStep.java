@@ -54,6 +54,7 @@ record ProcessingStep(
       return;
     }
     poisonRecords.checkDeadLetterTopic(now);
+    poisonRecords.retryAfterTrial(now);
     deliveryCheck.startIfDue(consumer, now);
     executor.collectResults(now);
     if (partitions.scheduler.intake() == Intake.ALL) {

@@ -104,6 +104,10 @@ public final class FailingRecord {
     return retryAt;
   }
 
+  void cancelDelay(long now) {
+    retryAt = now;
+  }
+
   /** It is not tried again before this time. */
   public void delayUntil(long time) {
     retryAt = time - retryAt > 0 ? time : retryAt;

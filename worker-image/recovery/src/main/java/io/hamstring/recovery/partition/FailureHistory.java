@@ -201,6 +201,13 @@ public final class FailureHistory {
                 : delay(FIRST_BLOCKED_DELAY, MAX_BLOCKED_DELAY, blocks)));
   }
 
+  /** Cancels the backoff of a blocking record, unless it crashes the stage's process. */
+  public void retryNow(long offset, long now) {
+    Optional.ofNullable(records.get(offset))
+        .filter(failing -> failing.crashes() == 0)
+        .ifPresent(one -> one.cancelDelay(now));
+  }
+
   void unblocked() {
     blocks = 0;
     awaitsEachCommit = false;

@@ -19,8 +19,8 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -30,7 +30,7 @@ import java.util.function.Supplier;
  */
 public final class WorkerThreads implements LoopContext, AutoCloseable {
 
-  private static final Predicate<Partition> EVERYWHERE = partition -> true;
+  private static final BiPredicate<Partition, Long> EVERYWHERE = (partition, offset) -> true;
 
   private final ThreadLocal<Boolean> isOwnThread = ThreadLocal.withInitial(() -> false);
   private final BackOffPolicy backOff;
@@ -43,7 +43,7 @@ public final class WorkerThreads implements LoopContext, AutoCloseable {
   private final Queue<RunningTask> runningTasks = new ConcurrentLinkedQueue<>();
   private volatile Runnable onPost;
   private volatile WorkerVersion workerVersion = WorkerVersion.NONE;
-  private volatile Predicate<Partition> mayGiveUpRecords = EVERYWHERE;
+  private volatile BiPredicate<Partition, Long> mayGiveUpRecords = EVERYWHERE;
   private volatile Thread.UncaughtExceptionHandler uncaughtHandler;
 
   /**
@@ -118,8 +118,8 @@ public final class WorkerThreads implements LoopContext, AutoCloseable {
   }
 
   @Override
-  public boolean mayGiveUpRecords(Partition partition) {
-    return mayGiveUpRecords.test(partition);
+  public boolean mayGiveUpRecord(Partition partition, long offset) {
+    return mayGiveUpRecords.test(partition, offset);
   }
 
   /** Whether no restriction is set. */
@@ -127,16 +127,14 @@ public final class WorkerThreads implements LoopContext, AutoCloseable {
     return mayGiveUpRecords == EVERYWHERE;
   }
 
-  /**
-   * Allows dead letters and skipped records only in some partitions. Safe to call from any thread.
-   */
-  public void allowGivingUpRecords(Predicate<Partition> where) {
+  /** Allows dead letters and skipped records only at some offsets. Safe to call from any thread. */
+  public void allowGivingUpRecords(BiPredicate<Partition, Long> where) {
     mayGiveUpRecords = where;
   }
 
   /** Allows or forbids dead letters and skipped records. Safe to call from any thread. */
   public void allowGivingUpRecords(boolean isAllowed) {
-    mayGiveUpRecords = isAllowed ? EVERYWHERE : partition -> false;
+    mayGiveUpRecords = isAllowed ? EVERYWHERE : (partition, offset) -> false;
   }
 
   @Override

@@ -206,7 +206,7 @@ enum Mutant {
   A_WRAPPED_OUTAGE_COUNTS_AGAINST_THE_RECORD(
       new Edit("failure/FailureCause", "MAX_CAUSES = 20;", "MAX_CAUSES = 1;")),
   A_VERSION_ON_TRIAL_GIVES_UP_RECORDS(
-      new Edit("failure/PoisonRecordHandler", "&& trialAllows(partition, true);", ";")),
+      new Edit("failure/PoisonRecordHandler", "&& trialAllows(partition, record, true);", ";")),
   A_BATCH_CROSSES_THE_LIMIT(
       new Edit("partition/GivenUpSeries", ".highest() <= limit;", ".highest() >= 0;")),
   A_COMMIT_FORGETS_THE_COUNT(

@@ -34,6 +34,9 @@ final class SimulatedWorker implements LoopContext {
   /** Gets the age of each call that is interrupted. */
   Consumer<Duration> onInterrupt = age -> {};
 
+  /** During a trial, only records before this offset may be discarded. */
+  long knownBadEnd;
+
   boolean isOnTrial;
   String version = "first";
   WorkerVersion workerVersion = WorkerVersion.NONE;
@@ -393,8 +396,8 @@ final class SimulatedWorker implements LoopContext {
   }
 
   @Override
-  public boolean mayGiveUpRecords(Partition partition) {
-    return !isOnTrial;
+  public boolean mayGiveUpRecord(Partition partition, long offset) {
+    return !isOnTrial || offset < knownBadEnd;
   }
 
   @Override

@@ -1,29 +1,28 @@
 package io.hamstring.worker.rollout;
 
+import io.hamstring.contract.report.FailedRecord;
 import io.hamstring.contract.report.RolloutState;
 import io.hamstring.contract.report.WorkerReport;
+import io.hamstring.contract.report.WorkerReport.PartitionReport;
 import io.hamstring.stage.Partition;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Finds the partitions in which a worker on trial has records that the proven version could not
- * process either. The change may be the one that handles them, so the worker may give them up, and
- * they say nothing about its version.
+ * The records that a version on trial may dead-letter or skip: replayed dead letters, and an offset
+ * range starting at each record that also blocked the proven version. Failures on these records do
+ * not count against the version.
  */
 final class KnownBadRecords {
 
-  /**
-   * Bad records often come in a row, and the proven version has seen only the first. A skipped
-   * record is lost, so this applies only with a dead-letter topic.
-   */
-  private static final int ROW_LENGTH = 100;
+  /** Bad records often arrive in bursts, and the proven version has seen only the first. */
+  private static final int RANGE_LENGTH = 100;
+
+  private record Range(long start, long end) {}
 
   private final String deadLetterTopic;
-
-  /** The offset at which the row ends, by partition. */
-  private final Map<Partition, Long> rows = new ConcurrentHashMap<>();
+  private final Map<Partition, Range> ranges = new ConcurrentHashMap<>();
 
   /**
    * @param deadLetterTopic the stage's own, which it reads during a replay; or null
@@ -32,18 +31,38 @@ final class KnownBadRecords {
     this.deadLetterTopic = deadLetterTopic;
   }
 
-  void update(WorkerReport report, Set<String> blockedRecords) {
+  /**
+   * Opens a range wherever this worker is blocked on the same record as the proven version.
+   *
+   * @param runsProvenCode whether only {@code onPoison} changed. Skipped records are lost, so
+   *     unproven code may skip only the blocking record itself.
+   */
+  void update(WorkerReport report, Set<String> blockedRecords, boolean runsProvenCode) {
+    int length = deadLetterTopic != null || runsProvenCode ? RANGE_LENGTH : 1;
     for (var one : report.partitions()) {
-      var partition = new Partition(one.topic(), one.partition());
       if (RolloutState.recordId(one).filter(blockedRecords::contains).isPresent()) {
-        rows.put(partition, one.waiting().offset() + (deadLetterTopic == null ? 1 : ROW_LENGTH));
+        long start = one.waiting().offset();
+        ranges.put(new Partition(one.topic(), one.partition()), new Range(start, start + length));
       }
-      rows.computeIfPresent(partition, (same, end) -> one.committed() < end ? end : null);
     }
   }
 
-  /** Any thread may ask. */
-  boolean areIn(Partition partition) {
-    return partition.topic().equals(deadLetterTopic) || rows.containsKey(partition);
+  /** Thread-safe. */
+  boolean contains(Partition partition, long offset) {
+    var range = ranges.get(partition);
+    return partition.topic().equals(deadLetterTopic)
+        || range != null && offset >= range.start() && offset < range.end();
+  }
+
+  boolean containsNextOf(PartitionReport report) {
+    return contains(
+        new Partition(report.topic(), report.partition()), FailedRecord.nextIn(report).offset());
+  }
+
+  /** Whether a regular input partition is advancing through its range. */
+  boolean isInRange(PartitionReport report) {
+    return report.waiting() == null
+        && !report.topic().equals(deadLetterTopic)
+        && containsNextOf(report);
   }
 }

@@ -1,7 +1,7 @@
 package io.hamstring.worker.rollout;
 
-import io.hamstring.contract.DurationFormat;
 import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.report.FailedRecord;
 import io.hamstring.contract.report.RolloutState;
 import io.hamstring.contract.report.RolloutState.Baseline;
 import io.hamstring.contract.report.WaitCause;
@@ -25,8 +25,6 @@ import java.util.stream.Stream;
  * period with traffic. Times are those since the trial began.
  */
 final class VersionProof {
-
-  private static final Duration AFTER_OUTPUT = Duration.ofSeconds(10);
 
   private static final Duration WITH_TRAFFIC = Duration.ofSeconds(30);
 
@@ -58,6 +56,7 @@ final class VersionProof {
   private Duration updatedAt = Duration.ZERO;
   private long outputs;
   private long goodRecords;
+  private long discarded;
   private Duration trafficTime = Duration.ZERO;
   private boolean hasHadRecords;
   private boolean isWorking;
@@ -65,6 +64,8 @@ final class VersionProof {
 
   // Each is null until it applies.
   private Duration committedAt;
+  private Duration trafficSince;
+  private Duration periodStart;
   private Duration periodEnd;
   private Duration troubleSince;
 
@@ -93,29 +94,33 @@ final class VersionProof {
     restartPeriod();
   }
 
+  /** Excludes commits that complete after a failure, so that they cannot start the next attempt. */
+  void ignoreCommits(WorkerReport.Counters counters) {
+    outputs = counters.recordsOut();
+    goodRecords = counters.recordsIn() - counters.deadLettered() - counters.skipped();
+  }
+
   private void restartPeriod() {
+    trafficSince = null;
+    periodStart = null;
     periodEnd = null;
     trafficTime = Duration.ZERO;
   }
 
-  /**
-   * Returns how the version has failed at records, if it has.
-   *
-   * @param isKnownBad whether the proven version could not process a partition's record either
-   */
+  /** Returns how the version has failed at records, if it has. */
   Optional<String> update(
-      WorkerReport report, Baseline baseline, Predicate<PartitionReport> isKnownBad, Duration now) {
+      WorkerReport report, TrialCriteria criteria, KnownBadRecords knownBad, Duration now) {
     var elapsed = now.minus(updatedAt);
     updatedAt = now;
     var busy =
         report.partitions().stream()
             .filter(VersionProof::hasRecords)
-            .filter(isKnownBad.negate())
+            .filter(Predicate.not(knownBad::containsNextOf))
             .toList();
     hasHadRecords |= !busy.isEmpty();
     isWorking = countCommits(report.counters(), now) || !busy.isEmpty();
 
-    var tolerated = toleratedFailures(busy, baseline);
+    var tolerated = toleratedFailures(busy, criteria);
     var judged = busy.stream().filter(partition -> !tolerated.contains(partition)).toList();
     if (report.recovery() == null && !isRestoring(report)) {
       countWaits(judged, elapsed);
@@ -128,21 +133,58 @@ final class VersionProof {
       return trouble.filter(any -> now.minus(troubleSince).compareTo(MAX_TROUBLE) >= 0);
     }
     troubleSince = null;
-    if (periodEnd == null && trafficTime.compareTo(WITH_TRAFFIC) >= 0) {
-      periodEnd = now;
-    } else if (periodEnd == null && !tolerated.isEmpty()) {
-      // The version has an output already, and blocked partitions bring no further one.
-      periodEnd = now.plus(AFTER_OUTPUT);
+    if (isDiscardingKnownBad(report, knownBad) && !criteria.runsProvenCode()) {
+      // Failures inside a known-bad range are invisible to the trial, so this time proves nothing.
+      periodStart = periodStart == null ? null : now;
+      periodEnd = null;
+      trafficTime = Duration.ZERO;
     }
+    advancePeriod(criteria.duration(), !tolerated.isEmpty(), now);
     // A record that has waited since the period may still fail.
     isProven =
         periodEnd != null
             && report.recovery() == null
             && longestWait().compareTo(now.minus(periodEnd)) <= 0;
-    var limit = maxWait(report, baseline);
+    var limit =
+        Collections.max(List.of(maxWait(report, criteria.baseline()), criteria.minCommitTimeout()));
     return longestWait().compareTo(limit) < 0
         ? Optional.empty()
-        : Optional.of("has committed no record within " + DurationFormat.format(limit));
+        : Optional.of(FailedRecord.describeTimeout(limit, stuckRecord(judged)));
+  }
+
+  private void advancePeriod(Duration duration, boolean hasToleratedFailures, Duration now) {
+    if (periodStart == null && trafficTime.compareTo(WITH_TRAFFIC) >= 0) {
+      periodStart = trafficSince;
+    } else if (periodStart == null && hasToleratedFailures) {
+      // The version has committed already, and blocked partitions produce no further output.
+      periodStart = now;
+    }
+    if (periodEnd == null
+        && periodStart != null
+        && now.minus(periodStart).compareTo(duration) >= 0) {
+      periodEnd = now;
+    }
+  }
+
+  private boolean isDiscardingKnownBad(WorkerReport report, KnownBadRecords knownBad) {
+    long before = discarded;
+    discarded = report.counters().deadLettered() + report.counters().skipped();
+    return report.partitions().stream()
+        .filter(knownBad::isInRange)
+        .anyMatch(partition -> discarded > before || hasRecords(partition));
+  }
+
+  /** The record whose call has not returned. Empty if the worker is waiting for Kafka instead. */
+  private Optional<FailedRecord> stuckRecord(List<PartitionReport> judged) {
+    var longest = longestWait();
+    return judged.stream()
+        .filter(one -> one.inWork() > 0 && one.waiting() == null)
+        .filter(
+            one ->
+                new Wait(one.committed(), longest)
+                    .equals(waits.get(new Partition(one.topic(), one.partition()))))
+        .map(FailedRecord::nextIn)
+        .findFirst();
   }
 
   /** Any version would have to wait for that, and so do the restores of the other partitions. */
@@ -162,8 +204,8 @@ final class VersionProof {
 
   /** Returns whether records were committed since the last update. */
   private boolean countCommits(WorkerReport.Counters counters, Duration now) {
-    if (counters.recordsOut() > outputs && periodEnd == null) {
-      periodEnd = now.plus(AFTER_OUTPUT);
+    if (counters.recordsOut() > outputs && periodStart == null) {
+      periodStart = now;
     }
     outputs = counters.recordsOut();
     long good = counters.recordsIn() - counters.deadLettered() - counters.skipped();
@@ -173,6 +215,7 @@ final class VersionProof {
     if (committedAt != null) {
       trafficTime = trafficTime.plus(Collections.min(List.of(now.minus(committedAt), MAX_PAUSE)));
     }
+    trafficSince = trafficSince == null ? now : trafficSince;
     goodRecords = good;
     committedAt = now;
     return true;
@@ -181,10 +224,14 @@ final class VersionProof {
   /**
    * The blocked partitions, if the version has outputs and fails about as rarely as the proven one.
    */
-  private List<PartitionReport> toleratedFailures(List<PartitionReport> busy, Baseline baseline) {
+  private List<PartitionReport> toleratedFailures(
+      List<PartitionReport> busy, TrialCriteria criteria) {
     var blocked = busy.stream().filter(one -> RolloutState.recordId(one).isPresent()).toList();
-    long normal = baseline.recordsPerFailure();
-    return normal > 0 && outputs > 0 && goodRecords * FAILURE_TOLERANCE > blocked.size() * normal
+    long normal = criteria.baseline().recordsPerFailure();
+    var canProduceOutput = outputs > 0 || criteria.runsProvenCode();
+    return normal > 0
+            && canProduceOutput
+            && goodRecords * FAILURE_TOLERANCE > blocked.size() * normal
         ? blocked
         : List.of();
   }
@@ -220,12 +267,7 @@ final class VersionProof {
             .filter(partition -> partition.waitsFor(WaitReason.POISON_RECORD))
             .map(
                 partition ->
-                    "fails at offset %d of %s-%d: %s"
-                        .formatted(
-                            partition.waiting().offset(),
-                            partition.topic(),
-                            partition.partition(),
-                            partition.waiting().detail()));
+                    FailedRecord.nextIn(partition).describeError(partition.waiting().detail()));
     var recovering =
         Stream.ofNullable(report.recovery())
             .filter(recovery -> hasHadRecords && OWN_FAILURES.contains(recovery.cause()))

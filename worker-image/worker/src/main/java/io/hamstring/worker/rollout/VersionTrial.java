@@ -2,6 +2,7 @@ package io.hamstring.worker.rollout;
 
 import io.hamstring.contract.DurationFormat;
 import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.report.FailedRecord;
 import io.hamstring.contract.report.RolloutState;
 import io.hamstring.contract.report.TrialReport;
 import io.hamstring.contract.report.WorkerProblem;
@@ -70,6 +71,7 @@ public final class VersionTrial {
   private final KnownBadRecords knownBad;
 
   private int withdrawals;
+  private boolean hasFailedOnRecord;
   private Duration pausedUntil = Duration.ZERO;
   private Duration recoveringSince;
 
@@ -103,9 +105,9 @@ public final class VersionTrial {
     return isPassed || isReadyWithoutProof && recordFailure == null;
   }
 
-  /** Whether the worker may write dead letters or skip records of this partition. */
-  public boolean mayGiveUpRecordsOf(Partition partition) {
-    return isPassed || knownBad.areIn(partition);
+  /** Whether the worker may dead-letter or skip the record at this offset. */
+  public boolean mayGiveUpRecord(Partition partition, long offset) {
+    return isPassed || knownBad.contains(partition, offset);
   }
 
   /** The report of the worker's loop, with the state of the trial. */
@@ -126,6 +128,7 @@ public final class VersionTrial {
     if (rollout.accepted().equals(version)) {
       pass();
     } else if (now.compareTo(pausedUntil) < 0 && !isAlone) {
+      proof.ignoreCommits(report.counters());
       // The role expires unless it is assigned again.
       worker.assignRole(WorkerRole.STANDBY);
     } else {
@@ -138,17 +141,14 @@ public final class VersionTrial {
   }
 
   private void attempt(WorkerReport report, RolloutState rollout, boolean isAlone, Duration now) {
-    knownBad.update(report, rollout.baseline().blocked());
-    var failure =
-        proof.update(
-            report,
-            rollout.baseline(),
-            one -> knownBad.areIn(new Partition(one.topic(), one.partition())),
-            now);
+    var criteria = TrialCriteria.of(version, rollout, hasFailedOnRecord);
+    knownBad.update(report, rollout.baseline().blocked(), criteria.runsProvenCode());
+    var failure = proof.update(report, criteria, knownBad, now);
     checkJoin(report, now);
     if (proof.isProven()) {
       pass();
     } else if (failure.isPresent()) {
+      hasFailedOnRecord |= failure.flatMap(FailedRecord::parse).isPresent();
       recordFailure = problem(failure.get(), recordFailure, report);
       if (!isAlone) {
         withdraw(failure.get(), now);

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs the {@link VersionTrial} of a worker on a thread of its own, if its version needs one. Until
- * it ends, the worker gives up no record.
+ * it ends, the worker discards only records that are known to be bad.
  */
 final class TrialRunner implements AutoCloseable {
 
@@ -71,7 +71,7 @@ final class TrialRunner implements AutoCloseable {
             batchTimeout,
             stage.onPoison().deadLetterTopic(),
             new TriedWorker(loop, handover, stage.inputs()));
-    threads.allowGivingUpRecords(trial::mayGiveUpRecordsOf);
+    threads.allowGivingUpRecords(trial::mayGiveUpRecord);
     thread =
         Executors.newSingleThreadScheduledExecutor(
             work -> {

@@ -3,8 +3,10 @@ package io.hamstring.worker.rollout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.report.FailedRecord;
 import io.hamstring.contract.report.RolloutState;
 import io.hamstring.contract.report.RolloutState.Baseline;
+import io.hamstring.contract.report.TrialPolicy;
 import io.hamstring.contract.report.TrialReport;
 import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerProblem;
@@ -24,6 +26,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plays trials second by second. */
 class VersionTrialTest implements VersionTrial.Worker {
@@ -54,12 +59,12 @@ class VersionTrialTest implements VersionTrial.Worker {
   void proofIsAnOutputAndThenAPeriodWithoutFailures() {
     process(10, 1);
     assertThat(isReady()).isFalse();
-    assertThat(trial.mayGiveUpRecordsOf(OWN)).isFalse();
+    assertThat(trial.mayGiveUpRecord(OWN, 5)).isFalse();
 
     process(1, 1);
     assertThat(isReady()).isTrue();
     assertThat(state().proven()).isTrue();
-    assertThat(trial.mayGiveUpRecordsOf(OWN)).isTrue();
+    assertThat(trial.mayGiveUpRecord(OWN, 5)).isTrue();
   }
 
   @Test
@@ -141,7 +146,9 @@ class VersionTrialTest implements VersionTrial.Worker {
     assertThat(isReady()).isFalse();
     assertThat(state().failedAtRecords()).isTrue();
 
-    process(11, 1);
+    process(300, 1);
+    assertThat(isReady()).as("during the five-minute retrial").isFalse();
+    process(1, 1);
     assertThat(isReady()).isTrue();
     assertThat(failure()).isEmpty();
   }
@@ -199,7 +206,7 @@ class VersionTrialTest implements VersionTrial.Worker {
     run(60, BLOCKED);
     assertThat(role).isEqualTo(WorkerRole.ACTIVE);
     assertThat(isReady()).isFalse();
-    assertThat(trial.mayGiveUpRecordsOf(OWN)).isFalse();
+    assertThat(trial.mayGiveUpRecord(OWN, 5)).isFalse();
   }
 
   @Test
@@ -288,13 +295,14 @@ class VersionTrialTest implements VersionTrial.Worker {
     rollout = withBaseline(Set.of("in-0@5"), 0, Duration.ZERO);
     run(60, BLOCKED);
 
-    assertThat(trial.mayGiveUpRecordsOf(OWN)).isTrue();
-    assertThat(trial.mayGiveUpRecordsOf(OTHER)).isFalse();
+    assertThat(trial.mayGiveUpRecord(OWN, 5)).isTrue();
+    assertThat(trial.mayGiveUpRecord(OTHER, 5)).isFalse();
     assertThat(trial.isPassed()).isFalse();
     assertThat(isReady()).isTrue();
 
-    run(1, partition(105, null, null));
-    assertThat(trial.mayGiveUpRecordsOf(OWN)).isFalse();
+    assertThat(trial.mayGiveUpRecord(OWN, 4)).isFalse();
+    assertThat(trial.mayGiveUpRecord(OWN, 104)).isTrue();
+    assertThat(trial.mayGiveUpRecord(OWN, 105)).isFalse();
   }
 
   @Test
@@ -329,19 +337,106 @@ class VersionTrialTest implements VersionTrial.Worker {
     assertThat(trial.isPassed()).isFalse();
   }
 
-  @Test
-  void withoutADeadLetterTopicOnlyTheBlockingRecordMayBeSkipped() {
-    var records = new KnownBadRecords(null);
-    records.update(report(BLOCKED), Set.of("in-0@5"));
-    assertThat(records.areIn(OWN)).isTrue();
+  @ParameterizedTest
+  @CsvSource({"other, 5", "new, 104"})
+  void skipCoversTheWholeRangeOnlyIfNothingButOnPoisonChanged(String onPoisonOnly, long last) {
+    var skipping = new VersionTrial("new", Duration.ZERO, null, this);
+    rollout = withBaseline(Set.of("in-0@5"), 0, Duration.ZERO);
+    setPolicy(10, "", onPoisonOnly);
+    skipping.update(report(BLOCKED), rollout, Duration.ZERO);
 
-    records.update(report(partition(6, null, null)), Set.of("in-0@5"));
-    assertThat(records.areIn(OWN)).isFalse();
+    assertThat(skipping.mayGiveUpRecord(OWN, last)).isTrue();
+    assertThat(skipping.mayGiveUpRecord(OWN, last + 1)).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void onPoisonEditPassesDespiteMoreBadRecordsPastTheRange(int outputsPerRecord) {
+    rollout = withBaseline(Set.of("in-1@5"), 1, Duration.ZERO);
+    setPolicy(10, "", "new");
+    process(1, outputsPerRecord);
+    run(11, BLOCKED);
+
+    assertThat(trial.isPassed()).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "120, '', 1, 120",
+    "120, '', 0, 120",
+    "10, new, 1, 300",
+    "10, new, 0, 300",
+    "10, other, 1, 10"
+  })
+  void policySetsTheDuration(int configured, String retrial, int outputsPerRecord, int expected) {
+    setPolicy(configured, retrial, "");
+    process(expected, outputsPerRecord);
+    assertThat(trial.isPassed()).isFalse();
+
+    process(1, outputsPerRecord);
+    assertThat(trial.isPassed()).isTrue();
+  }
+
+  @Test
+  void longerDurationLetsASlowVersionPass() {
+    setPolicy(60, "", "");
+    for (int record = 0; record < 4 && !trial.isPassed(); record++) {
+      run(50, partition(record, Instant.EPOCH, null));
+      assertThat(failure()).isEmpty();
+      recordsIn++;
+      recordsOut++;
+    }
+    assertThat(trial.isPassed()).isTrue();
+  }
+
+  @Test
+  void retrialDoesNotExtendTheCommitTimeout() {
+    setPolicy(10, "new", "");
+    run(33, new PartitionReport("in", 0, 1, Instant.EPOCH, 6, 5, 0, 1, false, Instant.EPOCH, null));
+
+    assertThat(failure().flatMap(FailedRecord::parse)).hasValue(new FailedRecord("in-0", 5));
+  }
+
+  @Test
+  void retrialAfterAnOutageIsShort() {
+    recovery = recovery(FailureKind.PROCESSOR_UNAVAILABLE, "fails at offset 1 of quoted-0");
+    run(6, HANGING);
+    assertThat(state().failedAtRecords()).isTrue();
+    recovery = null;
+    run(40);
+    process(11, 1);
+
+    assertThat(trial.isPassed()).isTrue();
+  }
+
+  @Test
+  void retrialIsShortIfBadRecordsAreNormal() {
+    rollout = withBaseline(Set.of(), 100, Duration.ZERO);
+    run(6, BLOCKED);
+    run(40);
+    process(11, 1);
+
+    assertThat(trial.isPassed()).isTrue();
+  }
+
+  @Test
+  void outputOfAFailedAttemptDoesNotStartTheNextOne() {
+    run(6, BLOCKED);
+    process(1, 1);
+    run(600, IDLE);
+
+    assertThat(trial.isPassed()).isFalse();
+  }
+
+  private void setPolicy(int seconds, String retrial, String onPoisonOnly) {
+    var policy = new TrialPolicy(Duration.ofSeconds(seconds), retrial, onPoisonOnly);
+    var entries = new RolloutState("old", "", "", rollout.baseline(), policy).entries();
+    rollout = RolloutState.read(entry -> entries.getOrDefault(entry, ""));
   }
 
   @Test
   void deadLettersMayFailAgain() {
-    assertThat(trial.mayGiveUpRecordsOf(new Partition("dead", 0))).isTrue();
+    assertThat(trial.mayGiveUpRecord(new Partition("dead", 0), 5000)).isTrue();
   }
 
   @Test
@@ -401,34 +496,7 @@ class VersionTrialTest implements VersionTrial.Worker {
   private WorkerReport report(PartitionReport... partitions) {
     var counters =
         new WorkerReport.Counters(recordsIn, recordsOut, 0, 0, 0, 0, 0, 0, 0, 0, 0, Map.of());
-    return new WorkerReport(
-        1,
-        "n",
-        "p",
-        "s",
-        "pod",
-        1,
-        "i",
-        "t",
-        Instant.ofEpochSecond(second),
-        Instant.EPOCH,
-        WorkerReport.WorkerState.RUNNING,
-        true,
-        recovery == null,
-        recovery,
-        1,
-        "m",
-        1,
-        List.of(partitions),
-        null,
-        null,
-        counters,
-        null,
-        List.of(),
-        role,
-        null,
-        null,
-        null);
+    return TrialReports.of(second, role, recovery, counters, partitions);
   }
 
   private static PartitionReport partition(
