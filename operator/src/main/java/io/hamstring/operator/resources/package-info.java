@@ -1,0 +1,5 @@
+/**
+ * The operator's gateway to Kubernetes: informer caches, pod state and server-side apply. Start
+ * with {@code ResourceApplier} for writes, and {@code OwnedResourceCache} for reads.
+ */
+package io.hamstring.operator.resources;
