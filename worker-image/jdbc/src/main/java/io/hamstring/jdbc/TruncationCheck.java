@@ -17,7 +17,8 @@ import org.slf4j.LoggerFactory;
  * Finds the rows that are ahead of their logs, and stores where those logs end.
  *
  * <p>It asks the leaders after it has read the rows, because a row that is read later may have
- * passed newer records. It asks twice, because a former leader can give an outdated answer.
+ * passed newer records. It asks twice, because only the second response is verified with other
+ * brokers.
  */
 record TruncationCheck(DataSource dataSource, SinkTables tables) {
 
@@ -43,11 +44,7 @@ record TruncationCheck(DataSource dataSource, SinkTables tables) {
     var second = isSuspect ? highWatermarks.get() : Map.<Partition, Long>of();
     var truncations = new ArrayList<Truncation>();
     for (var ahead : rows) {
-      // New records may have arrived between the answers.
-      var end =
-          ahead
-              .lowerEndIn(first)
-              .flatMap(one -> ahead.lowerEndIn(second).map(other -> Math.min(one, other)));
+      var end = ahead.lowerEndIn(first).flatMap(suspect -> ahead.lowerEndIn(second));
       var found =
           end.isEmpty()
               ? ahead.known()

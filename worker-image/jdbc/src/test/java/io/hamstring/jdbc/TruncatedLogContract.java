@@ -83,7 +83,7 @@ abstract class TruncatedLogContract extends JdbcSinkContract {
 
   @Test
   void newRecordsBelowTheRowWaitUntilItIsReset() throws Exception {
-    assertThat(compare(sinkAtSix(), position(1, 1), 3, 4).orElseThrow()).contains(AHEAD);
+    assertThat(compare(sinkAtSix(), position(1, 1), 3).orElseThrow()).contains(AHEAD);
 
     var next = newSink();
     var partial = next.processUntilFailure(batch(position(1, 1), newLog(1, 8)), null);
@@ -181,6 +181,11 @@ abstract class TruncatedLogContract extends JdbcSinkContract {
 
     assertThat(found).isEmpty();
     assertThat(database.rows("SELECT next_offset FROM hamstring_offsets")).containsExactly("8");
+  }
+
+  @Test
+  void theVerifiedEndIsStoredInsteadOfAStaleOne() throws Exception {
+    assertThat(compare(sinkAtSix(), position(1, 1), 1, 3).orElseThrow()).contains(AHEAD);
   }
 
   @Test

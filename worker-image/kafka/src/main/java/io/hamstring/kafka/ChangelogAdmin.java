@@ -6,6 +6,7 @@ import io.hamstring.contract.names.ChangelogTopics;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.recovery.client.ChangelogReader;
 import io.hamstring.recovery.client.KafkaCallException;
+import io.hamstring.recovery.client.LogEnd;
 import io.hamstring.recovery.client.OffsetSnapshot;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
@@ -218,20 +219,9 @@ final class ChangelogAdmin {
     return ranges;
   }
 
-  /** See {@link ChangelogReader#highWatermarks}. */
-  Map<Partition, Long> highWatermarks(Set<Partition> changelogs) {
-    var partitions = KafkaTypeConverter.toKafka(changelogs);
-    var answers = listOffsets(partitions, OffsetSpec.latest(), QUICK_TIMEOUT_MILLIS);
-    var ends = new HashMap<Partition, Long>();
-    for (var partition : partitions) {
-      try {
-        long end = KafkaOffsetReader.await(answers.partitionResult(partition)).offset();
-        ends.put(KafkaTypeConverter.fromKafka(partition), end);
-      } catch (KafkaException unanswered) {
-        LOG.debug("cannot read the high watermark of {}", partition, unanswered);
-      }
-    }
-    return ends;
+  /** See {@link ChangelogReader#logEnds}. */
+  Map<Partition, LogEnd> logEnds(Set<Partition> changelogs) {
+    return KafkaOffsetReader.logEnds(admin, changelogs, Duration.ofMillis(QUICK_TIMEOUT_MILLIS));
   }
 
   private ListOffsetsResult listOffsets(

@@ -3,6 +3,7 @@ package io.hamstring.kafka;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.recovery.client.ChangelogReader;
 import io.hamstring.recovery.client.KafkaCallException;
+import io.hamstring.recovery.client.LogEnd;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
 import java.util.Collections;
@@ -32,6 +33,7 @@ final class KafkaChangelogReader implements ChangelogReader {
 
   private final Supplier<ChangelogAdmin> newAdmin;
   private final Supplier<Map<String, Object>> consumerProperties;
+  private final LogEndVerifier verifier;
   private final boolean createsTopics;
 
   /** Null while they are in use, so that {@link #close} never closes them under a call. */
@@ -55,7 +57,9 @@ final class KafkaChangelogReader implements ChangelogReader {
   KafkaChangelogReader(
       Supplier<ChangelogAdmin> newAdmin,
       Supplier<Map<String, Object>> consumerProperties,
+      LogEndVerifier verifier,
       boolean createsTopics) {
+    this.verifier = verifier;
     this.newAdmin = newAdmin;
     this.consumerProperties = consumerProperties;
     this.createsTopics = createsTopics;
@@ -108,8 +112,15 @@ final class KafkaChangelogReader implements ChangelogReader {
   }
 
   @Override
-  public Map<Partition, Long> highWatermarks(Set<Partition> changelogs) {
-    return withClients(clients -> clients.admin.highWatermarks(changelogs));
+  public Map<Partition, LogEnd> logEnds(Set<Partition> changelogs) {
+    return withClients(clients -> clients.admin.logEnds(changelogs));
+  }
+
+  @Override
+  public Map<Partition, LogEnd> verifiedLogEnds(Set<Partition> changelogs) {
+    // The clients may have cached a stale leader.
+    closeIdleClients();
+    return verifier.verify(changelogs);
   }
 
   @Override

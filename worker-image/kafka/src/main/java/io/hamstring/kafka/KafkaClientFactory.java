@@ -58,6 +58,7 @@ public class KafkaClientFactory implements ClientFactory {
   private volatile ClientProperties clientProperties;
   private final ListenerCheck listenerCheck = new ListenerCheck();
   private final WriteProblems writeProblems;
+  private final LogEndVerifier logEndVerifier = new LogEndVerifier(() -> clientProperties.admin());
 
   /** Those of the latest consumer, or null. */
   private volatile InputTopicIds inputTopicIds;
@@ -248,6 +249,7 @@ public class KafkaClientFactory implements ClientFactory {
                 settings.kafka().producerConfig(),
                 authorizationHints().user()),
         () -> clientProperties.changelogConsumer(),
+        logEndVerifier,
         createsChangelogs);
   }
 
@@ -332,6 +334,7 @@ public class KafkaClientFactory implements ClientFactory {
       return new KafkaGroupConsumer(
           consumer,
           offsetReader,
+          logEndVerifier,
           inputTopicIds,
           pollSizeLimit,
           intValue(properties, ConsumerConfig.MAX_POLL_RECORDS_CONFIG),

@@ -5,6 +5,7 @@ import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.recovery.client.ConsumerClient;
 import io.hamstring.recovery.client.GroupMembership;
 import io.hamstring.recovery.client.KafkaCallException;
+import io.hamstring.recovery.client.LogEnd;
 import io.hamstring.recovery.client.OffsetSnapshot;
 import io.hamstring.recovery.client.PollResult;
 import io.hamstring.recovery.client.Position;
@@ -53,6 +54,7 @@ final class KafkaGroupConsumer implements ConsumerClient {
 
   private final Consumer<byte[], byte[]> consumer;
   private final KafkaOffsetReader offsetReader;
+  private final LogEndVerifier logEndVerifier;
   private final AuthorizationHints authorizationHints;
   private final Runnable closeMetrics;
   private final CorruptBatches corruptBatches;
@@ -88,6 +90,7 @@ final class KafkaGroupConsumer implements ConsumerClient {
   KafkaGroupConsumer(
       Consumer<byte[], byte[]> consumer,
       KafkaOffsetReader offsetReader,
+      LogEndVerifier logEndVerifier,
       InputTopicIds topicIds,
       PollSizeLimit pollSizeLimit,
       int maxPollRecords,
@@ -99,6 +102,7 @@ final class KafkaGroupConsumer implements ConsumerClient {
     this.unstableOffsets = unstableOffsets;
     this.consumer = consumer;
     this.offsetReader = offsetReader;
+    this.logEndVerifier = logEndVerifier;
     this.authorizationHints = authorizationHints;
     this.closeMetrics = closeMetrics;
     this.corruptBatches = new CorruptBatches(consumer);
@@ -333,6 +337,11 @@ final class KafkaGroupConsumer implements ConsumerClient {
     } catch (RuntimeException failure) {
       throw authorizationHints.toFailedCall(KafkaOperation.READ_OFFSETS, failure);
     }
+  }
+
+  @Override
+  public Map<Partition, LogEnd> verifiedLogEnds(Set<Partition> requested) {
+    return logEndVerifier.verify(requested);
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.hamstring.kafka;
 
 import io.hamstring.recovery.client.CommittedOffset;
+import io.hamstring.recovery.client.LogEnd;
 import io.hamstring.recovery.client.OffsetSnapshot;
 import io.hamstring.recovery.client.TransactionAdmin;
 import io.hamstring.stage.Partition;
@@ -28,6 +29,8 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads the committed offsets of a group and the offset ranges of its partitions. It has its own
@@ -36,6 +39,8 @@ import org.apache.kafka.common.TopicPartitionInfo;
  * @param admin is closed with this reader
  */
 record KafkaOffsetReader(Admin admin, String group, List<String> topics) implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(KafkaOffsetReader.class);
 
   /**
    * Sends the requests at once and as few as possible, because a takeover waits for the answers,
@@ -226,6 +231,25 @@ record KafkaOffsetReader(Admin admin, String group, List<String> topics) impleme
     var requests = new HashMap<TopicPartition, OffsetSpec>();
     partitions.forEach(partition -> requests.put(partition, offset));
     return admin.listOffsets(requests, new ListOffsetsOptions(isolation).timeoutMs(millis));
+  }
+
+  /** The high watermarks of the partitions whose leaders respond in time. */
+  static Map<Partition, LogEnd> logEnds(Admin admin, Set<Partition> partitions, Duration timeout) {
+    var requests = new HashMap<TopicPartition, OffsetSpec>();
+    partitions.forEach(one -> requests.put(KafkaTypeConverter.toKafka(one), OffsetSpec.latest()));
+    var options =
+        new ListOffsetsOptions(IsolationLevel.READ_UNCOMMITTED).timeoutMs((int) timeout.toMillis());
+    var answers = admin.listOffsets(requests, options);
+    var ends = new HashMap<Partition, LogEnd>();
+    for (var partition : partitions) {
+      try {
+        var end = await(answers.partitionResult(KafkaTypeConverter.toKafka(partition)));
+        ends.put(partition, new LogEnd(end.offset(), end.leaderEpoch().orElse(-1)));
+      } catch (KafkaException unanswered) {
+        LOG.debug("cannot read the high watermark of {}", partition, unanswered);
+      }
+    }
+    return ends;
   }
 
   /** Each call ends after its timeout. */

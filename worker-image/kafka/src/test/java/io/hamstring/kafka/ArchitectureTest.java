@@ -50,6 +50,7 @@ class ArchitectureTest {
                       BrokerReleases.class,
                       BrokerConnection.class,
                       LoginSpeed.class,
+                      LogEndVerifier.class,
                       DepartedInstances.class,
                       InSyncReplicas.class,
                       ReleasedPartitions.class,

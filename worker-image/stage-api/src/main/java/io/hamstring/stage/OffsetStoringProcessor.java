@@ -51,7 +51,10 @@ public interface OffsetStoringProcessor extends StageProcessor<Void> {
    * #findLostDeliveries}, and at once when it gets a partition or an offset goes back. By default,
    * it finds nothing.
    *
-   * @param highWatermarks asks the leaders at each call, and leaves out those that do not answer
+   * @param highWatermarks asks the leaders at each call, and leaves out those that do not answer.
+   *     The first result can come from a stale leader, so call it again before acting on a low
+   *     value. Later results are verified with other brokers, and keep the lowest end that the
+   *     leader reported.
    * @return what is ahead and what the user can do, or empty if nothing is
    * @throws ProcessorUnavailableException if the other system cannot be asked
    */

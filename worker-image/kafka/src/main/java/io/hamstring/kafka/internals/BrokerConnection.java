@@ -1,10 +1,13 @@
 package io.hamstring.kafka.internals;
 
+import io.hamstring.recovery.client.TransactionAdmin.LeaderEpoch;
+import io.hamstring.stage.Partition;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.ClientUtils;
@@ -116,6 +119,12 @@ public final class BrokerConnection implements AutoCloseable {
         (request, oldest, newest) -> send(request, negotiate(request, oldest, newest)),
         transactionalId,
         transactionTimeout);
+  }
+
+  /** The leader epochs of these topics, according to this broker's metadata. */
+  public Map<Partition, LeaderEpoch> leaderEpochs(Set<String> topics) {
+    // A metadata request involves no transaction.
+    return requestsFor("", Duration.ZERO).leaderEpochs(topics);
   }
 
   private int negotiate(ApiMessage request, int oldest, int newest) {

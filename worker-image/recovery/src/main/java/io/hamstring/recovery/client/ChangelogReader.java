@@ -75,7 +75,16 @@ public interface ChangelogReader {
    *
    * @throws KafkaCallException after a failure that names no partition
    */
-  Map<Partition, Long> highWatermarks(Set<Partition> changelogs);
+  Map<Partition, LogEnd> logEnds(Set<Partition> changelogs);
+
+  /**
+   * Reads log ends from the current leaders, after comparing the leader epochs that the brokers
+   * report. This opens new connections, so use it only when a log seems too short. Later calls look
+   * up the leaders again.
+   *
+   * @return no entry for a partition that could not be verified; it never throws
+   */
+  Map<Partition, LogEnd> verifiedLogEnds(Set<Partition> changelogs);
 
   /**
    * Reads partitions with shared requests, up to the high watermarks that they have during this

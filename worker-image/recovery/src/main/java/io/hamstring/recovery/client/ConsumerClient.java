@@ -3,6 +3,7 @@ package io.hamstring.recovery.client;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -84,6 +85,15 @@ public interface ConsumerClient {
    * @throws KafkaCallException if the brokers do not answer
    */
   OffsetSnapshot readOffsets(Set<Partition> partitions, Duration timeout);
+
+  /**
+   * Reads log ends from the current leaders, after comparing the leader epochs that the brokers
+   * report. This opens new connections, so use it only when a log seems too short. Safe to call
+   * from any thread.
+   *
+   * @return no entry for a partition that could not be verified; it never throws
+   */
+  Map<Partition, LogEnd> verifiedLogEnds(Set<Partition> partitions);
 
   /**
    * How long ago a broker last answered this consumer. A poll does not fail during an outage, so

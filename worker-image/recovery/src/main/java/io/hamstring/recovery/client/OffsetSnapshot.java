@@ -1,6 +1,7 @@
 package io.hamstring.recovery.client;
 
 import io.hamstring.stage.Partition;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
@@ -58,6 +59,23 @@ public record OffsetSnapshot(
   /** The present epoch of the partition's leader, or -1. */
   public int leaderEpoch(Partition partition) {
     return leaderEpochs.getOrDefault(partition, -1);
+  }
+
+  /** The log end of a partition that has a range. */
+  public LogEnd logEnd(Partition partition) {
+    return new LogEnd(ranges.get(partition).highWatermark(), leaderEpoch(partition));
+  }
+
+  /** A copy with a different log end. A newer leader's last stable offset is not known. */
+  public OffsetSnapshot withLogEnd(Partition partition, LogEnd logEnd) {
+    var range = ranges.get(partition);
+    long end = Math.max(range.start(), logEnd.offset());
+    long stable = logEnd.leaderEpoch() > leaderEpoch(partition) ? end : Math.min(range.end(), end);
+    var newRanges = new HashMap<>(ranges);
+    newRanges.put(partition, new Range(range.start(), stable, end));
+    var newEpochs = new HashMap<>(leaderEpochs);
+    newEpochs.put(partition, logEnd.leaderEpoch());
+    return new OffsetSnapshot(clusterId, topics, committed, unstable, newRanges, newEpochs);
   }
 
   /** Whether it is known where a partition has to be read from. */

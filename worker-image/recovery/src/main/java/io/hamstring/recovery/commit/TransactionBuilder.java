@@ -183,6 +183,7 @@ public final class TransactionBuilder {
       }
       return Optional.empty();
     }
+    dropBatchesWithoutChangelog();
     if (membership.isKnown() && partitions.scheduler.mustWithdrawAttempt()) {
       return offsetsTransaction(state -> state.commits.offsetToCommit(), membership, now);
     }
@@ -204,10 +205,30 @@ public final class TransactionBuilder {
     return Optional.of(next);
   }
 
+  /** Their state changes could not be logged, so they are reprocessed after the rewrite. */
+  private void dropBatchesWithoutChangelog() {
+    for (var state : partitions.all()) {
+      if (state.checkpoint.awaitsRewrite()
+          && state.load().hasUncommittedBatches()
+          && pending.abortedBatches().isEmpty()) {
+        pending.reprocess(state);
+      }
+    }
+  }
+
+  private boolean awaitsRewrite(ProcessedBatch batch) {
+    return partitions
+        .find(batch.inFlight())
+        .filter(state -> state.checkpoint.awaitsRewrite())
+        .isPresent();
+  }
+
   private void fill(Transaction transaction) {
     while (transaction.isOpen() && pending.first() != null) {
       var batch = pending.first();
-      if (offsets.add(transaction, batch)) {
+      if (awaitsRewrite(batch)) {
+        transaction.close();
+      } else if (offsets.add(transaction, batch)) {
         pending.removeFirst();
       }
     }

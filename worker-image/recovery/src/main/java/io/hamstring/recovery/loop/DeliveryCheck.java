@@ -3,8 +3,7 @@ package io.hamstring.recovery.loop;
 import io.hamstring.contract.report.DeliveryReport;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.recovery.client.ConsumerClient;
-import io.hamstring.recovery.client.KafkaCallException;
-import io.hamstring.recovery.client.OffsetSnapshot;
+import io.hamstring.recovery.client.LogEnd;
 import io.hamstring.recovery.context.LoopContext;
 import io.hamstring.recovery.partition.AssignedPartitions;
 import io.hamstring.recovery.partition.PartitionState;
@@ -23,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.Supplier;
 
 /**
  * Regularly asks a stage that stores its own offsets whether the other system has lost deliveries,
@@ -33,7 +31,6 @@ import java.util.function.Supplier;
 final class DeliveryCheck {
 
   private static final Duration INTERVAL = Duration.ofSeconds(10);
-  private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(5);
 
   /** Null for other stages. */
   private final OffsetStoringProcessor processor;
@@ -43,6 +40,9 @@ final class DeliveryCheck {
 
   /** The latest committed offsets that the check knows. */
   private final Map<PartitionState, Long> offsets = new HashMap<>();
+
+  /** These partitions are blocked, because the stage might skip their new records. */
+  private final Map<PartitionState, LogEnd> unverified = new HashMap<>();
 
   private boolean isRunning;
   private long nextAt;
@@ -72,12 +72,11 @@ final class DeliveryCheck {
             .toList();
     if (!positions.isEmpty()) {
       isRunning = true;
-      // The consumer takes each request for all partitions that still wait for their offsets.
-      var assigned = partitions.partitions();
+      var logEnds =
+          new LogEndLookup(consumer, partitions.partitions(), positions, earlierLogEnds());
       var at = context.now();
       // Such a stage has no changelog, so the thread for restores is free.
-      context.submitRestore(
-          () -> check(positions, () -> highWatermarks(consumer, assigned, positions), at));
+      context.submitRestore(() -> check(positions, logEnds, at));
     }
   }
 
@@ -98,10 +97,10 @@ final class DeliveryCheck {
   }
 
   /** Runs on another thread. A failure keeps the last answer, and the next batch reports it. */
-  private void check(
-      List<InputPosition> positions, Supplier<Map<Partition, Long>> highWatermarks, Instant at) {
+  private void check(List<InputPosition> positions, LogEndLookup logEnds, Instant at) {
     try {
-      var ahead = processor.findTruncatedLogs(positions, highWatermarks);
+      var ahead = processor.findTruncatedLogs(positions, logEnds);
+      context.post(() -> blockUnverified(logEnds.unverified()));
       var lost = processor.findLostDeliveries(positions);
       var gaps = lost.isEmpty() ? List.<DeliveryGap>of() : processor.findGaps(positions);
       var checked = reportOf(positions, gaps, at);
@@ -111,24 +110,27 @@ final class DeliveryCheck {
     }
   }
 
-  /** The log of a recreated topic says nothing about the offsets of the former one. */
-  private static Map<Partition, Long> highWatermarks(
-      ConsumerClient consumer, Set<Partition> assigned, List<InputPosition> positions) {
-    OffsetSnapshot snapshot;
-    try {
-      snapshot = consumer.readOffsets(assigned, LEADER_TIMEOUT);
-    } catch (KafkaCallException unanswered) {
-      return Map.of();
-    }
-    var ends = new HashMap<Partition, Long>();
-    for (var position : positions) {
-      var partition = position.partition();
-      var range = snapshot.ranges().get(partition);
-      if (range != null && snapshot.topic(partition.topic()).id().equals(position.topicId())) {
-        ends.put(partition, range.highWatermark());
+  /** An earlier log end proves nothing once the stage may have stored a later offset. */
+  private Map<Partition, LogEnd> earlierLogEnds() {
+    var ends = new HashMap<Partition, LogEnd>();
+    unverified.forEach(
+        (state, end) -> {
+          if (offsets.containsKey(state) && state.position().offset() <= end.offset()) {
+            ends.put(state.partition, end);
+          }
+        });
+    return ends;
+  }
+
+  private void blockUnverified(Map<Partition, LogEnd> ends) {
+    unverified.clear();
+    for (var state : partitions.all()) {
+      var end = offsets.containsKey(state) ? ends.get(state.partition) : null;
+      state.setUnverifiedLogEnd(end, context.now());
+      if (end != null) {
+        unverified.put(state, end);
       }
     }
-    return ends;
   }
 
   private static DeliveryReport reportOf(

@@ -4,6 +4,7 @@ import io.hamstring.contract.report.WorkerReport.PartitionReport;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.recovery.client.CommittedOffset;
+import io.hamstring.recovery.client.LogEnd;
 import io.hamstring.recovery.client.Position;
 import io.hamstring.recovery.client.UnreadableRecords;
 import io.hamstring.stage.Batch;
@@ -140,6 +141,7 @@ public final class PartitionState {
     return (hasState() || isReplaying())
         && offset.committed() != null
         && !isWaiting()
+        && !checkpoint.awaitsRewrite()
         && !commits.changelogIsBehind();
   }
 
@@ -280,6 +282,24 @@ public final class PartitionState {
     waitFor(WaitSource.OFFSET, new PartitionWait(reason, -1, null, now));
   }
 
+  void waitForVerification(LogEnd suspect, Instant now) {
+    waitFor(WaitSource.OFFSET, verificationWait(suspect, now));
+  }
+
+  /** Blocks a stage with its own stored offsets until a log end is verified; null unblocks it. */
+  public void setUnverifiedLogEnd(LogEnd suspect, Instant now) {
+    if (suspect == null) {
+      lifecycle.endWait(WaitSource.STORED_OFFSET);
+    } else {
+      waitFor(WaitSource.STORED_OFFSET, verificationWait(suspect, now));
+    }
+  }
+
+  private PartitionWait verificationWait(LogEnd suspect, Instant now) {
+    var detail = LogEnd.describeUnverified(partition, suspect.offset());
+    return new PartitionWait(WaitReason.LEADER, suspect.offset(), detail, now);
+  }
+
   void endWaitForOffset() {
     lifecycle.endWait(WaitSource.OFFSET);
   }
@@ -397,7 +417,8 @@ public final class PartitionState {
     return queue;
   }
 
-  Position position() {
+  /** The position after the last fetched record, or null. */
+  public Position position() {
     return position;
   }
 

@@ -10,6 +10,7 @@ import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.ConsumerClient;
 import io.hamstring.recovery.client.KafkaCallException;
+import io.hamstring.recovery.client.LogEnd;
 import io.hamstring.recovery.client.OffsetSnapshot;
 import io.hamstring.recovery.client.PollResult;
 import io.hamstring.recovery.client.Position;
@@ -27,6 +28,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Finds the position from which each partition is read: the committed offset, the start that the
@@ -66,6 +68,9 @@ public final class StartOffsetResolver {
 
   /** The position that the log lacks, or after a truncation, up to where the log is unchanged. */
   private final Map<PartitionState, Long> outOfRange = new HashMap<>();
+
+  /** Log ends below a partition's position, until the partition has acted on a verified one. */
+  private final Map<PartitionState, LogEnd> suspectEnds = new HashMap<>();
 
   /** The first known ID of each topic. */
   private final Map<String, String> firstTopicIds = new HashMap<>();
@@ -110,7 +115,9 @@ public final class StartOffsetResolver {
   }
 
   private boolean awaitsPositions() {
-    return !outOfRange.isEmpty() || partitions.all().stream().anyMatch(PartitionState::isNew);
+    return !outOfRange.isEmpty()
+        || !suspectEnds.isEmpty()
+        || partitions.all().stream().anyMatch(PartitionState::isNew);
   }
 
   /** Whether nothing may be processed before the topic IDs were compared. */
@@ -122,6 +129,7 @@ public final class StartOffsetResolver {
     cancelRequest();
     mustCheckTopics = false;
     outOfRange.clear();
+    suspectEnds.clear();
   }
 
   private void cancelRequest() {
@@ -180,20 +188,27 @@ public final class StartOffsetResolver {
     var limit = timeout;
     var fetchedUpTo = new HashMap<PartitionState, Position>();
     partitions.all().forEach(state -> fetchedUpTo.put(state, state.position()));
+    var suspects =
+        suspectEnds.keySet().stream().map(state -> state.partition).collect(Collectors.toSet());
     context.request(
-        () -> consumerClient.readOffsets(requested, limit),
-        (snapshot, failure) ->
+        () ->
+            new Response(
+                consumerClient.readOffsets(requested, limit),
+                suspects.isEmpty() ? Map.of() : consumerClient.verifiedLogEnds(suspects)),
+        (response, failure) ->
             consumerHolder.useConsumer(
                 consumer -> {
                   if (number == requestNumber) {
-                    offsetsRead(consumer, snapshot, failure, fetchedUpTo);
+                    offsetsRead(consumer, response, failure, fetchedUpTo);
                   }
                 }));
   }
 
+  private record Response(OffsetSnapshot snapshot, Map<Partition, LogEnd> verifiedEnds) {}
+
   private void offsetsRead(
       ConsumerClient consumer,
-      OffsetSnapshot snapshot,
+      Response response,
       KafkaCallException failure,
       Map<PartitionState, Position> fetchedUpTo) {
     isWaitingForAnswer = false;
@@ -209,10 +224,11 @@ public final class StartOffsetResolver {
     }
     timeout = FIRST_TIMEOUT;
     mustCheckTopics = false;
+    var snapshot = response.snapshot();
     checkTopicIds(snapshot);
     releaseCheckedRecords(consumer, fetchedUpTo);
     refreshOffsetsIfDue(snapshot);
-    var lostOffsets = new Answer(consumer, snapshot).apply();
+    var lostOffsets = new Answer(consumer, response).apply();
     if (!awaitsPositions()) {
       // The delay is for partitions without an answer, not for the next comparison.
       retryDelay = FIRST_RETRY_DELAY;
@@ -278,51 +294,101 @@ public final class StartOffsetResolver {
   private final class Answer {
 
     private final ConsumerClient consumer;
-    private final OffsetSnapshot snapshot;
+    private final Map<Partition, LogEnd> verifiedEnds;
+    private OffsetSnapshot snapshot;
 
     /** Descriptions of lost records. */
     private final StringJoiner lostOffsets = new StringJoiner("; ");
 
-    Answer(ConsumerClient consumer, OffsetSnapshot snapshot) {
+    Answer(ConsumerClient consumer, Response response) {
       this.consumer = consumer;
-      this.snapshot = snapshot;
+      this.snapshot = response.snapshot();
+      this.verifiedEnds = response.verifiedEnds();
     }
 
     StringJoiner apply() {
       outOfRange.keySet().retainAll(partitions.all());
-      for (var partitionState : List.copyOf(partitions.all())) {
-        boolean isNew = partitionState.isNew();
-        if (snapshot.isComplete(partitionState.partition)) {
-          var lostPosition = outOfRange.remove(partitionState);
-          if (isNew) {
-            // The consumer's position of a waiting partition is not used.
-            start(partitionState, partitionState.isWaiting() ? null : lostPosition);
-            partitionState.checkpoint.found(
-                snapshot.committed().get(partitionState.partition), snapshot);
-          } else if (lostPosition != null) {
-            moveIntoRange(partitionState, lostPosition);
+      suspectEnds.keySet().retainAll(partitions.all());
+      for (var state : List.copyOf(partitions.all())) {
+        if (!snapshot.isComplete(state.partition)) {
+          if (state.isNew()) {
+            park(state);
+            boolean isUnstable = snapshot.unstable().contains(state.partition);
+            state.waitForOffset(
+                isUnstable ? WaitReason.UNSTABLE_OFFSET : WaitReason.LEADER, context.now());
           }
-        } else if (isNew) {
-          letWait(partitionState);
+        } else if (state.isNew()) {
+          locate(state);
+        } else if (outOfRange.containsKey(state) || suspectEnds.containsKey(state)) {
+          relocate(state);
         }
       }
       return lostOffsets;
+    }
+
+    private void locate(PartitionState state) {
+      var committed = snapshot.committed().get(state.partition);
+      var lostPosition = outOfRange.remove(state);
+      long reached =
+          committed == null
+              ? vanishedOffset(state.partition).map(KnownOffset::offset).orElse(0L)
+              : committed.position().offset();
+      if (!verifyLogEnd(state, reached)) {
+        park(state);
+        state.waitForVerification(suspectEnds.get(state), context.now());
+        return;
+      }
+      // The consumer's position of a waiting partition is not used.
+      start(state, state.isWaiting() ? null : lostPosition);
+      state.checkpoint.found(committed, snapshot);
+      if (!state.isNew()) {
+        suspectEnds.remove(state);
+      }
+    }
+
+    private void relocate(PartitionState state) {
+      long position = outOfRange.getOrDefault(state, Long.MAX_VALUE);
+      if (suspectEnds.containsKey(state)) {
+        // Fetched records may have been dropped during the wait.
+        position = Math.min(position, state.position().offset());
+      }
+      if (verifyLogEnd(state, position)) {
+        outOfRange.remove(state);
+        suspectEnds.remove(state);
+        state.endWaitForOffset();
+        moveIntoRange(state, position);
+      } else {
+        consumer.seek(state.partition, Position.at(position));
+        pause(state);
+        state.waitForVerification(suspectEnds.get(state), context.now());
+      }
+    }
+
+    /** Corrects a suspect log end in the snapshot. Returns false while it is not verified. */
+    private boolean verifyLogEnd(PartitionState state, long reached) {
+      var reported = snapshot.logEnd(state.partition);
+      if (reported.offset() >= reached && !suspectEnds.containsKey(state)) {
+        return true;
+      }
+      var verified = verifiedEnds.get(state.partition);
+      var latest = verified == null ? reported : reported.followedBy(verified);
+      snapshot =
+          snapshot.withLogEnd(
+              state.partition, suspectEnds.merge(state, latest, LogEnd::followedBy));
+      return verified != null;
     }
 
     /**
      * Lets a partition wait for its offset. The client fetches nothing, from any partition, before
      * each partition has a position. So this one is paused and gets a position that is not used.
      */
-    private void letWait(PartitionState partitionState) {
+    private void park(PartitionState partitionState) {
       var partition = partitionState.partition;
       if (!partitionState.isWaiting()) {
         pause(partitionState);
         consumer.seek(partition, Position.at(0));
         partitionState.dropFetched();
       }
-      boolean isUnstable = snapshot.unstable().contains(partition);
-      partitionState.waitForOffset(
-          isUnstable ? WaitReason.UNSTABLE_OFFSET : WaitReason.LEADER, context.now());
     }
 
     /**

@@ -45,6 +45,7 @@ public final class StateCheckpoint {
   /** Whether the changelog has had the committed state since the worker began to write it. */
   private boolean caughtUp;
 
+  private boolean hasStoppedLogging;
   private boolean isTruncated;
   private boolean writing;
   private long committedWrites;
@@ -201,6 +202,15 @@ public final class StateCheckpoint {
   void stopLogging() {
     logged = null;
     tail = null;
+    hasStoppedLogging = true;
+  }
+
+  /**
+   * Whether the changelog must be rewritten before a batch can advance the offset. A look-back
+   * stage can rebuild its store without the changelog, so it never waits.
+   */
+  public boolean awaitsRewrite() {
+    return hasStoppedLogging && !storesReplayLimits && (logged == null || mustCatchUp());
   }
 
   /** Forgets the changelog with its copy, so that it is read and written again. */

@@ -4,6 +4,8 @@ package io.hamstring.recovery.partition;
 enum WaitSource {
   /** The brokers cannot say yet where it starts. */
   OFFSET(true),
+  /** A stage's own stored offset may be beyond the log end, which is not verified yet. */
+  STORED_OFFSET(true),
   DEAD_LETTER_TOPIC(true),
   /** Its state cannot be read, written or enlarged, or needs a decision. */
   STATE(true),

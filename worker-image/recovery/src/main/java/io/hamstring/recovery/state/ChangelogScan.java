@@ -2,6 +2,7 @@ package io.hamstring.recovery.state;
 
 import io.hamstring.recovery.client.ChangelogReader;
 import io.hamstring.recovery.client.KafkaCallException;
+import io.hamstring.recovery.client.LogEnd;
 import io.hamstring.recovery.partition.ChangelogTail;
 import io.hamstring.recovery.partition.FoundState;
 import io.hamstring.stage.Partition;
@@ -42,6 +43,9 @@ final class ChangelogScan {
   private long position;
   private byte[] inputTag;
 
+  /** The lowest log end that the current leader has reported during this scan. */
+  private long verifiedEnd = Long.MAX_VALUE;
+
   /**
    * What to read.
    *
@@ -66,6 +70,9 @@ final class ChangelogScan {
 
   /** The known changelog ends before {@link #knownEnd}. */
   record Truncated() implements Outcome {}
+
+  /** The changelog seems too short, and its current leader has not confirmed that. */
+  record Unverified(long end) implements Outcome {}
 
   /** It needs another turn, and nothing is known to be wrong with it. */
   record Postponed() implements Outcome {}
@@ -141,6 +148,31 @@ final class ChangelogScan {
     long bytes = recordBytes + (end - start - records) * ChangelogTail.TRANSACTION_BYTES;
     return new Finished(
         topic, latest.content(), inputTag, new ChangelogTail(topic.id(), start, end, bytes));
+  }
+
+  /** Whether state is expected, and no checksum proves that the whole changelog was read. */
+  boolean mayBeIncomplete(Finished read) {
+    var mark = request.found.anyMark();
+    return mark == null
+        ? request.found.offset() > 0 || request.found.requested() != null
+        : !mark.matches(read.content());
+  }
+
+  /**
+   * Accepts a read that reached the verified log end. Otherwise, the next turn starts over.
+   *
+   * @param verified null if it is unknown
+   */
+  Outcome verify(Finished read, LogEnd verified) {
+    if (verified != null) {
+      verifiedEnd = Math.min(verifiedEnd, verified.offset());
+    }
+    if (read.tail().end() >= verifiedEnd) {
+      return read;
+    }
+    topic = null;
+    latest = null;
+    return new Unverified(read.tail().end());
   }
 
   /** Takes the next record. Returns false if the content cannot fit. */

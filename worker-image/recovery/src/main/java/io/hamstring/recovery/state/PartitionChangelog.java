@@ -6,6 +6,7 @@ import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.recovery.client.ChangelogReader;
 import io.hamstring.recovery.client.ConsumerClient;
 import io.hamstring.recovery.client.KafkaCallException;
+import io.hamstring.recovery.client.LogEnd;
 import io.hamstring.recovery.partition.ChangelogTail;
 import io.hamstring.recovery.partition.PartitionState;
 import io.hamstring.recovery.partition.StateCheckpoint;
@@ -86,6 +87,7 @@ final class PartitionChangelog {
   void advance(ConsumerClient consumer, long now) {
     offsetCheck.advance(consumer);
     noteTruncation(now);
+    blockForRewrite();
   }
 
   /** Logs a truncation once. The read begins at once, because nothing is written until it ends. */
@@ -95,6 +97,19 @@ final class PartitionChangelog {
       reporter.truncated(partition.partition, topic);
     }
     wasTruncated = checkpoint.isTruncated();
+  }
+
+  /** Reports the wait while the changelog is not being written. */
+  private void blockForRewrite() {
+    if (stopsPartition || !checkpoint.awaitsRewrite() || checkpoint.logged().isPresent()) {
+      return;
+    }
+    stopsPartition = true;
+    var detail =
+        "the changelog %s was truncated or recreated; processing resumes when the worker has rewritten it"
+            .formatted(topic);
+    problem = reporter.waiting(partition, WaitCause.STATE_CHANGELOG, detail, problem);
+    partition.setStateWait(problem);
   }
 
   boolean isDue(long now) {
@@ -153,6 +168,12 @@ final class PartitionChangelog {
       failed(failed.cause(), now);
     } else if (outcome instanceof ChangelogScan.Truncated) {
       truncated(now);
+    } else if (outcome instanceof ChangelogScan.Unverified unverified) {
+      retryLater(now);
+      stopsPartition |= !isOptional || restorer.needsSource();
+      report(
+          WaitCause.STATE_CHANGELOG,
+          LogEnd.describeUnverified(scan.request.changelog(), unverified.end()));
     } else if (outcome instanceof ChangelogScan.Separated
         || outcome instanceof ChangelogScan.TooLarge) {
       readsAlone = true;
@@ -267,7 +288,7 @@ final class PartitionChangelog {
   /** Nothing proves that the state is gone. */
   private void waitsForRead(WaitCause cause, String detail) {
     stopsPartition |= restorer.needsSource();
-    if (restorer.needsSource() || checkpoint.isTruncated()) {
+    if (restorer.needsSource() || checkpoint.isTruncated() || checkpoint.awaitsRewrite()) {
       report(cause, detail);
     }
   }

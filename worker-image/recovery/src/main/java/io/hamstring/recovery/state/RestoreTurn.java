@@ -5,6 +5,7 @@ import io.hamstring.recovery.client.ChangelogReader.Cursor;
 import io.hamstring.recovery.client.ChangelogReader.Progress;
 import io.hamstring.recovery.client.ChangelogReader.Stop;
 import io.hamstring.recovery.client.KafkaCallException;
+import io.hamstring.recovery.client.LogEnd;
 import io.hamstring.recovery.state.ChangelogScan.Outcome;
 import io.hamstring.stage.Partition;
 import java.util.List;
@@ -68,6 +69,7 @@ final class RestoreTurn {
       endReads(new ChangelogScan.Postponed());
     } else if (!cursors.isEmpty()) {
       read(reader);
+      verifyReads(reader);
     }
     return outcomes;
   }
@@ -96,14 +98,41 @@ final class RestoreTurn {
     if (known.isEmpty()) {
       return;
     }
-    reader
-        .highWatermarks(known)
-        .forEach(
-            (changelog, end) -> {
-              if (end < scans.get(changelog).knownEnd) {
-                outcomes.put(changelog, new ChangelogScan.Truncated());
-              }
-            });
+    var suspects = new TreeMap<>(reader.logEnds(known));
+    suspects.entrySet().removeIf(end -> !isTooShort(end.getKey(), end.getValue()));
+    if (suspects.isEmpty()) {
+      return;
+    }
+    var verified = reader.verifiedLogEnds(suspects.keySet());
+    suspects.forEach(
+        (changelog, end) -> {
+          if (!verified.containsKey(changelog)) {
+            outcomes.put(changelog, new ChangelogScan.Unverified(end.offset()));
+          } else if (isTooShort(changelog, end.followedBy(verified.get(changelog)))) {
+            outcomes.put(changelog, new ChangelogScan.Truncated());
+          }
+        });
+  }
+
+  private boolean isTooShort(Partition changelog, LogEnd end) {
+    return end.offset() < scans.get(changelog).knownEnd;
+  }
+
+  /** A read that stopped at a stale leader's log end would look like a state mismatch. */
+  private void verifyReads(ChangelogReader reader) {
+    var suspects = new TreeMap<Partition, ChangelogScan.Finished>();
+    for (var changelog : cursors.keySet()) {
+      if (outcomes.get(changelog) instanceof ChangelogScan.Finished read
+          && scans.get(changelog).mayBeIncomplete(read)) {
+        suspects.put(changelog, read);
+      }
+    }
+    if (!suspects.isEmpty()) {
+      var verified = reader.verifiedLogEnds(suspects.keySet());
+      suspects.forEach(
+          (changelog, read) ->
+              outcomes.put(changelog, scans.get(changelog).verify(read, verified.get(changelog))));
+    }
   }
 
   private void read(ChangelogReader reader) {

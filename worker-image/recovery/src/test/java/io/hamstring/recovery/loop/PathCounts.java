@@ -28,6 +28,7 @@ public final class PathCounts {
     TRIAL_BLOCKS_A_RECORD,
     LIMIT_BLOCKS_A_RECORD,
     SEND_NEVER_RETURNS,
+    STALE_LOG_END_IS_REFUTED,
     STANDBY,
     REWIND
   }

@@ -122,7 +122,7 @@ final class SimulationRules {
               && (simulation.input.plant(partition, wait.offset()) != null
                   || hasFailed(partition, wait));
       case DEAD_LETTER_TOPIC, UNSTABLE_OFFSET -> true;
-      case LEADER -> false;
+      case LEADER -> wait.offset() >= 0 && wait.offset() < simulation.kafka.committed(partition);
     };
   }
 

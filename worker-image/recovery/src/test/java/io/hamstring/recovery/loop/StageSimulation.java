@@ -61,6 +61,7 @@ public final class StageSimulation implements SimulatedStage.Programs {
   final PathCounts paths = new PathCounts();
 
   private final Workload workload;
+  private final Random staleness;
   private final boolean rejectsDataErrors;
   private final SimulationRules rules;
   private final Map<SimulatedWorker, SimulatedProgram<?>> programs = new IdentityHashMap<>();
@@ -128,6 +129,7 @@ public final class StageSimulation implements SimulatedStage.Programs {
     var random = new Random(new SplittableRandom(seed).nextLong() + protocol.ordinal());
     workload = WORKLOADS.get((int) (seed % WORKLOADS.size())).apply(random);
     rejectsDataErrors = seed % 3 == 1;
+    staleness = new Random(new SplittableRandom(~seed).nextLong());
     limit = new SimulatedLimit(this, rejectsDataErrors);
     traits = Traits.of(random, workload.isStateless() && seed % WORKLOADS.size() > 0);
     kafka =
@@ -196,6 +198,8 @@ public final class StageSimulation implements SimulatedStage.Programs {
     hasFaults = false;
     input.writeRest();
     service.mend();
+    kafka.staleLeaders.reconnect();
+    kafka.staleLeaders.otherBrokersRespond = true;
     kafka.deniedTopics.clear();
     stage.stopFaults();
     stage.workers().forEach(worker -> worker.isOnTrial = false);
@@ -252,6 +256,7 @@ public final class StageSimulation implements SimulatedStage.Programs {
     if (random.nextInt(300) == 0) {
       kafka.electLeader(partition);
     }
+    isolateLeaders(partition);
     if (workload.isStateless() && !kafka.hasOutdatedOffset()) {
       if (random.nextInt(STEPS_WITH_FAULTS) == 0) {
         stage.restartAround(() -> rewind(partition));
@@ -261,10 +266,24 @@ public final class StageSimulation implements SimulatedStage.Programs {
     }
   }
 
+  private void isolateLeaders(Partition partition) {
+    var leaders = kafka.staleLeaders;
+    if (staleness.nextInt(600) == 0 && !kafka.hasOutdatedOffset()) {
+      leaders.isolateInputLeader(partition);
+      leaders.isolateChangelogLeader(PlantedMismatch.changelogOf(partition));
+    } else if (staleness.nextInt(1_500) == 0) {
+      leaders.reconnect();
+    } else if (staleness.nextInt(200) == 0) {
+      leaders.otherBrokersRespond = staleness.nextInt(4) > 0;
+    }
+    paths.countIf(leaders.refutedAnswers() > 0, CorePath.STALE_LOG_END_IS_REFUTED);
+  }
+
   /** Without the epoch of the committed offset, nothing shows where the log was truncated. */
   private void truncate(Partition partition) {
     if (kafka.committed(partition) > 0
         && kafka.offset(partition).orElseThrow().position().leaderEpoch() >= 0) {
+      kafka.staleLeaders.reconnect();
       input.truncate(partition);
       wasInputTruncated = true;
     }

@@ -158,6 +158,8 @@ final class StoreWorkload implements Workload {
       writeAndDeleteManyKeys(new ChangelogWriter(kafka, PlantedMismatch.changelogOf(partition)));
       simulation.paths.countIf(hasSmallMemory, Path.LARGE_HISTORY_IN_SMALL_MEMORY);
     } else if (kafka.random().nextInt(300) == 0 && needsDecisionIfDamaged(kafka, partition)) {
+      // A stale leader would lack the planted key, and so restore the correct state.
+      kafka.staleLeaders.reconnect();
       simulation.stage.restartAround(() -> mismatch = PlantedMismatch.in(kafka, partition));
       if (kafka.offset(partition).orElseThrow().metadata().isEmpty()) {
         simulation.limit.resetAt(partition, kafka.committed(partition));

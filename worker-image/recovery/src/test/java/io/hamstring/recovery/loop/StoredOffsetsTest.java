@@ -33,6 +33,7 @@ class StoredOffsetsTest {
   private final List<Long> logEnds = new ArrayList<>();
   private String lost;
   private String ahead;
+  private long storedOffset;
 
   @Test
   void theNextOwnerLearnsWhereTheDeliveriesEnd() {
@@ -175,6 +176,42 @@ class StoredOffsetsTest {
   }
 
   @Test
+  void repeatedRequestForTheLogEndBypassesAStaleLeader() {
+    scenario.start("pod");
+    scenario.kafka.staleLeaders.isolateInputLeader(FIRST);
+    scenario.write(0, "new");
+    scenario.runUntilNoLag();
+    storedOffset = scenario.kafka.committed(FIRST);
+    logEnds.clear();
+
+    scenario.runFor(Duration.ofSeconds(25));
+
+    assertThat(logEnds).containsOnly(storedOffset);
+  }
+
+  @Test
+  void unverifiedLogEndBlocksThePartitionAndOutlastsNewRecords() {
+    var worker = scenario.start("pod");
+    scenario.runUntilNoLag();
+    long end = scenario.kafka.committed(FIRST);
+    storedOffset = end + 2;
+    scenario.kafka.staleLeaders.otherBrokersRespond = false;
+    logEnds.clear();
+    scenario.runFor(Duration.ofSeconds(15));
+
+    scenario.write(0, "new", "new", "new");
+    scenario.runFor(Duration.ofSeconds(15));
+    assertThat(logEnds).isEmpty();
+    assertThat(scenario.kafka.committed(FIRST)).isEqualTo(end);
+    assertThat(worker.processingLoop.report().partitions().get(0).waiting().detail())
+        .contains("other brokers");
+
+    scenario.kafka.staleLeaders.otherBrokersRespond = true;
+    scenario.runUntilNoLag();
+    assertThat(logEnds).containsOnly(end);
+  }
+
+  @Test
   void parallelRecordsAreRefused() {
     scenario.recordLimits = new RecordLimits(8, 0);
 
@@ -206,7 +243,9 @@ class StoredOffsetsTest {
     @Override
     public Optional<String> findTruncatedLogs(
         List<InputPosition> positions, Supplier<Map<Partition, Long>> highWatermarks) {
-      Optional.ofNullable(highWatermarks.get().get(FIRST)).ifPresent(logEnds::add);
+      Optional.ofNullable(highWatermarks.get().get(FIRST))
+          .map(end -> end < storedOffset ? highWatermarks.get().get(FIRST) : end)
+          .ifPresent(logEnds::add);
       return Optional.ofNullable(ahead);
     }
   }

@@ -158,6 +158,44 @@ class TruncatedChangelogTest extends StateScenario {
   }
 
   @Test
+  void batchesBehindTheRevealingWriteWaitForTheRewrite() {
+    truncate();
+    scenario.kafka.changelogRecordsPerTurn(0);
+    scenario.kafka.beforeNextCommit(
+        () -> {
+          scenario.write(0, "other", "other");
+          for (int step = 0; step < 50; step++) {
+            scenario.kafka.advanceTime(Duration.ofMillis(10));
+            worker.step();
+          }
+          return CommitFault.NONE;
+        });
+    scenario.write(0, "other");
+
+    assertThat(awaitWait(0, WaitCause.STATE_CHANGELOG)).contains(CHANGELOG);
+    assertThat(scenario.kafka.lag()).isEqualTo(2);
+
+    scenario.kafka.changelogRecordsPerTurn(Integer.MAX_VALUE);
+    assertThat(process()).containsExactly("other=2", "other=3");
+    assertThatNextWorkerHasTheStore();
+    assertThat(process("other")).containsExactly("other=4");
+  }
+
+  @Test
+  void lookBackStageContinuesDuringTheRewrite() {
+    start(3);
+    process("a", "b");
+    long end = log().end();
+    process("c");
+    scenario.kafka.truncateChangelog(LOG, end);
+    scenario.kafka.changelogRecordsPerTurn(0);
+    scenario.runFor(CHECK);
+
+    assertThat(worker.loggedStateWarnings).hasSize(1);
+    assertThat(process("c")).containsExactly("c=2");
+  }
+
+  @Test
   void withoutTheStoreAPersonDecides() {
     truncate();
 

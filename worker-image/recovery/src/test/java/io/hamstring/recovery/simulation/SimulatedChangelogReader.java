@@ -3,6 +3,7 @@ package io.hamstring.recovery.simulation;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.recovery.client.ChangelogReader;
 import io.hamstring.recovery.client.KafkaCallException;
+import io.hamstring.recovery.client.LogEnd;
 import io.hamstring.stage.Partition;
 import java.util.List;
 import java.util.Map;
@@ -35,11 +36,22 @@ record SimulatedChangelogReader(SimulatedClientFactory client) implements Change
   }
 
   @Override
-  public Map<Partition, Long> highWatermarks(Set<Partition> changelogs) {
-    var logs = client.kafka.transactions.logs;
-    var ends = new TreeMap<Partition, Long>();
-    changelogs.forEach(changelog -> ends.put(changelog, logs.end(changelog)));
-    ends.keySet().removeAll(logs.withoutLeader);
+  public Map<Partition, LogEnd> logEnds(Set<Partition> changelogs) {
+    var leaders = client.kafka.staleLeaders;
+    var ends = new TreeMap<Partition, LogEnd>();
+    changelogs.forEach(
+        changelog ->
+            ends.put(
+                changelog, leaders.staleEnd(changelog).orElse(leaders.changelogEnd(changelog))));
+    ends.keySet().removeAll(client.kafka.transactions.logs.withoutLeader);
+    return ends;
+  }
+
+  @Override
+  public Map<Partition, LogEnd> verifiedLogEnds(Set<Partition> changelogs) {
+    var leaders = client.kafka.staleLeaders;
+    var ends = leaders.verify(changelogs, leaders::changelogEnd);
+    client.knowsChangelogLeaders = !ends.isEmpty();
     return ends;
   }
 
@@ -61,16 +73,26 @@ record SimulatedChangelogReader(SimulatedClientFactory client) implements Change
     }
     kafka.changelogReads++;
     var log = kafka.changelogPartition(changelog);
-    var progress = deliver(log, from, receiver);
+    long end =
+        kafka
+            .staleLeaders
+            .staleEnd(changelog)
+            .filter(stale -> !client.knowsChangelogLeaders)
+            .map(LogEnd::offset)
+            .orElse(log.end());
+    var progress = deliver(log, from, Math.min(end, log.end()), receiver);
     log.wasRead(from, progress.position());
     return progress;
   }
 
-  private Progress deliver(SimulatedChangelog log, long from, Predicate<Entry> receiver) {
+  private Progress deliver(SimulatedChangelog log, long from, long end, Predicate<Entry> receiver) {
     var kafka = client.kafka;
     int delivered = 0;
     for (var entries = log.entriesFrom(from).iterator(); entries.hasNext(); delivered++) {
       var entry = entries.next();
+      if (entry.offset() >= end) {
+        break;
+      }
       if (delivered == kafka.changelogRecordsPerTurn) {
         return delivered > 0
             ? new Progress(entry.offset(), Stop.THROTTLED)
@@ -81,7 +103,7 @@ record SimulatedChangelogReader(SimulatedClientFactory client) implements Change
       }
       kafka.changelogRecordsRead++;
     }
-    return new Progress(log.end(), Stop.END);
+    return new Progress(end, Stop.END);
   }
 
   @Override

@@ -32,6 +32,9 @@ public final class SimulatedClientFactory implements ClientFactory {
   boolean polledWhilePaused;
   boolean joinedAgain;
 
+  /** Whether changelogs are read from their current leaders, even if stale ones respond. */
+  boolean knowsChangelogLeaders;
+
   /** If not, the worker is like an earlier release: it reads no copy, and writes none. */
   public boolean knowsChangelogIds = true;
 

@@ -1,13 +1,11 @@
 package io.hamstring.recovery.simulation;
 
-import java.util.OptionalLong;
-import io.hamstring.contract.report.WorkerProblem;
-import io.hamstring.recovery.client.TransactionAdmin;
-import java.util.Optional;
 import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.recovery.client.ConsumerClient;
 import io.hamstring.recovery.client.GroupMembership;
 import io.hamstring.recovery.client.KafkaCallException;
+import io.hamstring.recovery.client.LogEnd;
 import io.hamstring.recovery.client.OffsetSnapshot;
 import io.hamstring.recovery.client.PollResult;
 import io.hamstring.recovery.client.Position;
@@ -19,6 +17,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -249,8 +249,14 @@ final class SimulatedConsumer implements ConsumerClient {
     var leaderEpochs = new TreeMap<Partition, Integer>();
     for (var partition : requested) {
       if (kafka.topics.has(partition.topic())) {
-        ranges.put(partition, kafka.topics.log(partition).range());
-        leaderEpochs.put(partition, kafka.topics.log(partition).leaderEpoch());
+        var range = kafka.topics.log(partition).range();
+        var end =
+            kafka.staleLeaders.staleEnd(partition).orElse(kafka.staleLeaders.inputEnd(partition));
+        ranges.put(
+            partition,
+            new OffsetSnapshot.Range(
+                range.start(), Math.min(range.end(), end.offset()), end.offset()));
+        leaderEpochs.put(partition, end.leaderEpoch());
       }
     }
     return new OffsetSnapshot(
@@ -260,6 +266,13 @@ final class SimulatedConsumer implements ConsumerClient {
         Set.copyOf(kafka.transactions.pending()),
         ranges,
         leaderEpochs);
+  }
+
+  @Override
+  public Map<Partition, LogEnd> verifiedLogEnds(Set<Partition> partitions) {
+    return client.isCutOff()
+        ? Map.of()
+        : kafka.staleLeaders.verify(partitions, kafka.staleLeaders::inputEnd);
   }
 
   @Override
@@ -273,25 +286,25 @@ final class SimulatedConsumer implements ConsumerClient {
   }
 
   @Override
-public void keepConnectionsOpen(Duration timeout) {}
+  public void keepConnectionsOpen(Duration timeout) {}
 
-@Override
-public void wakeUp() {}
+  @Override
+  public void wakeUp() {}
 
-@Override
-public void searchReleasedPartitions() {}
+  @Override
+  public void searchReleasedPartitions() {}
 
-@Override
-public OptionalLong lag(Partition partition) {
+  @Override
+  public OptionalLong lag(Partition partition) {
     return OptionalLong.empty();
   }
 
-@Override
-public Optional<WorkerProblem> problem() {
+  @Override
+  public Optional<WorkerProblem> problem() {
     return Optional.empty();
   }
 
-@Override
+  @Override
   public void close(Duration timeout) {
     if (member != null && kafka.group.knows(member)) {
       listener.onPartitionsRevoked(Set.copyOf(member.owned));

@@ -46,6 +46,8 @@ public final class SimulatedKafka {
   /** The group's session timeout under both protocols. */
   static final Duration SESSION = Duration.ofSeconds(45);
 
+  public final StaleLeaders staleLeaders = new StaleLeaders(this);
+
   final Random random;
   final SimulatedTopics topics = new SimulatedTopics();
   final SimulatedGroupCoordinator group;
@@ -336,6 +338,11 @@ public final class SimulatedKafka {
   /** Deletes all records from {@code offset} on and keeps the leader epoch, as a restore can. */
   public void truncate(Partition partition, long offset) {
     topics.log(partition).truncate(offset);
+  }
+
+  /** Restores a snapshot that ends at {@code offset}, including its leader epoch. */
+  public void restore(Partition partition, long offset) {
+    topics.log(partition).restore(offset);
   }
 
   /** Gives an input partition a new leader that has all records. */

@@ -96,6 +96,11 @@ final class SimulatedPartitionLog {
     start = Math.min(start, offset);
   }
 
+  void restore(long offset) {
+    truncate(offset);
+    leaderEpoch = positionAt(offset).leaderEpoch();
+  }
+
   void corrupt(long offset, long endOffset) {
     corrupt.put(offset, endOffset);
   }

@@ -1,17 +1,18 @@
 package io.hamstring.worker.replay;
 
-import io.hamstring.recovery.client.TransactionAdmin;
-import java.util.OptionalLong;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.recovery.client.ConsumerClient;
 import io.hamstring.recovery.client.GroupMembership;
+import io.hamstring.recovery.client.LogEnd;
 import io.hamstring.recovery.client.OffsetSnapshot;
 import io.hamstring.recovery.client.PollResult;
 import io.hamstring.recovery.client.Position;
 import io.hamstring.recovery.client.RebalanceListener;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
@@ -80,6 +81,11 @@ record FilteringConsumer(ConsumerClient consumer, UnaryOperator<PollResult> filt
   }
 
   @Override
+  public Map<Partition, LogEnd> verifiedLogEnds(Set<Partition> partitions) {
+    return consumer.verifiedLogEnds(partitions);
+  }
+
+  @Override
   public Duration timeSinceLastResponse() {
     return consumer.timeSinceLastResponse();
   }
@@ -90,12 +96,16 @@ record FilteringConsumer(ConsumerClient consumer, UnaryOperator<PollResult> filt
   }
 
   @Override
-public OptionalLong lag(Partition partition) { return consumer.lag(partition); }
+  public OptionalLong lag(Partition partition) {
+    return consumer.lag(partition);
+  }
 
-@Override
-public boolean mayBeRecreated(String topic) { return consumer.mayBeRecreated(topic); }
+  @Override
+  public boolean mayBeRecreated(String topic) {
+    return consumer.mayBeRecreated(topic);
+  }
 
-@Override
+  @Override
   public void close(Duration timeout) {
     consumer.close(timeout);
   }

@@ -1,0 +1,121 @@
+package io.hamstring.kafka;
+
+import io.hamstring.kafka.internals.BrokerConnection;
+import io.hamstring.recovery.client.KafkaCallException;
+import io.hamstring.recovery.client.LogEnd;
+import io.hamstring.stage.Partition;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.Node;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads log ends from the current leaders, bypassing a stale leader. Thread-safe.
+ *
+ * <p>An admin client caches leaders, and looks them up at an arbitrary broker regardless of its
+ * bootstrap servers. This class therefore asks each broker for the leader epochs, and accepts only
+ * a response with the highest epoch.
+ *
+ * @param settings those of an admin client
+ */
+record LogEndVerifier(Supplier<Map<String, Object>> settings) {
+
+  private static final Logger LOG = LoggerFactory.getLogger(LogEndVerifier.class);
+
+  /** Each new client may pick the stale broker again. */
+  private static final int MAX_CLIENTS = 6;
+
+  /** Of two brokers, at least one is not the suspect. */
+  private static final int MIN_BROKERS = 2;
+
+  /** Omits partitions that could not be verified. */
+  Map<Partition, LogEnd> verify(Set<Partition> partitions) {
+    var verified = new HashMap<Partition, LogEnd>();
+    try {
+      var epochs = highestEpochs(partitions);
+      Set<Partition> remaining = partitions;
+      for (int clients = 0; clients < MAX_CLIENTS && !remaining.isEmpty(); clients++) {
+        var stale = new HashSet<Partition>();
+        readWithNewClient(remaining)
+            .forEach(
+                (partition, end) -> {
+                  if (end.leaderEpoch() >= 0
+                      && end.leaderEpoch() < epochs.getOrDefault(partition, -1)) {
+                    stale.add(partition);
+                  } else {
+                    verified.put(partition, end);
+                  }
+                });
+        remaining = stale;
+      }
+    } catch (KafkaException | KafkaCallException failed) {
+      LOG.debug("cannot verify the log ends of {}", partitions, failed);
+    }
+    return verified;
+  }
+
+  private Map<Partition, Integer> highestEpochs(Set<Partition> partitions) {
+    var topics = partitions.stream().map(Partition::topic).collect(Collectors.toSet());
+    var brokers = brokers();
+    var timeout = requestTimeout();
+    long deadline = System.nanoTime() + MIN_BROKERS * timeout.toNanos();
+    var epochs = new HashMap<Partition, Integer>();
+    int responses = 0;
+    for (int i = 0; i < brokers.size() && System.nanoTime() - deadline < 0; i++) {
+      try (var connection = new BrokerConnection(settings.get(), brokers.get(i), timeout)) {
+        connection
+            .leaderEpochs(topics)
+            .forEach((partition, epoch) -> epochs.merge(partition, epoch.number(), Math::max));
+        responses++;
+      } catch (KafkaException failed) {
+        LOG.debug("cannot read the leader epochs from {}", brokers.get(i), failed);
+      } catch (LinkageError unsupported) {
+        LOG.warn(
+            "cannot detect stale leaders with this version of kafka-clients; use a supported version",
+            unsupported);
+        return Map.of();
+      }
+    }
+    if (responses < Math.min(MIN_BROKERS, brokers.size())) {
+      throw new KafkaException(responses + " of " + brokers.size() + " brokers responded");
+    }
+    return epochs;
+  }
+
+  /** Shuffled, so that unresponsive brokers cannot use up the time of every attempt. */
+  private List<Node> brokers() {
+    var admin = Admin.create(settings.get());
+    try {
+      var brokers = new ArrayList<>(KafkaOffsetReader.await(admin.describeCluster().nodes()));
+      Collections.shuffle(brokers);
+      return brokers;
+    } finally {
+      AdminClients.close(admin);
+    }
+  }
+
+  private Duration requestTimeout() {
+    return ClientProperties.requestTimeoutOf(settings.get());
+  }
+
+  private Map<Partition, LogEnd> readWithNewClient(Set<Partition> partitions) {
+    var admin = Admin.create(settings.get());
+    try {
+      // The client logs in at the bootstrap server, at any broker, and at the leader.
+      return KafkaOffsetReader.logEnds(admin, partitions, requestTimeout().multipliedBy(3));
+    } finally {
+      AdminClients.close(admin);
+    }
+  }
+}

@@ -1,0 +1,27 @@
+package io.hamstring.recovery.client;
+
+import io.hamstring.stage.Partition;
+
+/**
+ * The high watermark of a partition, as reported by one leader. A broker that is cut off from the
+ * controller keeps responding as the leader, so a single low value does not prove a truncation.
+ *
+ * @param leaderEpoch the epoch of that leader, or -1 if it is unknown
+ */
+public record LogEnd(long offset, int leaderEpoch) {
+
+  /**
+   * Combines this response with a later one. Only a higher epoch proves that this response was
+   * stale. Otherwise the lower offset counts, because new records can hide a truncation.
+   */
+  public LogEnd followedBy(LogEnd later) {
+    return later.leaderEpoch > leaderEpoch || later.offset < offset ? later : this;
+  }
+
+  /** Explains why a partition is blocked until the end of this log is verified. */
+  public static String describeUnverified(Partition log, long offset) {
+    return ("a broker reports that %s ends at offset %d, but it may be a stale leader; waiting for"
+            + " other brokers to verify this. If this persists, check that all brokers are reachable")
+        .formatted(log, offset);
+  }
+}

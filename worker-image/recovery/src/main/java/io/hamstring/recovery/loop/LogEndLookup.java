@@ -1,0 +1,84 @@
+package io.hamstring.recovery.loop;
+
+import io.hamstring.recovery.client.ConsumerClient;
+import io.hamstring.recovery.client.KafkaCallException;
+import io.hamstring.recovery.client.LogEnd;
+import io.hamstring.recovery.client.OffsetSnapshot;
+import io.hamstring.stage.InputPosition;
+import io.hamstring.stage.Partition;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Supplies the high watermarks for one {@link DeliveryCheck}. A stage repeats its call only if a
+ * log seems too short, so later calls verify the first response with other brokers.
+ */
+final class LogEndLookup implements Supplier<Map<Partition, Long>> {
+
+  private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(5);
+
+  private final ConsumerClient consumer;
+  private final Set<Partition> assigned;
+  private final List<InputPosition> positions;
+  private final Map<Partition, LogEnd> reported;
+  private final Map<Partition, LogEnd> unverified = new HashMap<>();
+  private boolean isRepeated;
+
+  /**
+   * @param assigned all partitions, because the consumer tracks unstable offsets with each request
+   * @param earlier the log ends that the previous check could not verify
+   */
+  LogEndLookup(
+      ConsumerClient consumer,
+      Set<Partition> assigned,
+      List<InputPosition> positions,
+      Map<Partition, LogEnd> earlier) {
+    this.consumer = consumer;
+    this.assigned = assigned;
+    this.positions = positions;
+    this.reported = new HashMap<>(earlier);
+  }
+
+  @Override
+  public Map<Partition, Long> get() {
+    var ends = isRepeated ? consumer.verifiedLogEnds(Set.copyOf(reported.keySet())) : read();
+    ends.forEach((partition, end) -> reported.merge(partition, end, LogEnd::followedBy));
+    if (isRepeated) {
+      unverified.putAll(reported);
+      unverified.keySet().removeAll(ends.keySet());
+    }
+    isRepeated = true;
+    var offsets = new HashMap<Partition, Long>();
+    reported.forEach((partition, end) -> offsets.put(partition, end.offset()));
+    offsets.keySet().removeAll(unverified.keySet());
+    return offsets;
+  }
+
+  /** The log ends for which a verification has failed. */
+  Map<Partition, LogEnd> unverified() {
+    return unverified;
+  }
+
+  /** The log of a recreated topic says nothing about the offsets of the former one. */
+  private Map<Partition, LogEnd> read() {
+    OffsetSnapshot snapshot;
+    try {
+      snapshot = consumer.readOffsets(assigned, LEADER_TIMEOUT);
+    } catch (KafkaCallException unanswered) {
+      return Map.of();
+    }
+    var ends = new HashMap<Partition, LogEnd>();
+    for (var position : positions) {
+      var partition = position.partition();
+      if (snapshot.ranges().containsKey(partition)
+          && snapshot.topic(partition.topic()).id().equals(position.topicId())) {
+        ends.put(partition, snapshot.logEnd(partition));
+      }
+    }
+    return ends;
+  }
+}
