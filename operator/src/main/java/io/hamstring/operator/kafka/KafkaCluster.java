@@ -7,6 +7,7 @@ import io.hamstring.operator.spec.Pipeline;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 
@@ -70,12 +71,21 @@ public record KafkaCluster(
 
   /** Creates a client for a few calls, which also wait for slow logins. */
   public Admin createPatientClient(String clientId) {
+    return patientFactory(clientId).create();
+  }
+
+  /** Like {@link #createPatientClient}, but it uses only this broker's view of the leaders. */
+  public Admin createClientAt(int brokerId, String clientId) {
+    return patientFactory(clientId).create(OptionalInt.of(brokerId));
+  }
+
+  private AdminClientFactory patientFactory(String clientId) {
     var resolver = NamespaceHostResolver.of(namespace);
     var settings = settings(clientId, resolver);
     if (ConnectTimeouts.includeLogin(settings)) {
       settings.put("default.api.timeout.ms", (int) CALL_WITH_LOGINS.toMillis());
     }
-    return new AdminClientFactory(settings, resolver, new ResponseSizeGuard()::accepts).create();
+    return new AdminClientFactory(settings, resolver, new ResponseSizeGuard()::accepts);
   }
 
   private Map<String, Object> settings(String clientId, NamespaceHostResolver resolver) {

@@ -58,6 +58,8 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 
@@ -74,6 +76,7 @@ final class ClusterPoll {
   private final Scope scope;
   private final BlockingTransactionFinder transactions;
   private final RetentionPoller retentions;
+  private final LogEndVerifier logEndVerifier;
   private final ClusterCapabilities capabilities;
   private final ChangelogProvisioner changelogs;
   private final ChangelogSettingsCheck changelogSettings;
@@ -103,6 +106,7 @@ final class ClusterPoll {
       Scope scope,
       BlockingTransactionFinder transactions,
       RetentionPoller retentions,
+      LogEndVerifier logEndVerifier,
       ClusterCapabilities capabilities,
       ChangelogProvisioner changelogs,
       ChangelogSettingsCheck changelogSettings) {
@@ -110,6 +114,7 @@ final class ClusterPoll {
     this.scope = scope;
     this.transactions = transactions;
     this.retentions = retentions;
+    this.logEndVerifier = logEndVerifier;
     this.capabilities = capabilities;
     this.changelogs = changelogs;
     this.changelogSettings = changelogSettings;
@@ -157,11 +162,12 @@ final class ClusterPoll {
                     AdminErrorClassifier.connectivityAfter(nodes.failureOf("nodes").get());
                 return CompletableFuture.completedFuture(null);
               }
-              int brokers = nodes.succeeded().get("nodes").size();
+              var brokers = nodes.succeeded().get("nodes");
               return described
-                  .thenRunAsync(() -> provision(pipelines, claims, brokers), threads)
+                  .thenRunAsync(() -> provision(pipelines, claims, brokers.size()), threads)
                   .thenCompose(done -> groupsRead)
                   .thenCompose(done -> readOffsets(stages, now))
+                  .thenCompose(done -> verifyLogEnds(stages, brokers))
                   .thenCompose(done -> refreshChecks(stages, now))
                   .thenCompose(done -> capabilities.refresh(admin, now));
             });
@@ -216,6 +222,56 @@ final class ClusterPoll {
             .thenAccept(answer -> lastStableOffsets = answer),
         PartialResults.collect(watched, askedEnds::partitionResult)
             .thenAccept(answer -> logEnds = answer));
+  }
+
+  private CompletableFuture<Void> verifyLogEnds(
+      List<StagePollConfig> stages, Collection<Node> brokers) {
+    var reported = new HashMap<TopicPartition, LeaderOffsets>();
+    var highest = new HashMap<TopicPartition, Long>();
+    for (var stage : stages) {
+      for (var partition : partitionsOf(stage.inputs().stream())) {
+        highest.merge(
+            partition,
+            committedOffset(stage.group(), partition).toOptional().orElse(-1),
+            Math::max);
+        logEnds
+            .of(partition)
+            .map(end -> LeaderOffsets.of(lastStableOffsets.of(partition).orElse(end), end))
+            .ifPresent(offsets -> reported.put(partition, offsets));
+      }
+    }
+    if (scope == Scope.ALL
+        && topics.failed().values().stream().noneMatch(AdminErrorClassifier::isTimeout)) {
+      logEndVerifier.retain(highest.keySet());
+    }
+    return logEndVerifier
+        .verify(reported, highest, brokers)
+        .thenAccept(
+            suspects ->
+                suspects.forEach(
+                    (partition, offsets) -> {
+                      replace(lastStableOffsets, partition, offsets.map(LeaderOffsets::lastStable));
+                      replace(logEnds, partition, offsets.map(LeaderOffsets::logEnd));
+                    }));
+  }
+
+  private static void replace(
+      PartialResults<TopicPartition, ListOffsetsResultInfo> results,
+      TopicPartition partition,
+      Optional<Long> verified) {
+    if (verified.isPresent()) {
+      results
+          .succeeded()
+          .put(partition, new ListOffsetsResultInfo(verified.get(), -1, Optional.empty()));
+    } else {
+      results.succeeded().remove(partition);
+      results
+          .failed()
+          .put(
+              partition,
+              new KafkaException(
+                  "the leader may be stale, and no other broker has verified its log end"));
+    }
   }
 
   /** These checks forget the topics that a poll does not name. */

@@ -3,10 +3,12 @@ package io.hamstring.operator.kafka.internals;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.function.IntPredicate;
 import org.apache.kafka.clients.BootstrapConfiguration;
 import org.apache.kafka.clients.ClientUtils;
 import org.apache.kafka.clients.KafkaClient;
+import org.apache.kafka.clients.LeastLoadedNode;
 import org.apache.kafka.clients.MetadataRecoveryStrategy;
 import org.apache.kafka.clients.NetworkClient;
 import org.apache.kafka.clients.admin.Admin;
@@ -54,13 +56,18 @@ public final class AdminClientFactory {
    * @throws KafkaException if the settings are refused, or there is no token
    */
   public Admin create() {
+    return create(OptionalInt.empty());
+  }
+
+  /** Creates a client that looks up leaders only at {@code lookupBroker}, if one is given. */
+  public Admin create(OptionalInt lookupBroker) {
     ChannelBuilder channels = null;
     ImpatientSelector selector = null;
     try {
       var metadata = bootstrapMetadata();
       channels = channelBuilder();
       selector = new ImpatientSelector(config, channels, guard, logContext);
-      return adminOn(metadata, networkClient(metadata, selector));
+      return adminOn(metadata, networkClient(metadata, selector, lookupBroker));
     } catch (RuntimeException | ReflectiveOperationException refused) {
       Utils.closeQuietly(selector == null ? channels : selector, "connections");
       throw new KafkaException("cannot create the admin client", refused);
@@ -112,7 +119,8 @@ public final class AdminClientFactory {
     return builder;
   }
 
-  private NetworkClient networkClient(AdminMetadataManager metadata, ImpatientSelector selector) {
+  private NetworkClient networkClient(
+      AdminMetadataManager metadata, ImpatientSelector selector, OptionalInt lookupBroker) {
     return new NetworkClient(
         metadata.updater(),
         null,
@@ -137,6 +145,12 @@ public final class AdminClientFactory {
         MetadataRecoveryStrategy.forName(config.getString("metadata.recovery.strategy")),
         BootstrapConfiguration.DISABLED,
         config.getBoolean("metadata.cluster.check.enable")) {
+      @Override
+      public LeastLoadedNode leastLoadedNode(long now) {
+        var broker = lookupBroker.isPresent() ? metadata.nodeById(lookupBroker.getAsInt()) : null;
+        return broker == null ? super.leastLoadedNode(now) : new LeastLoadedNode(broker, true);
+      }
+
       /** A login outlasts the call that has started it, and serves the next one. */
       @Override
       public void disconnect(String node) {

@@ -1,0 +1,22 @@
+package io.hamstring.operator.polling;
+
+import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
+
+/**
+ * The end of a partition, as reported by one leader.
+ *
+ * @param leaderEpoch the epoch of that leader, or -1 if it is unknown
+ */
+record LeaderOffsets(long lastStable, long logEnd, int leaderEpoch) {
+
+  static LeaderOffsets of(ListOffsetsResultInfo lastStable, ListOffsetsResultInfo logEnd) {
+    return new LeaderOffsets(lastStable.offset(), logEnd.offset(), logEnd.leaderEpoch().orElse(-1));
+  }
+
+  /**
+   * Only a higher epoch proves that this response was stale. Otherwise the lower log end counts.
+   */
+  LeaderOffsets followedBy(LeaderOffsets later) {
+    return later.leaderEpoch > leaderEpoch || later.logEnd < logEnd ? later : this;
+  }
+}

@@ -1,0 +1,108 @@
+package io.hamstring.operator.polling;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * Keeps the log ends of stale leaders out of a poll. A broker that is cut off from the controller
+ * keeps responding as the leader, so a log end below a committed offset or an earlier log end is
+ * verified with other brokers. Used by one poll at a time.
+ */
+final class LogEndVerifier {
+
+  /** {@code KafkaHistory} reports a truncation that this many consecutive polls show. */
+  private static final int POLLS_TO_REPORT = 2;
+
+  /** Reads offsets from the current leaders, and omits partitions that it cannot verify. */
+  interface Lookup {
+    CompletableFuture<Map<TopicPartition, LeaderOffsets>> read(
+        Set<TopicPartition> partitions, Collection<Node> brokers);
+  }
+
+  /** What earlier polls have found in one partition. */
+  private static final class History {
+    private long reached;
+    private long committed;
+
+    /** The lowest response that polls have yet to show, or null. */
+    private LeaderOffsets suspect;
+
+    /** New records must not hide a truncation that was withheld from this many polls. */
+    private int withheldPolls;
+
+    /** An offset that stays beyond a verified log end raises no new suspicion. */
+    boolean isSuspect(LeaderOffsets reported, long nowCommitted) {
+      if (nowCommitted >= 0 && nowCommitted != committed) {
+        committed = nowCommitted;
+        reached = Math.max(reached, committed);
+      }
+      if (reported.logEnd() < reached) {
+        suspect = suspect == null ? reported : suspect.followedBy(reported);
+        withheldPolls = Math.min(POLLS_TO_REPORT, withheldPolls + 1);
+      } else {
+        reached = reported.logEnd();
+      }
+      return suspect != null;
+    }
+
+    LeaderOffsets resolve(LeaderOffsets current) {
+      var result = suspect.followedBy(current);
+      reached = result.logEnd();
+      withheldPolls = result.equals(current) ? 0 : withheldPolls - 1;
+      suspect = withheldPolls > 0 ? result : null;
+      return result;
+    }
+  }
+
+  private final Lookup lookup;
+  private final Map<TopicPartition, History> histories = new HashMap<>();
+
+  LogEndVerifier(Lookup lookup) {
+    this.lookup = lookup;
+  }
+
+  /** Forgets all other partitions. */
+  void retain(Set<TopicPartition> partitions) {
+    histories.keySet().retainAll(partitions);
+  }
+
+  /**
+   * Returns the offsets to use for each suspect partition; empty if they could not be verified.
+   *
+   * @param committed the highest committed offset per partition, read before the log ends
+   */
+  CompletableFuture<Map<TopicPartition, Optional<LeaderOffsets>>> verify(
+      Map<TopicPartition, LeaderOffsets> reported,
+      Map<TopicPartition, Long> committed,
+      Collection<Node> brokers) {
+    var suspects = new HashMap<TopicPartition, History>();
+    reported.forEach(
+        (partition, offsets) -> {
+          var history = histories.computeIfAbsent(partition, first -> new History());
+          if (history.isSuspect(offsets, committed.getOrDefault(partition, -1L))) {
+            suspects.put(partition, history);
+          }
+        });
+    if (suspects.isEmpty()) {
+      return CompletableFuture.completedFuture(Map.of());
+    }
+    return lookup
+        .read(suspects.keySet(), brokers)
+        .thenApply(
+            current -> {
+              var results = new HashMap<TopicPartition, Optional<LeaderOffsets>>();
+              suspects.forEach(
+                  (partition, history) ->
+                      results.put(
+                          partition,
+                          Optional.ofNullable(current.get(partition)).map(history::resolve)));
+              return results;
+            });
+  }
+}
