@@ -64,6 +64,7 @@ class Record:
     first_topic: str | None = ""  # the input topic from which it first came, also in a replay; None if that is unknown
     _value_bytes: bytes | None = field(default=None, init=False, repr=False, compare=False)
     _state_bytes: bytes | None = field(default=None, init=False, repr=False, compare=False)
+    _shallow_copy: dict[str, Any] | None = field(default=None, init=False, repr=False, compare=False)
 
     def __post_init__(self) -> None:
         if self.first_topic == "":
@@ -358,7 +359,19 @@ def _respond(request: dict[str, Any], stage: Stage) -> tuple[int, str]:
     result = answer(request, stage)
     if "stop" in result and "stopAfter" not in request:  # an older worker
         return 500 if result["stop"]["cause"] == "failed" else 503, result["stop"]["reason"]
-    return 200, "".join(_JSON(result, 0))
+    return 200, _response_body(result)
+
+
+def _response_body(fields: dict[str, Any]) -> str:
+    """Moves the output values into the JSON after encoding, because base64 needs none of the slow escaping."""
+    values = []
+    for output in fields["outputs"]:
+        if output["valueBase64"] is not None:
+            values.append(output["valueBase64"])
+            output["valueBase64"] = 0
+    # No string can contain this placeholder, because its quotes would be escaped.
+    first, *rest = "".join(_JSON(fields, 0)).split('"valueBase64":0')
+    return "".join([first, *[f'"valueBase64":"{value}"{following}' for value, following in zip(values, rest)]])
 
 
 def _respond_to_batch(request: dict[str, Any], stage: BatchStage) -> _Response:
@@ -384,7 +397,7 @@ def _respond_to_batch(request: dict[str, Any], stage: BatchStage) -> _Response:
         return None if cause == "undecided" or _try_later(failure) else (500, reason)
     for item, (record, output) in zip(items, batch):
         result.add(item, record.key, output)
-    return 200, "".join(_JSON(result.fields, 0))
+    return 200, _response_body(result.fields)
 
 
 def _call_batch(stage: BatchStage, batch: Batch) -> None:
@@ -457,6 +470,8 @@ class _Answer:
         )
         record._value_bytes = value
         record._state_bytes = state
+        if type(record.value) is dict:
+            record._shallow_copy = record.value.copy()
         return record
 
     def reject(self, failure: dict[str, Any]) -> None:
@@ -723,10 +738,22 @@ def _decode(data: bytes | None, parse: Callable[[str], tuple[Any, int]] = _PARSE
 def _is_unchanged(record: Record) -> bool:
     """Does not use ==, because 1 == 1.0 == True."""
     value, original = record.value, record._value_bytes
+    if record._shallow_copy is not None and _differs_at_top_level(value, record._shallow_copy):
+        return False
     try:
         return value is original or marshal.dumps(value, 2) == marshal.dumps(_decode(original), 2)
     except ValueError:  # the stage has added an object of its own
         return False
+
+
+def _differs_at_top_level(value: Any, shallow_copy: dict[str, Any]) -> bool:
+    """Detects most changes without parsing again. Nested values prove nothing, because the copy shares them."""
+    if type(value) is not dict or len(value) != len(shallow_copy):
+        return True
+    for new, old in zip(value.values(), shallow_copy.values()):
+        if new is not old and (type(new) is not type(old) or (type(old) not in (dict, list) and new != old)):
+            return True
+    return False
 
 
 def _bytes_of(data: TextOrBytes, what: str) -> bytes | None:

@@ -9,6 +9,7 @@ import io.hamstring.bench.measure.Throughput;
 import io.hamstring.bench.measure.ThroughputMeasurement;
 import io.hamstring.bench.support.BenchBroker;
 import io.hamstring.bench.workload.CountCheck;
+import io.hamstring.bench.workload.EnrichmentCheck;
 import io.hamstring.bench.workload.Input;
 import io.hamstring.bench.workload.MalformedCheck;
 import io.hamstring.bench.workload.OrderCheck;
@@ -51,6 +52,7 @@ record Benchmark(BenchBroker broker, Path folder, int size, PrintStream out) {
   private static final double MOST_ORDERS_PER_SECOND = 200_000;
   private static final double MOST_SIDECAR_RECORDS_PER_SECOND = 200_000;
   private static final double MOST_SIDECAR_COUNTS_PER_SECOND = 120_000;
+  private static final double MAX_ENRICHED_RECORDS_PER_SECOND = 60_000;
 
   /** A candidate with parallel calls also reads ahead. */
   private static final double MOST_CALLS_PER_SECOND = 1.5 * SlowService.even().limit();
@@ -132,7 +134,7 @@ record Benchmark(BenchBroker broker, Path folder, int size, PrintStream out) {
       case TRANSFORM, MALFORMED, LATENCY, SIDECAR -> new Input(size, 0);
       case LARGE -> new Input(LARGE_SIZE, 0);
       case STATEFUL, KEYS -> new Input(size, COUNTED_KEYS);
-      case ORDERS -> Input.ofOrders(COUNTED_KEYS);
+      case ORDERS, ENRICH -> Input.ofOrders(COUNTED_KEYS);
       case SLOW, SKEWED -> new Input(size, KEYS_OF_CALLS);
     };
   }
@@ -144,6 +146,7 @@ record Benchmark(BenchBroker broker, Path folder, int size, PrintStream out) {
       case ORDERS -> MOST_ORDERS_PER_SECOND;
       case SIDECAR -> MOST_SIDECAR_RECORDS_PER_SECOND;
       case KEYS -> MOST_SIDECAR_COUNTS_PER_SECOND;
+      case ENRICH -> MAX_ENRICHED_RECORDS_PER_SECOND;
       default -> MOST_RECORDS_PER_SECOND;
     };
   }
@@ -151,6 +154,9 @@ record Benchmark(BenchBroker broker, Path folder, int size, PrintStream out) {
   private static OutputCheck newCheck(Workload workload, Candidate candidate, Input input) {
     if (candidate.name().equals(LibraryCandidate.MALFORMED)) {
       return new MalformedCheck(new TransformCheck(input));
+    }
+    if (workload == Workload.ENRICH) {
+      return new EnrichmentCheck(input);
     }
     if (workload == Workload.ORDERS) {
       return new OrderCheck(input);

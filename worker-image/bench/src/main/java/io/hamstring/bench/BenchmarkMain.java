@@ -2,6 +2,7 @@ package io.hamstring.bench;
 
 import io.hamstring.bench.candidate.Candidate;
 import io.hamstring.bench.candidate.ClientSettings;
+import io.hamstring.bench.candidate.ConfluentKafkaLoop;
 import io.hamstring.bench.candidate.OtherBuild;
 import io.hamstring.bench.candidate.PlainLoop;
 import io.hamstring.bench.candidate.PythonSidecar;
@@ -219,7 +220,8 @@ public final class BenchmarkMain implements Callable<Integer> {
                 Workload.ORDERS,
                 Workload.MALFORMED,
                 Workload.SIDECAR,
-                Workload.KEYS))
+                Workload.KEYS,
+                Workload.ENRICH))
         : EnumSet.allOf(Workload.class);
   }
 
@@ -253,6 +255,9 @@ public final class BenchmarkMain implements Callable<Integer> {
         print("skip: %s has none of the chosen candidates", workload);
       } else if (workload.needsPython() && !PythonSidecar.isPythonInstalled()) {
         print("skip: the sidecar needs python3");
+      } else if (candidates.stream().anyMatch(ConfluentKafkaLoop.class::isInstance)
+          && !ConfluentKafkaLoop.isInstalled()) {
+        print("skip: %s requires the confluent-kafka package for python3", workload);
       } else if (workload == Workload.LATENCY) {
         latencies = benchmark.latency(candidates, schedule);
       } else {
@@ -270,7 +275,7 @@ public final class BenchmarkMain implements Callable<Integer> {
       case TRANSFORM -> List.of("default", "streams1", PlainLoop.SERIAL_100);
       case LARGE, STATEFUL, ORDERS, LATENCY -> List.of("default", "streams1");
       case SKEWED -> List.of("parallel");
-      case MALFORMED, SLOW, SIDECAR, KEYS -> List.of();
+      case MALFORMED, SLOW, SIDECAR, KEYS, ENRICH -> List.of();
     };
   }
 

@@ -2,6 +2,7 @@ package io.hamstring.bench;
 
 import io.hamstring.bench.candidate.Candidate;
 import io.hamstring.bench.candidate.ClientSettings;
+import io.hamstring.bench.candidate.ConfluentKafkaLoop;
 import io.hamstring.bench.candidate.LibraryCandidate;
 import io.hamstring.bench.candidate.OtherBuild;
 import io.hamstring.bench.candidate.ParallelConsumerCandidate;
@@ -59,12 +60,20 @@ record Candidates(List<Candidate> standard, List<Candidate> optional) {
       case SLOW -> calling(SlowService.even(), clients);
       case SKEWED -> calling(SlowService.skewed(), clients);
       case SIDECAR ->
-          new Candidates(List.of(new PythonSidecar(PythonSidecar.NAME, false)), List.of());
+          new Candidates(
+              List.of(new PythonSidecar(PythonSidecar.NAME, PythonSidecar.Stage.TRANSFORM)),
+              List.of());
+      case ENRICH ->
+          new Candidates(
+              List.of(
+                  new PythonSidecar(PythonSidecar.NAME, PythonSidecar.Stage.ENRICH),
+                  new ConfluentKafkaLoop(COMMIT_INTERVAL)),
+              List.of());
       case KEYS ->
           new Candidates(
               List.of(
-                  new PythonSidecar(PythonSidecar.FEW_KEYS, true),
-                  new PythonSidecar(PythonSidecar.MANY_KEYS, true)),
+                  new PythonSidecar(PythonSidecar.FEW_KEYS, PythonSidecar.Stage.COUNT),
+                  new PythonSidecar(PythonSidecar.MANY_KEYS, PythonSidecar.Stage.COUNT)),
               List.of());
     };
   }
@@ -77,7 +86,8 @@ record Candidates(List<Candidate> standard, List<Candidate> optional) {
       case ORDERS -> Optional.of(build.counting(Orders::withCount));
       case SLOW -> Optional.of(build.parallel(SlowService.even()::call, SlowService.MAX_CALLS));
       case SKEWED -> Optional.of(build.parallel(SlowService.skewed()::call, SlowService.MAX_CALLS));
-      case SIDECAR -> Optional.of(build.sidecar());
+      case SIDECAR -> Optional.of(build.sidecar(PythonSidecar.Stage.TRANSFORM));
+      case ENRICH -> Optional.of(build.sidecar(PythonSidecar.Stage.ENRICH));
       default -> Optional.empty();
     };
   }

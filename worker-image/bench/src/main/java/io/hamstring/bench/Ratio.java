@@ -1,5 +1,6 @@
 package io.hamstring.bench;
 
+import io.hamstring.bench.candidate.ConfluentKafkaLoop;
 import io.hamstring.bench.candidate.LibraryCandidate;
 import io.hamstring.bench.candidate.OtherBuild;
 import io.hamstring.bench.candidate.PlainLoop;
@@ -120,6 +121,9 @@ record Ratio(String name, Estimate estimate, String reference, Goal goal) {
           toBest("sidecar/limit", result, PythonSidecar.NAME, Benchmark.SIDECAR_LIMIT, 0.6);
       case KEYS ->
           toBest("sidecar/keys", result, PythonSidecar.FEW_KEYS, PythonSidecar.MANY_KEYS, 0.7);
+      case ENRICH ->
+          toBest(
+              "enrich/confluent-kafka", result, PythonSidecar.NAME, ConfluentKafkaLoop.NAME, 0.5);
       case LATENCY -> Stream.empty();
     };
   }

@@ -44,7 +44,7 @@ record Schedule(
       case KEYS ->
           new Schedule(
               0, WarmUp.Length.exactly(0), fewer, NEW_JVMS_OF_EQUALS, window.multipliedBy(2));
-      case SIDECAR ->
+      case SIDECAR, ENRICH ->
           new Schedule(0, WarmUp.Length.exactly(0), fewer, NEW_JVM, window.multipliedBy(2));
     };
   }

@@ -13,7 +13,8 @@ enum Workload {
   SLOW("calls of 20 ms"),
   SKEWED("calls of 20 ms, 1 % of 500 ms"),
   SIDECAR("transform in Python"),
-  KEYS("count per key in Python");
+  KEYS("count per key in Python"),
+  ENRICH("JSON modified in place in Python");
 
   private final String description;
 
@@ -26,7 +27,7 @@ enum Workload {
   }
 
   boolean needsPython() {
-    return this == SIDECAR || this == KEYS;
+    return this == SIDECAR || this == KEYS || this == ENRICH;
   }
 
   /** The name on the command line and in the report. */

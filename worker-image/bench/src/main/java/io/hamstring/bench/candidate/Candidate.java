@@ -2,6 +2,7 @@ package io.hamstring.bench.candidate;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 
 /** An implementation that is measured. */
 public interface Candidate {
@@ -23,6 +24,11 @@ public interface Candidate {
   /** Whether it runs in the JVM of the benchmark, which can then count its allocations. */
   default boolean runsInThisJvm() {
     return true;
+  }
+
+  /** The time between the first commit and the measurement, given the workload's default. */
+  default Duration warmUp(Duration scheduled) {
+    return scheduled;
   }
 
   /**

@@ -69,7 +69,7 @@ public final class OtherBuild {
   }
 
   /** Like {@link PythonSidecar}, with the worker and the {@code sidecar.py} of this checkout. */
-  public Candidate sidecar() throws IOException {
+  public Candidate sidecar(PythonSidecar.Stage stage) throws IOException {
     var built = checkout.resolve("worker-image/worker/target");
     var libraries = built.resolve("worker-classpath.txt");
     if (!Files.exists(libraries)) {
@@ -79,7 +79,7 @@ public final class OtherBuild {
     }
     var classPath =
         built.resolve("classes") + File.pathSeparator + Files.readString(libraries).strip();
-    return new PythonSidecar(NAME, false, checkout, WorkerJvm.DEFAULT_POD.withClassPath(classPath));
+    return new PythonSidecar(NAME, stage, checkout, WorkerJvm.DEFAULT_POD.withClassPath(classPath));
   }
 
   private Candidate create(String method, List<Class<?>> types, Object... arguments) {

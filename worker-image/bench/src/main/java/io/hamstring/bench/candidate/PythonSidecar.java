@@ -35,10 +35,9 @@ import org.apache.kafka.common.Uuid;
  * A real worker with the memory of a default pod, and a stage in Python on the {@code sidecar.py}
  * that {@code hamstring new} writes.
  *
- * @param counts whether it counts the records of each key in its state instead of transforming them
  * @param checkout has the {@code sidecar.py}
  */
-public record PythonSidecar(String name, boolean counts, Path checkout, WorkerJvm jvm)
+public record PythonSidecar(String name, Stage stage, Path checkout, WorkerJvm jvm)
     implements Candidate {
 
   public static final String NAME = "python";
@@ -47,17 +46,23 @@ public record PythonSidecar(String name, boolean counts, Path checkout, WorkerJv
 
   private static final String SERVER = "operator/cli/src/package/templates/python/sidecar.py";
 
-  private static final String PYTHON = "python3";
+  static final String PYTHON = "python3";
   private static final String SCRIPT = "stages.py";
-  private static final String TRANSFORM = "transform";
   private static final int RECORDS_IN_MEMORY = 4_000;
 
   /** Python needs more time for each record of a smaller or a larger request. */
   private static final int FASTEST_REQUEST_SIZE = 200;
 
+  /** The functions in {@code stages.py}. */
+  public enum Stage {
+    TRANSFORM,
+    COUNT,
+    ENRICH
+  }
+
   /** With the worker of this build. */
-  public PythonSidecar(String name, boolean counts) {
-    this(name, counts, thisCheckout(), WorkerJvm.DEFAULT_POD);
+  public PythonSidecar(String name, Stage stage) {
+    this(name, stage, thisCheckout(), WorkerJvm.DEFAULT_POD);
   }
 
   private static Path thisCheckout() {
@@ -109,7 +114,7 @@ public record PythonSidecar(String name, boolean counts, Path checkout, WorkerJv
         new ProcessBuilder(
                 PYTHON,
                 script(folder, thisCheckout()).toString(),
-                TRANSFORM,
+                Stage.TRANSFORM.name(),
                 requests.toString(),
                 seconds)
             .redirectError(Redirect.INHERIT)
@@ -164,8 +169,7 @@ public record PythonSidecar(String name, boolean counts, Path checkout, WorkerJv
 
   private ChildProcess startPython(Path folder, int port) throws IOException {
     var command =
-        new ProcessBuilder(
-                PYTHON, script(folder, checkout).toString(), counts ? "count" : TRANSFORM)
+        new ProcessBuilder(PYTHON, script(folder, checkout).toString(), stage.name())
             .redirectError(Redirect.INHERIT);
     command.environment().put(WorkerPodConstants.SIDECAR_PORT_VARIABLE, String.valueOf(port));
     return ChildProcess.start(command);
@@ -183,20 +187,21 @@ public record PythonSidecar(String name, boolean counts, Path checkout, WorkerJv
   }
 
   private WorkerProcess startWorker(CopyTask task, int port) throws IOException {
-    if (counts) {
+    boolean isStateful = stage == Stage.COUNT;
+    if (isStateful) {
       createChangelog(task);
     }
-    var stage =
+    var settings =
         StageSettings.stage(
             StageType.CUSTOM,
             task.group(),
             task.inputTopic(),
-            Map.of("sidecar", Map.of("port", port, "state", counts)),
+            Map.of("sidecar", Map.of("port", port, "state", isStateful)),
             List.of(new Output(task.outputTopic(), StageType.CUSTOM)));
     return WorkerProcess.start(
         jvm,
         task.folder().resolve("worker"),
-        StageSettings.of(task.bootstrapServers(), stage, Audit.OFF),
+        StageSettings.of(task.bootstrapServers(), settings, Audit.OFF),
         Map.of());
   }
 }

@@ -92,7 +92,7 @@ public final class ThroughputMeasurement implements AutoCloseable {
   private Throughput measureProgress(
       CandidateRun run, double startSeconds, Duration window, LongSupplier progress) {
     var candidate = run.candidate();
-    watch(progress, warmUp, 0);
+    watch(progress, candidate.warmUp(warmUp), 0);
     long transactionsBefore = broker.transactions(run.task().outputTopic());
     var before = ResourceUsage.now(broker.pid());
     long began = System.nanoTime();

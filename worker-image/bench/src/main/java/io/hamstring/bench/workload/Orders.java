@@ -16,7 +16,7 @@ public final class Orders {
   static final String START = "{\"id\":";
   static final String COUNT = "ordersOfCustomer";
 
-  private static final int ITEMS = 10;
+  static final int ITEMS = 10;
   private static final String END = "\"}";
   private static final ObjectMapper JSON = new ObjectMapper();
 

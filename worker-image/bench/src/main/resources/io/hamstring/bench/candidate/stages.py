@@ -22,6 +22,11 @@ def count(record: Record, output: Output) -> None:
     output.send(record.key, number.to_bytes(8, "big"))
 
 
+def enrich(record: Record, output: Output) -> None:
+    record.value["itemCount"] = len(record.value["items"])
+    output.send(record.key, record.value)
+
+
 def records_per_second(stage: Stage, bodies: list[bytes], seconds: float) -> float:
     records = 0
     began = time.perf_counter()
@@ -33,7 +38,7 @@ def records_per_second(stage: Stage, bodies: list[bytes], seconds: float) -> flo
     return records / (time.perf_counter() - began)
 
 
-chosen = {"transform": transform, "count": count}[sys.argv[1]]
+chosen = {"TRANSFORM": transform, "COUNT": count, "ENRICH": enrich}[sys.argv[1]]
 if len(sys.argv) > 2:
     with open(sys.argv[2], "rb") as requests:
         print(records_per_second(chosen, requests.read().splitlines(), float(sys.argv[3])))

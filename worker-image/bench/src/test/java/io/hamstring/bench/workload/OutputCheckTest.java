@@ -1,5 +1,6 @@
 package io.hamstring.bench.workload;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -23,6 +24,23 @@ class OutputCheckTest {
   void correctOutputsPass() {
     assertThatCode(() -> transform(false)).doesNotThrowAnyException();
     assertThatCode(this::count).doesNotThrowAnyException();
+  }
+
+  @Test
+  void enrichedOrdersMustMatchTheCommittedInput() {
+    var orders = Input.ofOrders(12);
+    var key = orders.key(Position.of(0));
+    var order = orders.value(Position.of(0));
+    var enriched = new String(order, UTF_8).replaceAll("}$", ",\"itemCount\":10}").getBytes(UTF_8);
+    var check = new EnrichmentCheck(orders);
+
+    check.accept(key, enriched);
+    check.requireComplete(new int[] {1, 0}, false);
+
+    assertThatThrownBy(() -> check.accept(key, enriched)).hasMessageContaining("duplicated");
+    assertThatThrownBy(() -> check.accept(key, order)).hasMessageContaining("wrong key or value");
+    assertThatThrownBy(() -> check.requireComplete(new int[] {1, 1}, false)).hasMessageContaining("missing");
+    assertThatThrownBy(() -> check.requireComplete(new int[] {0, 0}, false)).hasMessageContaining("not committed");
   }
 
   @Test
