@@ -1,6 +1,7 @@
 """A stage in Python: finds DNS queries for names with many digits, which malware often uses."""
 import json, os, signal, sys, time
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from http.server import BaseHTTPRequestHandler
+from socketserver import ThreadingTCPServer  # unlike HTTPServer, it starts without a reverse DNS lookup
 
 SECONDS_PER_RECORD = float(os.environ.get("SECONDS_PER_RECORD", "0"))  # as if it asked a slow service
 
@@ -38,5 +39,6 @@ class Detector(BaseHTTPRequestHandler):
         pass  # the worker reports failures
 
 signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))  # the first process of a container would ignore it
-ThreadingHTTPServer.request_queue_size = 1024  # with parallelRecords, many connections open at once
-ThreadingHTTPServer(("127.0.0.1", int(os.environ["HAMSTRING_SIDECAR_PORT"])), Detector).serve_forever()
+ThreadingTCPServer.request_queue_size = 1024  # with parallelRecords, many connections open at once
+ThreadingTCPServer.allow_reuse_address = ThreadingTCPServer.daemon_threads = True
+ThreadingTCPServer(("127.0.0.1", int(os.environ["HAMSTRING_SIDECAR_PORT"])), Detector).serve_forever()

@@ -3,7 +3,8 @@ import json
 import os
 import signal
 import sys
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from http.server import BaseHTTPRequestHandler
+from socketserver import ThreadingTCPServer  # unlike HTTPServer, it starts without a reverse DNS lookup
 from typing import Any
 
 
@@ -42,4 +43,5 @@ class Ledger(BaseHTTPRequestHandler):
 
 
 signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))  # the first process of a container would ignore it
-ThreadingHTTPServer(("127.0.0.1", int(os.environ["HAMSTRING_SIDECAR_PORT"])), Ledger).serve_forever()
+ThreadingTCPServer.allow_reuse_address = ThreadingTCPServer.daemon_threads = True
+ThreadingTCPServer(("127.0.0.1", int(os.environ["HAMSTRING_SIDECAR_PORT"])), Ledger).serve_forever()

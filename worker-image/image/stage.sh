@@ -43,7 +43,7 @@ absent='XMLDSig SunPCSC SunPKCS11'
 # A worker runs its users' code and agents, so it gets every module of the JDK except development tools and previews.
 if [[ $main == io.hamstring.worker.* ]]; then
   tools='compiler|editpad|graal|hotspot|incubator|internal|jartool|javadoc|jconsole|jdeps|jdi|jlink|jpackage|jshell|jstatd'
-  modules=$("$java_home/bin/java" --list-modules | cut -d@ -f1 | grep -vE "^jdk\.($tools)(\.|$)" | paste -sd,)
+  modules=$("$java_home/bin/java" --list-modules | cut -d@ -f1 | grep -vE "^jdk\.($tools)(\.|$)" | paste -sd, -)
   absent=''
 fi
 

@@ -17,4 +17,4 @@ for argument in "$@"; do
   arguments+=("$argument")
 done
 exec java -Xmx768m -XX:+UseSerialGC -Dlogback.configurationFile=logback-bench.xml \
-  -cp "../bench/target/classes:$(cat ../bench/target/bench-classpath.txt)" io.hamstring.bench.throughput.ThroughputMain "${arguments[@]}"
+  -cp "../bench/target/classes:$(cat ../bench/target/bench-classpath.txt)" io.hamstring.bench.throughput.ThroughputMain ${arguments[@]+"${arguments[@]}"}

@@ -28,7 +28,8 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from decimal import Decimal
 from functools import lru_cache
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from http.server import BaseHTTPRequestHandler
+from socketserver import ThreadingTCPServer
 from types import AsyncGeneratorType, CoroutineType, GeneratorType
 from typing import Any, NoReturn, Optional, Union
 
@@ -348,7 +349,9 @@ def _serve(respond: Callable[[dict[str, Any]], _Response]) -> None:
         def log_request(self, *_: object) -> None:
             pass  # the worker reports failures
 
-    class Server(ThreadingHTTPServer):
+    class Server(ThreadingTCPServer):  # HTTPServer does a reverse DNS lookup at startup, which can be slow on macOS
+        allow_reuse_address = True
+        daemon_threads = True
         request_queue_size = 1024  # with parallelRecords, many connections open at once
 
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))  # the first process of a container would ignore it

@@ -1,9 +1,11 @@
 package io.hamstring.cli.kubelet;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.hamstring.broker.ServerProcess;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -48,6 +50,7 @@ class PodNetworkTest {
 
   @Test
   void withManyAddressesPodsKeepTheirPorts() {
+    assumeTrue(ServerProcess.isFree("127.0.254.254", 0), "127.0.0.1 is the only loopback address");
     var network = new PodNetwork(true);
 
     var first = network.place(pod, List.of());
