@@ -43,7 +43,10 @@ def publisher(method: str, path: str, content_type: str, body: bytes) -> tuple[i
         return 200, json.dumps({"published": central.exists()}).encode()
     if method == "POST" and path.startswith("upload?") and path.endswith("publishingType=USER_MANAGED"):
         form = email.message_from_bytes(f"Content-Type: {content_type}\r\n\r\n".encode() + body)
-        zipfile.ZipFile(io.BytesIO(form.get_payload(0).get_payload(decode=True))).extractall(staged)
+        bundle = next(part for part in form.walk() if not part.is_multipart()).get_payload(decode=True)
+        if not isinstance(bundle, bytes):
+            return 400, b""
+        zipfile.ZipFile(io.BytesIO(bundle)).extractall(staged)
         return 201, b"1"
     if method == "POST" and path == "status?id=1":
         failed = central.exists() or refused() == "validation"

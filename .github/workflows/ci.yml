@@ -20,7 +20,8 @@ jobs:
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/run
       - uses: actions/upload-artifact@v6
-        if: failure()
+        # A job that times out is cancelled.
+        if: failure() || cancelled()
         with: {name: logs, path: target/ci}
   newest-jdk:
     runs-on: ubuntu-24.04

@@ -18,5 +18,6 @@ jobs:
       - run: for image in */target/*-image.tar */*/target/*-image.tar; do kind load image-archive "$image"; done
       - run: samples/cluster-test.sh --patience 3
       - uses: actions/upload-artifact@v6
-        if: failure()
+        # A job that times out is cancelled.
+        if: failure() || cancelled()
         with: {name: logs, path: target/cluster-test}

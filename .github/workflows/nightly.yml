@@ -8,6 +8,8 @@ on:
 permissions: {contents: read}
 jobs:
   parts:
+    # Scheduled runs are opt-in because they start about 40 jobs. Release and manual runs always execute.
+    if: github.event_name != 'schedule' || vars.NIGHTLY_TESTS == 'true'
     runs-on: ubuntu-24.04
     timeout-minutes: 5
     outputs:
@@ -39,7 +41,8 @@ jobs:
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/nightly ${{ matrix.part }}
       - uses: actions/upload-artifact@v6
-        if: failure()
+        # A job that times out is cancelled.
+        if: failure() || cancelled()
         with:
           name: logs-${{ matrix.part }}
           path: |

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs the chart and the built images with an IAM login, and with Kafka 3.7. AWS's SDK runs only in
@@ -20,8 +19,11 @@ class ManagedKafkaTest {
 
   private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
 
+  /** The brokers run as root, so they write to a tmpfs that is removed with the cluster. */
+  private static final String BROKER_DIRECTORY = "/run";
+
   @Test
-  void eachRecordHasOneResult(@TempDir Path folder) throws Exception {
+  void eachRecordHasOneResult() throws Exception {
     var log = Path.of("target/managed-kafka.log").toAbsolutePath();
     var cluster =
         new ProcessBuilder(
@@ -32,7 +34,7 @@ class ManagedKafkaTest {
                 "-cp",
                 System.getProperty("java.class.path"),
                 ManagedKafkaMain.class.getName(),
-                folder.toString())
+                BROKER_DIRECTORY)
             .directory(ROOT.toFile())
             .redirectErrorStream(true)
             .redirectOutput(log.toFile())
