@@ -23,27 +23,49 @@ public final class ChildProcess {
 
   // The standard input of this script is closed when this JVM ends. The script ignores the signals
   // that can end this JVM, because they may go to the whole process group.
-  private static final String KILL_WITH_PARENT =
-      "trap '' INT HUP QUIT TERM; read line; kill -KILL \"$0\"";
+  private static final String AWAIT_JVM_EXIT =
+      "trap '' INT HUP QUIT TERM; read line; ";
+
+  private static final String KILL_PROCESS = "kill -KILL \"$0\"";
+  private static final String KILL_TREE =
+      "pids() { echo $1; for child in $(pgrep -P $1); do pids $child; done; }; kill -KILL $(pids $0)";
 
   private final Process process;
+  private final Optional<Descendants> descendants;
 
-  private ChildProcess(Process process) {
+  private ChildProcess(Process process, Optional<Descendants> descendants) {
     this.process = process;
+    this.descendants = descendants;
   }
 
   public static ChildProcess start(ProcessBuilder command) throws IOException {
+    return new ChildProcess(launch(command, KILL_PROCESS), Optional.empty());
+  }
+
+  /**
+   * Starts the main process of a container. As in Kubernetes, only this process receives SIGTERM,
+   * and its descendants are killed when it exits.
+   */
+  public static ChildProcess startContainer(ProcessBuilder command) throws IOException {
+    var process = launch(command, KILL_TREE);
+    var descendants = new Descendants(process.toHandle());
+    descendants.scanUntilExit();
+    process.onExit().thenRun(descendants::kill);
+    return new ChildProcess(process, Optional.of(descendants));
+  }
+
+  private static Process launch(ProcessBuilder command, String onJvmExit) throws IOException {
     var arguments = new ArrayList<>(List.of("sh", "-c", IGNORE_THE_TERMINAL + "exec \"$@\"", "sh"));
     arguments.addAll(command.command());
     var process = command.command(arguments).start();
     try {
-      var guard = shell(KILL_WITH_PARENT, process.pid());
+      var guard = shell(AWAIT_JVM_EXIT + onJvmExit, process.pid());
       process.onExit().thenRun(guard::destroyForcibly);
     } catch (UncheckedIOException e) {
       process.destroyForcibly();
       throw e.getCause();
     }
-    return new ChildProcess(process);
+    return process;
   }
 
   public long pid() {
@@ -71,13 +93,16 @@ public final class ChildProcess {
 
   /** Sends SIGTERM. A paused process receives it when it is resumed. */
   public void terminate() {
+    descendants.ifPresent(Descendants::scan);
     // Process.destroy() would also close standard input, which ends some programs at once.
     process.toHandle().destroy();
   }
 
   /** Sends SIGKILL, which also ends a paused process. */
   public void kill() {
+    descendants.ifPresent(Descendants::scan);
     process.destroyForcibly();
+    descendants.ifPresent(Descendants::kill);
   }
 
   /** Sends SIGSTOP. */

@@ -169,7 +169,7 @@ final class ContainerRuntime {
               .redirectOutput(pod.folder.log(name(), starts).toFile());
       builder.environment().clear();
       builder.environment().putAll(environment(variables));
-      process = ChildProcess.start(builder);
+      process = ChildProcess.startContainer(builder);
       process.ended().thenRun(pod.wake);
       starts++;
       probes = new ContainerProbes(container, pod.podIp, pod.http, pod.settings.probesEarly());
