@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  *   <li>It processes each batch twice and fails if the results differ, because a worker repeats
  *       batches after a failure.
  *   <li>It fails if an input record disappears without an output, a rule or a reason.
- *   <li>If a batch fails, it finds the failing record and rejects only that one.
+ *   <li>If a batch fails, it finds the failing record and rejects only that one. An unexpected exception is logged once, to stderr by default.
  *   <li>A state store refuses values that do not fit into a record with Kafka's default settings.
  *   <li>It fails if a worker would refuse an output. If the test passes a {@link StageContext},
  *       these are outputs above 1 MB, and those for other {@link Destinations} than the context's.
@@ -57,6 +57,7 @@ public final class StageTestDriver<S> {
     private final OutputCheck outputCheck;
     private final AtomicReference<String> lostResult = new AtomicReference<>();
     private final CallGuard guard = new CallGuard(lostResult::set);
+    private final UnexpectedExceptionLog exceptions = new UnexpectedExceptionLog();
     private Duration clock = Duration.ZERO;
     private int changelogLimit = OutputCheck.MAX_RECORD_BYTES;
     private boolean checksRepetition = true;
@@ -374,7 +375,7 @@ public final class StageTestDriver<S> {
     var second = describe(repeated.result());
     if (!first.equals(second)) {
       throw new AssertionError(
-          "processing the same batch again gives another result; first: %s, then: %s"
+          "processing the same batch again gives another result; first: %s, then: %s. If the stage reads a clock or generates random values, use record.timestamp() or record.uniqueId() instead, or disable this check with withoutRepetition()"
               .formatted(first, second));
     }
   }
@@ -384,6 +385,9 @@ public final class StageTestDriver<S> {
     if (records.size() == 1) {
       boolean hasReason =
           failure instanceof RecordRejectedException || failure instanceof RecordConflictException;
+      if (!hasReason) {
+ worker.exceptions.log(records.get(0), failure);
+ }
       var reason = hasReason ? failure.getMessage() : failure.toString();
       return new Result.Builder().reject(records.get(0), reason).build(before);
     }

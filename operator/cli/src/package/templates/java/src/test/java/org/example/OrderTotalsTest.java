@@ -28,6 +28,7 @@ class OrderTotalsTest {
     stage.restart();
 
     var result = process("ada", "{\"cents\": 30}");
+    assertEquals(List.of(), result.rejectedRecords());
     assertEquals("{\"orders\":2,\"cents\":130}", result.outputs().get(0).text());
   }
 
