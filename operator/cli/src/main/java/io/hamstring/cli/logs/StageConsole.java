@@ -2,16 +2,22 @@ package io.hamstring.cli.logs;
 
 import com.google.common.base.Ascii;
 import io.hamstring.contract.PrintableText;
+import io.hamstring.contract.report.ReportPhrase;
 import io.hamstring.stage.CallGuard;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Prints the lines and exceptions of one stage, within limits. Not thread-safe. */
 final class StageConsole {
+
+  /** Identifies warnings about incorrect results, from a worker or from {@code sidecar.py}. */
+  static final List<String> WARNING_PREFIXES = List.of(CallGuard.MESSAGE_START, ReportPhrase.OMITTED_KEY.text(), ReportPhrase.OMITTED_VALUE.text());
 
   private static final int MAX_LINES = 100;
   private static final int MAX_EXCEPTIONS = 20;
@@ -20,8 +26,8 @@ final class StageConsole {
   private final String stage;
   private final Consumer<String> out;
   private final Set<List<String>> shownOrigins = new HashSet<>();
+  private final Map<String, String> warningsByPrefix = new LinkedHashMap<>();
   private long lines;
-  private String lostResult;
 
   StageConsole(String stage, Consumer<String> out) {
     this.stage = stage;
@@ -29,9 +35,10 @@ final class StageConsole {
   }
 
   void line(String text, Path log) {
-    // sidecar.py begins its report with the same words.
-    if (lostResult == null && text.contains(CallGuard.MESSAGE_START)) {
-      lostResult = printable(text.substring(text.indexOf(CallGuard.MESSAGE_START)));
+    for (var prefix : WARNING_PREFIXES) {
+      if (text.contains(prefix)) {
+        warningsByPrefix.putIfAbsent(prefix, printable(text.substring(text.indexOf(prefix))));
+      }
     }
     lines++;
     if (lines <= MAX_LINES) {
@@ -58,9 +65,9 @@ final class StageConsole {
     }
   }
 
-  /** The first report of a result that came too late. */
-  Optional<String> lostResult() {
-    return Optional.ofNullable(lostResult).map(text -> "stage " + stage + ": " + text);
+  /** The first warning of each kind. */
+  Stream<String> warnings() {
+    return warningsByPrefix.values().stream().map(text -> "stage " + stage + ": " + text);
   }
 
   private void print(String text) {

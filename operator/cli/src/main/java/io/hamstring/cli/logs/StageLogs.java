@@ -55,9 +55,9 @@ public final class StageLogs {
     }
   }
 
-  /** A line for each stage that has sent a result or changed its state after its call. */
+  /** Warnings about results that a stage sent too late, or without their key or value. */
   public List<String> lostResults() {
-    return consoles.values().stream().flatMap(console -> console.lostResult().stream()).toList();
+    return consoles.values().stream().flatMap(StageConsole::warnings).toList();
   }
 
   /** The logs of a stage's sidecars, without empty files. */

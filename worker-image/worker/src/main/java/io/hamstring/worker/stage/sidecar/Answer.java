@@ -25,6 +25,8 @@ record Answer(
    * A record to write.
    *
    * @param topic null if it has none
+   * @param omitsKey whether both forms of the key are absent, as opposed to explicitly null
+   * @param omitsValue the same for the value
    */
   @SuppressWarnings("ArrayRecordComponent")
   record Output(
@@ -34,7 +36,7 @@ record Answer(
       List<RecordHeader> headers,
       List<String> sources,
       long timestamp,
-      long partition) {}
+      long partition, boolean omitsKey, boolean omitsValue) {}
 
   /**
    * The first record for which the answer has no result.

@@ -157,7 +157,14 @@ final class AnswerParser {
     List<String> sources = List.of();
     long timestamp = Answer.UNSET;
     long partition = Answer.UNSET;
-    for (var field = nextField(); field != null; field = nextField()) {
+    boolean hasKey = false;
+    boolean hasValue = false;
+    for (var field = json.nextFieldName(); field != null; field = json.nextFieldName()) {
+      hasKey |= field.equals("key") || field.equals("keyBase64");
+      hasValue |= field.equals("value") || field.equals("valueBase64");
+      if (json.nextToken() == JsonToken.VALUE_NULL) {
+        continue;
+      }
       switch (field) {
         case "topic" -> topic = textOrNull();
         case "key" -> key = utf8(field);
@@ -181,7 +188,7 @@ final class AnswerParser {
         headers,
         sources,
         timestamp,
-        partition);
+        partition, !hasKey, !hasValue);
   }
 
   private RecordHeader header() throws IOException, InvalidResponseException {

@@ -132,6 +132,14 @@ final class RequestBody {
     return buffer.endAt(length);
   }
 
+  boolean sendsKeyAsBase64(InputRecord record) {
+    return record.decodedKey() != null && decode(record.decodedKey()).isEmpty();
+  }
+
+  boolean sendsValueAsBase64(InputRecord record) {
+    return record.value() != null && inlineJson(record.value()).isEmpty();
+  }
+
   private void write(InputRecord record, String recordId, byte[] state) throws IOException {
     json.writeStartObject();
     json.writeFieldName(ID);
@@ -167,13 +175,17 @@ final class RequestBody {
   }
 
   private void writeDocument(BytesField field, byte[] bytes) throws IOException {
-    var text = bytes == null || valuesAsBytes ? Optional.<String>empty() : Json.documentText(bytes);
+    var text = inlineJson(bytes);
     if (text.isPresent()) {
       json.writeFieldName(field.readable());
       json.writeRawValue(text.get());
     } else {
       writeBytes(field, bytes);
     }
+  }
+
+  private Optional<String> inlineJson(byte[] bytes) {
+    return bytes == null || valuesAsBytes ? Optional.empty() : Json.documentText(bytes);
   }
 
   private void writeText(BytesField field, byte[] bytes) throws IOException {

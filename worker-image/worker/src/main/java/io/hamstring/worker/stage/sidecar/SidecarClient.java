@@ -59,6 +59,7 @@ final class SidecarClient implements AutoCloseable {
           UndecidedFailureException,
           SidecarFailedException,
           InterruptedException {
+    int requestBytes = body.remaining();
     var answer = post(body);
     int status = answer.status();
     if (status == 200) {
@@ -75,7 +76,10 @@ final class SidecarClient implements AutoCloseable {
                   new InvalidResponseException(
                       "longer than maxAnswerBytes, " + settings.maxAnswerBytes()));
     }
-    if (status == 400 || status == 413 || status == 422) {
+    if (status == 413) {
+ throw requestTooLarge(requestBytes, answer);
+ }
+    if (status == 400 || status == 422) {
       throw new RecordRejectedException(
           "the sidecar rejected the batch: " + status + excerpt(answer.body()));
     }
@@ -85,6 +89,13 @@ final class SidecarClient implements AutoCloseable {
       throw new SidecarFailedException("the sidecar " + what);
     }
     throw unavailable(what);
+  }
+
+  private RecordRejectedException requestTooLarge(int requestBytes, Response response) {
+    var unlessHtml = response.body().filter(body -> !new String(body, UTF_8).strip().startsWith("<"));
+    return new RecordRejectedException(
+        "the sidecar rejected the batch: 413%s; the request is %d bytes%s; increase the body size limit of the sidecar's HTTP server"
+            .formatted(excerpt(unlessHtml), requestBytes, settings.state() ? " including state" : ""));
   }
 
   private Response post(ByteBuffer body)

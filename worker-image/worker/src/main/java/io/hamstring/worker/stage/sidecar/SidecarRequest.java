@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The records of one request to the sidecar, and what its answer makes of them. */
 final class SidecarRequest {
@@ -130,6 +131,11 @@ final class SidecarRequest {
       changeStates(answer.states());
     }
     return entries.size();
+  }
+
+  /** The source records of an output that {@link #apply} has accepted. */
+  Stream<InputRecord> sourcesOf(Answer.Output output) {
+    return output.sources().stream().map(recordId -> entries.get(recordId).record);
   }
 
   private void endBefore(Answer.Stop stop) throws InvalidResponseException {

@@ -230,7 +230,7 @@ class SidecarProcessorTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {400, 413, 422})
+  @ValueSource(ints = {400, 422})
   void aRejectedBatchIsReported(int status) {
     sidecar.respondsBy(request -> new Response(status, "no such field"));
 

@@ -1,0 +1,57 @@
+package io.hamstring.worker.stage.sidecar;
+
+import io.hamstring.contract.report.ReportPhrase;
+import io.hamstring.stage.InputRecord;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Warns once per field when an output omits a key or value that its source had in base64. In
+ * JavaScript, {@code {value: record.value}} does this silently, because JSON omits undefined
+ * properties. Thread-safe.
+ */
+final class OmittedFieldWarnings {
+
+  private static final Logger LOG = LoggerFactory.getLogger(OmittedFieldWarnings.class);
+
+  private enum Field {
+    KEY(ReportPhrase.OMITTED_KEY, "key", "has a null key"),
+    VALUE(ReportPhrase.OMITTED_VALUE, "value", "is a tombstone");
+
+    private final ReportPhrase phrase;
+    private final String jsonName;
+    private final String effect;
+
+    Field(ReportPhrase phrase, String jsonName, String effect) {
+      this.phrase = phrase;
+      this.jsonName = jsonName;
+      this.effect = effect;
+    }
+  }
+
+  private final Set<Field> reported = ConcurrentHashMap.newKeySet();
+
+  void check(Answer answer, SidecarRequest request, RequestBody body) {
+    for (var output : answer.outputs()) {
+      if (output.omitsKey() && !reported.contains(Field.KEY)) {
+        report(Field.KEY, request.sourcesOf(output).filter(body::sendsKeyAsBase64));
+      }
+      if (output.omitsValue() && !reported.contains(Field.VALUE)) {
+        report(Field.VALUE, request.sourcesOf(output).filter(body::sendsValueAsBase64));
+      }
+    }
+  }
+
+  private void report(Field field, Stream<InputRecord> base64Sources) {
+    var source = base64Sources.findFirst();
+    if (source.isPresent() && reported.add(field)) {
+      LOG.warn(
+          "{} in an output of record {}, so the output {}; copy the record's {}Base64 field, or"
+              + " set {} to null if this is intended",
+          field.phrase.text(), source.get().id(), field.effect, field.jsonName, field.jsonName);
+    }
+  }
+}
