@@ -1374,6 +1374,14 @@ spec:
                       maximum: 10000000
                       minimum: 1
                       type: integer
+                    maxWait:
+                      description: "Freshness objective. The FallingBehind condition becomes true when records have waited longer than this plus the batch timeout, even if the backlog is shrinking."
+                      maxLength: 24
+                      minLength: 2
+                      type: string
+                      x-kubernetes-validations:
+                      - message: "use a whole number and a unit from 1s to 24h, for example 30s"
+                        rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('1s') && duration(self) <= duration('24h')"
                     name:
                       description: Name of the stage. It is part of the names of its Deployment and consumer group.
                       maxLength: 40
@@ -1559,6 +1567,9 @@ spec:
                       maximum: 50
                       minimum: 25
                       type: integer
+                    suspend:
+                      description: "If true, stops the workers of this stage while the other stages keep running. Offsets, state and scaling settings are retained."
+                      type: boolean
                     template:
                       description: Settings for the pods of this stage. They are merged with spec.template and win over it.
                       properties:

@@ -98,6 +98,17 @@ public class StageSpec extends ApiObject {
   public AutoscalingSpec autoscaling;
 
   @JsonPropertyDescription(
+      "If true, stops the workers of this stage while the other stages keep running. Offsets, "
+          + "state and scaling settings are retained.")
+  public Boolean suspend;
+
+  @JsonPropertyDescription(
+      "Freshness objective. The FallingBehind condition becomes true when records have waited "
+          + "longer than this plus the batch timeout, even if the backlog is shrinking.")
+  @ValidationRule("duration from 1s to 24h")
+  public String maxWait;
+
+  @JsonPropertyDescription(
       "Number of additional workers that wait until another worker dies, and then take over "
           + "at once. They need kafka.groupProtocol consumer.")
   @Default("0")

@@ -69,7 +69,7 @@ public record ScalingPlanner(TelemetryStore telemetryStore, TelemetryConfig tele
       var key = PipelineKey.of(pipeline).stage(stage.name());
       var window = telemetryStore.of(key);
       if (stage.replicaPolicy() instanceof Autoscaled bounds) {
-        var maySleep = bounds.maySleep() && !pipeline.suspend();
+        var maySleep = bounds.maySleep() && !pipeline.isSuspended(stage);
         var decision =
             before
                 .scalingOf(stage.name())
@@ -82,7 +82,7 @@ public record ScalingPlanner(TelemetryStore telemetryStore, TelemetryConfig tele
         if (maySleep) {
           decision = sleepRule.decide(decision);
         }
-        if (window.isPresent() && !pipeline.suspend() && !decision.sleepsOrWakes()) {
+        if (window.isPresent() && !pipeline.isSuspended(stage) && !decision.sleepsOrWakes()) {
           var byLoad =
               autoscaler.decide(bounds, load(pipeline, window.get(), counted, now), decision, now);
           decision = maySleep ? sleepRule.withOutlook(byLoad) : byLoad;

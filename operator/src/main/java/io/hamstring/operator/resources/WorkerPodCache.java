@@ -330,11 +330,11 @@ public final class WorkerPodCache implements PodLookup, StagePodSource {
             () ->
                 new StageWorkerStatus(
                     stage.name(),
-                    pipeline.suspend()
+                    pipeline.isSuspended(stage)
                         ? 0
                         : stage.podsFor(stage.replicaPolicy().wanted().orElse(1)),
                     0,
-                    pipeline.suspend() ? 0 : stage.standby(),
+                    pipeline.isSuspended(stage) ? 0 : stage.standby(),
                     stage.isDraining() ? StagePhase.DRAINING : StagePhase.ROLLING_OUT,
                     null,
                     "its Deployment does not exist yet; creating it needs a valid spec that is not paused"));

@@ -123,6 +123,11 @@ public record Pipeline(
     return topics.stream().mapToInt(RequiredTopic::partitions).max().orElse(0);
   }
 
+  /** Whether the stage is suspended, individually or with the whole pipeline. */
+  public boolean isSuspended(PipelineStage stage) {
+    return suspend || stage.suspend();
+  }
+
   public String namespace() {
     return identity.namespace();
   }

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -22,6 +23,8 @@ import java.util.TreeMap;
  * @param secretFiles additional files from Secrets, besides those for Kafka
  * @param trialDuration kept out of the settings, so that changing it creates no new version
  * @param isDraining whether it was removed from the spec and runs until no record waits for it
+ * @param suspend the stage's own flag; see {@link Pipeline#isSuspended}
+ * @param maxWait the freshness objective; it is not a worker setting, so a change restarts nothing
  */
 public record PipelineStage(
     WorkerSettings settings,
@@ -31,7 +34,9 @@ public record PipelineStage(
     String secretsHash,
     SortedMap<String, SecretKeyReference> secretFiles,
     Duration trialDuration,
-    boolean isDraining) {
+    boolean isDraining,
+    boolean suspend,
+    Optional<Duration> maxWait) {
 
   public PipelineStage {
     secretFiles = Collections.unmodifiableSortedMap(new TreeMap<>(secretFiles));
@@ -47,7 +52,9 @@ public record PipelineStage(
         "",
         new TreeMap<>(),
         TrialPolicy.DEFAULT_DURATION,
-        true);
+        true,
+        false,
+        Optional.empty());
   }
 
   public PipelineStage withInputs(List<String> topics) {
@@ -68,13 +75,31 @@ public record PipelineStage(
 
   PipelineStage withSecrets(String hash) {
     return new PipelineStage(
-        settings, replicaPolicy, standby, template, hash, secretFiles, trialDuration, isDraining);
+        settings,
+        replicaPolicy,
+        standby,
+        template,
+        hash,
+        secretFiles,
+        trialDuration,
+        isDraining,
+        suspend,
+        maxWait);
   }
 
   private PipelineStage with(
       WorkerSettings newSettings, int standbys, ReplicaPolicy policy, WorkerPodOverrides pods) {
     return new PipelineStage(
-        newSettings, policy, standbys, pods, secretsHash, secretFiles, trialDuration, isDraining);
+        newSettings,
+        policy,
+        standbys,
+        pods,
+        secretsHash,
+        secretFiles,
+        trialDuration,
+        isDraining,
+        suspend,
+        maxWait);
   }
 
   /**

@@ -36,6 +36,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeSet;
 
@@ -274,7 +275,9 @@ public final class SpecResolver {
         "",
         config.files(),
         stage.trial == null ? TrialPolicy.DEFAULT_DURATION : parse(stage.trial.duration),
-        false);
+        false,
+        Boolean.TRUE.equals(stage.suspend),
+        Optional.ofNullable(stage.maxWait).map(wait -> parse(wait)));
   }
 
   private static OnPoison onPoison(StageSpec.PoisonSpec poison) {

@@ -77,6 +77,8 @@ class FieldEffectTest {
         pipeline.alerts(),
         pipeline.fencing(),
         pipeline.replays(),
+        pipeline.stages().stream().map(pipeline::isSuspended).toList(),
+        pipeline.stages().stream().map(PipelineStage::maxWait).toList(),
         pipeline.stages().stream().map(PipelineStage::trialDuration).toList(),
         pipeline.stages().stream().map(PipelineStage::standby).toList(),
         pipeline.stages().stream().map(PipelineStage::replicaPolicy).toList());

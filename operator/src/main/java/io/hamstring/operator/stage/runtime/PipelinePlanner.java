@@ -205,7 +205,7 @@ public final class PipelinePlanner {
             stage.wantedPods(),
             stage.standby(),
             stage.replicaPolicy().asksForSleep(),
-            inputs.pipeline().suspend(),
+            inputs.pipeline().isSuspended(stage),
             demandOf(stage).stoppedFor(),
             hasOpenReplay.test(inputs.pipeline(), stage.name()),
             inputs.annotations(),
