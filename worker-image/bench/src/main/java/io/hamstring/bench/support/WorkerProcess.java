@@ -1,5 +1,6 @@
 package io.hamstring.bench.support;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -56,12 +57,12 @@ public final class WorkerProcess implements AutoCloseable {
         .ignoreExceptionsInstanceOf(IOException.class)
         .atMost(START_TIMEOUT)
         .failFast("the worker ended; see " + log, () -> !isAlive())
-        .until(() -> partitions() == count);
+        .until(() -> report().path("partitions").size() == count);
   }
 
-  private int partitions() throws IOException {
+  public JsonNode report() throws IOException {
     try (var report = URI.create("http://127.0.0.1:" + port + "/report").toURL().openStream()) {
-      return JSON.readTree(report).path("partitions").size();
+      return JSON.readTree(report);
     }
   }
 
