@@ -24,7 +24,8 @@ public enum Release {
   FIFTH("3aeccc53"),
   SIXTH("e1d08bc8"),
   SEVENTH("72e81e18"),
-  EIGHTH("5ad05b9d");
+  EIGHTH("5ad05b9d"),
+NINTH("fb91b753");
 
   private final Path folder;
 

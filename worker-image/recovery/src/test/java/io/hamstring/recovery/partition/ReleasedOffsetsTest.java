@@ -17,7 +17,8 @@ class ReleasedOffsetsTest {
         "/released/3aeccc53/offsets.csv",
         "/released/e1d08bc8/offsets.csv",
         "/released/72e81e18/offsets.csv",
-        "/released/5ad05b9d/offsets.csv"
+        "/released/5ad05b9d/offsets.csv",
+"/released/fb91b753/offsets.csv"
       })
   void noKeyIsLost(String situation, long offset, String metadata) {
     var parsed = OffsetMetadata.parse(metadata);

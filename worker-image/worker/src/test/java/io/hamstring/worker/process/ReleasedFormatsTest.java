@@ -1,5 +1,10 @@
 package io.hamstring.worker.process;
 
+import java.util.ArrayList;
+import java.nio.file.Files;
+import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.report.ReportClassifier;
+import io.hamstring.contract.report.ReportClassifier.OffsetLoss;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -24,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests with the files that the operator and a worker of commit cd58f0ac have written. */
+/** Tests with the files that released operators and workers have written. */
 class ReleasedFormatsTest {
 
   private static final Path FOLDER = Path.of("src/test/resources/released/cd58f0ac");
@@ -45,6 +50,23 @@ class ReleasedFormatsTest {
 
     assertThat(report.partitions().get(0).waitsFor(WaitReason.DEAD_LETTER_TOPIC)).isTrue();
     assertThat(report.diagnostics()).isEqualTo(Diagnostics.NONE);
+assertServedWhole(report, stored);
+}
+
+@Test
+void reportsWithProblemsAreReadWholeAndClassified() throws IOException {
+var losses = new ArrayList<OffsetLoss>();
+for (var line : Files.readAllLines(FOLDER.resolveSibling("fb91b753/reports.jsonl"))) {
+var report = JSON.readValue(line, WorkerReport.class);
+assertServedWhole(report, JSON.readTree(line));
+report.recoveries().stream().filter(recovery -> recovery.cause() == FailureKind.OFFSETS_LOST)
+.forEach(recovery -> losses.add(ReportClassifier.offsetLoss(recovery.detail())));
+}
+
+assertThat(losses.stream().distinct()).containsExactly(OffsetLoss.LOG_END, OffsetLoss.LOG_DIVERGENCE, OffsetLoss.TOPIC_RECREATED);
+}
+
+private static void assertServedWhole(WorkerReport report, JsonNode stored) throws IOException {
     try (var server =
             new WorkerHttpServer(
                 new InetSocketAddress("127.0.0.1", 0),

@@ -49,7 +49,9 @@ class ReleasedPythonProjectTest {
     "72e81e18, false",
     "72e81e18, true",
     "5ad05b9d, false",
-    "5ad05b9d, true"
+    "5ad05b9d, true",
+"fb91b753, false",
+"fb91b753, true"
   })
   void itsStageContinuesWithItsState(String release, boolean isRenewed) throws Exception {
     var released = Path.of("src/test/resources/released", release, "python-project");
