@@ -4,11 +4,12 @@ import io.hamstring.contract.StageType;
 import io.hamstring.contract.names.MonitoringTopics;
 import io.hamstring.contract.settings.ConfigSection;
 import io.hamstring.contract.settings.InvalidSettingsException;
+import io.hamstring.contract.settings.SettingProblem;
 import io.hamstring.contract.settings.WorkerSettings.Stage;
 import io.hamstring.stage.StageProcessor;
 import io.hamstring.support.BuiltInStageProvider;
 import io.hamstring.support.StageEnvironment;
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.Set;
 
 /** Provides the monitoring stage. */
@@ -30,15 +31,19 @@ public final class ClickHouseSinkProvider implements BuiltInStageProvider {
   }
 
   private static ClickHouseSinkProcessor.Settings settingsOf(Stage stage) {
-    var problems = new ArrayList<String>();
+    var problems = new LinkedHashSet<SettingProblem>();
     if (!stage.outputs().isEmpty()) {
-      problems.add("outputs: a monitoring stage writes to ClickHouse only; leave them out");
+      problems.add(
+          new SettingProblem(
+              "outputs", "a monitoring stage writes to ClickHouse only; leave them out"));
     }
     for (var topic : stage.inputs()) {
       if (MonitoringTopics.tableOf(topic).isEmpty()) {
         problems.add(
-            "inputs: %s is not a monitoring topic; valid topics are %s"
-                .formatted(topic, String.join(", ", MonitoringTopics.all())));
+            new SettingProblem(
+                "inputs",
+                "%s is not a monitoring topic; valid topics are %s"
+                    .formatted(topic, String.join(", ", MonitoringTopics.all()))));
       }
     }
     var config = ConfigSection.at("config", stage.config(), problems);

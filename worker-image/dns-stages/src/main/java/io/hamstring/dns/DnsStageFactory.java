@@ -10,6 +10,7 @@ import static io.hamstring.contract.StageType.PREFILTER;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.settings.ConfigSection;
 import io.hamstring.contract.settings.InvalidSettingsException;
+import io.hamstring.contract.settings.SettingProblem;
 import io.hamstring.contract.settings.WorkerSettings.Stage;
 import io.hamstring.dns.alerter.AlertDeliveryProcessor;
 import io.hamstring.dns.alerter.AlerterProcessor;
@@ -30,8 +31,9 @@ import io.hamstring.dns.prefilter.PrefilterProcessor;
 import io.hamstring.dns.state.StateLimit;
 import io.hamstring.stage.StageProcessor;
 import io.hamstring.support.StageEnvironment;
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -48,7 +50,7 @@ final class DnsStageFactory {
 
   private final Stage stage;
   private final List<String> topics;
-  private final List<String> problems = new ArrayList<>();
+  private final Set<SettingProblem> problems = new LinkedHashSet<>();
   private final ConfigSection config;
 
   DnsStageFactory(Stage stage) {
@@ -132,15 +134,18 @@ final class DnsStageFactory {
     if (!settings.deliversOutsideKafka()) {
       if (topics.isEmpty()) {
         problems.add(
-            "outputs: an alerter needs an output topic, config.logToFile: true or"
-                + " config.webhook");
+            new SettingProblem(
+                "outputs",
+                "an alerter needs an output topic, config.logToFile: true or" + " config.webhook"));
       }
       return ready(AlerterProcessor.of(settings, topics));
     }
     if (!topics.isEmpty()) {
       problems.add(
-          "outputs: an alerter with config.webhook or config.logToFile cannot also write to"
-              + " Kafka; use two stages, as the operator does");
+          new SettingProblem(
+              "outputs",
+              "an alerter with config.webhook or config.logToFile cannot also write to"
+                  + " Kafka; use two stages, as the operator does"));
     }
     return environment ->
         new AlertDeliveryProcessor(settings, environment.clock(), environment.secretsFolder());
@@ -151,13 +156,16 @@ final class DnsStageFactory {
     var type = stage.type().id();
     var names = Stream.of(types).map(StageType::id).collect(Collectors.joining(" or "));
     if (topics.isEmpty()) {
-      problems.add("outputs: a " + type + " needs a topic that a " + names + " reads");
+      problems.add(
+          new SettingProblem("outputs", "a " + type + " needs a topic that a " + names + " reads"));
     }
     for (var output : stage.outputs()) {
       if (!List.of(types).contains(output.to())) {
         problems.add(
-            "outputs: a %s writes for a %s, but %s is read by a %s"
-                .formatted(type, names, output.topic(), output.to().id()));
+            new SettingProblem(
+                "outputs",
+                "a %s writes for a %s, but %s is read by a %s"
+                    .formatted(type, names, output.topic(), output.to().id())));
       }
     }
   }

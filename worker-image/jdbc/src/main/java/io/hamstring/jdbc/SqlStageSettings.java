@@ -2,9 +2,10 @@ package io.hamstring.jdbc;
 
 import io.hamstring.contract.settings.ConfigSection;
 import io.hamstring.contract.settings.InvalidSettingsException;
+import io.hamstring.contract.settings.SettingProblem;
 import io.hamstring.contract.settings.WorkerSettings.Stage;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -61,9 +62,11 @@ record SqlStageSettings(
    * @throws InvalidSettingsException with every problem
    */
   static SqlStageSettings of(Stage stage) {
-    var problems = new ArrayList<String>();
+    var problems = new LinkedHashSet<SettingProblem>();
     if (!stage.outputs().isEmpty()) {
-      problems.add("outputs: a stage of type sql writes to its database only; leave them out");
+      problems.add(
+          new SettingProblem(
+              "outputs", "a stage of type sql writes to its database only; leave them out"));
     }
     var config = ConfigSection.at("config", stage.config(), problems);
     var url = url(config);

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -22,10 +23,10 @@ public final class ConfigSection {
 
   private final String path;
   private final Map<?, ?> values;
-  private final List<String> problems;
+  private final Consumer<SettingProblem> problems;
   private final Set<String> knownKeys = new TreeSet<>();
 
-  private ConfigSection(String path, Map<?, ?> values, List<String> problems) {
+  private ConfigSection(String path, Map<?, ?> values, Consumer<SettingProblem> problems) {
     this.path = path;
     this.values = values;
     this.problems = problems;
@@ -34,8 +35,20 @@ public final class ConfigSection {
   /**
    * @param path the path of the section, or empty for the whole file
    */
-  public static ConfigSection at(String path, Map<?, ?> values, List<String> problems) {
-    return new ConfigSection(path, values, problems);
+  public static ConfigSection at(String path, Map<?, ?> values, Set<SettingProblem> problems) {
+    return new ConfigSection(path, values, problems::add);
+  }
+
+  /** A section for callers that only print the problems. */
+  public static ConfigSection at(String path, Map<?, ?> values, List<String> messages) {
+    return new ConfigSection(
+        path,
+        values,
+        problem -> {
+          if (!messages.contains(problem.message())) {
+            messages.add(problem.message());
+          }
+        });
   }
 
   /** The section at {@code key}; empty if there is none. */
@@ -45,7 +58,8 @@ public final class ConfigSection {
       boolean lacksSpace = value.toString().matches("\\w+:[^\\s/].*");
       problem(key, "must be a mapping" + (lacksSpace ? "; put a space after the colon" : ""));
     }
-    return at(pathOf(key), value instanceof Map<?, ?> map ? map : Map.of(), problems);
+    return new ConfigSection(
+        pathOf(key), value instanceof Map<?, ?> map ? map : Map.of(), problems);
   }
 
   public boolean has(String key) {
@@ -208,7 +222,7 @@ public final class ConfigSection {
     for (int i = 0; i < list.size(); i++) {
       var name = key + "[" + i + "]";
       if (list.get(i) instanceof Map<?, ?> map) {
-        sections.add(at(pathOf(name), map, problems));
+        sections.add(new ConfigSection(pathOf(name), map, problems));
       } else {
         problem(name, "must be a mapping");
       }
@@ -280,10 +294,7 @@ public final class ConfigSection {
 
   /** Adds a problem of {@code key}, unless it is already known. */
   public void problem(String key, String what) {
-    var problem = pathOf(key) + ": " + what;
-    if (!problems.contains(problem)) {
-      problems.add(problem);
-    }
+    problems.accept(new SettingProblem(pathOf(key), what));
   }
 
   /** Adds a problem for each key that was never read, probably because of a typing error. */

@@ -2,7 +2,7 @@ package io.hamstring.contract.settings;
 
 import io.hamstring.contract.names.WorkerPodConstants;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.Map;
 
 /**
@@ -36,7 +36,7 @@ public record SidecarSettings(
    * @throws InvalidSettingsException with all problems
    */
   public static SidecarSettings of(Map<String, Object> stageConfig) {
-    var problems = new ArrayList<String>();
+    var problems = new LinkedHashSet<SettingProblem>();
     var config = ConfigSection.at("config", stageConfig, problems);
     var sidecar = config.section(KEY);
     var settings =
