@@ -37,6 +37,11 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
+      <source>../../crds/target/pipeline.schema.json</source>
+      <outputDirectory>templates/common</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>../../mvnw</source>
       <outputDirectory>templates/java</outputDirectory>
       <fileMode>0755</fileMode>

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=./pipeline.schema.json
 # README.md shows how to run this pipeline. "hamstring validate pipeline.yaml" checks it.
 apiVersion: hamstring.io/v1alpha1
 kind: HamstringPipeline

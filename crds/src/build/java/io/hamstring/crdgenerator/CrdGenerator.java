@@ -8,7 +8,7 @@ import java.util.Map;
 /**
  * The build step that makes the CRD, its copy in the chart and the API reference from the Java
  * types. These files are checked in, so the step fails if one is out of date, unless it may renew
- * them.
+ * them. It also writes the JSON Schema for the package to the build directory.
  */
 public final class CrdGenerator {
 
@@ -21,6 +21,7 @@ public final class CrdGenerator {
     var module = Path.of(arguments[0]);
     var classes = Path.of(arguments[1]);
     var crd = GeneratedCrd.from(classes.resolve("META-INF/fabric8").resolve(CRD));
+    Files.writeString(classes.resolveSibling("pipeline.schema.json"), EditorSchema.of(crd).toPrettyString() + "\n");
     var text = GeneratedCrd.text(crd);
     var files =
         Map.of(
