@@ -2,7 +2,7 @@ package io.hamstring.cli.logs;
 
 import com.google.common.base.Ascii;
 import io.hamstring.contract.PrintableText;
-import io.hamstring.contract.report.ReportPhrase;
+import io.hamstring.contract.report.SidecarWarnings;
 import io.hamstring.stage.CallGuard;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 final class StageConsole {
 
   /** Identifies warnings about incorrect results, from a worker or from {@code sidecar.py}. */
-  static final List<String> WARNING_PREFIXES = List.of(CallGuard.MESSAGE_START, ReportPhrase.OMITTED_KEY.text(), ReportPhrase.OMITTED_VALUE.text());
+  static final List<String> WARNING_PREFIXES = List.of(CallGuard.MESSAGE_START, SidecarWarnings.OMITTED_KEY, SidecarWarnings.OMITTED_VALUE);
 
   private static final int MAX_LINES = 100;
   private static final int MAX_EXCEPTIONS = 20;

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,7 +27,7 @@ class NodeSidecarRunTest {
     Files.writeString(directory.resolve("package.json"), "{\"scripts\": {\"start\": \"node " + script + "\"}}");
     var pipeline = copyReplacing("pipeline.yaml", "node, /app/deduplicate.js", "npm, start, --no-update-notifier");
 
-    var run = FinishedRun.of(pipeline, INPUT, "--input-format=records", "--kill=deduplicate@1");
+    var run = run(pipeline, "--kill=deduplicate@1");
 
     assertThat(run.code()).as(run.text()).isZero();
     assertThat(run.text()).contains("killed ").doesNotContain("EADDRINUSE", "omitted");
@@ -46,12 +48,19 @@ class NodeSidecarRunTest {
     copyReplacing("deduplicate.js", "{ ...output, valueBase64 }", "{ key, sources: [id] }");
     var pipeline = Files.copy(SAMPLE.resolve("pipeline.yaml"), directory.resolve("pipeline.yaml"));
 
-    var run = FinishedRun.of(pipeline, INPUT, "--input-format=records");
+    var run = run(pipeline);
 
     assertThat(run.code()).as(run.text()).isZero();
     assertThat(run.text())
         .containsOnlyOnce("\nwarning     stage deduplicate: the sidecar omitted both key and")
         .containsOnlyOnce("\nwarning     stage deduplicate: the sidecar omitted both value and");
+  }
+
+  private static FinishedRun run(Path pipeline, String... options) throws IOException {
+    // The test class path would otherwise suppress the worker's warnings.
+    Files.writeString(pipeline, "  template: {env: [{name: JAVA_TOOL_OPTIONS, value: -Dlogback.configurationFile=logback.xml}]}\n", StandardOpenOption.APPEND);
+    var arguments = Stream.concat(Stream.of(INPUT, "--input-format=records"), Stream.of(options));
+    return FinishedRun.of(pipeline, arguments.toArray(String[]::new));
   }
 
   private Path copyReplacing(String file, String target, String replacement) throws IOException {

@@ -13,9 +13,6 @@ public enum ReportPhrase {
   SIDECAR("the sidecar on port "),
   /** The pipeline's settings do not fit the sidecar's code. */
   SIDECAR_SETTING("set config.sidecar."),
-  /** Starts a warning in the worker's log, which the local run repeats beside its verdict. */
-  OMITTED_KEY("the sidecar omitted both key and keyBase64"),
-  OMITTED_VALUE("the sidecar omitted both value and valueBase64"),
   WEBHOOK("the webhook at "),
   WEBHOOK_SETTING("config.webhook."),
   MISSING_MARKER("follow TransactionMarkerMissing in the runbook"),

@@ -1,6 +1,6 @@
 package io.hamstring.worker.stage.sidecar;
 
-import io.hamstring.contract.report.ReportPhrase;
+import io.hamstring.contract.report.SidecarWarnings;
 import io.hamstring.stage.InputRecord;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,15 +18,15 @@ final class OmittedFieldWarnings {
   private static final Logger LOG = LoggerFactory.getLogger(OmittedFieldWarnings.class);
 
   private enum Field {
-    KEY(ReportPhrase.OMITTED_KEY, "key", "has a null key"),
-    VALUE(ReportPhrase.OMITTED_VALUE, "value", "is a tombstone");
+    KEY(SidecarWarnings.OMITTED_KEY, "key", "has a null key"),
+    VALUE(SidecarWarnings.OMITTED_VALUE, "value", "is a tombstone");
 
-    private final ReportPhrase phrase;
+    private final String prefix;
     private final String jsonName;
     private final String effect;
 
-    Field(ReportPhrase phrase, String jsonName, String effect) {
-      this.phrase = phrase;
+    Field(String prefix, String jsonName, String effect) {
+      this.prefix = prefix;
       this.jsonName = jsonName;
       this.effect = effect;
     }
@@ -51,7 +51,7 @@ final class OmittedFieldWarnings {
       LOG.warn(
           "{} in an output of record {}, so the output {}; copy the record's {}Base64 field, or"
               + " set {} to null if this is intended",
-          field.phrase.text(), source.get().id(), field.effect, field.jsonName, field.jsonName);
+          field.prefix, source.get().id(), field.effect, field.jsonName, field.jsonName);
     }
   }
 }
