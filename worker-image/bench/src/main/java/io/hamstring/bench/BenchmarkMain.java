@@ -216,7 +216,7 @@ public final class BenchmarkMain implements Callable<Integer> {
     return smoke
         ? EnumSet.complementOf(
             EnumSet.of(
-                Workload.LARGE,
+                Workload.LARGE, Workload.BATCHES,
                 Workload.ORDERS,
                 Workload.MALFORMED,
                 Workload.SIDECAR,
@@ -275,7 +275,7 @@ public final class BenchmarkMain implements Callable<Integer> {
       case TRANSFORM -> List.of("default", "streams1", PlainLoop.SERIAL_100);
       case LARGE, STATEFUL, ORDERS, LATENCY -> List.of("default", "streams1");
       case SKEWED -> List.of("parallel");
-      case MALFORMED, SLOW, SIDECAR, KEYS, ENRICH -> List.of();
+      case BATCHES, MALFORMED, SLOW, SIDECAR, KEYS, ENRICH -> List.of();
     };
   }
 

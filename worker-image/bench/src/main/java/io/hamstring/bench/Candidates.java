@@ -44,7 +44,8 @@ record Candidates(List<Candidate> standard, List<Candidate> optional) {
     return switch (workload) {
       case TRANSFORM -> transforming(clients).withBareLoops();
       case LARGE -> transforming(clients);
-      case MALFORMED ->
+      case BATCHES -> new Candidates(List.of(LibraryCandidate.bulk()), List.of());
+case MALFORMED ->
           new Candidates(
               List.of(
                   LibraryCandidate.rejecting(
@@ -82,7 +83,8 @@ record Candidates(List<Candidate> standard, List<Candidate> optional) {
   static Optional<Candidate> baseline(Workload workload, OtherBuild build) throws IOException {
     return switch (workload) {
       case TRANSFORM, LARGE, LATENCY -> Optional.of(build.mapping(Work::transform));
-      case STATEFUL -> Optional.of(build.counting());
+      case BATCHES -> Optional.of(build.bulk());
+case STATEFUL -> Optional.of(build.counting());
       case ORDERS -> Optional.of(build.counting(Orders::withCount));
       case SLOW -> Optional.of(build.parallel(SlowService.even()::call, SlowService.MAX_CALLS));
       case SKEWED -> Optional.of(build.parallel(SlowService.skewed()::call, SlowService.MAX_CALLS));

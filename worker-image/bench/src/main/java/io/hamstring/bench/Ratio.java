@@ -124,7 +124,7 @@ record Ratio(String name, Estimate estimate, String reference, Goal goal) {
       case ENRICH ->
           toBest(
               "enrich/confluent-kafka", result, PythonSidecar.NAME, ConfluentKafkaLoop.NAME, 0.5);
-      case LATENCY -> Stream.empty();
+      case BATCHES, LATENCY -> Stream.empty();
     };
   }
 

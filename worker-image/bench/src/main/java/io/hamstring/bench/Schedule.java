@@ -38,7 +38,7 @@ record Schedule(
     return switch (workload) {
       case TRANSFORM, MALFORMED, LARGE ->
           new Schedule(CHOICE_ROUNDS, steady, rounds, FIRST_COMMITS, window);
-      case STATEFUL, ORDERS, LATENCY ->
+      case BATCHES, STATEFUL, ORDERS, LATENCY ->
           new Schedule(CHOICE_ROUNDS, steady, rounds, STEADY_STATE, window);
       case SLOW, SKEWED -> new Schedule(0, steady, fewer, STEADY_STATE, window.multipliedBy(2));
       case KEYS ->

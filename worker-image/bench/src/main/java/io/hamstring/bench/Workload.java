@@ -6,7 +6,8 @@ import java.util.Locale;
 enum Workload {
   TRANSFORM("transform"),
   LARGE("transform"),
-  MALFORMED("transform, 1 % malformed"),
+  BATCHES("batches of 1,000 in calls of 25 ms"),
+MALFORMED("transform, 1 % malformed"),
   STATEFUL("count per key"),
   ORDERS("JSON with skewed keys and state"),
   LATENCY("end to end"),

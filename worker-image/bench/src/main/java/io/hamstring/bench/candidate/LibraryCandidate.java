@@ -1,5 +1,7 @@
 package io.hamstring.bench.candidate;
 
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import io.hamstring.bench.workload.Work;
 import io.hamstring.contract.report.WorkerReport.WorkerState;
 import io.hamstring.kafka.ExactlyOnceProcessor;
@@ -59,7 +61,12 @@ public record LibraryCandidate(String name, Starter starter) implements Candidat
                 .start(processor(function)));
   }
 
-  /** Counts the records of each key in the state store, with default settings. */
+  /** A stage that makes one slow call per large batch, such as a bulk request. */
+public static Candidate bulk() {
+return new LibraryCandidate(DEFAULT, (builder, task) -> builder.startBatches(new BulkTransform(task.outputTopic())));
+}
+
+/** Counts the records of each key in the state store, with default settings. */
   public static Candidate counting() {
     return counting((value, count) -> count);
   }
@@ -116,7 +123,22 @@ public record LibraryCandidate(String name, Starter starter) implements Candidat
     };
   }
 
-  private record NonBlockingTransform(String topic) implements StageProcessor<Void> {
+  private record BulkTransform(String topic) implements StageProcessor<Void> {
+
+private static final int BATCH_SIZE = 1_000;
+private static final Duration CALL = Duration.ofMillis(25);
+
+@Override
+public Optional<Integer> batchSize() { return Optional.of(BATCH_SIZE); }
+
+@Override
+public Result<Void> process(Batch batch, Void state) throws InterruptedException {
+Thread.sleep(CALL.toMillis());
+return new NonBlockingTransform(topic).process(batch, state);
+}
+}
+
+private record NonBlockingTransform(String topic) implements StageProcessor<Void> {
 
     @Override
     public boolean isNonBlocking() {

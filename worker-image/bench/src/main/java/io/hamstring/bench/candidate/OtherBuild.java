@@ -58,7 +58,10 @@ public final class OtherBuild {
     return create("parallel", List.of(UnaryOperator.class, int.class), function, records);
   }
 
-  /** Like {@link LibraryCandidate#counting}. */
+  /** Like {@link LibraryCandidate#bulk}. */
+public Candidate bulk() { return create("bulk", List.of()); }
+
+/** Like {@link LibraryCandidate#counting}. */
   public Candidate counting() {
     return create("counting", List.of());
   }
