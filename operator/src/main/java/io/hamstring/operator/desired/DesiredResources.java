@@ -49,7 +49,7 @@ public final class DesiredResources {
   public static final String PIPELINE = "hamstring.io/pipeline";
 
   /** Annotation: changes with the configuration and so restarts the pods. */
-  private static final String CONFIG_HASH = "hamstring.io/config-hash";
+  public static final String CONFIG_HASH = "hamstring.io/config-hash";
 
   /** Annotation: Cluster Autoscaler removes no node whose pods have other local volumes. */
   private static final String DISPOSABLE_VOLUMES =
@@ -212,7 +212,8 @@ public final class DesiredResources {
     return KubernetesNames.of(pipeline.name(), "roles-" + ContentHash.of(token).substring(0, 8));
   }
 
-  static String configOf(WorkerSettings settings) {
+  /** The content of a worker's configuration file. */
+  public static String configOf(WorkerSettings settings) {
     try {
       return Mappers.YAML.writeValueAsString(WorkerConfigFormat.toDocument(settings));
     } catch (JsonProcessingException impossible) {

@@ -241,7 +241,7 @@ final class WorkerPodReader {
               + " cannot start: "
               + waiting.get().getReason()
               + (message == null || message.isBlank() ? "" : ": " + message.strip())
-              + "; create what is missing, or correct the spec");
+              + StartProblem.CREATE_OR_FIX_SPEC);
     }
     return end.map(ended -> where + " " + described(pod, container.getName(), ended))
         .or(() -> waiting.map(state -> where + " ends again and again"));
@@ -295,7 +295,7 @@ final class WorkerPodReader {
     }
     return invalidSetting.endsWith("is not on the class path")
         ? "; correct the name, or add the class to the worker's image"
-        : "; correct the spec";
+        : StartProblem.FIX_SPEC;
   }
 
   private static Optional<String> unscheduled(Pod pod) {

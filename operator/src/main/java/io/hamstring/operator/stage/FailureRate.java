@@ -12,6 +12,9 @@ final class FailureRate {
   /** With this rate, a trial tolerates one failure in ten records. */
   static final long ONE_PERCENT = 100;
 
+  /** With this rate, a trial tolerates almost ten blocked partitions per successful record. */
+  static final long EVERY_RECORD = 1;
+
   private static final long RAREST = 100_000_000;
 
   /**

@@ -49,7 +49,17 @@ final class MemoryUpdate {
       context = context.with(withTrial(context));
     }
     context = context.with(withRoom(context));
-    return isTried ? context.with(withFailure(context)) : context;
+    if (!isTried) {
+      return context;
+    }
+    context = context.with(withFailure(context));
+    return context.with(withRecordFailures(context));
+  }
+
+  private static StageMemory withRecordFailures(PlanningContext context) {
+    var memory = context.memory();
+    var trial = memory.trial();
+    return memory.in(memory.state(), trial.with(trial.recordFailures().update(context)));
   }
 
   private static StageMemory withProof(PlanningContext context) {
@@ -64,7 +74,8 @@ final class MemoryUpdate {
         return memory;
       }
       if (context.request().annotations().trusts(version) && version.equals(context.wanted())
-          || new WorkerEvidence(live, version).hasProof(context.now())) {
+          || !memory.hasFinalFailureOf(version)
+              && new WorkerEvidence(live, version).hasProof(context.now())) {
         return memory.withProofOf(version);
       }
     }
@@ -97,7 +108,9 @@ final class MemoryUpdate {
                     .isPresent(),
             proven.extend(trial.baseline(), trial.version()),
             brokenSince(context),
-            trial.rolledBackAt()));
+            trial.rolledBackAt(),
+            trial.isSpecUnchanged(),
+            trial.recordFailures()));
   }
 
   /**

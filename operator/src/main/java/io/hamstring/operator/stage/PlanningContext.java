@@ -98,8 +98,29 @@ record PlanningContext(
     return replicas == 0 || live.podsOf(memory.proven()).count() < replicas || stopsFirst();
   }
 
+  boolean hasFailedOnRecords() {
+    return failure().filter(one -> one.kind() == Failure.Kind.RECORDS).isPresent();
+  }
+
+  boolean isFailureFinal() {
+    return memory.hasFinalFailureOf(wanted());
+  }
+
+  /**
+   * Whether the user has returned to the previous proven version, and that version fails on
+   * records. A crash before any worker has run is a start failure.
+   */
+  boolean isFailedRevert() {
+    return wanted().equals(memory.previous())
+        && hasFailedOnRecords()
+        && (memory.trial().hasStarted()
+            || !memory.trial().recordFailures().offsets().isEmpty()
+            || new WorkerEvidence(live, wanted()).failure().isPresent());
+  }
+
   boolean isRetryDue() {
-    return request.source().hasTemplate()
+    return !isFailureFinal()
+        && request.source().hasTemplate()
         && !lacksProvenWorkers()
         && live.readyPodsOf(memory.proven()) >= replicas
         && !isReplacingFor(memory.proven())
@@ -126,6 +147,9 @@ record PlanningContext(
     if (memory.trial().hasWrittenState()) {
       return Optional.of("the new version has committed state, which it may not understand");
     }
+    if (isFailedRevert()) {
+      return Optional.of("this rollout reverts it");
+    }
     if (fallback.missing().isPresent()) {
       return Optional.of("it needs " + fallback.missing().get() + ", which does not exist");
     }
@@ -137,11 +161,13 @@ record PlanningContext(
   }
 
   boolean needsRollback() {
-    return lacksProvenWorkers() && obstacle().isEmpty();
+    return (lacksProvenWorkers() || isFailureFinal()) && obstacle().isEmpty();
   }
 
   boolean isRollbackUseless() {
-    return request.source().hasTemplate() && (isProvenBroken() || live.fallback().isEmpty());
+    return !isFailureFinal()
+        && request.source().hasTemplate()
+        && (isProvenBroken() || live.fallback().isEmpty());
   }
 
   /** Whether the proven version returns, and replaces a worker that must not stop before that. */

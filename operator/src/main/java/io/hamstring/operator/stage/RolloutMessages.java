@@ -4,10 +4,11 @@ import io.hamstring.operator.spec.PipelineAnnotations;
 import io.hamstring.operator.stage.StageMemory.Failure;
 import io.hamstring.operator.telemetry.StagePod;
 import io.hamstring.operator.telemetry.StartProblem;
-import java.util.Objects;
 import java.util.Optional;
 
-/** Explains a rollout: the change, the error, what happens to the records, and the way out. */
+/**
+ * Explains a rollout: the failure, the change, what happens to the records, and finally the action.
+ */
 final class RolloutMessages {
 
   static final String QUEUED = "its rollout starts when those of other stages have ended";
@@ -16,11 +17,11 @@ final class RolloutMessages {
 
   static String failed(PlanningContext context, Failure failure) {
     var needsRoom = failure.kind() == Failure.Kind.NO_ROOM && !context.stopsFirst();
-    return "the change of %s %s: %s. For now, %s%s"
+    return "%s%s. The rollout changed %s. For now, %s%s"
         .formatted(
+            needsRoom ? "the rollout needs room for one more pod: " : "",
+            StartProblem.withoutSpecAdvice(failure.reason()),
             failure.change(),
-            needsRoom ? "needs room for one more pod" : "has failed",
-            failure.reason(),
             outcome(context),
             needsRoom ? "; " + makeRoom(context) : wayOut(context, failure));
   }
@@ -28,20 +29,46 @@ final class RolloutMessages {
   /** The rest of the message, with the action after its semicolon. */
   private static String wayOut(PlanningContext context, Failure failure) {
     if (failure.kind() != Failure.Kind.RECORDS) {
-      return "; undo or correct the change" + retry(context, failure);
+      return "; " + fix(context) + retry(context, failure);
     }
-    var correction =
-        context.memory().trial().hasWrittenState()
-            ? "correct the change, but do not undo it, or failing records wait with UnprovenState"
-            : "undo or correct the change";
-    return comparison(context, failure)
-        .map(
-            shares ->
-                ". %s; if the record is bad, run %s to trust the version, so that onPoison applies and the record gets no result. Otherwise, %s"
-                    .formatted(shares, trustCommand(context, failure), correction))
-        .orElse(
-            "; %s. The runbook says when to trust the version %s instead"
-                .formatted(correction, failure.version()));
+    if (context.isFailureFinal()) {
+      return ". The version failed twice on valid records and is not retried; %s. To retry, annotate the pipeline with %s=%s@%s, or with %s=%s to skip the trial and let onPoison discard failing records"
+          .formatted(
+              fix(context),
+              PipelineAnnotations.RESTART,
+              context.request().name(),
+              failure.version(),
+              PipelineAnnotations.TRUST_VERSION,
+              failure.version());
+    }
+    var comparison = comparison(context, failure);
+    if (comparison.isPresent() || context.isFailedRevert()) {
+      return "%s; if the record is bad, run %s to trust the version, so that onPoison applies and the record gets no result. Otherwise, %s"
+          .formatted(
+              comparison.map(shares -> ". " + shares).orElse(""),
+              trustCommand(context, failure),
+              fix(context));
+    }
+    return "; %s. The runbook says when to trust the version %s instead"
+        .formatted(fix(context), failure.version());
+  }
+
+  /** The action that fits the origin of the change and the state of the stage. */
+  private static String fix(PlanningContext context) {
+    var trial = context.memory().trial();
+    if (trial == null) {
+      return "fix the cause, so that the remaining pods can start";
+    }
+    if (trial.isSpecUnchanged() && trial.isOutdated()) {
+      return "fix the Secret";
+    }
+    if (trial.hasWrittenState()) {
+      return "fix the change, but do not revert it: the old version may misread the new state, and its failing records wait with UnprovenState";
+    }
+    if (trial.isSpecUnchanged()) {
+      return "fix the cause, or run helm rollback if an operator upgrade started this rollout";
+    }
+    return context.isFailedRevert() ? "deploy a fixed version" : "revert or fix the change";
   }
 
   /**
@@ -49,10 +76,8 @@ final class RolloutMessages {
    * normal for it. One of them may come so early that it fails a good version.
    */
   private static Optional<String> comparison(PlanningContext context, Failure failure) {
-    var memory = context.memory();
     var live = context.live();
-    long recent = memory.trial().baseline().recordsPerFailure();
-    long usual = recent > 0 ? recent : Objects.requireNonNullElse(memory.recordsPerFailure(), 0L);
+    long usual = context.memory().usualRecordsPerFailure();
     var evidence = new WorkerEvidence(live, failure.version());
     long blocked = evidence.blockedRecords();
     if (usual == 0
@@ -100,7 +125,7 @@ final class RolloutMessages {
               hasOldWorkers ? "only some old workers are left" : "the records wait",
               context.obstacle().orElseThrow());
     }
-    return context.failure().filter(one -> one.kind() == Failure.Kind.RECORDS).isPresent()
+    return context.hasFailedOnRecords()
         ? "the old workers continue, but some records wait briefly whenever a new worker tries again"
         : "the old workers continue";
   }
@@ -114,7 +139,7 @@ final class RolloutMessages {
             context
                 .returnProblems()
                 .findFirst()
-                .map(problem -> " (" + problem.reason() + ")")
+                .map(problem -> " (" + StartProblem.withoutSpecAdvice(problem.reason()) + ")")
                 .orElse(""),
             context.returnsBesideWorkers()
                 ? "the new workers continue where they can"
@@ -125,11 +150,18 @@ final class RolloutMessages {
     return problem.kind() == StartProblem.Kind.NO_ROOM && !context.stopsFirst()
         ? "the rollout waits for room for one more pod: %s; %s"
             .formatted(problem.reason(), makeRoom(context))
-        : "the rollout waits: " + problem.reason();
+        : "the rollout waits: " + reasonOf(context, problem);
+  }
+
+  private static String reasonOf(PlanningContext context, StartProblem problem) {
+    var trial = context.memory().trial();
+    return trial != null && trial.isSpecUnchanged()
+        ? StartProblem.withoutSpecAdvice(problem.reason())
+        : problem.reason();
   }
 
   static String withoutOutput(String version) {
-    return "the new version %s has had no output for %d inputs, and the one before had at least one for every ten; unless you meant this filter, undo the change. The dropped records need a replay"
+    return "the new version %s has had no output for %d inputs, and the one before had at least one for every ten; unless you meant this filter, undo the change, or fix it if the stage is stateful. The dropped records need a replay"
         .formatted(version, OutputHistory.INPUTS_WITHOUT_OUTPUT);
   }
 

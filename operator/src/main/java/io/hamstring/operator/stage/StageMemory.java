@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  * @param recordsPerFailure proven versions give up one of so many records; 0 if they give up none,
  *     and null if that is unknown
  * @param outputs null if nothing is known about them
+ * @param previous the version that was proven before the current one, or null
  */
 public record StageMemory(
     VersionState state,
@@ -28,7 +29,8 @@ public record StageMemory(
     Room room,
     String predecessor,
     Long recordsPerFailure,
-    OutputHistory outputs) {
+    OutputHistory outputs,
+    String previous) {
 
   private static final int MAX_FAILURES = 3;
 
@@ -51,6 +53,8 @@ public record StageMemory(
    *     are the same again
    * @param brokenSince since when no pod of the proven version is ready although Kafka answers
    * @param rolledBackAt null unless the proven version was brought back
+   * @param isSpecUnchanged whether an upgrade, a Secret or a restart created the version, with no
+   *     spec edit since the proven one
    */
   public record Trial(
       String version,
@@ -59,29 +63,63 @@ public record StageMemory(
       boolean isOutdated,
       Baseline baseline,
       Instant brokenSince,
-      Instant rolledBackAt) {
+      Instant rolledBackAt,
+      boolean isSpecUnchanged,
+      RecordFailures recordFailures) {
 
     public Trial {
       Objects.requireNonNull(version, "version");
       Objects.requireNonNull(baseline, "baseline");
+      recordFailures = Objects.requireNonNullElse(recordFailures, RecordFailures.NONE);
     }
 
     /** The trial of a version of which nothing is known yet. */
     public static Trial of(String version, Baseline baseline) {
-      return new Trial(version, false, false, false, baseline, null, null);
+      return new Trial(
+          version, false, false, false, baseline, null, null, false, RecordFailures.NONE);
     }
 
     /**
      * The trial of another version. It keeps what is known about the proven version and the stage's
      * state.
      */
-    Trial forVersion(String other) {
-      return new Trial(other, false, hasWrittenState, isOutdated, baseline, brokenSince, null);
+    Trial forVersion(String other, boolean keepsSpec, RecordFailures failures) {
+      return new Trial(
+          other,
+          false,
+          hasWrittenState,
+          isOutdated,
+          baseline,
+          brokenSince,
+          null,
+          keepsSpec,
+          failures);
     }
 
     Trial rolledBack(Instant now) {
       return new Trial(
-          version, hasStarted, hasWrittenState, isOutdated, baseline, brokenSince, now);
+          version,
+          hasStarted,
+          hasWrittenState,
+          isOutdated,
+          baseline,
+          brokenSince,
+          now,
+          isSpecUnchanged,
+          recordFailures);
+    }
+
+    Trial with(RecordFailures failures) {
+      return new Trial(
+          version,
+          hasStarted,
+          hasWrittenState,
+          isOutdated,
+          baseline,
+          brokenSince,
+          rolledBackAt,
+          isSpecUnchanged,
+          failures);
     }
   }
 
@@ -115,7 +153,8 @@ public record StageMemory(
 
   /** The memory of a stage whose version needs no further proof. */
   public static StageMemory proven(String version) {
-    return new StageMemory(VersionState.PROVEN, version, null, List.of(), null, null, null, null);
+    return new StageMemory(
+        VersionState.PROVEN, version, null, List.of(), null, null, null, null, null);
   }
 
   /** The memory of a stage that has never had a ready worker. */
@@ -133,12 +172,24 @@ public record StageMemory(
         null,
         other.name(),
         other.recordsPerFailure(),
-        other.hasUsualOutputs() ? OutputHistory.USUAL : null);
+        other.hasUsualOutputs() ? OutputHistory.USUAL : null,
+        null);
   }
 
   /** Whether a pod of the proven version may have started with other values from Secrets. */
   public boolean hasOutdatedProof() {
     return trial != null && trial.isOutdated();
+  }
+
+  /** Whether this version has failed twice on valid records, and is no longer retried. */
+  boolean hasFinalFailureOf(String version) {
+    return trial != null && trial.version().equals(version) && trial.recordFailures().isFinal();
+  }
+
+  /** The proven version's recent or remembered {@link FailureRate} during a trial; 0 if unknown. */
+  long usualRecordsPerFailure() {
+    long recent = trial.baseline().recordsPerFailure();
+    return recent > 0 ? recent : Objects.requireNonNullElse(recordsPerFailure, 0L);
   }
 
   Optional<Failure> failureOf(String version) {
@@ -148,13 +199,13 @@ public record StageMemory(
   /** The same in another state; {@code nextTrial} may be null. */
   public StageMemory in(VersionState next, Trial nextTrial) {
     return new StageMemory(
-        next, proven, nextTrial, failures, room, predecessor, recordsPerFailure, outputs);
+        next, proven, nextTrial, failures, room, predecessor, recordsPerFailure, outputs, previous);
   }
 
   /** The same with another rollout that stops an old worker first, or with none. */
   public StageMemory with(Room other) {
     return new StageMemory(
-        state, proven, trial, failures, other, predecessor, recordsPerFailure, outputs);
+        state, proven, trial, failures, other, predecessor, recordsPerFailure, outputs, previous);
   }
 
   StageMemory with(Failure failure) {
@@ -168,27 +219,29 @@ public record StageMemory(
         room,
         predecessor,
         recordsPerFailure,
-        outputs);
+        outputs,
+        previous);
   }
 
   StageMemory withoutFailureOf(String version) {
     var others = failures.stream().filter(one -> !one.version().equals(version)).toList();
     return new StageMemory(
-        state, proven, trial, others, room, predecessor, recordsPerFailure, outputs);
+        state, proven, trial, others, room, predecessor, recordsPerFailure, outputs, previous);
   }
 
   StageMemory withRecordsPerFailure(Long other) {
-    return new StageMemory(state, proven, trial, failures, room, predecessor, other, outputs);
+    return new StageMemory(
+        state, proven, trial, failures, room, predecessor, other, outputs, previous);
   }
 
   StageMemory withOutputs(OutputHistory other) {
     return new StageMemory(
-        state, proven, trial, failures, room, predecessor, recordsPerFailure, other);
+        state, proven, trial, failures, room, predecessor, recordsPerFailure, other, previous);
   }
 
   /**
    * The memory with this version as the proven one. Of the former proven version, it keeps only the
-   * failure rate, until new records change that, and whether it had outputs.
+   * hash, the failure rate, until new records change that, and whether it had outputs.
    */
   StageMemory withProofOf(String version) {
     var others = withoutFailureOf(version).failures;
@@ -201,6 +254,7 @@ public record StageMemory(
         room,
         null,
         recordsPerFailure,
-        OutputHistory.ofNextVersion(outputs));
+        OutputHistory.ofNextVersion(outputs),
+        state == VersionState.FIRST ? null : proven);
   }
 }

@@ -2,6 +2,7 @@ package io.hamstring.operator.stage;
 
 import io.hamstring.contract.report.RolloutState;
 import io.hamstring.contract.report.RolloutState.Baseline;
+import io.hamstring.contract.report.TrialPolicy;
 import io.hamstring.operator.desired.Replicas;
 import io.hamstring.operator.desired.Strategy;
 import io.hamstring.operator.stage.StageMemory.Failure;
@@ -246,17 +247,26 @@ public final class StagePlanner {
     if (trial == null) {
       return RolloutState.accepting(memory.proven());
     }
-    var hasFailed = context.failure().filter(one -> one.kind() == Failure.Kind.RECORDS).isPresent();
+    var isOnPoisonOnly =
+        live.fallback().filter(LiveStage.Fallback::differsOnlyInOnPoison).isPresent();
     var isAlone = isAlone();
     var baseline = trial.baseline();
-    if (baseline.recordsPerFailure() == 0) {
+    if (isOnPoisonOnly && !baseline.blocked().isEmpty()) {
+      // A blocked version cannot show its failure rate, and the same code fails on the same
+      // records.
+      baseline = new Baseline(baseline.blocked(), FailureRate.EVERY_RECORD, baseline.batchTime());
+    } else if (baseline.recordsPerFailure() == 0) {
       baseline = new Baseline(baseline.blocked(), usualFailureRate(isAlone), baseline.batchTime());
     }
     return new RolloutState(
         memory.hasOutdatedProof() ? RolloutState.outdated(memory.proven()) : memory.proven(),
-        hasFailed ? trial.version() : "",
+        context.hasFailedOnRecords() ? trial.version() : "",
         isAlone ? trial.version() : "",
-        baseline);
+        baseline,
+        new TrialPolicy(
+            request.trialDuration(),
+            trial.recordFailures().requiresRetrial() ? trial.version() : "",
+            isOnPoisonOnly ? trial.version() : ""));
   }
 
   /**

@@ -2,6 +2,7 @@ package io.hamstring.operator.stage;
 
 import io.hamstring.operator.spec.PipelineAnnotations;
 import io.hamstring.operator.telemetry.Wiring;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -26,6 +27,7 @@ public record StageRequest(
     boolean isSuspended,
     Optional<String> stoppedFor,
     boolean hasOpenReplay,
+    Duration trialDuration,
     PipelineAnnotations annotations,
     Source source) {
 

@@ -18,7 +18,8 @@ import java.util.function.Predicate;
  * The table of all transitions between the states of a stage's version.
  *
  * <p>A failure at records ends only with proof, so a pause of the traffic does not end it. A
- * failure to start ends when a pod is ready.
+ * failure to start ends when a pod is ready. A {@linkplain RecordFailures final failure} stays in
+ * {@code ROLLED_BACK} until the version is replaced or trusted.
  */
 final class VersionTransitions {
 
@@ -61,17 +62,30 @@ final class VersionTransitions {
     throw new IllegalStateException("the transitions form a cycle at " + context.memory());
   }
 
+  private static Trial nextTrial(PlanningContext context) {
+    var earlier = context.memory().trial();
+    var isEdit = context.request().source() == StageRequest.Source.EDIT;
+    // An upgrade or a rotated Secret changes the hash of a failed version, but does not fix it.
+    var hasFailedBefore =
+        context.hasFailedOnRecords()
+            || !isEdit && earlier != null && earlier.recordFailures().isFinal();
+    return (earlier == null ? Trial.of(context.wanted(), Baseline.NONE) : earlier)
+        .forVersion(
+            context.wanted(),
+            !isEdit && (earlier == null || earlier.isSpecUnchanged()),
+            hasFailedBefore ? RecordFailures.INHERITED : RecordFailures.NONE);
+  }
+
   private static StageMemory enter(VersionState state, PlanningContext context) {
     var trial = context.memory().trial();
-    var wanted = context.wanted();
+
     return context
         .memory()
         .in(
             state,
             switch (state) {
               case FIRST, PROVEN -> null;
-              case QUEUED ->
-                  trial == null ? Trial.of(wanted, Baseline.NONE) : trial.forVersion(wanted);
+              case QUEUED -> nextTrial(context);
               case ON_TRIAL, FAILED -> trial;
               case ROLLED_BACK -> trial.rolledBack(context.now());
             });

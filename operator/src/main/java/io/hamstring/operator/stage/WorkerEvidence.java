@@ -2,6 +2,7 @@ package io.hamstring.operator.stage;
 
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.PrintableText;
+import io.hamstring.contract.report.FailedRecord;
 import io.hamstring.contract.report.RolloutState;
 import io.hamstring.contract.report.RolloutState.Baseline;
 import io.hamstring.contract.report.WaitKind;
@@ -14,8 +15,11 @@ import io.hamstring.operator.telemetry.LiveStage;
 import io.hamstring.operator.telemetry.StagePod;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -24,7 +28,7 @@ record WorkerEvidence(LiveStage live, String version) {
 
   private static final int MAX_BLOCKED_RECORDS = 100;
 
-  private static final int MAX_DETAIL = 300;
+  private static final int MAX_DETAIL = 200;
 
   /**
    * How long a worker of an earlier release must be ready to prove its version: with output
@@ -98,6 +102,37 @@ record WorkerEvidence(LiveStage live, String version) {
     return detail.codePointCount(0, detail.length()) <= MAX_DETAIL
         ? detail
         : detail.substring(0, detail.offsetByCodePoints(0, MAX_DETAIL)) + "...";
+  }
+
+  /** The record on which each worker last failed its trial. */
+  List<FailedRecord> failedRecords() {
+    return reports()
+        .flatMap(report -> report.diagnostics().problem(WorkerProblem.Kind.TRIAL_FAILED).stream())
+        .flatMap(problem -> FailedRecord.parse(problem.detail()).stream())
+        .toList();
+  }
+
+  boolean hasCommitted(FailedRecord record) {
+    return reports()
+        .flatMap(report -> report.partitions().stream())
+        .anyMatch(record::isCommittedIn);
+  }
+
+  /** The number of records that each running process has dead-lettered or skipped. */
+  SortedMap<String, Long> discardsByProcess() {
+    var discards = new TreeMap<String, Long>();
+    reports()
+        .forEach(
+            report ->
+                discards.put(
+                    report.processId(),
+                    report.counters().deadLettered() + report.counters().skipped()));
+    return discards;
+  }
+
+  /** Whether every ready worker has a recent report. */
+  boolean haveAllReported() {
+    return live.podsOf(version).noneMatch(pod -> pod.isReady() && pod.report().isEmpty());
   }
 
   /** The number of partitions that wait at a failing record. */
@@ -211,7 +246,7 @@ record WorkerEvidence(LiveStage live, String version) {
 
   /** The history to remember. A ready worker without a report may have all the outputs. */
   OutputHistory outputsAfter(OutputHistory known) {
-    if (live.podsOf(version).anyMatch(pod -> pod.isReady() && pod.report().isEmpty())) {
+    if (!haveAllReported()) {
       return known;
     }
     long outputs = reports().mapToLong(report -> report.counters().recordsOut()).sum();

@@ -59,12 +59,18 @@ public record LiveStage(
    * @param missing a Secret or ConfigMap that its pods need and that is known not to exist
    * @param hasOtherSecrets whether a new pod would read other values than those that were proven
    * @param canGiveUpRecords whether it has a dead-letter topic or skips records
+   * @param differsOnlyInOnPoison whether the spec's version is identical apart from {@code
+   *     onPoison}
    */
   public record Fallback(
-      Wiring wiring, Optional<String> missing, boolean hasOtherSecrets, boolean canGiveUpRecords) {}
+      Wiring wiring,
+      Optional<String> missing,
+      boolean hasOtherSecrets,
+      boolean canGiveUpRecords,
+      boolean differsOnlyInOnPoison) {}
 
   /**
-   * @param recordsIn committed lately by all workers
+   * @param recordsIn committed recently by workers that were not on trial
    * @param givenUp those of them that were dead-lettered or skipped
    */
   public record Kafka(boolean isReachable, long recordsIn, long givenUp) {}
@@ -90,12 +96,13 @@ public record LiveStage(
     return podsOf(version).filter(StagePod::isReady).count();
   }
 
-  /** Whether a worker of this version is in its trial, which ends by itself. */
-  public boolean hasWorkerOnTrial(String version) {
+  /** Whether a canary of this version is still starting, and has not committed a record yet. */
+  public boolean hasStartingCanary(String version) {
     return podsOf(version)
         .filter(pod -> !pod.isReady())
         .flatMap(pod -> pod.report().stream())
-        .anyMatch(report -> report.diagnostics().trial() != null);
+        .anyMatch(
+            report -> report.diagnostics().trial() != null && report.counters().recordsIn() == 0);
   }
 
   public boolean hasReadyPods() {

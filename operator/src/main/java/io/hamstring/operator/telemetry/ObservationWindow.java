@@ -85,7 +85,8 @@ public record ObservationWindow(
       var now = StageCounters.of(report);
       // What a worker counted before the history began does not count.
       var first = report.startedAt().isAfter(startedAt) ? StageCounters.ZERO : now;
-      sum = sum.plus(now.minus(countersByProcess.getOrDefault(report.processId(), first)));
+      var added = now.minus(countersByProcess.getOrDefault(report.processId(), first));
+      sum = sum.plus(report.diagnostics().awaitsProof() ? added.unproven() : added);
       reported.put(report.processId(), now);
     }
     var known = withRecoveriesOf(reports);
@@ -258,11 +259,19 @@ public record ObservationWindow(
    * @param poisonRecords records written to a dead-letter topic or skipped
    * @param invalidRecords records that broke a validation rule of the stage
    * @param filteredRecords records that the stage dropped as not relevant
+   * @param provenRecordsIn the part of {@code recordsIn} committed outside a canary trial
+   * @param provenPoisonRecords the part of {@code poisonRecords} discarded outside a canary trial
    */
   public record StageCounters(
-      long recordsIn, long aborts, long poisonRecords, long invalidRecords, long filteredRecords) {
+      long recordsIn,
+      long aborts,
+      long poisonRecords,
+      long invalidRecords,
+      long filteredRecords,
+      long provenRecordsIn,
+      long provenPoisonRecords) {
 
-    static final StageCounters ZERO = new StageCounters(0, 0, 0, 0, 0);
+    static final StageCounters ZERO = new StageCounters(0, 0, 0, 0, 0, 0, 0);
 
     static StageCounters of(WorkerReport report) {
       var counters = report.counters();
@@ -271,7 +280,14 @@ public record ObservationWindow(
           counters.aborts(),
           counters.deadLettered() + counters.skipped(),
           counters.invalid(),
-          counters.filtered());
+          counters.filtered(),
+          counters.recordsIn(),
+          counters.deadLettered() + counters.skipped());
+    }
+
+    StageCounters unproven() {
+      return new StageCounters(
+          recordsIn, aborts, poisonRecords, invalidRecords, filteredRecords, 0, 0);
     }
 
     StageCounters plus(StageCounters other) {
@@ -280,7 +296,9 @@ public record ObservationWindow(
           aborts + other.aborts,
           poisonRecords + other.poisonRecords,
           invalidRecords + other.invalidRecords,
-          filteredRecords + other.filteredRecords);
+          filteredRecords + other.filteredRecords,
+          provenRecordsIn + other.provenRecordsIn,
+          provenPoisonRecords + other.provenPoisonRecords);
     }
 
     public StageCounters minus(StageCounters earlier) {
@@ -289,7 +307,9 @@ public record ObservationWindow(
           aborts - earlier.aborts,
           poisonRecords - earlier.poisonRecords,
           invalidRecords - earlier.invalidRecords,
-          filteredRecords - earlier.filteredRecords);
+          filteredRecords - earlier.filteredRecords,
+          provenRecordsIn - earlier.provenRecordsIn,
+          provenPoisonRecords - earlier.provenPoisonRecords);
     }
   }
 }

@@ -1,9 +1,23 @@
 package io.hamstring.operator.telemetry;
 
 import java.time.Instant;
+import java.util.stream.Stream;
 
 /** Why a pod does not run, or why Kubernetes cannot create it. */
 public record StartProblem(Kind kind, String reason, Instant since) {
+
+  public static final String FIX_SPEC = "; correct the spec";
+
+  public static final String CREATE_OR_FIX_SPEC = "; create what is missing, or correct the spec";
+
+  /** A reason without its generic advice, which is wrong for a rollout that no edit has caused. */
+  public static String withoutSpecAdvice(String reason) {
+    return Stream.of(FIX_SPEC, CREATE_OR_FIX_SPEC)
+        .filter(reason::endsWith)
+        .map(advice -> reason.substring(0, reason.length() - advice.length()))
+        .findFirst()
+        .orElse(reason);
+  }
 
   /** Whether the pod only waits for a node, for room or for its image. */
   public boolean isOnlyWaiting() {

@@ -122,7 +122,7 @@ class SafeRolloutTest {
       eventually(() -> assertThat(api.condition(name, "Stalled")).isEqualTo("True RolloutFailed"));
       assertThat(api.pipeline(name).getStatus().summary.problems).contains("RolloutFailed");
       assertThat(api.full(name, "Progressing").message)
-          .contains(stage + "-new fails: HTTP 500", "old workers continue", "undo or correct");
+          .contains(stage + "-new fails: HTTP 500", "old workers continue", "revert or fix");
       assertThat(versionInStatus()).isEqualTo(template() + " Failed");
       assertThat(accepted()).isEqualTo(old);
       eventually(

@@ -89,6 +89,7 @@ class RandomStageLifeTest {
     for (int seed = FIRST_SEED; seed < FIRST_SEED + RUNS; seed++) {
       var run = new Run(new Random(seed), maySleep);
       run.stage.hasBadRecords = seed % 3 == 0;
+      run.stage.trialDuration = Duration.ofSeconds(seed % 5 == 0 ? 300 : 10);
       try {
         run.play();
       } catch (AssertionError | RuntimeException failed) {
@@ -137,6 +138,7 @@ class RandomStageLifeTest {
     private Instant busyAt;
     private Instant lackedNodeAt = Instant.MIN;
     private long oldWorkers;
+    private String finallyFailed;
 
     Run(Random random, boolean maySleep) {
       this.random = random;
@@ -342,6 +344,7 @@ class RandomStageLifeTest {
         stage.step();
         if (stage.hasOperator) {
           checkSleep();
+          checkFinalFailure();
           checkMemory();
           checkStatus();
           continueReplay();
@@ -377,6 +380,18 @@ class RandomStageLifeTest {
       assertThat(stage.pods())
           .as("workers that give up good records")
           .noneMatch(SimulatedPod::givesUpGoodRecords);
+    }
+
+    /** A final failure hits only a broken version, and lasts until another version is wanted. */
+    private void checkFinalFailure() {
+      var plan = stage.plan;
+      var wanted = plan.wantedVersion();
+      var isFinal = plan.memory().hasFinalFailureOf(wanted);
+      if (isFinal || wanted.equals(finallyFailed)) {
+        assertThat(Behaviour.of(wanted).works()).as("a healthy version failed finally").isFalse();
+        assertThat(plan.memory().state()).isEqualTo(VersionState.ROLLED_BACK);
+      }
+      finallyFailed = isFinal ? wanted : null;
     }
 
     private void checkStatus() {
@@ -522,6 +537,11 @@ class RandomStageLifeTest {
         checkFallingAsleep();
       } else {
         assertThat(plan.phase()).isEqualTo(StagePhase.ROLLOUT_FAILED);
+        if (Behaviour.of(stage.version) == Behaviour.SOMETIMES_THROWING
+            && !stage.hasBadRecords
+            && stage.canProvenVersionReturn()) {
+          assertThat(stage.pods()).as("the retries have ended").allMatch(SimulatedPod::works);
+        }
         if (!waitsWithGoodReason(plan)) {
           assertThat(stage.readyPodsOf(plan.memory().proven())).isEqualTo(2);
         }

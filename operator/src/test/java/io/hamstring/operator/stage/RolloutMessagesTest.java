@@ -4,6 +4,7 @@ import static io.hamstring.operator.telemetry.StageObservations.T0;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.report.RolloutState.Baseline;
+import io.hamstring.contract.report.TrialPolicy;
 import io.hamstring.contract.report.TrialReport;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
@@ -35,13 +36,13 @@ class RolloutMessagesTest {
             "failed at 1 of 5 records, and the version before at roughly 1 of 100",
             "; if the record is bad, run kubectl -n shop annotate --overwrite hpl orders hamstring.io/trust-version=v2 ",
             "gets no result",
-            "do not undo")
+            "do not revert")
         .containsOnlyOnce(";");
   }
 
   @Test
   void trustIsNotRecommendedIfTheStageHasHadNoBadRecords() {
-    assertThat(messageWithRate(0)).contains("; correct the change").doesNotContain("kubectl");
+    assertThat(messageWithRate(0)).contains("; fix the change").doesNotContain("kubectl");
   }
 
   private static String messageWithRate(long recordsPerFailure) {
@@ -57,6 +58,7 @@ class RolloutMessagesTest {
             false,
             Optional.empty(),
             false,
+            TrialPolicy.DEFAULT_DURATION,
             PipelineAnnotations.of(Map.of()),
             StageRequest.Source.SAME_SPEC);
     var memory =
@@ -85,7 +87,7 @@ class RolloutMessagesTest {
         Optional.of(deployment),
         List.of(blockedWorker()),
         Optional.empty(),
-        Optional.of(new LiveStage.Fallback(WIRING, Optional.empty(), false, true)),
+        Optional.of(new LiveStage.Fallback(WIRING, Optional.empty(), false, true, false)),
         Optional.of(new LiveStage.Kafka(true, 4, 0)));
   }
 

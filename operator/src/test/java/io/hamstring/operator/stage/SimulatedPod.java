@@ -1,7 +1,9 @@
 package io.hamstring.operator.stage;
 
 import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.report.FailedRecord;
 import io.hamstring.contract.report.RolloutState;
+import io.hamstring.contract.report.TrialPolicy;
 import io.hamstring.contract.report.TrialReport;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport;
@@ -22,6 +24,10 @@ final class SimulatedPod implements DeploymentModel.Pod {
     /** Like GOOD, but it only drops records, so its proof takes longer. */
     FILTERING,
     THROWING,
+    /**
+     * Fails on one valid record per minute, the first of which arrives early in its first trial.
+     */
+    SOMETIMES_THROWING,
     HANGING,
     /** Like HANGING in one partition, while it commits in the others. */
     PARTLY_HANGING,
@@ -65,6 +71,16 @@ final class SimulatedPod implements DeploymentModel.Pod {
   private int secondsWithRecords;
   private int quietSeconds;
   private int secondsWithoutKafka;
+  private int attemptSeconds;
+  private int withdrawals;
+  private long extraDiscards;
+  private Instant pausedUntil = Instant.MIN;
+
+  /** The latest record that failed the trial, or null. One offset arrives per second. */
+  private FailedRecord failedRecord;
+
+  /** The offset at which the worker is blocked, or null. */
+  private Long blockedAt;
 
   SimulatedPod(
       String name, String version, Instant now, Duration waitForNode, boolean hasBadRecords) {
@@ -107,7 +123,9 @@ final class SimulatedPod implements DeploymentModel.Pod {
   }
 
   boolean hasPartitions() {
-    return isRunning && !hasFailed && secondsWithoutKafka == 0;
+    return isRunning
+        && (!hasFailed || failedRecord != null && !now.isBefore(pausedUntil))
+        && secondsWithoutKafka == 0;
   }
 
   boolean isReady() {
@@ -145,8 +163,10 @@ final class SimulatedPod implements DeploymentModel.Pod {
       return;
     }
     secondsWithoutKafka = hasKafka ? 0 : secondsWithoutKafka + seconds;
-    secondsWithRecords += hasKafka && hasRecords ? seconds : 0;
+    int worked = hasKafka && hasRecords ? seconds : 0;
+    secondsWithRecords += worked;
     quietSeconds = hasKafka && isQuiet ? quietSeconds + seconds : 0;
+    attemptSeconds += now.isAfter(pausedUntil) ? worked : 0;
     if (isOnTrial) {
       continueTrial(rollout);
     }
@@ -158,15 +178,53 @@ final class SimulatedPod implements DeploymentModel.Pod {
   }
 
   private void continueTrial(RolloutState rollout) {
-    var passes = works() && (!hasBadRecords || rollout.baseline().recordsPerFailure() > 0);
-    isProven |= rollout.accepts(version) || passes && secondsWithRecords >= secondsToDecide();
-    hasFailed = !isProven && !passes && secondsWithRecords >= secondsToDecide();
+    var passes = canPass(rollout);
+    if (behaviour == Behaviour.SOMETIMES_THROWING && attemptSeconds >= (passes ? 60 : 5)) {
+      failOnRecord();
+    }
+    isProven |= rollout.accepts(version) || passes && attemptSeconds >= secondsToPass(rollout);
+    hasFailed =
+        !isProven && (failedRecord != null || !passes && attemptSeconds >= secondsToDecide());
     isReadyWithoutProof =
         !hasFailed
             && !rollout.failed().equals(version)
             && (isReadyWithoutProof
                 || rollout.alone().equals(version)
                 || quietSeconds >= QUIET_SECONDS);
+  }
+
+  /** A sporadic failure escapes a retrial that ends before the next failing record. */
+  private boolean canPass(RolloutState rollout) {
+    var isTolerant = rollout.baseline().recordsPerFailure() > 0;
+    return behaviour == Behaviour.SOMETIMES_THROWING
+        ? rollout.failed().equals(version) && !isTolerant
+        : works() && (!hasBadRecords || isTolerant);
+  }
+
+  /** Fails the current attempt on the next record, and pauses before the next attempt. */
+  void failOnRecord() {
+    failedRecord = new FailedRecord("in-0", offset());
+    attemptSeconds = 0;
+    pausedUntil = now.plusSeconds(40L << Math.min(withdrawals++, 4));
+  }
+
+  void discardRecord() {
+    extraDiscards++;
+  }
+
+  void setBlocked(boolean isBlocked) {
+    blockedAt = isBlocked ? offset() : null;
+  }
+
+  private long offset() {
+    return Duration.between(StageObservations.T0, now).toSeconds();
+  }
+
+  private long secondsToPass(RolloutState rollout) {
+    var isLongRetrial =
+        rollout.policy().retrial().equals(version) && rollout.baseline().recordsPerFailure() == 0;
+    var duration = isLongRetrial ? TrialPolicy.MAX_DURATION : rollout.policy().duration();
+    return Math.max(secondsToDecide(), duration.toSeconds());
   }
 
   private boolean isHeldByTrial() {
@@ -194,7 +252,11 @@ final class SimulatedPod implements DeploymentModel.Pod {
           new StartProblem(StartProblem.Kind.SLOW, "ContainerCreating", scheduledAt));
     }
     if (behaviour == Behaviour.WITHOUT_IMAGE) {
-      return Optional.of(new StartProblem(StartProblem.Kind.ERROR, "ErrImagePull", scheduledAt));
+      return Optional.of(
+          new StartProblem(
+              StartProblem.Kind.ERROR,
+              "ErrImagePull" + StartProblem.CREATE_OR_FIX_SPEC,
+              scheduledAt));
     }
     return behaviour == Behaviour.CRASHING && !now.isBefore(scheduledAt.plusSeconds(25))
         ? Optional.of(new StartProblem(StartProblem.Kind.CRASHING, "exit code 1", scheduledAt))
@@ -226,7 +288,8 @@ final class SimulatedPod implements DeploymentModel.Pod {
       long records = (long) RECORDS_PER_SECOND * secondsWithRecords;
       builder
           .recordsIn(records)
-          .deadLettered(hasBadRecords && (!isOnTrial || isProven) ? records / 100 : 0);
+          .deadLettered(
+              extraDiscards + (hasBadRecords && (!isOnTrial || isProven) ? records / 100 : 0));
     }
     if (behaviour != Behaviour.HANGING) {
       builder.lastCommitAt(now.minusSeconds(secondsWithoutKafka));
@@ -236,14 +299,17 @@ final class SimulatedPod implements DeploymentModel.Pod {
     }
     if (secondsWithoutKafka > 0) {
       builder.recovering(FailureKind.TRANSPORT_LOST, 0);
+    } else if (blockedAt != null) {
+      builder.waiting(0, WorkerReport.WaitReason.POISON_RECORD, blockedAt);
     } else if (hasPartitions()) {
-      builder.owning(0);
+      builder.committed(0, offset());
     }
-    var report = builder.report();
-    if (!isOnTrial) {
-      return report;
-    }
-    var failure = new WorkerProblem(WorkerProblem.Kind.TRIAL_FAILED, "fails", now);
+    return isOnTrial ? withTrial(builder.report()) : builder.report();
+  }
+
+  private WorkerReport withTrial(WorkerReport report) {
+    var detail = failedRecord == null ? "fails" : failedRecord.describeError("refund");
+    var failure = new WorkerProblem(WorkerProblem.Kind.TRIAL_FAILED, detail, now);
     var isFailing = hasFailed || !isProven && secondsWithoutKafka >= MAX_JOIN_SECONDS;
     var trial = new TrialReport(isProven, hasFailed, List.of());
     return report.with(

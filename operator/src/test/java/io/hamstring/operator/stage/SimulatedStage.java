@@ -1,6 +1,7 @@
 package io.hamstring.operator.stage;
 
 import io.hamstring.contract.report.RolloutState;
+import io.hamstring.contract.report.TrialPolicy;
 import io.hamstring.operator.autoscaler.ScalingDecision;
 import io.hamstring.operator.autoscaler.SleepRule;
 import io.hamstring.operator.autoscaler.WorkerNeed;
@@ -49,6 +50,8 @@ final class SimulatedStage {
   int standby;
   boolean maySleep;
   boolean canGiveUpRecords = true;
+  boolean isOnPoisonOnly;
+  Duration trialDuration = TrialPolicy.DEFAULT_DURATION;
   boolean isSuspended;
   boolean isStoppedForReplay;
   Source source = Source.EDIT;
@@ -88,6 +91,7 @@ final class SimulatedStage {
   private Instant refusedSince;
   private long committed;
   private long logEnd;
+  private String previousProven;
 
   /** The proven version whose state another one has changed, or null. */
   private String overwrittenVersion;
@@ -249,7 +253,13 @@ final class SimulatedStage {
     var proven = plan.memory().proven();
     return wirings.get(proven).equals(wiring)
         && secretChangesAt.get(proven) == secretChanges
-        && !proven.equals(overwrittenVersion);
+        && !proven.equals(overwrittenVersion)
+        && !isFailedRevert();
+  }
+
+  /** Whether the spec has the previous proven version again, which then failed on records. */
+  private boolean isFailedRevert() {
+    return version.equals(previousProven) && plan.forWorkers().failed().equals(version);
   }
 
   boolean hasLag() {
@@ -293,6 +303,7 @@ final class SimulatedStage {
             isSuspended,
             Optional.of("a replay").filter(any -> isStoppedForReplay),
             isStoppedForReplay,
+            trialDuration,
             PipelineAnnotations.of(annotations),
             source);
     var proven =
@@ -305,7 +316,8 @@ final class SimulatedStage {
             wirings.get(proven),
             Optional.empty(),
             secretChangesAt.get(proven) != secretChanges,
-            canGiveUpRecords);
+            canGiveUpRecords,
+            isOnPoisonOnly);
     return StagePlanner.plan(
         request, live(Optional.of(fallback)), stored, hasTurn, StageLimits.DEFAULT, now);
   }
@@ -346,6 +358,9 @@ final class SimulatedStage {
   }
 
   private void write() {
+    if (memory != null && !memory.proven().equals(plan.memory().proven())) {
+      previousProven = memory.proven();
+    }
     memory = plan.memory();
     rollout = plan.forWorkers();
     replicasBeforeStop = plan.replicas().beforeStop();

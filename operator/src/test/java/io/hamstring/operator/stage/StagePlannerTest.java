@@ -330,8 +330,8 @@ class StagePlannerTest {
 
     assertThat(stage.run(60).plan.message())
         .containsSubsequence(
-            "correct the change", "UnprovenState", "trust the version " + stage.version + " ")
-        .doesNotContain("undo or correct");
+            "fix the change", "UnprovenState", "trust the version " + stage.version + " ")
+        .doesNotContain("revert or fix");
   }
 
   @ParameterizedTest

@@ -117,6 +117,25 @@ class WorkerEvidenceTest {
   }
 
   @Test
+  void canaryRenewsItsRolloutSlotOnlyUntilItsFirstCommit() {
+    for (int records : List.of(0, 1)) {
+      var poll =
+          new StagePod.Poll(false, Optional.of(fresh().recordsIn(records).onTrial().report()), LAG);
+      var pod = new StagePod("new", "v2", Optional.empty(), Optional.empty(), Optional.of(poll));
+      var live =
+          new LiveStage(
+              "dns",
+              Optional.empty(),
+              List.of(pod),
+              Optional.empty(),
+              Optional.empty(),
+              Optional.empty());
+
+      assertThat(live.hasStartingCanary("v2")).isEqualTo(records == 0);
+    }
+  }
+
+  @Test
   void deadLettersAreNoState() {
     var report = fresh().state(null, null).deadLettered(3);
 

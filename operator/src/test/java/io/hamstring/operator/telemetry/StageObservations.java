@@ -3,7 +3,9 @@ package io.hamstring.operator.telemetry;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.Diagnostics;
 import io.hamstring.contract.report.StateReport;
+import io.hamstring.contract.report.TrialReport;
 import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.Counters;
 import io.hamstring.contract.report.WorkerReport.Latencies;
@@ -23,6 +25,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Builds observations of a stage for tests: a healthy one without lag by default. */
 public final class StageObservations {
@@ -347,6 +350,24 @@ public final class StageObservations {
           new WorkerReport.PartitionReport(
               "in", partition, 1, since, 5, 5, 1, 0, false, null, null));
       return this;
+    }
+
+    /** The worker owns this partition, and has committed up to this offset. */
+    public Report committed(int partition, long offset) {
+      partitions.add(
+          new WorkerReport.PartitionReport(
+              "in", partition, 1, T0, offset, offset, 0, 0, false, null, null));
+      return this;
+    }
+
+    /** The worker is in a canary trial, which has failed if there is a detail. */
+    public Report onTrial(String... failure) {
+      var problems =
+          Stream.of(failure)
+              .map(detail -> new WorkerProblem(WorkerProblem.Kind.TRIAL_FAILED, detail, T0))
+              .toList();
+      return diagnostics(
+          diagnostics.withTrial(new TrialReport(false, !problems.isEmpty(), List.of()), problems));
     }
 
     /** A batch of this partition is running. */

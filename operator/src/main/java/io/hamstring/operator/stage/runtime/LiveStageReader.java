@@ -143,11 +143,11 @@ public record LiveStageReader(
             });
   }
 
-  private static LiveStage.Kafka kafka(ObservationWindow window) {
+  static LiveStage.Kafka kafka(ObservationWindow window) {
     var latest = window.latest();
     var counted =
         window.counters().minus(window.sampleAt(latest.at().minus(FAILURE_WINDOW)).counters());
     return new LiveStage.Kafka(
-        latest.cluster().isReachable(), counted.recordsIn(), counted.poisonRecords());
+        latest.cluster().isReachable(), counted.provenRecordsIn(), counted.provenPoisonRecords());
   }
 }

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.contract.settings.WorkerSettings;
+import io.hamstring.operator.desired.DesiredResources;
 import io.hamstring.operator.desired.ReplayDemand;
 import io.hamstring.operator.resources.SecretWatcher;
 import io.hamstring.operator.resources.StageDeployment;
@@ -130,7 +131,7 @@ public final class PipelinePlanner {
               Optional.empty());
       var plan = plan(inputs);
       if (plan.memory().trial() != null) {
-        inputs = inputs.with(provenTemplate(inputs, plan));
+        inputs = inputs.with(provenTemplate(inputs, plan, wanted));
         plan = plan(inputs);
       }
       planned.add(withObjects(inputs, plan, wanted, live));
@@ -208,6 +209,7 @@ public final class PipelinePlanner {
             inputs.pipeline().isSuspended(stage),
             demandOf(stage).stoppedFor(),
             hasOpenReplay.test(inputs.pipeline(), stage.name()),
+            stage.trialDuration(),
             inputs.annotations(),
             inputs.source());
     var live = reader.read(inputs.pipeline(), request, inputs.predecessor(), inputs.proven(), now);
@@ -225,7 +227,7 @@ public final class PipelinePlanner {
     }
     long ready = live.readyPodsOf(plan.version());
     if (plan.rollout() == StagePhase.ROLLING_OUT && ready < plan.replicas().count()) {
-      slots.occupy(key, ready, live.hasWorkerOnTrial(plan.version()), now);
+      slots.occupy(key, ready, live.hasStartingCanary(plan.version()), now);
     } else {
       slots.release(key);
     }
@@ -260,7 +262,8 @@ public final class PipelinePlanner {
         .findFirst();
   }
 
-  private Optional<ProvenTemplate> provenTemplate(Inputs inputs, StagePlan plan) {
+  private Optional<ProvenTemplate> provenTemplate(
+      Inputs inputs, StagePlan plan, Optional<PodTemplateSpec> wanted) {
     var namespace = inputs.pipeline().namespace();
     return findTemplate(inputs, plan.memory())
         .flatMap(
@@ -269,6 +272,8 @@ public final class PipelinePlanner {
                   plan.rollout() == StagePhase.ROLLOUT_FAILED
                       ? fallbacks.missingObject(namespace, template)
                       : Optional.<String>empty();
+              var isOnPoisonOnly =
+                  wanted.filter(one -> isOnPoisonOnly(inputs, template, one)).isPresent();
               var hasOtherSecrets =
                   fallbacks.hasOtherSecrets(PipelineKey.of(inputs.pipeline()), template);
               return reader
@@ -280,9 +285,19 @@ public final class PipelinePlanner {
                               Wiring.of(settings),
                               missing,
                               hasOtherSecrets,
-                              canGiveUpRecords(settings)))
+                              canGiveUpRecords(settings),
+                              isOnPoisonOnly))
                   .map(fallback -> new ProvenTemplate(template, fallback));
             });
+  }
+
+  private boolean isOnPoisonOnly(Inputs inputs, PodTemplateSpec proven, PodTemplateSpec wanted) {
+    var wantedConfig = DesiredResources.configOf(inputs.stage().settings());
+    return reader
+        .objects()
+        .configOf(inputs.pipeline().namespace(), proven.getSpec())
+        .filter(config -> OnPoisonEdit.isOnlyChange(proven, config, wanted, wantedConfig))
+        .isPresent();
   }
 
   private static boolean canGiveUpRecords(WorkerSettings settings) {

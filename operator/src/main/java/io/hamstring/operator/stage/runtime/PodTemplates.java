@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.hamstring.contract.names.WorkerPodConstants;
 import io.hamstring.contract.records.DeadLetterRange;
+import io.hamstring.operator.desired.DesiredResources;
 import io.hamstring.operator.spec.ContentHash;
 import io.hamstring.operator.spec.PipelineAnnotations;
 import io.hamstring.operator.spec.ReservedPodNames;
@@ -68,6 +69,24 @@ final class PodTemplates {
         ReservedPodNames.TEMPLATE_HASH,
         ContentHash.of(JSON.convertValue(template, JsonNode.class)));
     return template;
+  }
+
+  /**
+   * Whether the wanted template would be the proven version if it had the same configuration file.
+   * Hashes are compared because the API server adds defaults to a stored template.
+   */
+  static boolean differOnlyInConfig(PodTemplateSpec proven, PodTemplateSpec wanted) {
+    var template = JSON.clone(wanted);
+    var annotations = template.getMetadata().getAnnotations();
+    annotations.remove(ReservedPodNames.TEMPLATE_HASH);
+    annotations.put(
+        DesiredResources.CONFIG_HASH,
+        proven.getMetadata().getAnnotations().get(DesiredResources.CONFIG_HASH));
+    var configMap = ReservedPodNames.configOf(proven.getSpec()).orElse("");
+    template.getSpec().getVolumes().stream()
+        .filter(volume -> volume.getName().equals(ReservedPodNames.CONFIG_VOLUME))
+        .forEach(volume -> volume.getConfigMap().setName(configMap));
+    return ContentHash.of(toTree(template)).equals(versionOf(proven));
   }
 
   private static Optional<String> lastRestartOf(PodTemplateSpec template) {

@@ -63,12 +63,13 @@ public final class RolloutSlots {
   }
 
   /**
-   * Notes a rollout in progress, also one that did not have to wait for a slot. A trial is
-   * progress, because it takes longest when further rollouts would do most harm.
+   * Notes a rollout in progress, also one that did not have to wait for a slot. A starting canary
+   * counts as progress, because it is slowest when more rollouts would do most harm. The rest of
+   * its trial does not, so a long trial frees the slot.
    */
-  public synchronized void occupy(StageKey stage, long readyPods, boolean isOnTrial, Instant now) {
+  public synchronized void occupy(StageKey stage, long readyPods, boolean isStarting, Instant now) {
     var old = slots.get(stage.pipeline(), stage);
-    if (old == null || isOnTrial || readyPods > old.readyPods()) {
+    if (old == null || isStarting || readyPods > old.readyPods()) {
       put(stage, new Slot(readyPods, now));
     }
   }

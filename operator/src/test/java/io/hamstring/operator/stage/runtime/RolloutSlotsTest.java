@@ -42,7 +42,7 @@ class RolloutSlotsTest {
   }
 
   @Test
-  void slowTrialsKeepTheirSlots() {
+  void slowlyStartingCanariesKeepTheirSlots() {
     grantedOf(2, T0);
     slots.occupy(PIPELINE.stage("0"), 0, true, T0.plusSeconds(80));
     slots.occupy(PIPELINE.stage("1"), 0, true, T0.plusSeconds(80));

@@ -117,7 +117,7 @@ class ScalingScenariosTest {
         "Progressing",
         "False",
         "RolloutFailed",
-        "the change of the setting stage.config.stuck has failed: the new worker",
+        "The rollout changed the setting stage.config.stuck",
         "has committed no record within");
     await()
         .during(LONGER_THAN_A_WORKER_REPLACEMENT)

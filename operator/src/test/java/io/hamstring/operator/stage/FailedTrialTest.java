@@ -1,0 +1,197 @@
+package io.hamstring.operator.stage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hamstring.operator.spec.Mappers;
+import io.hamstring.operator.spec.PipelineAnnotations;
+import io.hamstring.operator.stage.SimulatedPod.Behaviour;
+import io.hamstring.operator.stage.SimulatedStage.Traffic;
+import io.hamstring.operator.stage.StageRequest.Source;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.OptionalInt;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What follows a failed canary trial: retrials, final failures, reverts and the advised action. */
+class FailedTrialTest {
+
+  private final SimulatedStage stage = new SimulatedStage(OptionalInt.of(2)).run(60);
+  private final String first = stage.version;
+
+  @ParameterizedTest
+  @CsvSource({"ALL_PARTITIONS, false", "ALL_PARTITIONS, true", "NONE, false"})
+  void secondConfirmedFailureIsFinal(Traffic duringRollout, boolean hasState) {
+    stage.hasState = hasState;
+    stage.traffic = duringRollout;
+    var broken = stage.edit(Behaviour.SOMETIMES_THROWING);
+    stage.run(200).traffic = Traffic.ALL_PARTITIONS;
+    var pods = stage.run(600).pods();
+
+    assertThat(stage.run(3600).pods()).isEqualTo(pods).allMatch(SimulatedPod::works);
+    assertThat(stage.deployment.version()).isEqualTo(first);
+    assertThat(stage.plan.message())
+        .startsWith("the new worker")
+        .containsSubsequence(
+            "fails at offset",
+            "failed twice",
+            "; revert or fix",
+            "hamstring.io/restart=work@",
+            "hamstring.io/trust-version=" + broken);
+  }
+
+  @Test
+  void finalFailureOutlastsAnOutageOfTheProvenWorkersButNotTrust() {
+    stage.edit(Behaviour.SOMETIMES_THROWING);
+    stage.run(600).areWorkersCutOff = true;
+    assertThat(stage.run(600).deployment.version()).isEqualTo(first);
+
+    stage.areWorkersCutOff = false;
+    stage.annotations.put(PipelineAnnotations.TRUST_VERSION, stage.version);
+    assertThat(stage.run(120).readyPodsOf(stage.version)).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"EDIT, PROVEN", "SAME_SPEC, ON_TRIAL"})
+  void onlyAnEditGetsAShortTrialAfterAFinalFailure(Source source, VersionState afterAMinute) {
+    stage.edit(Behaviour.SOMETIMES_THROWING);
+    stage.run(600).source = source;
+    stage.edit(Behaviour.GOOD);
+
+    assertThat(stage.run(60).plan.memory().state()).isEqualTo(afterAMinute);
+    assertThat(stage.run(300).plan.memory().proven()).isEqualTo(stage.version);
+  }
+
+  @Test
+  void oneDependencyFaultCountsOnceEvenIfItFailsSeveralAttempts() {
+    var canary = startHealthyCanary();
+    stage.pods().stream().filter(pod -> pod != canary).forEach(pod -> pod.setBlocked(true));
+    canary.failOnRecord();
+    stage.run(50);
+    canary.failOnRecord();
+    stage.run(50).pods().forEach(pod -> pod.setBlocked(false));
+
+    assertThat(stage.run(200).plan.memory().trial().recordFailures().confirmed()).isEqualTo(1);
+    assertThat(stage.run(200).plan.memory().proven()).isEqualTo(stage.version);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"nothing, 1", "discard, 0", "exit, 0"})
+  void failureIsConfirmedOnlyIfTheProvenWorkersDemonstrablyDiscardedNothing(
+      String whileUnobserved, int confirmed) {
+    var canary = startHealthyCanary();
+    stage.hasOperator = false;
+    canary.failOnRecord();
+    if (whileUnobserved.equals("discard")) {
+      stage.pods().get(0).discardRecord();
+    } else if (whileUnobserved.equals("exit")) {
+      stage.deployment.pods.remove(0);
+    }
+    stage.run(30).hasOperator = true;
+
+    assertThat(stage.run(30).plan.memory().trial().recordFailures().confirmed())
+        .isEqualTo(confirmed);
+  }
+
+  @Test
+  void versionThatCannotBeRolledBackKeepsBeingRetried() {
+    stage.changeOutputs(Behaviour.SOMETIMES_THROWING);
+
+    assertThat(stage.run(3600).plan.memory().state()).isEqualTo(VersionState.FAILED);
+    assertThat(stage.plan.message()).doesNotContain("not retried");
+  }
+
+  @Test
+  void stageWithRegularDeadLettersKeepsRetrying() {
+    var noisy = new SimulatedStage(OptionalInt.of(2));
+    noisy.hasBadRecords = true;
+    noisy.run(60).edit(Behaviour.SOMETIMES_THROWING);
+
+    assertThat(noisy.run(3600).plan.memory().state()).isEqualTo(VersionState.FAILED);
+  }
+
+  @Test
+  void memorySurvivesSerializationAtEveryStep() throws IOException {
+    var json = Mappers.acrossReleases().build();
+    stage.edit(Behaviour.GOOD);
+    stage.run(120).edit(Behaviour.SOMETIMES_THROWING);
+    for (int step = 0; step < 40; step++) {
+      var memory = stage.run(5).plan.memory();
+      assertThat(json.readValue(json.writeValueAsString(memory), StageMemory.class))
+          .isEqualTo(memory);
+    }
+    assertThat(stage.plan.memory().hasFinalFailureOf(stage.version)).isTrue();
+  }
+
+  @Test
+  void recordFailureDoesNotRestoreARevertedVersion() {
+    stage.edit(Behaviour.GOOD);
+    stage.run(200).traffic = Traffic.NONE;
+    stage.revertTo(first);
+    stage.run(200).pods().get(0).failOnRecord();
+
+    assertThat(stage.run(600).deployment.describePods()).isEqualTo(first + "=2");
+    assertThat(stage.plan.message())
+        .contains("this rollout reverts it", "hamstring.io/trust-version=" + first);
+    assertThat(stage.plan.forWorkers().baseline().recordsPerFailure()).isEqualTo(100);
+  }
+
+  @Test
+  void revertThatCannotStartIsRolledBack() {
+    var second = stage.edit(Behaviour.GOOD);
+    stage.run(200).annotations.put(PipelineAnnotations.STOP_FIRST, "*");
+    stage.unstartable.add(first);
+    stage.revertTo(first);
+
+    assertThat(stage.run(400).readyPodsOf(second)).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, true, 1", "true, false, 0", "false, true, 0"})
+  void onlyAnOnPoisonEditOfABlockedStageToleratesFurtherBadRecords(
+      boolean isOnPoisonOnly, boolean isBlocked, long recordsPerFailure) {
+    stage.pods().get(0).setBlocked(isBlocked);
+    stage.isOnPoisonOnly = isOnPoisonOnly;
+    stage.edit(Behaviour.GOOD);
+    var rollout = stage.run(5).plan.forWorkers();
+
+    assertThat(rollout.baseline().recordsPerFailure()).isEqualTo(recordsPerFailure);
+    assertThat(rollout.policy().onPoisonOnly()).isEqualTo(isOnPoisonOnly ? stage.version : "");
+  }
+
+  @Test
+  void startFailureWarnsAboutStateThatAnUnprovenVersionWrote() {
+    stage.hasState = true;
+    stage.traffic = Traffic.NONE;
+    stage.edit(Behaviour.HANGING);
+    stage.run(200).traffic = Traffic.ALL_PARTITIONS;
+    stage.run(60).edit(Behaviour.WITHOUT_IMAGE);
+
+    assertThat(stage.run(400).plan.message())
+        .containsSubsequence("ErrImagePull", "do not revert", "state");
+  }
+
+  @Test
+  void failedUpgradeDoesNotBlameTheSpec() {
+    stage.source = Source.SAME_SPEC;
+    stage.edit(Behaviour.WITHOUT_IMAGE);
+
+    assertThat(stage.run(60).plan.message()).isEqualTo("the rollout waits: ErrImagePull");
+    assertThat(stage.run(300).plan.message())
+        .startsWith("ErrImagePull")
+        .contains("helm rollback")
+        .containsOnlyOnce(";")
+        .doesNotContain("spec");
+  }
+
+  private SimulatedPod startHealthyCanary() {
+    stage.trialDuration = Duration.ofMinutes(2);
+    stage.edit(Behaviour.GOOD);
+    assertThat(stage.run(60).plan.memory().state()).isEqualTo(VersionState.ON_TRIAL);
+    return stage.pods().stream()
+        .filter(pod -> pod.version().equals(stage.version))
+        .findAny()
+        .orElseThrow();
+  }
+}

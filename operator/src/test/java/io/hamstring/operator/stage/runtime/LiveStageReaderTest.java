@@ -1,0 +1,32 @@
+package io.hamstring.operator.stage.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hamstring.operator.telemetry.LiveStage;
+import io.hamstring.operator.telemetry.ObservationWindow;
+import io.hamstring.operator.telemetry.PersistedWindow;
+import io.hamstring.operator.telemetry.StageObservation;
+import io.hamstring.operator.telemetry.StageObservations;
+import io.hamstring.operator.telemetry.StageObservations.Report;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+class LiveStageReaderTest {
+
+  private static final Duration SPAN = Duration.ofMinutes(10);
+
+  @Test
+  void canaryDoesNotContributeToItsOwnBaseline() {
+    var window =
+        ObservationWindow.startingWith(SPAN, PersistedWindow.EMPTY, poll(0)).plus(SPAN, poll(5));
+
+    assertThat(LiveStageReader.kafka(window)).isEqualTo(new LiveStage.Kafka(true, 5000, 5));
+    assertThat(window.counters().poisonRecords()).as("alerts count both").isEqualTo(55);
+  }
+
+  private static StageObservation poll(long second) {
+    var proven = Report.of("old", 1).recordsIn(1000 * second).deadLettered(second);
+    var canary = Report.of("new", 1).recordsIn(20 * second).deadLettered(10 * second).onTrial();
+    return StageObservations.at(second).worker(proven.report()).worker(canary.report()).build();
+  }
+}
