@@ -80,8 +80,8 @@ class QuietStagesTest {
     var pods = pipeline.podNames();
     throughout(320, () -> pipeline.assertStillRuns(pods));
 
-    pipeline.rollOut(pipeline.first().withStage("config: {unused: changed}"));
-
+    pipeline.rollOut(
+        pipeline.first().withStage("config: {unused: changed}, trial: {duration: 30s}"));
     pipeline.assertRemembersFailureRate(100);
     passesTrial(pipeline);
   }

@@ -111,6 +111,11 @@ class RolloutsTest {
     pipeline.apply(change.edit.apply(pipeline.first()));
     pipeline.awaitReason(
         "Stalled", change == BadChange.SETTING ? "SpecInvalid" : "RolloutFailed", 60);
+    if (change != BadChange.SETTING) {
+      assertThat(pipeline.condition("Stalled").message)
+          .containsSubsequence("The rollout changed", "; revert or fix the change")
+          .doesNotContain("workers ready", "correct the spec");
+    }
     meanwhile.run();
     // The kubelet would delay further restarts of the same container more and more.
     if (change == BadChange.CLASS || change == BadChange.SIDECAR) {

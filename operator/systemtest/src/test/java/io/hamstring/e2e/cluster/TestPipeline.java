@@ -14,6 +14,7 @@ import io.hamstring.api.v1alpha1.PipelineCondition;
 import io.hamstring.api.v1alpha1.ReplayStatus;
 import io.hamstring.api.v1alpha1.StageStatus;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -120,8 +121,22 @@ record TestPipeline(Kubernetes kubernetes, Manifest first, Traffic traffic) {
     TestCluster.report(name(), type + ": " + condition(type).message);
   }
 
+  /** Also checks that no condition advises skipping a record, and that the failure comes first. */
   void awaitFailedRollout() {
-    awaitReason("Stalled", "RolloutFailed", 240);
+    var messages = new HashSet<String>();
+    within(
+        240,
+        () -> {
+          Stream.ofNullable(status().conditions)
+              .flatMap(List::stream)
+              .forEach(condition -> messages.add(condition.message));
+          assertReason("Stalled", "RolloutFailed");
+        });
+    report("Stalled");
+    assertThat(messages).noneMatch(message -> String.valueOf(message).contains("--action skip"));
+    assertThat(condition("Stalled").message)
+        .matches("(?s)[a-z]+: (the new worker|container|pod) .*; [^;]+ in the runbook\\)")
+        .doesNotContain("workers ready");
   }
 
   /** Waits until all workers have the latest spec. */

@@ -53,7 +53,7 @@ class TrialsTest {
   /** The pause is longer than a failed worker waits before its next attempt. */
   @Test
   @ResourceLock("second turn")
-  void aPauseOfTheTrafficDoesNotEndAFailure() {
+  void aFailureOutlastsAPauseOfTheTrafficAndTheSecondOneIsFinal() {
     var pipeline = CLUSTER.start(manifest("pause", "replicas: 1"));
     var old = pipeline.podNames();
     pipeline.apply(pipeline.first().broken());
@@ -68,6 +68,10 @@ class TrialsTest {
         });
 
     pipeline.traffic().resume();
+    assertKeepsWorking(pipeline);
+
+    pipeline.awaitMessage("Stalled", "failed twice on valid records", 180);
+    within(60, () -> assertThat(pipeline.podNames()).isEqualTo(old));
     assertKeepsWorking(pipeline);
   }
 
