@@ -188,6 +188,21 @@ abstract class TruncatedLogContract extends JdbcSinkContract {
     assertThat(compare(sinkAtSix(), position(1, 1), 1, 3).orElseThrow()).contains(AHEAD);
   }
 
+  /** Release 0.4.0 could store the log end of a stale leader. */
+  @Test
+  void clearingAFalseMarkReappliesNothing() throws Exception {
+    var sink = sinkAtSix();
+    compare(sink, position(3, 3), 3);
+    assertWaits(sink, batch(position(3, 3), range(3, 8)), AHEAD);
+
+    database.execute(
+        "DELETE FROM hamstring_rejections WHERE group_id = 'balances' AND topic_id LIKE '%:gone'");
+
+    assertThat(compare(sink, position(3, 3), 8)).isEmpty();
+    deliver(sink, batch(position(3, 3), range(3, 8)));
+    assertThat(booked()).containsExactly(0L, 1L, 2L, 3L, 4L, 5L, 6L, 7L);
+  }
+
   @Test
   void aSecondRestoreLowersTheEnd() throws Exception {
     var sink = sinkAtSix();
