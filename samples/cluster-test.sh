@@ -222,7 +222,7 @@ chmod +x "$work/bin/helm"
 # Restarts, scales, stops and pauses the smallest pipeline with the commands of the page.
 run_operations() {
   local block
-  shell_blocks operator/docs/operations.md '^## (See|Restart|Scale|Stop|Keep) ' "$work/operation-"
+  shell_blocks operator/docs/operations.md '^## (Check|Restart|Scale|Suspend|Pause) ' "$work/operation-"
   for block in "$work"/operation-*; do
     echo "== $(cat "$block")"
     bash -euo pipefail "$block" || return 1

@@ -24,13 +24,14 @@ class DocumentedDelaysTest {
   private static final Path PAGE =
       Path.of(System.getProperty("basedir", "."), "docs/monitoring.md");
 
-  private static final Pattern ROW = Pattern.compile("(?m)^\\| (\\d+) (s|min) \\|(.*)");
-  private static final Pattern ENTRY = Pattern.compile("`(\\w+)`( \\([^)]+\\))?");
+  private static final Pattern ROW =
+      Pattern.compile("(?m)^\\| \\[`(\\w+)`][^|]+\\|[^|]+\\|([^|]+)");
+  private static final Pattern ENTRY = Pattern.compile("(\\d+) (s|min)( \\([^)]+\\)|)");
 
   /**
    * An entry of the table.
    *
-   * @param fault the condition, and the words in parentheses behind it
+   * @param fault the condition, followed by the parenthesized text after the time
    */
   record Delay(String condition, String fault, long time, String unit) {}
 
@@ -42,11 +43,17 @@ class DocumentedDelaysTest {
   }
 
   private static Stream<Delay> delaysIn(MatchResult row) {
-    long time = Long.parseLong(row.group(1));
+    var condition = row.group(1);
     return ENTRY
-        .matcher(row.group(3))
+        .matcher(row.group(2))
         .results()
-        .map(one -> new Delay(one.group(1), one.group().replace("`", ""), time, row.group(2)));
+        .map(
+            one ->
+                new Delay(
+                    condition,
+                    condition + one.group(3),
+                    Long.parseLong(one.group(1)),
+                    one.group(2)));
   }
 
   @Test

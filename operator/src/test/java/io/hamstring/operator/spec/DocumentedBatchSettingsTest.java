@@ -10,26 +10,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** The manual's example of batch settings has the effect that its table shows. */
+/** The manual's complete pipeline is valid and results in the documented batch settings. */
 class DocumentedBatchSettingsTest {
 
   @Test
   void eachStageGetsTheLimitsOfItsRow() throws IOException {
-    var page = Files.readString(Path.of("docs/batch-settings.md"));
-    var yaml =
-        page.split("```(yaml)?\n")[1]
-            + """
-              kafka: {bootstrapServers: "kafka:9092"}
-            metadata: {name: example, namespace: default}
-            """;
+    var page = Files.readString(Path.of("docs/configuration.md"));
+    var yaml = page.split("```(yaml)?\n")[1];
+    var resource = new KubernetesSerialization().unmarshal(yaml, HamstringPipeline.class);
 
-    var resolution =
-        SpecResolver.resolve(
-            new KubernetesSerialization().unmarshal(yaml, HamstringPipeline.class));
+    var resolution = SpecResolver.resolve(resource);
 
+    assertThat(CrdValidator.violations(resource.getSpec().toJson())).isEmpty();
     assertThat(resolution.problems()).isEmpty();
+    assertThat(resolution.warnings()).isEmpty();
     assertThat(resolution.pipeline().orElseThrow().stages())
-        .hasSize(4)
+        .hasSize(3)
         .allSatisfy(stage -> assertThat(page).contains(rowOf(stage)));
   }
 

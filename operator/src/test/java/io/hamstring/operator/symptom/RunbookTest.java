@@ -49,6 +49,23 @@ class RunbookTest {
   }
 
   @Test
+  void conditionTableShowsTheSeverityAndDelayOfEachAlert() throws IOException {
+    var rows =
+        Pattern.compile(
+                "(?m)^  - \\{.*(?:condition|alert): (\\w+),.*? severity: (\\w+), for: (\\w+)")
+            .matcher(Files.readString(ALERTS))
+            .results()
+            .map(
+                rule ->
+                    "| `Hamstring%s` | %s | %s |"
+                        .formatted(rule.group(1), rule.group(2), rule.group(3)))
+            .toList();
+
+    assertThat(rows).hasSizeGreaterThanOrEqualTo(SYMPTOMS.size());
+    assertThat(MODULE.resolve("docs/monitoring.md")).content().contains(rows);
+  }
+
+  @Test
   void everySymptomHasAnAlert() throws IOException {
     var alerts = Files.readString(ALERTS);
 

@@ -23,7 +23,7 @@ class BackupCommandTest {
 
   @Test
   void aBackupHasNoRequestThatCouldRunAgain() throws IOException {
-    var command = ManualSection.of("backup.md", "## Back it up").blocks("sh").get(0);
+    var command = ManualSection.of("backup.md", "## Back up a pipeline").blocks("sh").get(0);
     var patch = command.substring(command.indexOf("'") + 1, command.lastIndexOf("'"));
     var json = new ObjectMapper();
 

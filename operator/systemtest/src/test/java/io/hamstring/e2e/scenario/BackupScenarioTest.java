@@ -1,6 +1,5 @@
 package io.hamstring.e2e.scenario;
 
-import static io.hamstring.e2e.scenario.ReportedProblems.problemsOf;
 import static io.hamstring.e2e.scenario.BankPipeline.BALANCES;
 import static io.hamstring.e2e.scenario.BankPipeline.COUNTER;
 import static io.hamstring.e2e.scenario.BankPipeline.DATABASE;
@@ -8,12 +7,11 @@ import static io.hamstring.e2e.scenario.BankPipeline.DEAD_LETTERS;
 import static io.hamstring.e2e.scenario.BankPipeline.INPUT;
 import static io.hamstring.e2e.scenario.BankPipeline.OUTPUT;
 import static io.hamstring.e2e.scenario.BankPipeline.valuesOf;
+import static io.hamstring.e2e.scenario.ReportedProblems.problemsOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
-import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.broker.BrokerProcess;
 import io.hamstring.broker.PostgresServer;
 import io.hamstring.e2e.scenario.BankPipeline.Payment;
@@ -28,8 +26,6 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
@@ -107,7 +103,7 @@ class BackupScenarioTest {
     bank.sendAndAbort(oldKafka, inPartitions(bank.next(2), 1));
     var mirror = closedLater(new Mirror(shell));
     var mirrored = bank.send(oldKafka, inPartitions(bank.next(ROUND), 0, 1));
-    var steps = stepsOf(mirror.sectionOf("## Move it to another Kafka cluster"));
+    var steps = stepsOf(mirror.sectionOf("## Migrate to another Kafka cluster"));
 
     awaitResults(oldKafka, all(first, mirrored), all(first, mirrored));
     pipeline.awaitNoLag();
@@ -118,7 +114,7 @@ class BackupScenarioTest {
     eventually(() -> assertThat(shell.run(compareEnds)).isEmpty());
     mirror.stopCopying();
     bank.send(mirror.kafka(), inPartitions(bank.next(1), 2));
-    follow(mirror.sectionOf("### A partition without an offset"));
+    follow(mirror.sectionOf("### Partitions without a mirrored offset"));
     shell.run(steps.next());
     awaitProblem("StateDegraded", "StateMismatch", "waits in payments-1, payments-2 for");
     shell.run(steps.next());
@@ -175,7 +171,7 @@ class BackupScenarioTest {
     oldKafka.start();
     var lost = bank.pay(oldKafka, ROUND);
     awaitResults(oldKafka, all(first, lost), all(first, lost));
-    var steps = stepsOf(ManualSection.of("backup.md", "## After a restore of Kafka"));
+    var steps = stepsOf(ManualSection.of("backup.md", "## Restore Kafka from a snapshot"));
 
     shell.run(steps.next());
     oldKafka.kill();
@@ -186,7 +182,7 @@ class BackupScenarioTest {
     for (int partition = 0; partition < BankPipeline.PARTITIONS; partition++) {
       awaitProblem("DataLoss", "DatabaseAhead", INPUT + "-" + partition);
     }
-    var remedy = ManualSection.of("sql.md", "## After a restore of Kafka").blocks("sql").get(0);
+    var remedy = ManualSection.of("backup.md", "### Reset SQL offsets").blocks("sql").get(0);
     database.query(DATABASE, remedy);
     eventually(
         () ->
@@ -203,7 +199,7 @@ class BackupScenarioTest {
     shell.run("hamstring replay bank balances --action fromBeginning");
     awaitResults(oldKafka, first, all(first, first));
 
-    follow(ManualSection.of("backup.md", "## Back it up"));
+    follow(ManualSection.of("backup.md", "## Back up a pipeline"));
     pipeline.delete();
     eventually(() -> assertThat(pipeline.podNames()).isEmpty());
     var end = new OffsetAndMetadata(ROUND);
@@ -213,8 +209,7 @@ class BackupScenarioTest {
             new TopicPartition(INPUT, 1), end,
             new TopicPartition(INPUT, 2), end);
     pipeline.admin().alterConsumerGroupOffsets(BALANCES, offsets).all().get();
-    follow(
-        ManualSection.of("backup.md", "## Restore it, or move it to another Kubernetes cluster"));
+    follow(ManualSection.of("backup.md", "## Restore or migrate to another Kubernetes cluster"));
     var later = bank.pay(oldKafka, ROUND);
 
     awaitResults(oldKafka, all(first, later), all(first, first, later));

@@ -38,7 +38,7 @@ final class Mirror implements AutoCloseable {
   Mirror(UserShell shell) throws IOException {
     var folder = shell.cluster().folder();
     kafka = BrokerProcess.start(BrokerOptions.forTests(folder.resolve("new-kafka")));
-    var section = sectionOf("## Mirror its topics");
+    var section = sectionOf("## Mirror the topics");
     var settings =
         section
             .replacing("old-kafka:9092", shell.cluster().bootstrapServers())

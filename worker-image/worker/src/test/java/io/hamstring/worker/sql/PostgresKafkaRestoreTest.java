@@ -111,8 +111,8 @@ class PostgresKafkaRestoreTest {
   }
 
   private String statementOfManual() throws IOException {
-    var manual = Files.readString(Path.of("../../operator/docs/sql.md"));
-    int start = manual.indexOf("UPDATE", manual.indexOf("## After a restore of Kafka"));
+    var manual = Files.readString(Path.of("../../operator/docs/backup.md"));
+    int start = manual.indexOf("UPDATE hamstring_offsets");
     return manual
         .substring(start, manual.indexOf(';', start))
         .replace("hamstring_default_bank_balances", bank.name());
