@@ -63,9 +63,9 @@ abstract class TruncatedLogContract extends JdbcSinkContract {
   }
 
   private static String statementOfManual(int index) throws IOException {
-    var manual = Files.readString(Path.of("../../operator/docs/sql.md"));
-    return Pattern.compile("```sql\n(.*?);\n```", Pattern.DOTALL)
-        .matcher(manual.substring(manual.indexOf("## After a restore of Kafka")))
+    var manual = Files.readString(Path.of("../../operator/docs/backup.md"));
+    return Pattern.compile("```sql\n(.*?);\n *```", Pattern.DOTALL)
+        .matcher(manual)
         .results()
         .toList()
         .get(index)
