@@ -124,7 +124,7 @@ kafka:
 # and 150Mi for each further hundred, and 300m of CPU for each hundred. Raise the requests with your fleet, and keep the limit above.
 # With TLS, give 500 pipelines a limit of 2Gi. More brokers need more memory. With several watchNamespaces, double the memory.
 # One kafka.admin.authentication for all pipelines saves most threads and half of the CPU. Allow over 20 open files for each pipeline.
-# See "Size of the operator" in operator/docs/performance.md.
+# See "Operator sizing" in operator/docs/performance.md.
 resources:
   requests: {cpu: 100m, memory: 384Mi}
   limits: {memory: 1536Mi}

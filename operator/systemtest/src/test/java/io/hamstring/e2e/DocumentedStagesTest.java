@@ -102,7 +102,7 @@ class DocumentedStagesTest {
     var replay = merge.input("invalid-inputs");
     var stage =
         StageTestDriver.withState(
-            stateful(page.substring(page.indexOf("### Look up")), "AddCustomer"));
+            stateful(page.substring(page.indexOf("### Lookup joins")), "AddCustomer"));
 
     for (int order = 1; order <= 11; order++) {
       assertThat(pass(orders, orders.record("ada", "" + order), stage)).isEmpty();

@@ -30,48 +30,45 @@ record PooledRuns(List<BenchmarkReport> runs) {
 
   private static final List<Rate> RATES =
       List.of(
+          new Rate("Java: stateless byte transform", Workload.TRANSFORM, LibraryCandidate.DEFAULT),
           new Rate(
-              "Java: changes each byte of a record", Workload.TRANSFORM, LibraryCandidate.DEFAULT),
+              "Java: stateful count, 100,000 keys", Workload.STATEFUL, LibraryCandidate.DEFAULT),
           new Rate(
-              "Java: counts 100,000 keys in its state",
-              Workload.STATEFUL,
-              LibraryCandidate.DEFAULT),
-          new Rate(
-              "Java: parses and writes 1 kB of JSON, with skewed keys and state",
+              "Java: stateful 1 kB JSON transform, skewed keys",
               Workload.ORDERS,
               LibraryCandidate.DEFAULT),
           new Rate(
-              "Java: calls of 20 ms, with `parallelRecords(256)`",
+              "Java: 20 ms calls with `parallelRecords(256)`",
               Workload.SLOW,
               LibraryCandidate.PARALLEL),
-          new Rate("Python: changes each byte of a record", Workload.SIDECAR, PythonSidecar.NAME));
+          new Rate("Python: stateless byte transform", Workload.SIDECAR, PythonSidecar.NAME));
 
   private static final List<Labelled> INTERVALS =
       List.of(
-          new Labelled(LibraryCandidate.DEFAULT, "`100ms`, the default"),
+          new Labelled(LibraryCandidate.DEFAULT, "`100ms` (default)"),
           new Labelled(LibraryCandidate.FAST + LibraryCandidate.DEFAULT, "`10ms`"));
 
   private static final List<Comparison> COMPARISONS =
       List.of(
-          new Comparison("default/streams", "changes each byte", "Kafka Streams"),
+          new Comparison("default/streams", "Byte transform", "Kafka Streams"),
+          new Comparison("default/limit", "Byte transform", "Bare poll-send-commit loop"),
+          new Comparison("stateful/streams", "Count, 100,000 keys", "Kafka Streams"),
+          new Comparison("orders/streams", "1 kB JSON, one thread", "Kafka Streams, one thread"),
           new Comparison(
-              "default/limit", "changes each byte", "a loop that only polls, sends and commits"),
-          new Comparison("stateful/streams", "counts 100,000 keys", "Kafka Streams"),
-          new Comparison("orders/streams", "1 kB of JSON, one thread", "Kafka Streams, one thread"),
-          new Comparison(
-              "orders2/streams2", "1 kB of JSON, two threads", "Kafka Streams, two threads"));
+              "orders2/streams2", "1 kB JSON, two threads", "Kafka Streams, two threads"));
 
   /** Each table as Markdown, from its header to the end of its last row. */
   List<String> tables() {
     return List.of(
         table(
-            List.of("stage", "records/s of one worker", "CPU µs for each record"),
+            List.of("Workload", "Records/s per worker", "CPU per record (µs)"),
             RATES.stream().map(this::rateRow)),
         table(
-            List.of("`groupCommit.interval`", "latency p50, ms", "p99, ms", "transactions/s"),
+            List.of(
+                "`groupCommit.interval`", "p50 latency (ms)", "p99 latency (ms)", "Transactions/s"),
             INTERVALS.stream().map(this::latencyRow)),
         table(
-            List.of("stage", "peer", "our rate, divided by the peer's"),
+            List.of("Workload", "Peer", "Throughput ratio (Hamstring / peer)"),
             COMPARISONS.stream().map(this::ratioRow)));
   }
 

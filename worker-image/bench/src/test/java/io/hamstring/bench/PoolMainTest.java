@@ -41,9 +41,9 @@ class PoolMainTest {
 
     assertThat(Files.readString(page))
         .contains(
-            "| Java: changes each byte of a record | 150,000 (128,000 to 172,000) | 2.0 (2.0 to 2.0) |",
-            "| changes each byte | Kafka Streams | 1.50 (1.28 to 1.72) |",
-            "| `100ms`, the default | 58 (58 to 58) | 111 (111 to 111) | 10 (10 to 10) |",
+            "| Java: stateless byte transform | 150,000 (128,000 to 172,000) | 2.0 (2.0 to 2.0) |",
+            "| Byte transform | Kafka Streams | 1.50 (1.28 to 1.72) |",
+            "| `100ms` (default) | 58 (58 to 58) | 111 (111 to 111) | 10 (10 to 10) |",
             "| `10ms` | not measured |");
     assertThat(withoutFigures(page)).isEqualTo(withoutFigures(MANUAL));
   }
@@ -54,7 +54,7 @@ class PoolMainTest {
 
     assertThat(pool(page, run(1))).isEqualTo(2);
 
-    assertThat(printed.toString()).contains("add the line | stage |");
+    assertThat(printed.toString()).contains("add the line | Workload |");
     assertThat(page).hasContent("notes");
   }
 

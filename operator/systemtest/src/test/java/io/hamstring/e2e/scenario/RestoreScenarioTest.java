@@ -101,7 +101,7 @@ class RestoreScenarioTest {
 
   /** The payment that was rejected has several dead letters, and is allowed before their replay. */
   private String followTheManual(String backup) throws Exception {
-    var steps = ManualSection.of("sql.md", "## After a restore from a backup").blocks("sh");
+    var steps = ManualSection.of("sql.md", "## Recovering from a database restore").blocks("sh");
     var shell = new UserShell(cluster.cluster());
     shell.run(steps.get(0));
     restore(backup);
