@@ -16,6 +16,7 @@ import java.util.Map;
  *     report that as a problem
  * @param isWaitingForSecrets whether the spec problems are missing Secrets within their grace
  *     period
+ * @param suspendedStages the stages that are suspended individually
  */
 public record PipelineObservation(
     long generation,
@@ -27,9 +28,10 @@ public record PipelineObservation(
     List<StageWorkerStatus> workers,
     Map<String, Map<SymptomType, ObservedCondition>> stageConditions,
     boolean isApplyPending,
-    boolean isWaitingForSecrets) {
+    boolean isWaitingForSecrets,
+    List<String> suspendedStages) {
 
-  /** An observation of a pipeline that is not waiting for Secrets. */
+  /** An observation of a pipeline that is not waiting for Secrets and has no suspended stage. */
   public PipelineObservation(
       long generation,
       Activity activity,
@@ -50,13 +52,15 @@ public record PipelineObservation(
         workers,
         stageConditions,
         isApplyPending,
-        false);
+        false,
+        List.of());
   }
 
   /** Whether the pipeline should have workers, and if not, why. */
   public enum Activity {
     ACTIVE("", ""),
     SUSPENDED("Suspended", "spec.suspend is true, so there are no workers"),
+    ALL_STAGES_SUSPENDED("Suspended", "every stage is suspended, so there are no workers"),
     SCALED_TO_ZERO("ScaledToZero", "every stage has 0 replicas, so there are no workers");
 
     private final String reason;

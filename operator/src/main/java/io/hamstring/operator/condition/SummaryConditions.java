@@ -189,7 +189,8 @@ record SummaryConditions(
       return applyPending(FALSE);
     }
     if (look.activity() != Activity.ACTIVE) {
-      return look.activity().conditionWith(TRUE);
+      var idle = look.activity().conditionWith(TRUE);
+      return ObservedCondition.of(TRUE, idle.reason(), idle.message() + describeStoppedStages());
     }
     var failed = describe(workers -> !workers.isWorking());
     if (!failed.isEmpty()) {
@@ -224,19 +225,33 @@ record SummaryConditions(
         "AllStagesReady",
         incomplete.isEmpty()
             ? describeCompleteStages()
-            : "all stages process their input; some workers are missing or outdated: "
-                + incomplete);
+            : "all running stages process their input; some workers are missing or outdated: "
+                + incomplete
+                + describeStoppedStages());
   }
 
   private String describeCompleteStages() {
-    var asleep =
-        look.workers().stream()
-            .filter(StageWorkerStatus::isAsleep)
-            .map(StageWorkerStatus::stage)
-            .toList();
-    return asleep.isEmpty()
+    var withoutWorkers =
+        listStages("these sleep until records arrive", StageWorkerStatus::isAsleep)
+            + describeStoppedStages();
+    return withoutWorkers.isEmpty()
         ? "all stages have their workers and process their input"
-        : "all stages are ready; these sleep until records arrive: " + String.join(", ", asleep);
+        : "all stages are ready" + withoutWorkers;
+  }
+
+  private String describeStoppedStages() {
+    if (look.activity() == Activity.SUSPENDED) {
+      return "";
+    }
+    Predicate<StageWorkerStatus> isSuspended =
+        workers -> look.suspendedStages().contains(workers.stage());
+    return listStages("suspended", isSuspended)
+        + listStages("scaled to zero", isSuspended.negate().and(StageWorkerStatus::isStopped));
+  }
+
+  private String listStages(String label, Predicate<StageWorkerStatus> which) {
+    var names = look.workers().stream().filter(which).map(StageWorkerStatus::stage).toList();
+    return names.isEmpty() ? "" : "; " + label + ": " + String.join(", ", names);
   }
 
   private Optional<ObservedCondition> notReadyBecauseOfSymptom(String stage, String workers) {

@@ -14,6 +14,7 @@ import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.stage.StagePlan;
 import io.hamstring.operator.status.PipelineState.ReconcileOutcome;
 import io.hamstring.operator.status.PipelineState.WrittenStatus;
+import io.hamstring.operator.symptom.ExternalStopRule;
 import io.hamstring.operator.symptom.ObservedCondition;
 import io.hamstring.operator.symptom.StagePace;
 import io.hamstring.operator.symptom.SymptomEvaluator;
@@ -28,6 +29,7 @@ import io.hamstring.operator.telemetry.SymptomThresholds;
 import io.hamstring.operator.telemetry.TelemetryConfig;
 import io.hamstring.operator.telemetry.TelemetryStore;
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -109,16 +111,46 @@ public final class StateEvaluator {
   /** The state after a poll. */
   public PipelineState afterPoll(
       PipelineState before, Map<String, StagePlan> plans, ScalingPlan scaling, Instant now) {
+    var counted = workersOf(before.outcome().runningPipeline(), plans, scaling);
+    return afterPoll(before, counted, plans, scaling, now);
+  }
+
+  PipelineState afterPoll(
+      PipelineState before,
+      List<StageWorkerStatus> counted,
+      Map<String, StagePlan> plans,
+      ScalingPlan scaling,
+      Instant now) {
     var pipeline = before.outcome().runningPipeline();
-    var workers = withScaleUps(workersOf(pipeline, plans, scaling), before, now);
+    var workers = withScaleUps(counted, before, now);
     if (pipeline != null) {
       var key = PipelineKey.of(pipeline);
-      workers.stream()
-          .filter(StageWorkerStatus::isStopped)
-          .forEach(stage -> telemetryStore.markWithoutWorkers(key.stage(stage.stage())));
+      for (var stage : workers) {
+        if (isStoppedExternally(stage, plans)) {
+          telemetryStore.markStoppedExternally(key.stage(stage.stage()));
+        } else if (stage.isStopped()) {
+          telemetryStore.markWithoutWorkers(key.stage(stage.stage()));
+        }
+      }
     }
     return observe(
         before.outcome(), workers, plans, scaling, before.conditions(), before.written(), now);
+  }
+
+  /** Whether the stage has zero replicas although its plan does not stop it. */
+  private static boolean isStoppedExternally(
+      StageWorkerStatus workers, Map<String, StagePlan> plans) {
+    var plan = plans.get(workers.stage());
+    return workers.isStopped() && plan != null && plan.replicas().beforeStop().isEmpty();
+  }
+
+  private static List<String> suspendedStages(Pipeline pipeline) {
+    return pipeline == null
+        ? List.of()
+        : pipeline.stages().stream()
+            .filter(PipelineStage::suspend)
+            .map(PipelineStage::name)
+            .toList();
   }
 
   private List<StageWorkerStatus> workersOf(
@@ -160,9 +192,10 @@ public final class StateEvaluator {
                 outcome.applyProblems(now),
                 outcome.reconcileBlocker(),
                 workers,
-                symptoms(pipeline, workers, before, now),
+                symptoms(pipeline, workers, plans, before, now),
                 !outcome.applyResult().isSuccess(),
-                outcome.secretGracePeriod().isActive()),
+                outcome.secretGracePeriod().isActive(),
+                suspendedStages(pipeline)),
             telemetryConfig.timeScale(),
             now);
     return new PipelineState(outcome, workers, plans, scalingPlan, conditions, written);
@@ -202,8 +235,13 @@ public final class StateEvaluator {
     var hasNoWorkers =
         workers.stream()
             .allMatch(stage -> stage.isStopped() && stage.phase() != StagePhase.STOPPED_FOR_REPLAY);
-    if (pipeline.suspend() || hasNoWorkers && phases.contains(StagePhase.SUSPENDED)) {
-      return Activity.SUSPENDED;
+    var arePlansSuspended =
+        phases.contains(StagePhase.SUSPENDED)
+            && EnumSet.of(StagePhase.SUSPENDED, StagePhase.DRAINING).containsAll(phases);
+    if (pipeline.suspend() || hasNoWorkers && arePlansSuspended) {
+      return pipeline.suspend() || suspendedStages(pipeline).isEmpty()
+          ? Activity.SUSPENDED
+          : Activity.ALL_STAGES_SUSPENDED;
     }
     return hasNoWorkers ? Activity.SCALED_TO_ZERO : Activity.ACTIVE;
   }
@@ -218,13 +256,23 @@ public final class StateEvaluator {
   }
 
   private Map<String, Map<SymptomType, ObservedCondition>> symptoms(
-      Pipeline pipeline, List<StageWorkerStatus> workers, PipelineConditions before, Instant now) {
+      Pipeline pipeline,
+      List<StageWorkerStatus> workers,
+      Map<String, StagePlan> plans,
+      PipelineConditions before,
+      Instant now) {
     var symptoms = new TreeMap<String, Map<SymptomType, ObservedCondition>>();
     for (int i = 0; i < workers.size(); i++) {
       var stage = pipeline.stages().get(i);
       symptoms.put(
           stage.name(),
-          symptoms(pipeline, stage, workers.get(i), before.activeIn(stage.name()), now));
+          symptoms(
+              pipeline,
+              stage,
+              workers.get(i),
+              isStoppedExternally(workers.get(i), plans),
+              before.activeIn(stage.name()),
+              now));
     }
     return symptoms;
   }
@@ -249,6 +297,7 @@ public final class StateEvaluator {
       Pipeline pipeline,
       PipelineStage stage,
       StageWorkerStatus workers,
+      boolean isStoppedExternally,
       Map<SymptomType, ObservedCondition> active,
       Instant now) {
     var key = PipelineKey.of(pipeline);
@@ -259,17 +308,30 @@ public final class StateEvaluator {
             stage.objectName(),
             stage.settings().stage().onPoison().deadLetterTopic(),
             stage.settings().stage().processorKind(),
-            StagePace.of(stage.settings()));
+            StagePace.of(stage.settings(), stage.maxWait()));
     var thresholds = telemetryConfig.thresholds(pipeline);
+    var history = telemetryStore.of(key.stage(stage.name()));
     var evaluated =
-        telemetryStore
-            .of(key.stage(stage.name()))
-            .flatMap(
-                window ->
-                    ErrorBoundary.attempt(
-                        key, () -> evaluate(workers, monitored, window, thresholds, now, active)));
+        history.flatMap(
+            window ->
+                ErrorBoundary.attempt(
+                    key, () -> evaluate(workers, monitored, window, thresholds, now, active)));
     if (workers.isStopped()) {
-      return evaluated.orElseGet(SymptomEvaluator::notObservedWithoutWorkers);
+      var symptoms = evaluated.orElseGet(SymptomEvaluator::notObservedWithoutWorkers);
+      if (isStoppedExternally) {
+        symptoms.put(
+            SymptomType.FALLING_BEHIND,
+            history
+                .flatMap(
+                    window ->
+                        ErrorBoundary.attempt(
+                            key,
+                            () ->
+                                ExternalStopRule.evaluate(
+                                    monitored, window, thresholds, now, active)))
+                .orElse(ExternalStopRule.NOT_OBSERVED));
+      }
+      return symptoms;
     }
     var symptoms = evaluated.orElseGet(() -> SymptomEvaluator.notObserved(stage.name()));
     symptoms.put(SymptomType.WORKERS_NOT_READY, WorkersSymptom.of(workers, now));

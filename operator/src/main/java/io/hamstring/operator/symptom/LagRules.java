@@ -11,7 +11,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The symptom of a stage that processes its records more slowly than they arrive. */
+/**
+ * The symptom of a stage that processes its records more slowly than they arrive, or later than its
+ * {@code maxWait} allows.
+ */
 final class LagRules {
 
   /**
@@ -48,11 +51,56 @@ final class LagRules {
     return evidence.unknownIfLagIncomplete().orElseGet(new LagRules(evidence)::judge);
   }
 
+  /** The reasons for a growing lag are more specific, so they take precedence over maxWait. */
+  private ObservedCondition judge() {
+    var active = evidence.active().get(SymptomType.FALLING_BEHIND);
+    boolean wasLate =
+        active != null && active.reason().equals(ProblemReason.MAX_WAIT_EXCEEDED.id());
+    var growth = judgeGrowth(wasLate ? null : active);
+    if (growth.status() == ConditionStatus.TRUE || growth.keepsEarlier()) {
+      return growth;
+    }
+    return pace.maxWait().map(maxWait -> judgeMaxWait(maxWait, active)).orElse(growth);
+  }
+
+  private ObservedCondition judgeMaxWait(Duration maxWait, ObservedCondition active) {
+    var late = backlog.partitions().stream().filter(one -> hasWaited(one, maxWait)).toList();
+    if (late.isEmpty()) {
+      // After an operator restart, the history understates how long records have waited.
+      var healthy = SymptomType.FALLING_BEHIND.healthy();
+      return active == null || backlog.hasCaughtUp(maxWait.plus(pace.batchTimeout()))
+          ? healthy
+          : healthy.keepingEarlier();
+    }
+    var moving = late.stream().filter(one -> !isBlocked(one)).toList();
+    var worst =
+        Collections.max(moving.isEmpty() ? late : moving, Comparator.comparing(backlog::waitIn));
+    return evidence.alert(
+        moving.isEmpty() ? ProblemReason.NOTHING_PROCESSED : ProblemReason.MAX_WAIT_EXCEEDED,
+        late.size(),
+        "stage %s exceeds its maxWait of %s: %s records are waiting, in %s for at least %s; %s",
+        StageEvidence.text(maxWait),
+        evidence.latest().lag().total(),
+        worst,
+        StageEvidence.text(backlog.waitIn(worst)),
+        moving.isEmpty()
+            ? "check the other conditions to see what blocks this partition"
+            : "add workers or speed up the stage if the backlog does not drain fast enough");
+  }
+
+  /** Whether another condition reports the partition, which then must not cause a second alert. */
+  private boolean isBlocked(Partition partition) {
+    var stalledSince = evidence.window().stalledSince().get(partition);
+    return waits.containsKey(partition)
+        || stalledSince != null
+            && evidence.hasLasted(stalledSince, evidence.thresholds().partitionStall());
+  }
+
   /**
    * Partitions that are processed come first. One that stands still has a condition of its own, and
    * must not hide their overload.
    */
-  private ObservedCondition judge() {
+  private ObservedCondition judgeGrowth(ObservedCondition active) {
     boolean waitsOnPurpose = pace.oldestFirst() && backlog.flow(window).hasLagShrunk();
     var behind =
         backlog.partitions().stream().filter(one -> !waitsOnPurpose && isBehind(one)).toList();
@@ -60,7 +108,6 @@ final class LagRules {
     if (!overloaded.isEmpty()) {
       return alert(overloaded, false);
     }
-    var active = evidence.active().get(SymptomType.FALLING_BEHIND);
     var half = window.dividedBy(2);
     var waiting = backlog.partitions().stream().filter(one -> hasWaited(one, half)).toList();
     var draining = waiting.stream().filter(one -> !standsStill(one)).toList();

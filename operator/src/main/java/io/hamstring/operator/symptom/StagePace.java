@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The settings with which a stage lets records wait on purpose.
@@ -14,16 +15,26 @@ import java.util.List;
  * @param batchTimeout how long an incomplete batch waits
  * @param maxRecordsPerSecond the limit of each worker, or 0
  * @param oldestFirst whether partitions wait for older records in others
+ * @param maxWait how long records are allowed to wait beyond the batch timeout
  */
-public record StagePace(Duration batchTimeout, int maxRecordsPerSecond, boolean oldestFirst) {
+public record StagePace(
+    Duration batchTimeout,
+    int maxRecordsPerSecond,
+    boolean oldestFirst,
+    Optional<Duration> maxWait) {
 
   public static final StagePace UNLIMITED = new StagePace(Duration.ZERO, 0, false);
+
+  /** The pace of a stage without a freshness objective. */
+  public StagePace(Duration batchTimeout, int maxRecordsPerSecond, boolean oldestFirst) {
+    this(batchTimeout, maxRecordsPerSecond, oldestFirst, Optional.empty());
+  }
 
   /**
    * Reads these values from a worker's settings. They lack a batch timeout that only the stage's
    * code sets.
    */
-  public static StagePace of(WorkerSettings settings) {
+  public static StagePace of(WorkerSettings settings, Optional<Duration> maxWait) {
     var stage = settings.stage();
     var timeout = settings.effectiveBatchLimits(BatchLimits.NONE).timeout();
     var own =
@@ -32,6 +43,12 @@ public record StagePace(Duration batchTimeout, int maxRecordsPerSecond, boolean 
     return new StagePace(
         Collections.max(List.of(timeout, own)),
         stage.recordLimits().maxRecordsPerSecond(),
-        stage.oldestFirst());
+        stage.oldestFirst(),
+        maxWait);
+  }
+
+  /** The total wait above which a record violates {@code maxWait}. */
+  Optional<Duration> waitLimit() {
+    return maxWait.map(batchTimeout::plus);
   }
 }

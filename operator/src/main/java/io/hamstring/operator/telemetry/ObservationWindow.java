@@ -153,7 +153,7 @@ public record ObservationWindow(
     return List.copyOf(kept);
   }
 
-  ObservationWindow withoutWorkers() {
+  ObservationWindow withoutWorkers(boolean keepsBacklog) {
     return new ObservationWindow(
         startedAt,
         latest,
@@ -167,7 +167,7 @@ public record ObservationWindow(
         kafka,
         needsChangelog,
         memberships,
-        BacklogHistory.EMPTY);
+        keepsBacklog ? backlog : BacklogHistory.EMPTY);
   }
 
   public Duration observedDuration() {

@@ -86,7 +86,12 @@ public final class TelemetryStore {
 
   /** The stage should have no workers, so missing commits are no problem. */
   public void markWithoutWorkers(StageKey stage) {
-    find(stage).windows.computeIfPresent(stage, (key, window) -> window.withoutWorkers());
+    find(stage).windows.computeIfPresent(stage, (key, window) -> window.withoutWorkers(false));
+  }
+
+  /** Like {@link #markWithoutWorkers}, but the time that records wait continues to count. */
+  public void markStoppedExternally(StageKey stage) {
+    find(stage).windows.computeIfPresent(stage, (key, window) -> window.withoutWorkers(true));
   }
 
   public Optional<PersistedWindow> persistedWindowOf(StageKey stage) {

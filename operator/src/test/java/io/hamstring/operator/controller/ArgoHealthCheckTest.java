@@ -62,7 +62,8 @@ class ArgoHealthCheckTest {
                   List.of(workers),
                   new TreeMap<>(activity == Activity.SUSPENDED ? Map.of() : Map.of("a", symptoms)),
                   false,
-                  isWaitingForSecrets),
+                  isWaitingForSecrets,
+                  List.of()),
               TimeScale.REAL_TIME,
               T0.plusSeconds(second));
     }

@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.hamstring.operator.HamstringOperator;
 import io.hamstring.operator.resources.ResourceApplier;
+import io.hamstring.operator.spec.TestSpecs;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -21,6 +25,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The operator with a mock Kubernetes API and an unreachable Kafka cluster. */
 @Tag("slow")
@@ -355,5 +361,27 @@ class HamstringPipelineReconcilerTest {
     eventually(() -> assertThat(api.condition(name, "Ready")).isEqualTo("True Suspended"));
     eventually(
         () -> assertThat(api.condition(name, "InputWithoutOutput")).isEqualTo("Unknown Suspended"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"replicas: 2", "autoscaling: {minReplicas: 2, maxReplicas: 3}", "standby: 0"})
+  void stageSuspensionAndMaxWaitChangeOnlyTheReplicasOfThatStage(String scaling) {
+    create(TWO_STAGES.replace("replicas: 2", scaling));
+    api.unlockedDeployment(child())
+        .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"replicas\": 2}}");
+    var before = api.deployment(child()).getSpec();
+    var other = api.deployment(name + "-second").getSpec();
+    var stages = TestSpecs.tree(TWO_STAGES.replace("replicas: 2", scaling)).get("stages");
+    var stage = (ObjectNode) stages.get(0);
+
+    stage.put("suspend", true).put("maxWait", "1m");
+    api.edit(name, "{\"spec\": {\"stages\": " + stages + "}}");
+    eventually(() -> assertThat(api.deployment(child()).getSpec().getReplicas()).isZero());
+    assertThat(api.deployment(name + "-second").getSpec()).isEqualTo(other);
+
+    stage.remove("suspend");
+    api.edit(name, "{\"spec\": {\"stages\": " + stages + "}}");
+    eventually(() -> assertThat(api.deployment(child()).getSpec()).isEqualTo(before));
   }
 }

@@ -104,6 +104,10 @@ final class ObservedStage {
         .get(type);
   }
 
+  ObservedCondition verdictAfterExternalStop() {
+    return ExternalStopRule.evaluate(stage, window, thresholds, T0.plusSeconds(second), Map.of());
+  }
+
   void restartOperator() {
     memory = JSON.convertValue(JSON.valueToTree(window.toPersistedWindow()), PersistedWindow.class);
     window = null;

@@ -37,6 +37,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
@@ -223,12 +224,13 @@ final class ProblemExamples {
     fallBehind(0, 20, 1, both);
     fallBehind(2, 20, 1, both);
     fallBehind(0, 1, 1, both);
+    fallBehind(0, 20, 17, both);
     fallBehind(0, 20, 1, worker().owning(0), Report.of("w-1", 1).owning(1));
   }
 
   /** The first partition gets 20 records per second, and the second one {@code arriving}. */
   private void fallBehind(int limit, long arriving, long processed, Report... workers) {
-    var pace = new StagePace(Duration.ZERO, limit, false);
+    var pace = new StagePace(Duration.ZERO, limit, false, Optional.of(Duration.ofSeconds(30)));
     watch(
         new ObservedStage(
             new MonitoredStage("dns", "detector", "p-detector", null, ProcessorKind.JAVA, pace), 0),
@@ -280,5 +282,6 @@ final class ProblemExamples {
     }
     found.addAll(stage.verdicts(seconds).values());
     found.add(stage.verdictWithoutWorkers(SymptomType.DATA_LOSS));
+    found.add(stage.verdictAfterExternalStop());
   }
 }

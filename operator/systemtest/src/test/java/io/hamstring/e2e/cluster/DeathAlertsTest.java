@@ -68,6 +68,14 @@ class DeathAlertsTest {
     }
     incident.alerts().awaitExpected();
     incident.pipeline().awaitMessage(LOSSES, "membership 3 times", 40);
+    incident.pipeline().awaitMessage(LOSSES, "exit code 137 (", 40);
+    var counted =
+        "max_over_time(hamstring_stage_membership_losses{pipeline='%s'}[10m])"
+            .formatted(incident.pipeline().name());
+    assertThat(INCIDENTS.prometheus().values(counted)).containsExactly(3.0);
+    assertThat(
+            CLUSTER.kubernetes().kubectl("logs -c worker --previous " + incident.worker().name()))
+        .contains("partitions assigned: [");
   }
 
   @Test

@@ -192,4 +192,18 @@ class LoadAlertsTest {
     incident.awaitWorkerBackAfter(1, 120);
     incident.assertEndsWithOnlyItsAlerts();
   }
+
+  @Test
+  @Order(SHORT)
+  void anExternalAutoscalerLeavesAStageAtZero() throws IOException {
+    var manifest = Incidents.troubled("external-stop", "").with("alerts: {lagGrowthWindow: 1m}");
+    var incident = start(manifest, ExpectedAlerts.afterMinutes(2, "FallingBehind"));
+    var scale = "scale deployment external-stop-work --replicas=";
+    CLUSTER.kubernetes().kubectl(scale + 0);
+    incident.alerts().awaitExpected();
+    incident.alerts().awaitDescription("ScaledToZeroExternally", 20);
+    incident.pipeline().awaitMessage("Ready", "scaled to zero: work", 20);
+    CLUSTER.kubernetes().kubectl(scale + 1);
+    incident.assertEndsWithOnlyItsAlerts();
+  }
 }
