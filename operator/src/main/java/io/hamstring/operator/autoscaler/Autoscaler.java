@@ -13,9 +13,9 @@ import java.util.Optional;
  * workerRate}, rounded up so that no worker would stay without partitions. It scales up at once,
  * and down after fewer workers were enough for {@code patience}. It changes nothing while the lag
  * is unknown, and waits for workers that start, stop or recover, but not longer than {@code
- * patience}: one that never starts must not stop it.
+ * patience}: one that never starts must not stop it. It never scales below the {@link StateDemand}.
  */
-public record Autoscaler(Duration patience) {
+public record Autoscaler(Duration patience, StateDemand stateDemand) {
 
   /** Weight of a new measurement of the worker rate against the known rate. */
   private static final double NEW_RATE_WEIGHT = 0.5;
@@ -35,8 +35,10 @@ public record Autoscaler(Duration patience) {
         isStable ? null : before.unsettledSince() == null ? now : before.unsettledSince();
     var waits = !isStable && Duration.between(unstableSince, now).compareTo(patience) < 0;
     var state =
-        before.withMeasurements(
-            waits ? before.workerRate() : workerRate(load, before.workerRate()), unstableSince);
+        before
+            .withMeasurements(
+                waits ? before.workerRate() : workerRate(load, before.workerRate()), unstableSince)
+            .withStateWorkers(Math.min(bounds.max(), stateDemand.workers(before.replicas())));
     var clamped = bounds.clamped(state.replicas());
     if (clamped != state.replicas()) {
       return state.scaledTo(
@@ -59,6 +61,47 @@ public record Autoscaler(Duration patience) {
               .formatted(load.unstableReason(), DurationFormat.format(patience)),
           now);
     }
+    var byLoad = byLoad(bounds, load, before, state, now);
+    return stateDemand instanceof StateDemand.Blocked blocked
+            && byLoad.reason() != ScalingReason.GREW
+        ? whileBlocked(bounds, load.partitions(), blocked, state.fewerNeeded(null, 0), now)
+        : byLoad;
+  }
+
+  /** One step adds enough workers to reduce the highest number of partitions per worker. */
+  private static ScalingDecision whileBlocked(
+      Autoscaled bounds,
+      int partitions,
+      StateDemand.Blocked blocked,
+      ScalingDecision state,
+      Instant now) {
+    if (!blocked.isSettled()) {
+      return state.unchanged(
+          ScalingReason.UNSETTLED,
+          blocked.reason() + "; waiting for the assignment to settle",
+          now);
+    }
+    int busiest = dividedUp(partitions, state.replicas());
+    boolean workersHelp = blocked.sharesWorker() && busiest > 1;
+    if (workersHelp && state.replicas() < bounds.max()) {
+      int more = bounds.clamped(dividedUp(partitions, busiest - 1));
+      return state.scaledTo(more, ScalingReason.STATE_GREW, blocked.reason(), now);
+    }
+    return state.unchanged(
+        ScalingReason.AT_MAXIMUM,
+        blocked.reason()
+            + "; increase "
+            + (workersHelp ? "autoscaling.maxReplicas or " : "")
+            + "template.resources.limits.memory",
+        now);
+  }
+
+  private ScalingDecision byLoad(
+      Autoscaled bounds,
+      StageLoad load,
+      ScalingDecision before,
+      ScalingDecision state,
+      Instant now) {
     if (load.arrivalRate().isEmpty()) {
       return state.unchanged(ScalingReason.MEASURING, "the arrival rate is not known yet", now);
     }
@@ -147,16 +190,21 @@ public record Autoscaler(Duration patience) {
   }
 
   private ScalingDecision decideTowards(
-      Autoscaled bounds, int wanted, StageLoad load, ScalingDecision state, Instant now) {
+      Autoscaled bounds, int forLoad, StageLoad load, ScalingDecision state, Instant now) {
+    int wanted = Math.max(forLoad, Math.min(state.replicas(), state.stateWorkers()));
     var remedy = remedy(bounds, load, state.workerRate(), wanted);
     var figures =
         figures(bounds, load, state, wanted)
-            + remedy.map(text -> ". That is not enough, because " + text).orElse("");
+            + remedy.map(text -> ". That is not enough, because " + text).orElse("")
+            + (wanted > forLoad
+                ? ". The load alone would allow fewer workers, but " + stateDemand.reason()
+                : "");
     if (wanted > state.replicas()) {
       return state.scaledTo(wanted, ScalingReason.GREW, figures, now);
     }
     if (wanted == state.replicas()) {
-      var reason = remedy.isPresent() ? ScalingReason.AT_MAXIMUM : ScalingReason.FITS;
+      var enough = wanted > forLoad ? ScalingReason.HELD_BY_STATE : ScalingReason.FITS;
+      var reason = remedy.isPresent() ? ScalingReason.AT_MAXIMUM : enough;
       return state.fewerNeeded(null, 0).unchanged(reason, figures, now);
     }
     var since = state.fewerNeededSince() == null ? now : state.fewerNeededSince();

@@ -21,6 +21,7 @@ import java.time.Instant;
  * @param unsettledSince since when workers start, stop or recover, or since when the lag of a
  *     sleeping stage is unknown; or null
  * @param idle null unless the stage may sleep, is awake and has nothing to do
+ * @param stateWorkers the number of workers that the state requires; 0 for a stateless stage
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
 @JsonIgnoreProperties({"message", "unsettledSince", "idle"})
@@ -35,7 +36,8 @@ public record ScalingDecision(
     int mostNeededSince,
     Instant unsettledSince,
     Idle idle,
-    RateReview review) {
+    RateReview review,
+    int stateWorkers) {
 
   /** Since when all records are committed, and where the logs have ended since then. */
   public record Idle(Instant since, long logEndSum) {}
@@ -58,7 +60,8 @@ public record ScalingDecision(
         0,
         null,
         null,
-        RateReview.NONE);
+        RateReview.NONE,
+        0);
   }
 
   /** Whether the autoscaler asks for no workers. */
@@ -78,7 +81,8 @@ public record ScalingDecision(
   }
 
   ScalingDecision woken(String cause, Instant now) {
-    return scaledTo(1, ScalingReason.WAKING, "the stage wakes, because " + cause, now);
+    return scaledTo(
+        Math.max(1, stateWorkers), ScalingReason.WAKING, "the stage wakes, because " + cause, now);
   }
 
   ScalingDecision with(Idle newIdle) {
@@ -92,7 +96,8 @@ public record ScalingDecision(
         mostNeededSince,
         unsettledSince,
         newIdle,
-        review);
+        review,
+        stateWorkers);
   }
 
   ScalingDecision unchanged(ScalingReason newReason, String newMessage, Instant now) {
@@ -106,7 +111,8 @@ public record ScalingDecision(
         mostNeededSince,
         unsettledSince,
         idle,
-        review);
+        review,
+        stateWorkers);
   }
 
   /** The same decision with other measurements. */
@@ -121,7 +127,8 @@ public record ScalingDecision(
         mostNeededSince,
         since,
         idle,
-        review);
+        review,
+        stateWorkers);
   }
 
   ScalingDecision reviewed(Double newWorkerRate, RateReview newReview) {
@@ -135,18 +142,44 @@ public record ScalingDecision(
         mostNeededSince,
         unsettledSince,
         idle,
-        newReview);
+        newReview,
+        stateWorkers);
+  }
+
+  ScalingDecision withStateWorkers(int required) {
+    return new ScalingDecision(
+        replicas,
+        reason,
+        message,
+        at,
+        workerRate,
+        fewerNeededSince,
+        mostNeededSince,
+        unsettledSince,
+        idle,
+        review,
+        required);
   }
 
   /** Fewer workers are enough since {@code since}; null if all are needed. */
   ScalingDecision fewerNeeded(Instant since, int most) {
     return new ScalingDecision(
-        replicas, reason, message, at, workerRate, since, most, unsettledSince, idle, review);
+        replicas,
+        reason,
+        message,
+        at,
+        workerRate,
+        since,
+        most,
+        unsettledSince,
+        idle,
+        review,
+        stateWorkers);
   }
 
   ScalingDecision scaledTo(int to, ScalingReason newReason, String newMessage, Instant now) {
     return new ScalingDecision(
-        to, newReason, newMessage, now, workerRate, null, 0, null, idle, review);
+        to, newReason, newMessage, now, workerRate, null, 0, null, idle, review, stateWorkers);
   }
 
   /** After a rollback, version 0.1.0 would discard the whole memory for a reason that it lacks. */
@@ -154,7 +187,8 @@ public record ScalingDecision(
     @Override
     public ScalingReason convert(ScalingReason reason) {
       return switch (reason) {
-        case AT_MAXIMUM, SLEEPING, WAKING -> ScalingReason.FITS;
+        case AT_MAXIMUM, SLEEPING, WAKING, HELD_BY_STATE -> ScalingReason.FITS;
+        case STATE_GREW -> ScalingReason.GREW;
         default -> reason;
       };
     }
@@ -175,6 +209,10 @@ public record ScalingDecision(
     SHRANK("LoadDecreased"),
     /** Fewer workers are enough, but not for long enough yet. */
     WAITS("ScaleDownDelayed"),
+    /** The load allows fewer workers, but their state might not fit in memory. */
+    HELD_BY_STATE("ScaleDownBlocked"),
+    /** Workers were added because a partition is blocked on state memory. */
+    STATE_GREW("StateIncreased"),
     SLEEPING("Sleeping"),
     WAKING("Waking"),
     MEASURING("Measuring"),

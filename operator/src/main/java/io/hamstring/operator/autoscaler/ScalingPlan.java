@@ -23,9 +23,9 @@ public record ScalingPlan(Map<String, ScalingDecision> scaling) {
   }
 
   private PipelineStage planned(PipelineStage stage) {
-    return stage.replicaPolicy() instanceof ReplicaPolicy.Autoscaled autoscaled
-            && scaling.containsKey(stage.name())
-        ? stage.with(autoscaled.decided(scaling.get(stage.name()).replicas()))
+    var decision = scaling.get(stage.name());
+    return stage.replicaPolicy() instanceof ReplicaPolicy.Autoscaled autoscaled && decision != null
+        ? stage.with(autoscaled.decided(decision.replicas(), decision.stateWorkers()))
         : stage;
   }
 

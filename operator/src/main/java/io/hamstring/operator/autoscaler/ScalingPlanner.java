@@ -2,6 +2,7 @@ package io.hamstring.operator.autoscaler;
 
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.ReplicaPolicy.Autoscaled;
+import io.hamstring.operator.telemetry.MaybeUnknownLong;
 import io.hamstring.operator.telemetry.ObservationWindow;
 import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.telemetry.StageWorkerStatus;
@@ -41,7 +42,13 @@ public record ScalingPlanner(TelemetryStore telemetryStore, TelemetryConfig tele
         var counted = workers.get(i);
         // The status can be older than the Deployment, or come from a backup.
         var decision =
-            stored.apply(stage.name()).filter(one -> !one.isAsleep() || counted.wanted() == 0);
+            stored
+                .apply(stage.name())
+                .map(
+                    one ->
+                        !one.isAsleep() || counted.wanted() == 0
+                            ? one
+                            : awake(one, counted, bounds, now));
         scaling.put(stage.name(), decision.orElse(unchanged(counted, bounds, now)));
       }
     }
@@ -53,6 +60,13 @@ public record ScalingPlanner(TelemetryStore telemetryStore, TelemetryConfig tele
     return ScalingDecision.of(bounds.clamped(workers.wantedActive()), now);
   }
 
+  /** Replaces a decision to sleep that no longer applies, but keeps the workers for the state. */
+  private static ScalingDecision awake(
+      ScalingDecision before, StageWorkerStatus workers, Autoscaled bounds, Instant now) {
+    int replicas = bounds.clamped(Math.max(workers.wantedActive(), before.stateWorkers()));
+    return ScalingDecision.of(replicas, now).withStateWorkers(before.stateWorkers());
+  }
+
   public Map<String, ScalingDecision> nextDecisions(
       Pipeline pipeline,
       ScalingPlan before,
@@ -60,7 +74,6 @@ public record ScalingPlanner(TelemetryStore telemetryStore, TelemetryConfig tele
       Function<String, WorkerNeed> needs,
       Instant now) {
     var timeScale = telemetryConfig.timeScale();
-    var autoscaler = new Autoscaler(timeScale.scaled(SCALE_DOWN_DELAY));
     var scaling = new HashMap<String, ScalingDecision>();
 
     for (int i = 0; i < workers.size(); i++) {
@@ -73,7 +86,9 @@ public record ScalingPlanner(TelemetryStore telemetryStore, TelemetryConfig tele
         var decision =
             before
                 .scalingOf(stage.name())
-                .filter(one -> maySleep || !one.sleepsOrWakes())
+                .map(
+                    one ->
+                        maySleep || !one.sleepsOrWakes() ? one : awake(one, counted, bounds, now))
                 .orElseGet(() -> unchanged(counted, bounds, now));
         var latest = window.map(ObservationWindow::latest);
         var sleepRule =
@@ -83,6 +98,10 @@ public record ScalingPlanner(TelemetryStore telemetryStore, TelemetryConfig tele
           decision = sleepRule.decide(decision);
         }
         if (window.isPresent() && !pipeline.isSuspended(stage) && !decision.sleepsOrWakes()) {
+          var autoscaler =
+              new Autoscaler(
+                  timeScale.scaled(SCALE_DOWN_DELAY),
+                  stateDemand(pipeline, window.get(), decision, now));
           var byLoad =
               autoscaler.decide(bounds, load(pipeline, window.get(), counted, now), decision, now);
           decision = maySleep ? sleepRule.withOutlook(byLoad) : byLoad;
@@ -91,6 +110,19 @@ public record ScalingPlanner(TelemetryStore telemetryStore, TelemetryConfig tele
       }
     }
     return scaling;
+  }
+
+  private StateDemand stateDemand(
+      Pipeline pipeline, ObservationWindow window, ScalingDecision before, Instant now) {
+    var since = window.latest().at().minus(telemetryConfig.timeScale().scaled(LOAD_WINDOW));
+    var then = window.sampleAt(since);
+    boolean isSteady =
+        !then.at().isAfter(since)
+            && then.members().equals(MaybeUnknownLong.of(before.replicas()))
+            && StageLoad.isSteadySince(then, window);
+    return new StateDemandEstimator(
+            window.latest(), telemetryConfig.thresholds(pipeline).maxReportAge(), now)
+        .estimate(before, isSteady ? Optional.of(since) : Optional.empty());
   }
 
   private StageLoad load(

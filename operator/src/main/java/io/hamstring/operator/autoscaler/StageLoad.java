@@ -116,7 +116,7 @@ public record StageLoad(
   }
 
   /** Whether no member has joined, left or recovered. */
-  private static boolean isSteadySince(StageSample then, ObservationWindow window) {
+  static boolean isSteadySince(StageSample then, ObservationWindow window) {
     return then.members().equals(window.latest().group().size())
         && window.recoveriesAfter(then.at()).isEmpty()
         && window

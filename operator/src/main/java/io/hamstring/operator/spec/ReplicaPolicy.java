@@ -32,12 +32,20 @@ public sealed interface ReplicaPolicy {
    * @param targetDrain time in which the current lag should be processed
    * @param dryRun whether decisions are only shown in the status
    * @param decided the latest decision of the autoscaler; 0 asks for sleep
+   * @param stateWorkers the number of workers that the state requires if the stage cannot sleep
    */
-  record Autoscaled(int min, int max, Duration targetDrain, boolean dryRun, OptionalInt decided)
+  record Autoscaled(
+      int min, int max, Duration targetDrain, boolean dryRun, OptionalInt decided, int stateWorkers)
       implements ReplicaPolicy {
 
-    public Autoscaled decided(int replicas) {
-      return new Autoscaled(min, max, targetDrain, dryRun, OptionalInt.of(replicas));
+    /** Creates the policy of a stage whose state size is not known. */
+    public Autoscaled(int min, int max, Duration targetDrain, boolean dryRun, OptionalInt decided) {
+      this(min, max, targetDrain, dryRun, decided, 0);
+    }
+
+    public Autoscaled decided(int replicas, int requiredByState) {
+      return new Autoscaled(
+          min, max, targetDrain, dryRun, OptionalInt.of(replicas), requiredByState);
     }
 
     /** The nearest number that a stage may have while it is awake. */
@@ -57,7 +65,10 @@ public sealed interface ReplicaPolicy {
 
     @Override
     public OptionalInt wanted() {
-      return dryRun ? OptionalInt.empty() : OptionalInt.of(clamped(decided.orElse(min)));
+      int replicas = decided.orElse(min);
+      return dryRun
+          ? OptionalInt.empty()
+          : OptionalInt.of(clamped(replicas == 0 ? stateWorkers : replicas));
     }
   }
 

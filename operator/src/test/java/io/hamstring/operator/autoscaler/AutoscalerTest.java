@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class AutoscalerTest {
 
-  private static final Autoscaler SCALER = new Autoscaler(Duration.ofMinutes(5));
+  private static final Autoscaler SCALER = new Autoscaler(Duration.ofMinutes(5), StateDemand.NONE);
 
   private static final RateReview TRIED_NOW = RateReview.NONE.tried(Duration.ZERO, T0);
   private static final Work BUSY = new Work(true, false, 0, Duration.ZERO);
@@ -48,7 +48,8 @@ class AutoscalerTest {
         0,
         null,
         null,
-        RateReview.NONE.tried(Duration.ZERO, T0.minus(SCALER.patience())));
+        RateReview.NONE.tried(Duration.ZERO, T0.minus(SCALER.patience())),
+        0);
   }
 
   private static ScalingDecision next(

@@ -1,0 +1,170 @@
+package io.hamstring.operator.autoscaler;
+
+import static java.util.stream.Collectors.toSet;
+
+import io.hamstring.contract.report.StateUsage;
+import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.WorkerReport.PartitionReport;
+import io.hamstring.operator.autoscaler.StateDemand.Blocked;
+import io.hamstring.operator.autoscaler.StateDemand.Measured;
+import io.hamstring.operator.autoscaler.StateDemand.Uncertain;
+import io.hamstring.operator.telemetry.Partition;
+import io.hamstring.operator.telemetry.StageObservation;
+import io.hamstring.operator.telemetry.WorkerObservation;
+import io.hamstring.operator.telemetry.WorkerStateMemory;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Derives the {@link StateDemand} of a stage from its workers' reports. */
+final class StateDemandEstimator {
+
+  /** After a scale-down, the state of each worker must fit in this percentage of its limit. */
+  private static final int MAX_PERCENT = 90;
+
+  private final StageObservation stage;
+  private final List<WorkerObservation> reporting;
+
+  StateDemandEstimator(StageObservation stage, Duration maxReportAge, Instant now) {
+    this.stage = stage;
+    this.reporting =
+        stage.workers().stream()
+            .filter(worker -> worker.hasFreshReport(now, maxReportAge))
+            .toList();
+  }
+
+  /**
+   * @param steadySince a time since which the group has had all its workers and the same
+   *     assignment; empty if it has changed recently
+   */
+  StateDemand estimate(ScalingDecision before, Optional<Instant> steadySince) {
+    boolean isStateful =
+        stage.reports().findAny().isEmpty()
+            ? before.stateWorkers() > 0
+                || stage.origins().metadata().values().stream()
+                    .anyMatch(offset -> offset.hasStore())
+            : stage.workers().stream().anyMatch(worker -> WorkerStateMemory.of(worker).isPresent());
+    if (!isStateful) {
+      return StateDemand.NONE;
+    }
+    return blocked(steadySince)
+        .or(() -> missingEvidence().map(Uncertain::new))
+        .orElseGet(() -> measured(before.replicas()));
+  }
+
+  private Optional<StateDemand> blocked(Optional<Instant> steadySince) {
+    var found = new ArrayList<Blocked>();
+    for (var worker : reporting) {
+      var owned = worker.report().partitions();
+      boolean isRestoring =
+          withoutStore(worker)
+              .anyMatch(one -> one.waiting() == null || waitsFor(one, WaitCause.STATE_RESTORE));
+      for (var partition : owned) {
+        if (waitsFor(partition, WaitCause.STATE_MEMORY)) {
+          // A worker also blocks a partition briefly while it removes expired entries.
+          boolean hasLasted =
+              steadySince.filter(since -> !partition.waiting().since().isAfter(since)).isPresent();
+          found.add(
+              new Blocked(Partition.of(partition), owned.size() > 1, hasLasted && !isRestoring));
+        }
+      }
+    }
+    return found.stream()
+        .max(Comparator.comparing(Blocked::sharesWorker).thenComparing(Blocked::isSettled))
+        .map(StateDemand.class::cast);
+  }
+
+  private Optional<String> missingEvidence() {
+    var answered = reporting.stream().map(WorkerObservation::pod).collect(toSet());
+    var owned =
+        reporting.stream()
+            .flatMap(worker -> worker.report().partitions().stream())
+            .map(Partition::of)
+            .collect(toSet());
+    var silent =
+        stage.workers().stream()
+            .filter(
+                worker ->
+                    worker.hasStarted()
+                        && !worker.terminating()
+                        && !answered.contains(worker.pod()))
+            .map(worker -> worker.pod() + " has not reported its state size");
+    var unowned =
+        stage.partitions().keySet().stream()
+            .filter(partition -> !owned.contains(partition))
+            .map(partition -> "no worker has reported the state size of " + partition);
+    var restoring =
+        reporting.stream()
+            .flatMap(StateDemandEstimator::withoutStore)
+            .map(partition -> "the state of " + Partition.of(partition) + " is not restored yet");
+    return silent.findFirst().or(unowned::findFirst).or(restoring::findFirst);
+  }
+
+  /** Older workers reveal an unfinished restore only by reporting a wait. */
+  private static Stream<PartitionReport> withoutStore(WorkerObservation worker) {
+    var owned = worker.report().partitions().stream();
+    var usage = worker.extensions().stateUsage();
+    if (usage == null) {
+      return owned.filter(
+          one ->
+              one.committed() < 0
+                  || Stream.of(
+                          WaitCause.STATE_RESTORE,
+                          WaitCause.STATE_CHANGELOG,
+                          WaitCause.STATE_MISMATCH)
+                      .anyMatch(cause -> waitsFor(one, cause)));
+    }
+    var restored =
+        usage.stores().stream()
+            .map(store -> new Partition(store.topic(), store.partition()))
+            .collect(toSet());
+    return owned.filter(one -> !restored.contains(Partition.of(one)));
+  }
+
+  private static boolean waitsFor(PartitionReport partition, WaitCause cause) {
+    return partition.waiting() != null && partition.waiting().cause() == cause;
+  }
+
+  private StateDemand measured(int current) {
+    var owners =
+        reporting.stream()
+            .filter(worker -> !worker.report().partitions().isEmpty())
+            .flatMap(worker -> WorkerStateMemory.of(worker).stream())
+            .toList();
+    int partitions = stage.partitions().size();
+    if (owners.isEmpty() || partitions == 0) {
+      return new Uncertain("the state size is unknown");
+    }
+    long limit = owners.stream().mapToLong(WorkerStateMemory::limit).min().orElseThrow();
+    var sizes =
+        owners.stream()
+            .flatMap(StateDemandEstimator::storeSizes)
+            .sorted(Comparator.reverseOrder())
+            .toList();
+    long sum = 0;
+    for (int fitting = 0; fitting < sizes.size(); fitting++) {
+      sum += sizes.get(fitting);
+      if (100.0 * sum > (double) MAX_PERCENT * limit) {
+        int required = fitting == 0 ? current : (partitions + fitting - 1) / fitting;
+        boolean isExact = owners.stream().allMatch(owner -> owner.usage().isPresent());
+        return new Measured(
+            isExact ? required : Math.min(required, current),
+            "a worker could then be assigned %s MiB of state, more than %s%% of its %s MiB limit"
+                .formatted(sum >> 20, MAX_PERCENT, limit >> 20));
+      }
+    }
+    return new Measured(1, "the state fits in one worker");
+  }
+
+  /** In the worst case, the total of an older worker belongs to a single store. */
+  private static Stream<Long> storeSizes(WorkerStateMemory worker) {
+    return worker
+        .usage()
+        .map(usage -> usage.stores().stream().map(StateUsage.Store::unexpiredBytes))
+        .orElseGet(() -> Stream.of(worker.totalBytes()));
+  }
+}

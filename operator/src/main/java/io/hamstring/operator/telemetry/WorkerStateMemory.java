@@ -1,0 +1,83 @@
+package io.hamstring.operator.telemetry;
+
+import io.hamstring.contract.report.StateUsage;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+
+/**
+ * The state memory of one worker, in bytes.
+ *
+ * @param totalBytes includes expired entries
+ * @param usage empty for a worker older than 0.5.0
+ */
+public record WorkerStateMemory(long totalBytes, long limit, Optional<StateUsage> usage) {
+
+  /** A suggested memory limit leaves the state at most this full, below the warning threshold. */
+  private static final double TARGET_RATIO = 0.7;
+
+  /** The ratio of container memory to state memory with default settings. */
+  private static final double CONTAINER_PER_STATE_BYTE = 6.5;
+
+  /** Empty if the worker has not reported, or has no state store. */
+  public static Optional<WorkerStateMemory> of(WorkerObservation worker) {
+    return Optional.ofNullable(worker.report())
+        .map(report -> report.diagnostics().state())
+        .filter(state -> state.limit() > 0)
+        .map(
+            state ->
+                new WorkerStateMemory(
+                    state.bytes(),
+                    state.limit(),
+                    Optional.ofNullable(worker.extensions().stateUsage())));
+  }
+
+  /** The fullest of the workers that report their unexpired entries. */
+  public static Optional<WorkerStateMemory> fullestIn(StageObservation stage) {
+    return in(stage)
+        .filter(worker -> worker.usage.isPresent())
+        .max(Comparator.comparingDouble(WorkerStateMemory::usedRatio));
+  }
+
+  /** Whether any worker has reached the warning threshold. */
+  public static boolean isNearlyFullIn(StageObservation stage) {
+    return in(stage).flatMap(worker -> worker.usage.stream()).anyMatch(StateUsage::nearlyFull);
+  }
+
+  /**
+   * Recommends a memory limit that fits the stage's state and is at least twice the current limit.
+   *
+   * @param containerLimit empty if the spec sets no limit
+   */
+  public static String remedyFor(StageObservation stage, OptionalLong containerLimit) {
+    double required = in(stage).mapToDouble(WorkerStateMemory::requiredRatio).max().orElse(0);
+    double current =
+        containerLimit.isPresent()
+            ? containerLimit.getAsLong()
+            : CONTAINER_PER_STATE_BYTE
+                * in(stage).mapToLong(WorkerStateMemory::limit).max().orElse(0);
+    long mebibytes =
+        (long) Math.ceil(current * Math.max(2, Math.ceil(required / TARGET_RATIO)) / (1 << 20));
+    var quantity = mebibytes % 1024 == 0 ? mebibytes / 1024 + "Gi" : mebibytes + "Mi";
+    return "increase the stage's template.resources.limits.memory"
+        + (mebibytes > 0 ? ", for example to " + quantity : "");
+  }
+
+  private static Stream<WorkerStateMemory> in(StageObservation stage) {
+    return stage.workers().stream().flatMap(worker -> of(worker).stream());
+  }
+
+  /** The unexpired entries, or an upper bound for an older worker. */
+  public long usedBytes() {
+    return usage.map(StateUsage::unexpiredBytes).orElse(totalBytes);
+  }
+
+  public double usedRatio() {
+    return (double) usedBytes() / limit;
+  }
+
+  private double requiredRatio() {
+    return usedRatio() + (double) usage.map(StateUsage::awaitedBytes).orElse(0L) / limit;
+  }
+}

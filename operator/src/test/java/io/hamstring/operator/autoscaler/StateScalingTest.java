@@ -1,0 +1,226 @@
+package io.hamstring.operator.autoscaler;
+
+import static io.hamstring.operator.telemetry.StageObservations.T0;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hamstring.contract.report.StateUsage;
+import io.hamstring.contract.report.WaitCause;
+import io.hamstring.operator.spec.Pipeline;
+import io.hamstring.operator.spec.TestSpecs;
+import io.hamstring.operator.telemetry.PipelineKey;
+import io.hamstring.operator.telemetry.StageObservations;
+import io.hamstring.operator.telemetry.StageObservations.Report;
+import io.hamstring.operator.telemetry.StagePhase;
+import io.hamstring.operator.telemetry.StageWorkerStatus;
+import io.hamstring.operator.telemetry.StatefulWorkers;
+import io.hamstring.operator.telemetry.TelemetryConfig;
+import io.hamstring.operator.telemetry.TelemetryStore;
+import io.hamstring.operator.telemetry.TimeScale;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Autoscales an idle stateful stage with six partitions and a limit of 100 MiB per worker. */
+class StateScalingTest {
+
+  private static final int PARTITIONS = 6;
+  private static final int HOUR = 3_600;
+  private static final String SPEC =
+      """
+      kafka: {bootstrapServers: 'kafka:9092'}
+      stages:
+        - {name: work, type: custom, processor: {className: a.B}, inputs: {topics: [in]},
+           autoscaling: {minReplicas: %d, maxReplicas: %d}}
+      """;
+
+  private final TelemetryStore store = new TelemetryStore();
+  private final ScalingPlanner planner =
+      new ScalingPlanner(store, new TelemetryConfig(Duration.ofSeconds(5), TimeScale.REAL_TIME));
+  private final List<Integer> steps = new ArrayList<>();
+  private Pipeline pipeline = pipeline(1, 6);
+  private ScalingPlan plan = ScalingPlan.NONE;
+  private int second;
+  private int workers;
+  private int schedulable = PARTITIONS;
+  private int[] mebibytes = {1, 1, 1, 1, 1, 1};
+  private int expiredMebibytes;
+  private boolean isOlder;
+  private int silentWorkers;
+  private boolean firstRestores;
+  private WaitCause firstWaitsFor;
+
+  @ParameterizedTest
+  @CsvSource({
+    "15 15 15 15 15 15, 1",
+    "16 15 15 15 15 15, 2",
+    "30 30 30 30 30 30, 2",
+    "45 45 1 1 1 1, 3",
+    "50 41 0 0 0 0, 6",
+    "95 0 0 0 0 0, 6"
+  })
+  void shrinksOnlyAsFarAsTheLargestStoresFit(String sizes, int expected) {
+    mebibytes = Stream.of(sizes.split(" ")).mapToInt(Integer::parseInt).toArray();
+    workers = 6;
+
+    var decision = run(HOUR);
+
+    assertThat(decision.replicas()).isEqualTo(expected);
+    assertThat(decision.reason().id()).isEqualTo(expected > 1 ? "ScaleDownBlocked" : "LoadFits");
+    assertThat(decision.message().contains("90% of its 100 MiB limit")).isEqualTo(expected > 1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, 80, 1", "true, 80, 2", "true, 30, 1"})
+  void expiredEntriesCountOnlyForOlderWorkers(boolean older, int expired, int expected) {
+    isOlder = older;
+    expiredMebibytes = expired;
+    workers = 2;
+
+    assertThat(run(HOUR).replicas()).isEqualTo(expected);
+  }
+
+  @Test
+  void nearlyFullStateAddsNoWorker() {
+    Arrays.fill(mebibytes, 16);
+    workers = 1;
+
+    assertThat(run(HOUR).replicas()).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "true, 0, in-0 is not restored",
+    "false, 1, w-0 has not reported",
+    "false, 2, w-0 has not reported"
+  })
+  void keepsItsWorkersWhileASizeIsUnknown(boolean restores, int silent, String message) {
+    workers = 2;
+    run(60);
+    firstRestores = restores;
+    silentWorkers = silent;
+
+    assertThat(run(HOUR).message()).contains(message);
+    assertThat(steps).isEmpty();
+
+    firstRestores = false;
+    silentWorkers = 0;
+    assertThat(run(HOUR).replicas()).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "false, 9, 6, limits.memory",
+    "true, 6, 6, limits.memory",
+    "false, 4, 4, maxReplicas"
+  })
+  void fullMemoryAddsOneStepPerSettledAssignment(boolean older, int max, int last, String remedy) {
+    pipeline = pipeline(1, max);
+    isOlder = older;
+    workers = 1;
+    firstWaitsFor = WaitCause.STATE_MEMORY;
+
+    assertThat(run(30).replicas()).isEqualTo(1);
+    assertThat(run(40).replicas()).isEqualTo(2);
+    var decision = run(HOUR);
+
+    assertThat(steps).containsExactly(2, 3, last);
+    assertThat(decision.reason().id()).isEqualTo("MaximumReached");
+    assertThat(decision.message()).contains("in-0", remedy).doesNotContain("0 records");
+  }
+
+  @Test
+  void pendingPodStopsFurtherSteps() {
+    workers = 1;
+    schedulable = 1;
+    firstWaitsFor = WaitCause.STATE_MEMORY;
+    run(HOUR);
+
+    assertThat(steps).containsExactly(2);
+  }
+
+  @ParameterizedTest
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "STATE_MEMORY")
+  void otherWaitsAddNoWorker(WaitCause cause) {
+    workers = 1;
+    firstWaitsFor = cause;
+    run(600);
+
+    assertThat(steps).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 0, 1", "25, 0, 2", "25, 1, 2", "40, 0, 3"})
+  void sleepsAndWakesWithTheWorkersForItsState(int each, int minAfterEdit, int expected) {
+    pipeline = pipeline(0, 6);
+    Arrays.fill(mebibytes, each);
+    workers = 3;
+    assertThat(run(HOUR).isAsleep()).isTrue();
+    assertThat(plan.applyTo(pipeline).stages().get(0).wantedPods())
+        .as("if a rollout prevents the sleep")
+        .hasValue(expected);
+
+    pipeline = pipeline(minAfterEdit, 6);
+    plan = plan.afterEdit(T0.plusSeconds(second));
+
+    assertThat(run(10).replicas()).isEqualTo(expected);
+  }
+
+  private static Pipeline pipeline(int min, int max) {
+    return TestSpecs.resolve(SPEC.formatted(min, max)).pipeline().orElseThrow();
+  }
+
+  private ScalingDecision run(int seconds) {
+    for (int end = second + seconds; second < end; second += 10) {
+      int running = Math.min(workers, schedulable);
+      var seen = StageObservations.at(second);
+      IntStream.range(0, PARTITIONS).forEach(partition -> seen.partition(partition, 10, 10));
+      IntStream.range(0, running).forEach(index -> addWorker(seen, index, running));
+      store.record(PipelineKey.of(pipeline).stage("work"), Duration.ofMinutes(10), seen.build());
+      var status = new StageWorkerStatus("work", workers, running, 0, StagePhase.RUNNING, T0, "");
+      plan =
+          new ScalingPlan(
+              planner.nextDecisions(
+                  pipeline,
+                  plan,
+                  List.of(status),
+                  stage -> WorkerNeed.NONE,
+                  T0.plusSeconds(second)));
+      if (plan.scaling().get("work").replicas() != workers) {
+        workers = plan.scaling().get("work").replicas();
+        steps.add(workers);
+      }
+    }
+    return plan.scaling().get("work");
+  }
+
+  private void addWorker(StageObservations seen, int index, int running) {
+    var pod = "w-" + index;
+    var report = Report.of(pod, 1);
+    var stores = new ArrayList<StateUsage.Store>();
+    for (int partition = index; partition < PARTITIONS; partition += running) {
+      if (partition == 0 && firstWaitsFor != null) {
+        report.blocked(0, firstWaitsFor, "detail");
+      } else {
+        report.owning(partition);
+      }
+      if (partition > 0 || !firstRestores) {
+        stores.add(new StateUsage.Store("in", partition, (long) mebibytes[partition] << 20));
+      }
+    }
+    var usage = new StateUsage(stores, 0, false);
+    long total = usage.unexpiredBytes() + ((long) expiredMebibytes << 20);
+    seen.member(pod);
+    if (index < silentWorkers) {
+      seen.readyWorkerWithoutReport(pod);
+    } else {
+      seen.worker(StatefulWorkers.observed(report, second, total, isOlder ? null : usage));
+    }
+  }
+}

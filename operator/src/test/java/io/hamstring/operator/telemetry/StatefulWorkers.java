@@ -1,0 +1,34 @@
+package io.hamstring.operator.telemetry;
+
+import io.hamstring.contract.report.Diagnostics;
+import io.hamstring.contract.report.ReportExtensions;
+import io.hamstring.contract.report.StateReport;
+import io.hamstring.contract.report.StateUsage;
+import java.time.Duration;
+import java.util.List;
+
+/** Builds observations of workers with a state limit of 100 MiB. */
+public final class StatefulWorkers {
+
+  private StatefulWorkers() {}
+
+  /** The usage is null for an older worker. */
+  public static WorkerObservation observed(
+      StageObservations.Report builder, long second, long totalBytes, StateUsage usage) {
+    var state = new StateReport(totalBytes, 100 << 20, 1, 0, 0, Duration.ZERO, null, 0, null);
+    var report =
+        builder.diagnostics(new Diagnostics(List.of(), List.of(), Duration.ZERO, state)).report();
+    return new WorkerObservation(
+        report.pod(),
+        "Running",
+        true,
+        0,
+        0,
+        report,
+        StageObservations.T0.plusSeconds(second),
+        null,
+        false,
+        ContainerEnd.NONE,
+        new ReportExtensions(usage));
+  }
+}
