@@ -1,5 +1,6 @@
 package io.hamstring.operator.polling;
 
+import io.hamstring.contract.offsets.CommitMetadata;
 import io.hamstring.operator.kafka.AdminErrorClassifier;
 import io.hamstring.operator.kafka.ChangelogProvisioner;
 import io.hamstring.operator.kafka.ChangelogSettingsCheck;
@@ -15,7 +16,6 @@ import io.hamstring.operator.kafka.TopicProvisioner.TopicFailure.Operation;
 import io.hamstring.operator.kafka.TopicWarning;
 import io.hamstring.operator.spec.RequiredTopic;
 import io.hamstring.operator.telemetry.ClusterConnectivity;
-import io.hamstring.operator.telemetry.CommitMetadata;
 import io.hamstring.operator.telemetry.FencingStatus;
 import io.hamstring.operator.telemetry.GroupMembers;
 import io.hamstring.operator.telemetry.GroupMembers.GroupMember;

@@ -1,7 +1,7 @@
 package io.hamstring.operator.replay;
 
+import io.hamstring.contract.offsets.CommitMetadata;
 import io.hamstring.operator.spec.ReplayRequest.Action;
-import io.hamstring.operator.telemetry.CommitMetadata;
 import io.hamstring.operator.telemetry.Partition;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.hamstring.operator.replay;
 
-import io.hamstring.contract.records.ReplayMetadata;
+import io.hamstring.contract.offsets.ReplayMetadata;
 import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
 import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.spec.ReplayRequest;

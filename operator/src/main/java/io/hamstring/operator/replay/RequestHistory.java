@@ -2,7 +2,7 @@ package io.hamstring.operator.replay;
 
 import static java.util.stream.Collectors.joining;
 
-import io.hamstring.contract.records.ReplayMetadata;
+import io.hamstring.contract.offsets.ReplayMetadata;
 import io.hamstring.operator.spec.ContentHash;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,5 +1,6 @@
 package io.hamstring.operator.telemetry;
 
+import io.hamstring.contract.offsets.CommitMetadata;
 import java.util.Map;
 import java.util.Optional;
 

@@ -2,7 +2,7 @@ package io.hamstring.operator.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hamstring.contract.records.ReplayMetadata;
+import io.hamstring.contract.offsets.ReplayMetadata;
 import io.hamstring.contract.records.StateDecision;
 import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;

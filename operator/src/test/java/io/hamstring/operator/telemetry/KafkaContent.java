@@ -1,6 +1,7 @@
 package io.hamstring.operator.telemetry;
 
-import io.hamstring.contract.records.ReplayMetadata;
+import io.hamstring.contract.offsets.CommitMetadata;
+import io.hamstring.contract.offsets.ReplayMetadata;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;

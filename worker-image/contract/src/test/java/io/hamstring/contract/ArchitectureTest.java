@@ -58,6 +58,7 @@ class ArchitectureTest {
           .allow("batch")
           .allow("")
           .allow("names", "")
+          .allow("offsets", "records")
           .allow("records")
           .allow("report", "")
           .allow("settings", "", "names", "records")

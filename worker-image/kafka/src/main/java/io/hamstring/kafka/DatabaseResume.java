@@ -4,11 +4,12 @@ import static io.hamstring.kafka.KafkaOffsetReader.await;
 
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.names.Incarnation;
-import io.hamstring.contract.records.ReplayMetadata;
+import io.hamstring.contract.offsets.OffsetMetadata;
+import io.hamstring.contract.offsets.ReplayMetadata;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.recovery.client.KafkaCallException;
 import io.hamstring.recovery.client.MemoryBudget;
-import io.hamstring.recovery.partition.OffsetMetadata;
+import io.hamstring.recovery.partition.GroupOffset;
 import io.hamstring.stage.DeliveryGap;
 import io.hamstring.stage.InputPosition;
 import io.hamstring.stage.OffsetStoringProcessor;
@@ -87,8 +88,11 @@ record DatabaseResume(Admin admin, WorkerSettings.Stage stage, OffsetStoringProc
     committed.forEach(
         (partition, stored) ->
             positions.add(
-                OffsetMetadata.parse(stored.metadata())
-                    .positionAt(stage.group(), partition, stored.offset())));
+                GroupOffset.inputPosition(
+                    stage.group(),
+                    partition,
+                    stored.offset(),
+                    OffsetMetadata.parse(stored.metadata()))));
     var offsets = new TreeMap<Partition, Long>();
     var commits = new HashMap<TopicPartition, OffsetAndMetadata>();
     for (var gap : sink.findGaps(positions)) {

@@ -1,10 +1,14 @@
 package io.hamstring.recovery.commit;
 
+import io.hamstring.contract.offsets.Deliveries;
+import io.hamstring.contract.offsets.OffsetMetadata;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.partition.AssignedPartitions;
-import io.hamstring.recovery.partition.OffsetMetadata;
 import io.hamstring.recovery.partition.PartitionState;
 import io.hamstring.stage.Partition;
+import io.hamstring.stage.RecordOutcome;
+import io.hamstring.stage.RecordWithoutOutput;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -66,9 +70,10 @@ record BatchOffsets(AssignedPartitions partitions) {
     if (storesDeliveries) {
       metadata =
           metadata.with(
-              metadata
-                  .deliveries()
-                  .after(inFlight.firstRecord().offset(), batch.result().recordsWithoutOutput()));
+              deliveriesAfter(
+                  metadata.deliveries(),
+                  inFlight.firstRecord().offset(),
+                  batch.result().recordsWithoutOutput()));
     }
     if (batch.hasPoisonRecord()) {
       metadata = metadata.afterPoison(inFlight.lastOffset());
@@ -88,6 +93,26 @@ record BatchOffsets(AssignedPartitions partitions) {
         state,
         earlier,
         isLeftOut ? inFlight.lastOffset() : -1);
+  }
+
+  /** The deliveries after a batch that begins at {@code offset}. */
+  private static Deliveries deliveriesAfter(
+      Deliveries before, long offset, List<RecordWithoutOutput> outcomes) {
+    long end =
+        outcomes.stream()
+            .filter(each -> each.outcome() == RecordOutcome.DELIVERED)
+            .mapToLong(each -> each.record().offset() + 1)
+            .max()
+            .orElse(before.end());
+    if (!before.equals(Deliveries.NONE)) {
+      return new Deliveries(before.first(), end);
+    }
+    boolean hasLeftOut =
+        outcomes.stream()
+            .anyMatch(
+                each ->
+                    each.outcome() == RecordOutcome.FILTERED && each.record().offset() == offset);
+    return new Deliveries(hasLeftOut ? Deliveries.UNKNOWN : offset, end);
   }
 
   /** Updates the partitions of a transaction that are still assigned. */

@@ -1,5 +1,6 @@
 package io.hamstring.recovery.partition;
 
+import io.hamstring.contract.offsets.CopyMark;
 import io.hamstring.recovery.context.CopyLimits;
 import io.hamstring.stage.StateSnapshot;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package io.hamstring.recovery.partition;
 
+import io.hamstring.contract.offsets.CrashMark;
 import io.hamstring.stage.InputRecord;
 import java.util.List;
 import java.util.Optional;

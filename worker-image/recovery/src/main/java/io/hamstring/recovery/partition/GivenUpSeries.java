@@ -1,5 +1,6 @@
 package io.hamstring.recovery.partition;
 
+import io.hamstring.contract.offsets.SeriesMark;
 import io.hamstring.stage.Batch;
 import java.util.List;
 import java.util.function.Supplier;

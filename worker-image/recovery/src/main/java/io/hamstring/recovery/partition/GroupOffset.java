@@ -1,5 +1,8 @@
 package io.hamstring.recovery.partition;
 
+import io.hamstring.contract.offsets.CrashMark;
+import io.hamstring.contract.offsets.OffsetMetadata;
+import io.hamstring.contract.offsets.ReplayMetadata;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.Position;
 import io.hamstring.stage.InputPosition;
@@ -82,9 +85,25 @@ public final class GroupOffset {
   /** What the group has committed. The start must be known. */
   public InputPosition inputPosition() {
     if (inputPosition == null) {
-      inputPosition = metadata.positionAt(group, partition, stateOffset());
+      inputPosition = inputPosition(group, partition, stateOffset(), metadata);
     }
     return inputPosition;
+  }
+
+  /** Describes a committed offset to its stage. */
+  public static InputPosition inputPosition(
+      String group, Partition partition, long offset, OffsetMetadata metadata) {
+    return new InputPosition(
+        group,
+        partition,
+        metadata.topicId(),
+        offset,
+        metadata.deliveries().end(),
+        ReplayMetadata.rewindIn(metadata.requests())
+            .map(rewind -> new InputPosition.Rewind(rewind.number(), rewind.offset()))
+            .orElse(InputPosition.Rewind.NONE),
+        Math.max(-1, metadata.deliveries().first()),
+        metadata.lookBackFrom());
   }
 
   /** The committed offset as it is. */

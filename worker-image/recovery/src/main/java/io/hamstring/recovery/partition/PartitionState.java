@@ -1,5 +1,6 @@
 package io.hamstring.recovery.partition;
 
+import io.hamstring.contract.offsets.OffsetMetadata;
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.contract.report.WorkerReport.WaitReason;

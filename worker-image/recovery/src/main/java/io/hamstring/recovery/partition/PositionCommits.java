@@ -1,5 +1,7 @@
 package io.hamstring.recovery.partition;
 
+import io.hamstring.contract.offsets.CrashMark;
+import io.hamstring.contract.offsets.OffsetMetadata;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.context.CopyLimits;
 import io.hamstring.stage.InputPosition;

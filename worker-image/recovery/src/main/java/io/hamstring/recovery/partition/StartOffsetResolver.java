@@ -1,6 +1,7 @@
 package io.hamstring.recovery.partition;
 
 import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.offsets.OffsetMetadata;
 import io.hamstring.contract.report.OffsetJump;
 import io.hamstring.contract.report.OffsetJump.Kind;
 import io.hamstring.contract.report.ReportPhrase;

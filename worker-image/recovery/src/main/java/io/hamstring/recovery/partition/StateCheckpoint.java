@@ -1,6 +1,10 @@
 package io.hamstring.recovery.partition;
 
-import io.hamstring.contract.records.ReplayMetadata;
+import io.hamstring.contract.offsets.FoundState;
+import io.hamstring.contract.offsets.OffsetMetadata;
+import io.hamstring.contract.offsets.ReplayLimits;
+import io.hamstring.contract.offsets.ReplayMetadata;
+import io.hamstring.contract.offsets.StateMark;
 import io.hamstring.contract.records.WorkerVersion;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.OffsetSnapshot;
@@ -115,7 +119,7 @@ public final class StateCheckpoint {
     }
     var metadata = OffsetMetadata.parse(committed.metadata());
     if (!metadata.isOfAnotherTopic(snapshot.clusterId(), topic.id())) {
-      found = FoundState.of(committed);
+      found = FoundState.of(committed.position().offset(), committed.metadata());
       // This owner may also hand the partition over before it reads the changelog.
       isInDoubt |= found.offset() < 0;
       unprovenWriter = ReplayMetadata.unprovenWriterIn(committed.metadata());
@@ -323,21 +327,25 @@ public final class StateCheckpoint {
       CommittedOffset offset, Object state, CommittedOffset earlier, long givenUp) {
     long at = offset.position().offset();
     var metadata = offset.metadata();
-    var text = "";
     if (state instanceof StateSnapshot snapshot) {
-      metadata = withWriter(metadata, snapshot);
-      text = new StateMark(at, snapshot.totals().checksum()).encoded();
-      text += tail().flatMap(ChangelogTail::mark).map(CopyMark::encoded).orElse("");
+      var marked =
+          new StateMark(at, snapshot.totals().checksum()).appendTo(withWriter(metadata, snapshot));
+      metadata =
+          tail().flatMap(ChangelogTail::mark).map(copy -> copy.appendTo(marked)).orElse(marked);
     } else if (at == found.offset() || isInDoubt) {
-      text = found.encoded(isInDoubt);
+      metadata = found.appendTo(metadata, isInDoubt);
     }
     if (storesReplayLimits) {
       var limits = earlier == null ? replayLimits : replayLimitsOf(earlier);
-      text += (givenUp < 0 ? limits : limits.skipping(givenUp)).encoded();
+      metadata = (givenUp < 0 ? limits : limits.skipping(givenUp)).appendTo(metadata);
     }
-    return text.isEmpty()
-        ? offset
-        : new CommittedOffset(offset.position(), (metadata + text).strip());
+    return new CommittedOffset(offset.position(), metadata);
+  }
+
+  /** Whether this is the state that was committed with the mark's offset. */
+  public static boolean matches(StateMark mark, Object state) {
+    return state instanceof StateSnapshot snapshot
+        && snapshot.totals().checksum() == mark.checksum();
   }
 
   /** The note is committed with the state, so no crash can separate them. */
@@ -345,7 +353,7 @@ public final class StateCheckpoint {
     var writer = version.get();
     return writer.isOnTrial()
             && state.totals().entries() > 0
-            && found.mark().filter(mark -> mark.matches(state)).isEmpty()
+            && found.mark().filter(mark -> matches(mark, state)).isEmpty()
         ? ReplayMetadata.withUnprovenWriter(metadata, writer)
         : metadata;
   }

@@ -1,10 +1,11 @@
 package io.hamstring.recovery.state;
 
+import io.hamstring.contract.offsets.FoundState;
 import io.hamstring.recovery.client.ChangelogReader;
 import io.hamstring.recovery.client.KafkaCallException;
 import io.hamstring.recovery.client.LogEnd;
 import io.hamstring.recovery.partition.ChangelogTail;
-import io.hamstring.recovery.partition.FoundState;
+import io.hamstring.recovery.partition.StateCheckpoint;
 import io.hamstring.stage.Partition;
 import io.hamstring.stage.StateSnapshot;
 import java.util.Optional;
@@ -140,7 +141,8 @@ final class ChangelogScan {
     if (!latest.fit()) {
       return new TooLarge(latest.estimatedBytes());
     }
-    if (start > 0 && (end < start || !request.found.anyMark().matches(latest.content()))) {
+    if (start > 0
+        && (end < start || !StateCheckpoint.matches(request.found.anyMark(), latest.content()))) {
       beginAt(0);
       return new Postponed();
     }
@@ -155,7 +157,7 @@ final class ChangelogScan {
     var mark = request.found.anyMark();
     return mark == null
         ? request.found.offset() > 0 || request.found.requested() != null
-        : !mark.matches(read.content());
+        : !StateCheckpoint.matches(mark, read.content());
   }
 
   /**

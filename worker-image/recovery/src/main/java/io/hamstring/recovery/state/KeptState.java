@@ -2,6 +2,7 @@ package io.hamstring.recovery.state;
 
 import io.hamstring.recovery.partition.ChangelogTail;
 import io.hamstring.recovery.partition.PartitionState;
+import io.hamstring.recovery.partition.StateCheckpoint;
 
 /**
  * The committed state of a partition that was taken away. The worker continues with it if it gets
@@ -19,6 +20,11 @@ record KeptState(Object state, String topicId, long offset, ChangelogTail change
   boolean belongsTo(PartitionState partition) {
     return offset == partition.offset.stateOffset()
         && topicId.equals(partition.offset.topicId())
-        && partition.checkpoint.foundState().mark().map(mark -> mark.matches(state)).orElse(true);
+        && partition
+            .checkpoint
+            .foundState()
+            .mark()
+            .map(mark -> StateCheckpoint.matches(mark, state))
+            .orElse(true);
   }
 }

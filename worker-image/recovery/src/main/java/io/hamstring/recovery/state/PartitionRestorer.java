@@ -4,6 +4,7 @@ import io.hamstring.contract.records.StateDecision;
 import io.hamstring.recovery.client.ConsumerClient;
 import io.hamstring.recovery.partition.LookBackSearch;
 import io.hamstring.recovery.partition.PartitionState;
+import io.hamstring.recovery.partition.StateCheckpoint;
 import io.hamstring.stage.StateSnapshot;
 import java.util.Optional;
 
@@ -109,13 +110,13 @@ final class PartitionRestorer {
                 () ->
                     found
                         .mark()
-                        .filter(mark -> mark.matches(logged))
+                        .filter(mark -> StateCheckpoint.matches(mark, logged))
                         .map(mark -> logged.withoutPackedEntries()))
             .or(
                 () ->
                     found
                         .mark()
-                        .filter(mark -> mark.matches(StateSnapshot.EMPTY))
+                        .filter(mark -> StateCheckpoint.matches(mark, StateSnapshot.EMPTY))
                         .map(mark -> StateSnapshot.EMPTY));
     if (proven.isPresent()) {
       use(proven.get());

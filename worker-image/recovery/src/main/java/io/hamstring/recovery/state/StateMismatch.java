@@ -1,6 +1,7 @@
 package io.hamstring.recovery.state;
 
-import io.hamstring.recovery.partition.FoundState;
+import io.hamstring.contract.offsets.FoundState;
+import io.hamstring.recovery.partition.StateCheckpoint;
 import io.hamstring.stage.StateSnapshot;
 
 /**
@@ -14,7 +15,7 @@ record StateMismatch(long offset, FoundState found, StateSnapshot logged) {
   /** Whether an empty store is right, or nothing was stored that it could replace. */
   boolean isHarmless() {
     var mark = found.anyMark();
-    boolean wasEmpty = mark == null || mark.matches(StateSnapshot.EMPTY);
+    boolean wasEmpty = mark == null || StateCheckpoint.matches(mark, StateSnapshot.EMPTY);
     return offset == 0 || (wasEmpty && logged.totals().entries() == 0);
   }
 

@@ -2,12 +2,12 @@ package io.hamstring.recovery.commit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.contract.offsets.OffsetMetadata;
 import io.hamstring.contract.settings.BatchSettings.GroupCommit;
 import io.hamstring.recovery.client.GroupMembership;
 import io.hamstring.recovery.client.Position;
 import io.hamstring.recovery.partition.AssignedPartitions;
 import io.hamstring.recovery.partition.InFlightBatch;
-import io.hamstring.recovery.partition.OffsetMetadata;
 import io.hamstring.recovery.partition.RecordFailure;
 import io.hamstring.recovery.partition.TestPartitions;
 import io.hamstring.recovery.simulation.SimulatedRecord;

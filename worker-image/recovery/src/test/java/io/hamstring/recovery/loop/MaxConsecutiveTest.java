@@ -3,7 +3,7 @@ package io.hamstring.recovery.loop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.names.ChangelogTopics;
-import io.hamstring.contract.records.ReplayMetadata;
+import io.hamstring.contract.offsets.ReplayMetadata;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.contract.settings.WorkerSettings.OnPoison;

@@ -1,9 +1,10 @@
 package io.hamstring.recovery.loop;
 
+import io.hamstring.contract.offsets.FoundState;
 import io.hamstring.contract.records.StateDecision;
 import io.hamstring.contract.report.WaitCause;
-import io.hamstring.recovery.partition.FoundState;
 import io.hamstring.recovery.partition.PartitionState;
+import io.hamstring.recovery.partition.StateCheckpoint;
 import io.hamstring.recovery.partition.TestPartitions;
 import io.hamstring.recovery.simulation.SimulatedChangelog;
 import io.hamstring.recovery.simulation.SimulatedKafka;
@@ -66,7 +67,9 @@ final class PlantedTruncation {
     return owner
         .checkpoint
         .logged()
-        .filter(store -> mark.filter(committed -> committed.matches(store)).isPresent())
+        .filter(
+            store ->
+                mark.filter(committed -> StateCheckpoint.matches(committed, store)).isPresent())
         .filter(store -> SimulatedChangelog.contentOf(store).equals(log.contentFrom(0)))
         .isPresent();
   }

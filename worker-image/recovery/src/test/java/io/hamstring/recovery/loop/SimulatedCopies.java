@@ -1,9 +1,10 @@
 package io.hamstring.recovery.loop;
 
+import io.hamstring.contract.offsets.CopyMark;
+import io.hamstring.contract.offsets.FoundState;
 import io.hamstring.recovery.context.CopyLimits;
-import io.hamstring.recovery.partition.CopyMark;
-import io.hamstring.recovery.partition.FoundState;
 import io.hamstring.recovery.partition.PartitionState;
+import io.hamstring.recovery.partition.StateCheckpoint;
 import io.hamstring.recovery.partition.TestPartitions;
 import io.hamstring.recovery.simulation.SimulatedChangelog;
 import io.hamstring.recovery.simulation.SimulatedKafka;
@@ -92,7 +93,7 @@ final class SimulatedCopies {
     var kafka = simulation.kafka;
     var committed =
         kafka.offset(partition.partition).map(TestPartitions::foundIn).flatMap(FoundState::mark);
-    if (committed.filter(mark -> mark.matches(store)).isEmpty()) {
+    if (committed.filter(mark -> StateCheckpoint.matches(mark, store)).isEmpty()) {
       return;
     }
     checkedStores.add(partition);

@@ -1,8 +1,8 @@
 package io.hamstring.recovery.loop;
 
+import io.hamstring.contract.offsets.OffsetMetadata;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.recovery.client.CommittedOffset;
-import io.hamstring.recovery.partition.OffsetMetadata;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.Partition;
 import java.util.HashMap;

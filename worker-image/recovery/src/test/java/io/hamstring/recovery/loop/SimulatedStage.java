@@ -2,6 +2,7 @@ package io.hamstring.recovery.loop;
 
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.names.Incarnation;
+import io.hamstring.contract.offsets.OffsetMetadata;
 import io.hamstring.contract.records.StateDecision;
 import io.hamstring.contract.report.WorkerRole;
 import io.hamstring.contract.settings.BatchSettings;
@@ -22,7 +23,6 @@ import io.hamstring.contract.settings.WorkerSettings.Timeouts;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.MemoryBudget;
 import io.hamstring.recovery.commit.ProcessedBatch;
-import io.hamstring.recovery.partition.OffsetMetadata;
 import io.hamstring.recovery.partition.PartitionState;
 import io.hamstring.recovery.simulation.SimulatedKafka;
 import io.hamstring.stage.Partition;

@@ -2,7 +2,7 @@ package io.hamstring.recovery.loop;
 
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.names.ChangelogTopics;
-import io.hamstring.contract.records.ReplayMetadata;
+import io.hamstring.contract.offsets.ReplayMetadata;
 import io.hamstring.contract.records.StateDecision;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.contract.report.WorkerRole;

@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.FailureKind;
-import io.hamstring.contract.records.ReplayMetadata;
+import io.hamstring.contract.offsets.CopyMark;
+import io.hamstring.contract.offsets.ReplayMetadata;
 import io.hamstring.contract.records.StateDecision;
 import io.hamstring.contract.report.WaitCause;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.Position;
 import io.hamstring.recovery.context.CopyLimits;
-import io.hamstring.recovery.partition.CopyMark;
 import io.hamstring.recovery.partition.TestPartitions;
 import io.hamstring.recovery.simulation.ChangelogWriter;
 import io.hamstring.recovery.simulation.SimulatedChangelog;

@@ -3,7 +3,7 @@ package io.hamstring.recovery.loop;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hamstring.contract.records.ReplayMetadata;
+import io.hamstring.contract.offsets.ReplayMetadata;
 import io.hamstring.contract.records.StateDecision;
 import io.hamstring.contract.records.WorkerVersion;
 import io.hamstring.contract.report.RolloutState;

@@ -2,6 +2,7 @@ package io.hamstring.recovery.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.contract.offsets.CrashMark;
 import org.junit.jupiter.api.Test;
 
 class CrashTrackerTest {

@@ -3,6 +3,7 @@ package io.hamstring.recovery.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import io.hamstring.contract.offsets.OffsetMetadata;
 import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.contract.report.WorkerReport.WaitReason;

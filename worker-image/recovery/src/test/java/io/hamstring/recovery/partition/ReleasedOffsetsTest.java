@@ -2,8 +2,14 @@ package io.hamstring.recovery.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.contract.offsets.OffsetMetadata;
+import io.hamstring.contract.records.WorkerVersion;
 import io.hamstring.recovery.client.CommittedOffset;
+import io.hamstring.recovery.client.OffsetSnapshot;
 import io.hamstring.recovery.client.Position;
+import io.hamstring.stage.Partition;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 
@@ -18,18 +24,36 @@ class ReleasedOffsetsTest {
         "/released/e1d08bc8/offsets.csv",
         "/released/72e81e18/offsets.csv",
         "/released/5ad05b9d/offsets.csv",
-"/released/fb91b753/offsets.csv"
+        "/released/fb91b753/offsets.csv"
       })
   void noKeyIsLost(String situation, long offset, String metadata) {
-    var parsed = OffsetMetadata.parse(metadata);
-    var state = FoundState.of(new CommittedOffset(Position.at(offset), metadata));
-    var limits = ReplayLimits.parse(metadata, parsed.lookBackFrom());
-
-    var written =
-        parsed.encoded()
-            + state.encoded(metadata.contains("state=none"))
-            + (metadata.contains("replay=") ? limits.encoded() : "");
+    var written = committedByNextOwner(offset, metadata);
 
     assertThat(written.split(" ")).as(situation).containsExactlyInAnyOrder(metadata.split(" "));
+  }
+
+  /** The metadata that a new owner commits for the same offset before it restores the state. */
+  static String committedByNextOwner(long offset, String metadata) {
+    var partition = new Partition("in", 0);
+    var stored = new CommittedOffset(Position.at(offset), metadata);
+    var parsed = OffsetMetadata.parse(metadata);
+    var groupOffset = new GroupOffset("group", partition);
+    groupOffset.continueFrom(stored.position(), parsed);
+    var checkpoint =
+        new StateCheckpoint(
+            partition, () -> WorkerVersion.NONE, null, metadata.contains("replay="));
+    checkpoint.found(
+        stored,
+        new OffsetSnapshot(
+            parsed.clusterId(),
+            Map.of(),
+            Map.of(partition, stored),
+            Set.of(),
+            Map.of(partition, new OffsetSnapshot.Range(0, offset)),
+            Map.of()));
+    if (metadata.contains("state=none")) {
+      checkpoint.doubt();
+    }
+    return checkpoint.describe(groupOffset.stored(), null, null, -1).metadata();
   }
 }

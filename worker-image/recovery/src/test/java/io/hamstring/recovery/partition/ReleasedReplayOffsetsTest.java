@@ -2,8 +2,8 @@ package io.hamstring.recovery.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hamstring.recovery.client.CommittedOffset;
-import io.hamstring.recovery.client.Position;
+import io.hamstring.contract.offsets.FoundState;
+import io.hamstring.contract.offsets.OffsetMetadata;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 
@@ -13,10 +13,10 @@ class ReleasedReplayOffsetsTest {
   @ParameterizedTest(name = "{0}")
   @CsvFileSource(resources = "/released/b779c243/replay-offsets.csv")
   void noKeyIsLost(String situation, long offset, String metadata) {
-    var mark = StateMark.of(new CommittedOffset(Position.at(offset), metadata));
+    var own = OffsetMetadata.parse(metadata).encoded();
 
     var written =
-        OffsetMetadata.parse(metadata).encoded() + mark.map(StateMark::encoded).orElse("");
+        FoundState.of(offset, metadata).mark().map(mark -> mark.appendTo(own)).orElse(own);
 
     assertThat(written.split(" ")).as(situation).containsExactlyInAnyOrder(metadata.split(" "));
   }

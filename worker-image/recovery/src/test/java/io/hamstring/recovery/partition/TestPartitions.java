@@ -1,5 +1,7 @@
 package io.hamstring.recovery.partition;
 
+import io.hamstring.contract.offsets.FoundState;
+import io.hamstring.contract.offsets.OffsetMetadata;
 import io.hamstring.contract.records.WorkerVersion;
 import io.hamstring.contract.settings.WorkerSettings.OnPoison;
 import io.hamstring.recovery.client.CommittedOffset;
@@ -102,7 +104,7 @@ public final class TestPartitions {
 
   /** What a new owner finds in this offset. */
   public static FoundState foundIn(CommittedOffset offset) {
-    return FoundState.of(offset);
+    return FoundState.of(offset.position().offset(), offset.metadata());
   }
 
   /** Whether a part of its store is copied, and another part is not. */

@@ -3,12 +3,12 @@ package io.hamstring.worker.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.hamstring.contract.offsets.CrashMark;
+import io.hamstring.contract.offsets.OffsetMetadata;
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
 import io.hamstring.kafka.SharedKafkaExtension;
 import io.hamstring.kafka.TestKafka;
 import io.hamstring.kafka.TestWorkerSettings;
-import io.hamstring.recovery.partition.CrashMark;
-import io.hamstring.recovery.partition.OffsetMetadata;
 import io.hamstring.worker.runtime.WorkerProcess.ExitCode;
 import java.nio.file.Files;
 import java.nio.file.Path;

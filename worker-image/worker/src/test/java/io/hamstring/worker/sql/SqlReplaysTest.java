@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.entry;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hamstring.broker.PostgresServer;
 import io.hamstring.contract.names.WorkerPodConstants;
-import io.hamstring.contract.records.ReplayMetadata;
+import io.hamstring.contract.offsets.ReplayMetadata;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.jdbc.JdbcRecordWriter;
 import io.hamstring.jdbc.JdbcSink;

@@ -1,18 +1,16 @@
-package io.hamstring.recovery.partition;
+package io.hamstring.contract.offsets;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hamstring.contract.records.ReplayMetadata;
-import io.hamstring.recovery.client.CommittedOffset;
-import io.hamstring.recovery.client.Position;
 import org.junit.jupiter.api.Test;
 
 /** Workers understand the metadata that the operator commits for a replay. */
 class ReplayMetadataTest {
 
   private static final String BEFORE =
-      new OffsetMetadata("c", "t", 3, new CrashMark("w", 3, 2, true, 8), 2).encoded()
-          + new StateMark(7, 0xab).encoded();
+      new StateMark(7, 0xab)
+          .appendTo(
+              new OffsetMetadata("c", "t", 3, new CrashMark("w", 3, 2, true, 8), 2).encoded());
 
   @Test
   void skipKeepsTheStateAndForgetsTheCrashes() {
@@ -20,8 +18,7 @@ class ReplayMetadataTest {
 
     assertThat(OffsetMetadata.parse(metadata).encoded())
         .isEqualTo("cluster=c topic=t of=3 from=9 request=r");
-    assertThat(StateMark.of(new CommittedOffset(Position.at(9), metadata)))
-        .contains(new StateMark(9, 0xab));
+    assertThat(FoundState.of(9, metadata).mark()).contains(new StateMark(9, 0xab));
   }
 
   @Test
@@ -30,7 +27,7 @@ class ReplayMetadataTest {
 
     assertThat(OffsetMetadata.parse(metadata).encoded())
         .isEqualTo("cluster=c topic=t of=3 request=r");
-    assertThat(StateMark.of(new CommittedOffset(Position.at(7), metadata))).isEmpty();
+    assertThat(FoundState.of(7, metadata).mark()).isEmpty();
   }
 
   @Test

@@ -1,9 +1,6 @@
-package io.hamstring.recovery.partition;
+package io.hamstring.contract.offsets;
 
-import io.hamstring.contract.records.ReplayMetadata;
 import io.hamstring.contract.records.StateDecision;
-import io.hamstring.recovery.client.CommittedOffset;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -16,25 +13,23 @@ import java.util.Optional;
  */
 public record FoundState(long offset, StateMark anyMark, CopyMark copy, StateDecision requested) {
 
-  static final FoundState NOTHING = new FoundState(-1, null, null, null);
+  public static final FoundState NOTHING = new FoundState(-1, null, null, null);
 
-  private static final String UNDECIDED = " state=none";
+  private static final String UNDECIDED = "none";
 
-  static FoundState of(CommittedOffset committed) {
-    long offset = committed.position().offset();
-    var metadata = committed.metadata();
-    if (offset == 0 && metadata.contains(UNDECIDED)) {
+  public static FoundState of(long offset, String metadata) {
+    var fields = MetadataFields.parse(metadata);
+    if (offset == 0 && fields.text(MetadataKey.STATE).equals(UNDECIDED)) {
       // An owner that found no offset has committed its start, but has not restored the state.
-      return new FoundState(
-          -1, null, null, ReplayMetadata.decisionIn(metadata, offset).orElse(null));
+      return new FoundState(-1, null, null, DecisionMark.in(fields, offset).orElse(null));
     }
     var ofOlderOperator =
         ReplayMetadata.isMovedByOlderOperator(metadata) ? StateDecision.DISCARD : null;
     return new FoundState(
         offset,
-        StateMark.in(metadata).orElse(null),
-        CopyMark.in(metadata).orElse(null),
-        ReplayMetadata.decisionIn(metadata, offset).orElse(ofOlderOperator));
+        StateMark.in(fields).orElse(null),
+        CopyMark.in(fields).orElse(null),
+        DecisionMark.in(fields, offset).orElse(ofOlderOperator));
   }
 
   /** The mark, if it belongs to the offset. */
@@ -56,18 +51,22 @@ public record FoundState(long offset, StateMark anyMark, CopyMark copy, StateDec
   }
 
   /**
-   * The metadata that lets the next owner find the same, for commits before the state is restored.
+   * Adds the marks that let the next owner find the same, for commits before the state is restored.
    *
    * @param isInDoubt whether the partition waits for a decision; its offset must then never look
    *     like one that an older operator has rewound
    */
-  String encoded(boolean isInDoubt) {
-    var withoutMark = isInDoubt ? UNDECIDED : "";
-    var text =
-        anyMark == null ? withoutMark : anyMark.encoded() + (copy == null ? "" : copy.encoded());
+  public String appendTo(String metadata, boolean isInDoubt) {
+    var text = metadata;
+    if (anyMark != null) {
+      text = anyMark.appendTo(text);
+      text = copy == null ? text : copy.appendTo(text);
+    } else if (isInDoubt) {
+      text = MetadataFields.append(text, MetadataKey.STATE, UNDECIDED);
+    }
     return requested == null
         ? text
-        : "%s decision=%s:%d"
-            .formatted(text, requested.name().toLowerCase(Locale.ROOT), Math.max(0, offset));
+        : MetadataFields.append(
+            text, MetadataKey.DECISION, new DecisionMark(requested, Math.max(0, offset)).value());
   }
 }

@@ -1,7 +1,4 @@
-package io.hamstring.operator.telemetry;
-
-import io.hamstring.contract.records.ReplayMetadata;
-import java.util.HashMap;
+package io.hamstring.contract.offsets;
 
 /**
  * What the metadata of a committed offset says about its origin. Kafka's tools erase it when they
@@ -20,25 +17,18 @@ public record CommitMetadata(
     boolean hasStore,
     boolean hasLookBack) {
 
-  static final CommitMetadata NONE = new CommitMetadata("", "", "", 0, false, false);
+  public static final CommitMetadata NONE = new CommitMetadata("", "", "", 0, false, false);
 
   /** Text of other programs is ignored. */
   public static CommitMetadata parse(String metadata) {
-    var values = new HashMap<String, String>();
-    for (var pair : metadata.split(" ")) {
-      int equals = pair.indexOf('=');
-      if (equals > 0) {
-        values.put(pair.substring(0, equals), pair.substring(equals + 1));
-      }
-    }
-    var requests = ReplayMetadata.requestsIn(metadata);
+    var fields = MetadataFields.parse(metadata);
     return new CommitMetadata(
-        values.getOrDefault("cluster", ""),
-        values.getOrDefault("topic", ""),
-        ReplayMetadata.latestRequestIn(requests).orElse(""),
-        ReplayMetadata.rewindIn(requests).map(ReplayMetadata.Rewind::number).orElse(0L),
-        values.containsKey("state"),
-        values.containsKey("replay"));
+        fields.text(MetadataKey.CLUSTER),
+        fields.text(MetadataKey.TOPIC),
+        fields.text(MetadataKey.REQUEST),
+        ReplayMetadata.rewindIn(fields).map(ReplayMetadata.Rewind::number).orElse(0L),
+        fields.has(MetadataKey.STATE),
+        fields.has(MetadataKey.REPLAY_LIMITS));
   }
 
   /** Whether a worker has written it. A request keeps what shows that. */
@@ -46,7 +36,7 @@ public record CommitMetadata(
     return !clusterId.isEmpty() || !topicId.isEmpty();
   }
 
-  boolean isOfAnotherCluster(String id) {
+  public boolean isOfAnotherCluster(String id) {
     return !clusterId.isEmpty() && !clusterId.equals(id);
   }
 }

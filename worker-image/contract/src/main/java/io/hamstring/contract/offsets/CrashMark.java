@@ -1,4 +1,4 @@
-package io.hamstring.recovery.partition;
+package io.hamstring.contract.offsets;
 
 import java.util.List;
 

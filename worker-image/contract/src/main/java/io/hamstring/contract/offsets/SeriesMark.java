@@ -1,4 +1,4 @@
-package io.hamstring.recovery.partition;
+package io.hamstring.contract.offsets;
 
 /**
  * What an offset says about {@code onPoison.maxConsecutive}.
@@ -9,5 +9,5 @@ package io.hamstring.recovery.partition;
  */
 public record SeriesMark(int count, String limited) {
 
-  static final SeriesMark NONE = new SeriesMark(0, "");
+  public static final SeriesMark NONE = new SeriesMark(0, "");
 }

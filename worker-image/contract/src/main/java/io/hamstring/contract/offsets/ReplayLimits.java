@@ -1,4 +1,4 @@
-package io.hamstring.recovery.partition;
+package io.hamstring.contract.offsets;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -15,34 +15,33 @@ import java.util.stream.Stream;
  */
 public record ReplayLimits(long floor, List<Long> skipped) {
 
-  static final ReplayLimits NONE = new ReplayLimits(0, List.of());
+  public static final ReplayLimits NONE = new ReplayLimits(0, List.of());
 
   /** Brokers accept 4,096 characters of metadata. */
   private static final int MAX_SKIPPED = 32;
 
-  private static final Pattern FORMAT =
-      Pattern.compile("(?:^| )replay=(\\d{1,18}(?:,\\d{1,18}){0,64})(?: |$)");
+  private static final Pattern FORMAT = Pattern.compile("\\d{1,18}(?:,\\d{1,18}){0,64}");
 
   /** Reads the limits. Without them, nothing before the last poison record is known to be safe. */
-  static ReplayLimits parse(String metadata, long afterLastPoisonRecord) {
-    var found = FORMAT.matcher(metadata);
-    if (afterLastPoisonRecord == 0 || !found.find()) {
+  public static ReplayLimits parse(String metadata, long afterLastPoisonRecord) {
+    var found = MetadataFields.parse(metadata).match(MetadataKey.REPLAY_LIMITS, FORMAT);
+    if (afterLastPoisonRecord == 0 || found.isEmpty()) {
       return new ReplayLimits(afterLastPoisonRecord, List.of());
     }
-    var numbers = Stream.of(found.group(1).split(",")).map(Long::valueOf).toList();
+    var numbers = Stream.of(found.get().group().split(",")).map(Long::valueOf).toList();
     return new ReplayLimits(numbers.get(0), numbers.subList(1, numbers.size()));
   }
 
-  ReplayLimits skipping(long offset) {
+  public ReplayLimits skipping(long offset) {
     var all = new ArrayList<>(skipped);
     all.add(offset);
     long newFloor = all.size() > MAX_SKIPPED ? all.remove(0) + 1 : floor;
     return new ReplayLimits(newFloor, List.copyOf(all));
   }
 
-  String encoded() {
-    var text = new StringBuilder(" replay=").append(floor);
+  public String appendTo(String metadata) {
+    var text = new StringBuilder().append(floor);
     skipped.forEach(offset -> text.append(',').append(offset));
-    return text.toString();
+    return MetadataFields.append(metadata, MetadataKey.REPLAY_LIMITS, text.toString());
   }
 }

@@ -1,8 +1,9 @@
-package io.hamstring.contract.records;
+package io.hamstring.contract.offsets;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hamstring.contract.records.ReplayMetadata.Rewind;
+import io.hamstring.contract.offsets.ReplayMetadata.Rewind;
+import io.hamstring.contract.records.StateDecision;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
