@@ -2014,9 +2014,9 @@ spec:
                       rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('100ms') && duration(self) <= duration('15m')"
                 type: object
                 x-kubernetes-validations:
-                - message: message must be shorter than transaction
+                - message: timeouts.message (default 20s) must be shorter than timeouts.transaction (default 30s)
                   rule: "!has(self.message) || !has(self.transaction) || !self.message.matches('^([0-9]{1,5}[hm]|[0-9]{1,9}m?s){1,4}$') || !self.transaction.matches('^([0-9]{1,5}[hm]|[0-9]{1,9}m?s){1,4}$') || duration(self.message) < duration(self.transaction)"
-                - message: transactionApi must be shorter than maxPollInterval
+                - message: timeouts.transactionApi (default 15s) must be shorter than timeouts.maxPollInterval (default 5m)
                   rule: "!has(self.transactionApi) || !has(self.maxPollInterval) || !self.transactionApi.matches('^([0-9]{1,5}[hm]|[0-9]{1,9}m?s){1,4}$') || !self.maxPollInterval.matches('^([0-9]{1,5}[hm]|[0-9]{1,9}m?s){1,4}$') || duration(self.transactionApi) < duration(self.maxPollInterval)"
             required:
             - kafka

@@ -98,7 +98,8 @@ final class GeneratedCrd {
     }
     wholeNumbers(crd);
     schema.findParents("x-kubernetes-validations").forEach(GeneratedCrd::finishDuration);
-    schema.findParents("rule").forEach(GeneratedCrd::finishDurationOrder);
+    var timeouts = schema.at("/properties/spec/properties/timeouts");
+    timeouts.get("x-kubernetes-validations").forEach(rule -> finishDurationOrder(rule, timeouts));
     return crd;
   }
 
@@ -196,17 +197,26 @@ final class GeneratedCrd {
     return maximum.matches("\\d{1,4}ms|[12]?\\ds") ? maximum : "30s";
   }
 
-  private static void finishDurationOrder(JsonNode rule) {
+  private static void finishDurationOrder(JsonNode rule, JsonNode timeouts) {
     var order = DURATION_ORDER.matcher(rule.get("rule").asText());
     if (order.matches()) {
       ((ObjectNode) rule)
           .removeAll()
-          .put("message", order.group())
+          .put(
+              "message",
+              withDefault(order.group(1), timeouts)
+                  + " must be shorter than "
+                  + withDefault(order.group(2), timeouts))
           .put(
               "rule",
               "!has(self.%1$s) || !has(self.%2$s) || !self.%1$s.matches('%3$s') || !self.%2$s.matches('%3$s') || duration(self.%1$s) < duration(self.%2$s)"
                   .formatted(order.group(1), order.group(2), CEL_DURATION));
     }
+  }
+
+  private static String withDefault(String field, JsonNode timeouts) {
+    return "timeouts.%s (default %s)"
+        .formatted(field, timeouts.requiredAt("/properties/" + field + "/default").asText());
   }
 
   private static void describe(JsonNode schema, String text) {

@@ -40,13 +40,14 @@ class CelRulesTest {
 
   private static final String VIOLATIONS =
       """
-      timeouts                          | {message: 30s, transaction: 30s}           | message must be shorter than transaction
-      timeouts                          | {transactionApi: 5m, maxPollInterval: 299s} | transactionApi must be shorter than maxPollInterval
+      timeouts                          | {message: 30s, transaction: 30s}           | timeouts.message (default 20s) must be shorter than timeouts.transaction (default 30s)
+      timeouts                          | {transactionApi: 5m, maxPollInterval: 299s} | timeouts.transactionApi (default 15s) must be shorter than timeouts.maxPollInterval (default 5m)
       timeouts/maxPollInterval          | 999ms                                      | use a whole number and a unit from 1s to 24h
       timeouts/session                  | 31m                                        | use a whole number and a unit from 1s to 30m
       timeouts/transaction              | 15m1ms                                     | use a whole number and a unit from 1s to 15m
       timeouts/transactionApi           | 99ms                                       | use a whole number and a unit from 100ms to 15m
       timeouts/shutdown                 | 1h1s                                       | use a whole number and a unit from 1s to 1h
+      stages/trial/duration             | 9s                                         | use a whole number and a unit from 10s to 5m
       stages/onPoison/retryDelay        | 0s                                         | use a whole number and a unit from 1ms to 1h
       stages/onPoison/outageTolerance   | 25h                                        | use a whole number and a unit from 0s to 24h
       batch/timeout                     | 2h                                         | use a whole number and a unit from 0s to 1h

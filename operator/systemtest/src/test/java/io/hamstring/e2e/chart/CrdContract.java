@@ -150,7 +150,7 @@ abstract class CrdContract {
       delimiter = '|',
       textBlock =
           """
-          timeouts: {message: 30s, transaction: 30s} | message must be shorter than transaction
+          timeouts: {message: 30s, transaction: 30s} | timeouts.message (default 20s) must be shorter than timeouts.transaction (default 30s)
           timeouts: {maxPollInterval: 999ms}         | from 1s to 24h
           batch: {size: 0}                           | should be greater than or equal to 1
           """)
