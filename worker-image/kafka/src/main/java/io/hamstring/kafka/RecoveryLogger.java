@@ -5,14 +5,17 @@ import io.hamstring.contract.report.OffsetJump;
 import io.hamstring.kafka.runtime.StackLog;
 import io.hamstring.recovery.context.WorkerEvent;
 import io.hamstring.stage.Partition;
+import java.util.Locale;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Logs the beginning and the end of each recovery, and each change of the worker's role. Messages
- * repeat their causes, because the default formats of many applications drop key-value pairs.
+ * Logs the beginning and the end of each recovery, and each change of the worker's role or
+ * assignment. Messages repeat their causes, because the default formats of many applications drop
+ * key-value pairs.
  */
 public final class RecoveryLogger implements Consumer<WorkerEvent> {
 
@@ -82,6 +85,11 @@ public final class RecoveryLogger implements Consumer<WorkerEvent> {
       stackLog.add(call);
     } else if (event instanceof WorkerEvent.ResultLost lost) {
       LOG.error("{}", lost.message());
+    } else if (event instanceof WorkerEvent.AssignmentChanged change) {
+      LOG.info(
+          "partitions {}: {}",
+          change.kind().name().toLowerCase(Locale.ROOT),
+          new TreeSet<>(change.partitions()));
     } else if (event instanceof WorkerEvent.RoleChanged taken) {
       LOG.atLevel(Level.INFO).addKeyValue("role", taken.role()).log("role changed");
     } else if (event instanceof WorkerEvent.RecoveryEnded ended) {

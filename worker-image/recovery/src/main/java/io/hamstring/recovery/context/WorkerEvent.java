@@ -8,6 +8,7 @@ import io.hamstring.recovery.plan.OngoingRecovery;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 
 /** An event that the worker logs. */
 public sealed interface WorkerEvent {
@@ -52,6 +53,16 @@ public sealed interface WorkerEvent {
 
   /** The results of a stage with state may be wrong. */
   record StateWarning(String detail) implements WorkerEvent {}
+
+  /** The group has assigned or revoked these partitions, or the worker has lost them. */
+  record AssignmentChanged(Kind kind, Set<Partition> partitions) implements WorkerEvent {
+    /** The rebalance callback that reported the change. */
+    public enum Kind {
+      ASSIGNED,
+      REVOKED,
+      LOST
+    }
+  }
 
   record RoleChanged(WorkerRole role) implements WorkerEvent {}
 

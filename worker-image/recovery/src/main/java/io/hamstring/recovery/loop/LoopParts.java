@@ -196,7 +196,8 @@ final class LoopParts {
             recoveryTracker,
             consumerHolder,
             revocation,
-            startOffsets);
+            startOffsets,
+            events);
     var work = new UncommittedWork(executor, transactions, partitions);
     roleController = new RoleController(settings, context, recoveryTracker, recoveryRunner, work);
     shutdownController =

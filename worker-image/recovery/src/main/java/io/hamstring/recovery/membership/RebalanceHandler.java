@@ -8,12 +8,15 @@ import io.hamstring.recovery.context.LoopContext;
 import io.hamstring.recovery.context.LoopMetrics;
 import io.hamstring.recovery.context.LoopObserver.RebalanceReason;
 import io.hamstring.recovery.context.RecoveryTracker;
+import io.hamstring.recovery.context.WorkerEvent;
+import io.hamstring.recovery.context.WorkerEvent.AssignmentChanged;
 import io.hamstring.recovery.partition.AssignedPartitions;
 import io.hamstring.recovery.partition.StartOffsetResolver;
 import io.hamstring.recovery.plan.OngoingRecovery;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Handles changes of the assignment while the consumer polls, joins again or closes. Revoked
@@ -32,6 +35,7 @@ public final class RebalanceHandler implements RebalanceListener {
   private final ConsumerHolder consumerHolder;
   private final Revocation revocation;
   private final StartOffsetResolver startOffsetResolver;
+  private final Consumer<WorkerEvent> events;
   private boolean hasAssignment;
   private long assignedAt;
 
@@ -43,7 +47,8 @@ public final class RebalanceHandler implements RebalanceListener {
       RecoveryTracker recoveryTracker,
       ConsumerHolder consumerHolder,
       Revocation revocation,
-      StartOffsetResolver startOffsetResolver) {
+      StartOffsetResolver startOffsetResolver,
+      Consumer<WorkerEvent> events) {
 
     this.context = context;
     this.partitions = partitions;
@@ -53,6 +58,7 @@ public final class RebalanceHandler implements RebalanceListener {
     this.consumerHolder = consumerHolder;
     this.revocation = revocation;
     this.startOffsetResolver = startOffsetResolver;
+    this.events = events;
   }
 
   /** Whether the group has assigned partitions, possibly none. */
@@ -88,6 +94,7 @@ public final class RebalanceHandler implements RebalanceListener {
     hasAssignment = true;
     assignedAt = context.nanos();
     metrics.recordAssignment(context.now());
+    logChange(AssignmentChanged.Kind.ASSIGNED, added);
     recoveryTracker.partitionsAssigned();
   }
 
@@ -95,12 +102,14 @@ public final class RebalanceHandler implements RebalanceListener {
   public void onPartitionsRevoked(Set<Partition> revoked) {
     revocation.handOver(revoked);
     remove(revoked);
+    logChange(AssignmentChanged.Kind.REVOKED, revoked);
     metrics.recordRebalance("revoked", !revoked.isEmpty(), false, context.now());
   }
 
   @Override
   public void onPartitionsLost(Set<Partition> lost) {
     remove(lost);
+    logChange(AssignmentChanged.Kind.LOST, lost);
     metrics.recordRebalance("lost", false, true, context.now());
     if (!lost.isEmpty() && !consumerHolder.isClosingConsumer()) {
       recoveryTracker.fail(FailureKind.MEMBERSHIP_LOST, "the worker lost its partitions: " + lost);
@@ -110,5 +119,11 @@ public final class RebalanceHandler implements RebalanceListener {
   private void remove(Set<Partition> removed) {
     partitions.remove(removed);
     metrics.recordStaleBatches(transactions.dropStaleBatches());
+  }
+
+  private void logChange(AssignmentChanged.Kind kind, Set<Partition> changed) {
+    if (!changed.isEmpty()) {
+      events.accept(new AssignmentChanged(kind, Set.copyOf(changed)));
+    }
   }
 }

@@ -74,6 +74,7 @@ final class SimulatedWorker implements LoopContext {
   final List<WorkerEvent.CallCancelled> loggedCancellations = new ArrayList<>();
 
   final List<WorkerEvent.CallIsLong> loggedLongCalls = new ArrayList<>();
+  final List<WorkerEvent.AssignmentChanged> loggedAssignments = new ArrayList<>();
 
   final List<String> loggedStateProblems = new ArrayList<>();
   final List<String> loggedStateWarnings = new ArrayList<>();
@@ -303,6 +304,8 @@ final class SimulatedWorker implements LoopContext {
       loggedStateProblems.add(problem.detail());
     } else if (event instanceof WorkerEvent.StateWarning warning) {
       loggedStateWarnings.add(warning.detail());
+    } else if (event instanceof WorkerEvent.AssignmentChanged assignment) {
+      loggedAssignments.add(assignment);
     } else if (event instanceof WorkerEvent.RoleChanged change) {
       roles.add(change.role());
     }
