@@ -21,7 +21,9 @@ public final class CrdGenerator {
     var module = Path.of(arguments[0]);
     var classes = Path.of(arguments[1]);
     var crd = GeneratedCrd.from(classes.resolve("META-INF/fabric8").resolve(CRD));
-    Files.writeString(classes.resolveSibling("pipeline.schema.json"), EditorSchema.of(crd).toPrettyString() + "\n");
+    Files.writeString(
+        classes.resolveSibling("pipeline.schema.json"),
+        EditorSchema.of(crd).toPrettyString() + "\n");
     var text = GeneratedCrd.text(crd);
     var files =
         Map.of(

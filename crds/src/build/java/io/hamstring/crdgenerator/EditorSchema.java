@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
 final class EditorSchema {
 
   /** The duration format, which is the only part of a CEL rule that is converted. */
-  private static final Pattern DURATION_RULE = Pattern.compile("self\\.matches\\('([^']+)'\\) && duration");
+  private static final Pattern DURATION_RULE =
+      Pattern.compile("self\\.matches\\('([^']+)'\\) && duration");
 
   private EditorSchema() {}
 
@@ -19,7 +20,9 @@ final class EditorSchema {
     var kind = crd.at("/spec/names/kind").asText();
     ObjectNode pipeline = version.at("/schema/openAPIV3Schema").deepCopy();
     var fields = pipeline.withObjectProperty("properties");
-    fields.putObject("apiVersion").put("const", crd.at("/spec/group").asText() + "/" + version.get("name").asText());
+    fields
+        .putObject("apiVersion")
+        .put("const", crd.at("/spec/group").asText() + "/" + version.get("name").asText());
     fields.putObject("kind").put("const", kind);
     fields.putObject("metadata").put("type", "object");
     fields.putObject("status").put("type", "object");

@@ -17,12 +17,16 @@ class EditorSchemaTest {
 
   @BeforeEach
   void readSchema() throws IOException {
-    spec = new ObjectMapper().readTree(new File("target/pipeline.schema.json")).requiredAt("/then/properties/spec");
+    spec =
+        new ObjectMapper()
+            .readTree(new File("target/pipeline.schema.json"))
+            .requiredAt("/then/properties/spec");
   }
 
   @Test
   void describesEveryFieldOfTheCrdWithStandardKeywords() {
-    assertThat(spec.findValuesAsText("description")).isEqualTo(HamstringPipelineCrd.specSchema().findValuesAsText("description"));
+    assertThat(spec.findValuesAsText("description"))
+        .isEqualTo(HamstringPipelineCrd.specSchema().findValuesAsText("description"));
     assertThat(spec.toString()).doesNotContain("x-kubernetes-");
   }
 
@@ -38,6 +42,8 @@ class EditorSchemaTest {
   void checksTheFormatOfDurations() {
     var pattern = spec.requiredAt("/properties/timeouts/properties/transaction/pattern").asText();
 
-    assertThat(List.of("1m30s", "50ms", "10", "10 seconds")).filteredOn(text -> text.matches(pattern)).containsExactly("1m30s", "50ms");
+    assertThat(List.of("1m30s", "50ms", "10", "10 seconds"))
+        .filteredOn(text -> text.matches(pattern))
+        .containsExactly("1m30s", "50ms");
   }
 }

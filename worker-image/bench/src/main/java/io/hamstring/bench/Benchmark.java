@@ -53,7 +53,7 @@ record Benchmark(BenchBroker broker, Path folder, int size, PrintStream out) {
   private static final double MOST_SIDECAR_RECORDS_PER_SECOND = 200_000;
   private static final double MOST_SIDECAR_COUNTS_PER_SECOND = 120_000;
   private static final double MAX_BULK_RECORDS_PER_SECOND = 60_000;
-private static final double MAX_ENRICHED_RECORDS_PER_SECOND = 60_000;
+  private static final double MAX_ENRICHED_RECORDS_PER_SECOND = 60_000;
 
   /** A candidate with parallel calls also reads ahead. */
   private static final double MOST_CALLS_PER_SECOND = 1.5 * SlowService.even().limit();
@@ -143,7 +143,7 @@ private static final double MAX_ENRICHED_RECORDS_PER_SECOND = 60_000;
   private static double maxRate(Workload workload) {
     return switch (workload) {
       case BATCHES -> MAX_BULK_RECORDS_PER_SECOND;
-case STATEFUL -> MOST_COUNTS_PER_SECOND;
+      case STATEFUL -> MOST_COUNTS_PER_SECOND;
       case SLOW, SKEWED -> MOST_CALLS_PER_SECOND;
       case ORDERS -> MOST_ORDERS_PER_SECOND;
       case SIDECAR -> MOST_SIDECAR_RECORDS_PER_SECOND;

@@ -216,7 +216,8 @@ public final class BenchmarkMain implements Callable<Integer> {
     return smoke
         ? EnumSet.complementOf(
             EnumSet.of(
-                Workload.LARGE, Workload.BATCHES,
+                Workload.LARGE,
+                Workload.BATCHES,
                 Workload.ORDERS,
                 Workload.MALFORMED,
                 Workload.SIDECAR,

@@ -45,7 +45,7 @@ record Candidates(List<Candidate> standard, List<Candidate> optional) {
       case TRANSFORM -> transforming(clients).withBareLoops();
       case LARGE -> transforming(clients);
       case BATCHES -> new Candidates(List.of(LibraryCandidate.bulk()), List.of());
-case MALFORMED ->
+      case MALFORMED ->
           new Candidates(
               List.of(
                   LibraryCandidate.rejecting(
@@ -84,7 +84,7 @@ case MALFORMED ->
     return switch (workload) {
       case TRANSFORM, LARGE, LATENCY -> Optional.of(build.mapping(Work::transform));
       case BATCHES -> Optional.of(build.bulk());
-case STATEFUL -> Optional.of(build.counting());
+      case STATEFUL -> Optional.of(build.counting());
       case ORDERS -> Optional.of(build.counting(Orders::withCount));
       case SLOW -> Optional.of(build.parallel(SlowService.even()::call, SlowService.MAX_CALLS));
       case SKEWED -> Optional.of(build.parallel(SlowService.skewed()::call, SlowService.MAX_CALLS));

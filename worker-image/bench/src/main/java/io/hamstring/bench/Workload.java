@@ -7,7 +7,7 @@ enum Workload {
   TRANSFORM("transform"),
   LARGE("transform"),
   BATCHES("batches of 1,000 in calls of 25 ms"),
-MALFORMED("transform, 1 % malformed"),
+  MALFORMED("transform, 1 % malformed"),
   STATEFUL("count per key"),
   ORDERS("JSON with skewed keys and state"),
   LATENCY("end to end"),

@@ -23,8 +23,7 @@ public final class ChildProcess {
 
   // The standard input of this script is closed when this JVM ends. The script ignores the signals
   // that can end this JVM, because they may go to the whole process group.
-  private static final String AWAIT_JVM_EXIT =
-      "trap '' INT HUP QUIT TERM; read line; ";
+  private static final String AWAIT_JVM_EXIT = "trap '' INT HUP QUIT TERM; read line; ";
 
   private static final String KILL_PROCESS = "kill -KILL \"$0\"";
   private static final String KILL_TREE =

@@ -25,7 +25,8 @@ final class Descendants {
   void scanUntilExit() {
     if (root.isAlive()) {
       scan();
-      CompletableFuture.delayedExecutor(SCAN_INTERVAL_SECONDS, TimeUnit.SECONDS).execute(this::scanUntilExit);
+      CompletableFuture.delayedExecutor(SCAN_INTERVAL_SECONDS, TimeUnit.SECONDS)
+          .execute(this::scanUntilExit);
     }
   }
 

@@ -19,7 +19,8 @@ import java.util.stream.Stream;
  *   <li>It processes each batch twice and fails if the results differ, because a worker repeats
  *       batches after a failure.
  *   <li>It fails if an input record disappears without an output, a rule or a reason.
- *   <li>If a batch fails, it finds the failing record and rejects only that one. An unexpected exception is logged once, to stderr by default.
+ *   <li>If a batch fails, it finds the failing record and rejects only that one. An unexpected
+ *       exception is logged once, to stderr by default.
  *   <li>A state store refuses values that do not fit into a record with Kafka's default settings.
  *   <li>It fails if a worker would refuse an output. If the test passes a {@link StageContext},
  *       these are outputs above 1 MB, and those for other {@link Destinations} than the context's.
@@ -386,8 +387,8 @@ public final class StageTestDriver<S> {
       boolean hasReason =
           failure instanceof RecordRejectedException || failure instanceof RecordConflictException;
       if (!hasReason) {
- worker.exceptions.log(records.get(0), failure);
- }
+        worker.exceptions.log(records.get(0), failure);
+      }
       var reason = hasReason ? failure.getMessage() : failure.toString();
       return new Result.Builder().reject(records.get(0), reason).build(before);
     }

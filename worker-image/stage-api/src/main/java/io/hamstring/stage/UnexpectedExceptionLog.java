@@ -17,9 +17,16 @@ final class UnexpectedExceptionLog {
   private final Set<Origin> logged = new HashSet<>();
 
   void log(InputRecord record, Exception failure) {
-    var frames = Stream.of(failure.getStackTrace()).takeWhile(frame -> !frame.getClassName().equals(DRIVER)).toList();
+    var frames =
+        Stream.of(failure.getStackTrace())
+            .takeWhile(frame -> !frame.getClassName().equals(DRIVER))
+            .toList();
     if (logged.add(new Origin(failure.getClass(), frames))) {
-      System.getLogger(DRIVER).log(Level.WARNING, "record " + record.id() + " was rejected because the stage threw an exception", failure);
+      System.getLogger(DRIVER)
+          .log(
+              Level.WARNING,
+              "record " + record.id() + " was rejected because the stage threw an exception",
+              failure);
     }
   }
 }

@@ -29,11 +29,15 @@ class DriverDiagnosticsTest {
     logger.removeHandler(handler);
   }
 
- private String logged() { handler.flush(); return log.toString(UTF_8); }
+  private String logged() {
+    handler.flush();
+    return log.toString(UTF_8);
+  }
 
   @Test
   void anUnexpectedExceptionIsPrintedOncePerOrigin() throws Exception {
-    var driver = StageTestDriver.of((record, output) -> Math.floorDiv(1, Integer.parseInt(record.text())));
+    var driver =
+        StageTestDriver.of((record, output) -> Math.floorDiv(1, Integer.parseInt(record.text())));
 
     assertThat(driver.process("a", "1", "b", "0", "c").rejectedRecords()).hasSize(4);
     assertThat(driver.input("other").process("d").rejectedRecords()).hasSize(1);
@@ -46,7 +50,11 @@ class DriverDiagnosticsTest {
 
   @Test
   void anIntentionalRejectionPrintsNothing() throws Exception {
-    var driver = StageTestDriver.of((record, output) -> { throw new RecordRejectedException("invalid"); });
+    var driver =
+        StageTestDriver.of(
+            (record, output) -> {
+              throw new RecordRejectedException("invalid");
+            });
 
     assertThat(driver.process("a").rejectedRecords()).hasSize(1);
     assertThat(logged()).isEmpty();
@@ -54,8 +62,12 @@ class DriverDiagnosticsTest {
 
   @Test
   void aNondeterministicResultMentionsClocksAndTheOptOut() {
-    var driver = StageTestDriver.of((record, output) -> output.send(record.key(), UUID.randomUUID().toString().getBytes(UTF_8)));
+    var driver =
+        StageTestDriver.of(
+            (record, output) ->
+                output.send(record.key(), UUID.randomUUID().toString().getBytes(UTF_8)));
 
-    assertThatThrownBy(() -> driver.process("a")).hasMessageContainingAll("clock", "withoutRepetition()");
+    assertThatThrownBy(() -> driver.process("a"))
+        .hasMessageContainingAll("clock", "withoutRepetition()");
   }
 }

@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 final class StageConsole {
 
   /** Identifies warnings about incorrect results, from a worker or from {@code sidecar.py}. */
-  static final List<String> WARNING_PREFIXES = List.of(CallGuard.MESSAGE_START, SidecarWarnings.OMITTED_KEY, SidecarWarnings.OMITTED_VALUE);
+  static final List<String> WARNING_PREFIXES =
+      List.of(CallGuard.MESSAGE_START, SidecarWarnings.OMITTED_KEY, SidecarWarnings.OMITTED_VALUE);
 
   private static final int MAX_LINES = 100;
   private static final int MAX_EXCEPTIONS = 20;

@@ -24,7 +24,9 @@ class ContainerDescendantsTest {
 
   /** A JVM that runs a container until the JVM is killed. */
   public static void main(String[] arguments) throws IOException {
-    ChildProcess.startContainer(new ProcessBuilder("sh", "-c", "sleep 1; " + LAUNCHER).inheritIO()).ended().join();
+    ChildProcess.startContainer(new ProcessBuilder("sh", "-c", "sleep 1; " + LAUNCHER).inheritIO())
+        .ended()
+        .join();
   }
 
   @AfterEach
@@ -60,7 +62,10 @@ class ContainerDescendantsTest {
   @Test
   void descendantsAreKilledWithTheJvm() throws IOException {
     var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    var jvm = ChildProcess.start(new ProcessBuilder(java, "-cp", System.getProperty("java.class.path"), getClass().getName()));
+    var jvm =
+        ChildProcess.start(
+            new ProcessBuilder(
+                java, "-cp", System.getProperty("java.class.path"), getClass().getName()));
     readGrandchild(jvm);
 
     jvm.kill();

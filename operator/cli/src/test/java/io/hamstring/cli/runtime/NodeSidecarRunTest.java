@@ -24,8 +24,11 @@ class NodeSidecarRunTest {
   @Test
   void theSampleSurvivesAKillUnderNpmAndLeavesNoProcess() throws IOException {
     var script = Files.copy(SAMPLE.resolve("deduplicate.js"), directory.resolve("deduplicate.js"));
-    Files.writeString(directory.resolve("package.json"), "{\"scripts\": {\"start\": \"node " + script + "\"}}");
-    var pipeline = copyReplacing("pipeline.yaml", "node, /app/deduplicate.js", "npm, start, --no-update-notifier");
+    Files.writeString(
+        directory.resolve("package.json"), "{\"scripts\": {\"start\": \"node " + script + "\"}}");
+    var pipeline =
+        copyReplacing(
+            "pipeline.yaml", "node, /app/deduplicate.js", "npm, start, --no-update-notifier");
 
     var run = run(pipeline, "--kill=deduplicate@1");
 
@@ -40,7 +43,12 @@ class NodeSidecarRunTest {
             line -> assertThat(line).contains("meter", "9007199254740993"),
             line -> assertThat(line).contains("/w==", "AP8="));
     assertThat(FinishedRun.values(pipeline, "invalid-readings")).containsExactly("no key");
-    await().until(() -> ProcessHandle.allProcesses().flatMap(process -> process.info().commandLine().stream()).noneMatch(command -> command.contains(script.toString())));
+    await()
+        .until(
+            () ->
+                ProcessHandle.allProcesses()
+                    .flatMap(process -> process.info().commandLine().stream())
+                    .noneMatch(command -> command.contains(script.toString())));
   }
 
   @Test
@@ -58,7 +66,10 @@ class NodeSidecarRunTest {
 
   private static FinishedRun run(Path pipeline, String... options) throws IOException {
     // The test class path would otherwise suppress the worker's warnings.
-    Files.writeString(pipeline, "  template: {env: [{name: JAVA_TOOL_OPTIONS, value: -Dlogback.configurationFile=logback.xml}]}\n", StandardOpenOption.APPEND);
+    Files.writeString(
+        pipeline,
+        "  template: {env: [{name: JAVA_TOOL_OPTIONS, value: -Dlogback.configurationFile=logback.xml}]}\n",
+        StandardOpenOption.APPEND);
     var arguments = Stream.concat(Stream.of(INPUT, "--input-format=records"), Stream.of(options));
     return FinishedRun.of(pipeline, arguments.toArray(String[]::new));
   }

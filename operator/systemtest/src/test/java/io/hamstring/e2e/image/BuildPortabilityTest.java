@@ -26,14 +26,39 @@ class BuildPortabilityTest {
     write("image/app/libs/library.jar", "");
     write("worker.jar", "");
 
-    run("env", "BASH_ENV=" + bsd, "BASE_HAS_JAVA=true", "JAVA_HOME=" + System.getProperty("java.home"), "bash", ROOT.resolve("worker-image/image/stage.sh").toString(), directory.toString(), "io.hamstring.worker.WorkerMain", "eclipse-temurin:17-jre", "false", "none", "none");
+    run(
+        "env",
+        "BASH_ENV=" + bsd,
+        "BASE_HAS_JAVA=true",
+        "JAVA_HOME=" + System.getProperty("java.home"),
+        "bash",
+        ROOT.resolve("worker-image/image/stage.sh").toString(),
+        directory.toString(),
+        "io.hamstring.worker.WorkerMain",
+        "eclipse-temurin:17-jre",
+        "false",
+        "none",
+        "none");
 
-    assertThat(directory.resolve("image/app/java.args")).content().contains("classpath/worker.jar:libs/library.jar");
+    assertThat(directory.resolve("image/app/java.args"))
+        .content()
+        .contains("classpath/worker.jar:libs/library.jar");
   }
 
   @Test
   void autocrlfChangesNeitherScriptsNorFixtures() throws Exception {
-    var files = Map.of("mvnw", "a\n", "samples/run-local.sh", "a\n", "mvnw.cmd", "a\r\n", "operator/src/test/resources/unix.yaml", "a\n", "worker-image/worker/src/test/resources/windows.log", "a\r\n");
+    var files =
+        Map.of(
+            "mvnw",
+            "a\n",
+            "samples/run-local.sh",
+            "a\n",
+            "mvnw.cmd",
+            "a\r\n",
+            "operator/src/test/resources/unix.yaml",
+            "a\n",
+            "worker-image/worker/src/test/resources/windows.log",
+            "a\r\n");
     Files.copy(ROOT.resolve(".gitattributes"), directory.resolve(".gitattributes"));
     for (var file : files.entrySet()) {
       write(file.getKey(), file.getValue());
@@ -43,7 +68,9 @@ class BuildPortabilityTest {
     run("git", "-c", "core.autocrlf=true", "add", ".");
     run("git", "-c", "core.autocrlf=true", "checkout-index", "--all", "--prefix=clone/");
 
-    files.forEach((name, text) -> assertThat(directory.resolve("clone/" + name)).hasBinaryContent(text.getBytes(UTF_8)));
+    files.forEach(
+        (name, text) ->
+            assertThat(directory.resolve("clone/" + name)).hasBinaryContent(text.getBytes(UTF_8)));
   }
 
   private Path write(String name, String text) throws IOException {
@@ -53,7 +80,8 @@ class BuildPortabilityTest {
   }
 
   private void run(String... command) throws IOException, InterruptedException {
-    var process = new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true).start();
+    var process =
+        new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true).start();
     var output = new String(process.getInputStream().readAllBytes(), UTF_8);
     assertThat(process.waitFor()).as(output).isZero();
   }

@@ -59,9 +59,11 @@ public final class OtherBuild {
   }
 
   /** Like {@link LibraryCandidate#bulk}. */
-public Candidate bulk() { return create("bulk", List.of()); }
+  public Candidate bulk() {
+    return create("bulk", List.of());
+  }
 
-/** Like {@link LibraryCandidate#counting}. */
+  /** Like {@link LibraryCandidate#counting}. */
   public Candidate counting() {
     return create("counting", List.of());
   }

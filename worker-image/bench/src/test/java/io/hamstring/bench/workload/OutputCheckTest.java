@@ -39,8 +39,10 @@ class OutputCheckTest {
 
     assertThatThrownBy(() -> check.accept(key, enriched)).hasMessageContaining("duplicated");
     assertThatThrownBy(() -> check.accept(key, order)).hasMessageContaining("wrong key or value");
-    assertThatThrownBy(() -> check.requireComplete(new int[] {1, 1}, false)).hasMessageContaining("missing");
-    assertThatThrownBy(() -> check.requireComplete(new int[] {0, 0}, false)).hasMessageContaining("not committed");
+    assertThatThrownBy(() -> check.requireComplete(new int[] {1, 1}, false))
+        .hasMessageContaining("missing");
+    assertThatThrownBy(() -> check.requireComplete(new int[] {0, 0}, false))
+        .hasMessageContaining("not committed");
   }
 
   @Test

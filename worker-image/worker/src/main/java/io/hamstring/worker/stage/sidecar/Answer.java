@@ -36,7 +36,9 @@ record Answer(
       List<RecordHeader> headers,
       List<String> sources,
       long timestamp,
-      long partition, boolean omitsKey, boolean omitsValue) {}
+      long partition,
+      boolean omitsKey,
+      boolean omitsValue) {}
 
   /**
    * The first record for which the answer has no result.

@@ -188,7 +188,9 @@ final class AnswerParser {
         headers,
         sources,
         timestamp,
-        partition, !hasKey, !hasValue);
+        partition,
+        !hasKey,
+        !hasValue);
   }
 
   private RecordHeader header() throws IOException, InvalidResponseException {

@@ -51,7 +51,11 @@ final class OmittedFieldWarnings {
       LOG.warn(
           "{} in an output of record {}, so the output {}; copy the record's {}Base64 field, or"
               + " set {} to null if this is intended",
-          field.prefix, source.get().id(), field.effect, field.jsonName, field.jsonName);
+          field.prefix,
+          source.get().id(),
+          field.effect,
+          field.jsonName,
+          field.jsonName);
     }
   }
 }

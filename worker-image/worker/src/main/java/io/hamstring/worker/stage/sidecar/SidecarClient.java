@@ -77,8 +77,8 @@ final class SidecarClient implements AutoCloseable {
                       "longer than maxAnswerBytes, " + settings.maxAnswerBytes()));
     }
     if (status == 413) {
- throw requestTooLarge(requestBytes, answer);
- }
+      throw requestTooLarge(requestBytes, answer);
+    }
     if (status == 400 || status == 422) {
       throw new RecordRejectedException(
           "the sidecar rejected the batch: " + status + excerpt(answer.body()));
@@ -92,10 +92,12 @@ final class SidecarClient implements AutoCloseable {
   }
 
   private RecordRejectedException requestTooLarge(int requestBytes, Response response) {
-    var unlessHtml = response.body().filter(body -> !new String(body, UTF_8).strip().startsWith("<"));
+    var unlessHtml =
+        response.body().filter(body -> !new String(body, UTF_8).strip().startsWith("<"));
     return new RecordRejectedException(
         "the sidecar rejected the batch: 413%s; the request is %d bytes%s; increase the body size limit of the sidecar's HTTP server"
-            .formatted(excerpt(unlessHtml), requestBytes, settings.state() ? " including state" : ""));
+            .formatted(
+                excerpt(unlessHtml), requestBytes, settings.state() ? " including state" : ""));
   }
 
   private Response post(ByteBuffer body)

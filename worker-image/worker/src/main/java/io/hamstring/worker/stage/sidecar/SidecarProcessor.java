@@ -114,8 +114,8 @@ public final class SidecarProcessor implements StageProcessor<Void> {
       var answer = AnswerParser.parse(response, settings.state(), features.contains(Feature.STOP));
       int done = request.apply(answer, result);
       if (!client.features().contains(Feature.BASE64)) {
- omittedFields.check(answer, request, body);
- }
+        omittedFields.check(answer, request, body);
+      }
       var failure = answer.stop() == null ? null : answer.stop().failure();
       return new PartialResult<>(result.build(), done, failure);
     } catch (InterruptedException interrupted) {

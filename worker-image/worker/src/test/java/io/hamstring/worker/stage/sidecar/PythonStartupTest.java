@@ -14,9 +14,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PythonStartupTest {
 
   @ParameterizedTest
-  @ValueSource(strings = {"operator/cli/src/package/templates/python/order_totals.py", "samples/sidecar/detector.py", "samples/sidecar/ledger.py"})
-  void theServerStartsWithoutAReverseDnsLookup(String file, @TempDir Path directory) throws Exception {
-    var script = "import socket\nsocket.getfqdn = lambda *_: print('DNS lookup', flush=True)\n" + Files.readString(Path.of("../..", file));
+  @ValueSource(
+      strings = {
+        "operator/cli/src/package/templates/python/order_totals.py",
+        "samples/sidecar/detector.py",
+        "samples/sidecar/ledger.py"
+      })
+  void theServerStartsWithoutAReverseDnsLookup(String file, @TempDir Path directory)
+      throws Exception {
+    var script =
+        "import socket\nsocket.getfqdn = lambda *_: print('DNS lookup', flush=True)\n"
+            + Files.readString(Path.of("../..", file));
     try (var python = new PythonStage(directory, PythonStage.GENERATED, script).start()) {
       python.processor(Map.of()).close();
 

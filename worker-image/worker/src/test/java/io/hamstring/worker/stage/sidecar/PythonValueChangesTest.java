@@ -24,13 +24,22 @@ class PythonValueChangesTest {
   @TempDir private Path directory;
 
   @ParameterizedTest
-  @ValueSource(strings = {"pass", "v['a'] = float('0')", "v['c'] = 1; del v['c']", "old = v['b']; v['b'] = [1]; old.clear()", "record.value = dict(v)"})
+  @ValueSource(
+      strings = {
+        "pass",
+        "v['a'] = float('0')",
+        "v['c'] = 1; del v['c']",
+        "old = v['b']; v['b'] = [1]; old.clear()",
+        "record.value = dict(v)"
+      })
   void anEqualValueKeepsItsBytes(String statement) throws Exception {
     assertThat(sendAfter(statement)).map(OutputRecord::text).containsExactly(INPUT);
   }
 
   @ParameterizedTest
-  @CsvSource(delimiter = '|', textBlock =
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
           """
           v['a'] = False      | {"a":false,"b":[1]}
           v['a'] = -0.0       | {"a":-0.0,"b":[1]}
@@ -44,18 +53,25 @@ class PythonValueChangesTest {
   }
 
   @ParameterizedTest
-  @CsvSource(delimiter = '|', textBlock =
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
           """
           v['a'] = 2.5 | {"a":2.5,"b":[1]}
           del v['a']   | {"b":[1]}
           """)
-  void aTopLevelChangeIsDetectedWithoutParsingAgain(String statement, String expected) throws Exception {
-    assertThat(sendAfter("sidecar._decode = None; " + statement)).map(OutputRecord::text).containsExactly(expected);
+  void aTopLevelChangeIsDetectedWithoutParsingAgain(String statement, String expected)
+      throws Exception {
+    assertThat(sendAfter("sidecar._decode = None; " + statement))
+        .map(OutputRecord::text)
+        .containsExactly(expected);
   }
 
   @Test
   void valuesStayWithTheirOutputsBesideTombstonesAndKeysThatResembleTheProtocol() throws Exception {
-    var outputs = sendAfter("output.send('\"valueBase64\":0', None, headers={'h': '0'}); output.send(None, b'')");
+    var outputs =
+        sendAfter(
+            "output.send('\"valueBase64\":0', None, headers={'h': '0'}); output.send(None, b'')");
 
     assertThat(outputs).map(output -> text(output.value())).containsExactly(null, "", INPUT);
     assertThat(text(outputs.get(0).key())).isEqualTo("\"valueBase64\":0");

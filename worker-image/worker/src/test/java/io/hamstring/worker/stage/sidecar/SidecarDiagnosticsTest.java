@@ -60,7 +60,9 @@ class SidecarDiagnosticsTest {
 
     assertThat(output.key()).isNull();
     assertThat(output.value()).isNull();
-    assertThat(log.list).map(ILoggingEvent::getFormattedMessage).satisfiesExactly(
+    assertThat(log.list)
+        .map(ILoggingEvent::getFormattedMessage)
+        .satisfiesExactly(
             first -> assertThat(first).contains("valueBase64", "tombstone", "in-3-0"),
             second -> assertThat(second).contains("keyBase64", "null key"));
   }
@@ -75,7 +77,13 @@ class SidecarDiagnosticsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"'key':null,'value':null,", "'keyBase64':null,'valueBase64':null,", "'key':'k','value':1,", "'keyBase64':'','valueBase64':'',"})
+  @ValueSource(
+      strings = {
+        "'key':null,'value':null,",
+        "'keyBase64':null,'valueBase64':null,",
+        "'key':'k','value':1,",
+        "'keyBase64':'','valueBase64':'',"
+      })
   void anExplicitFieldIsNotReported(String fields) throws Exception {
     process(BINARY, BINARY, fields);
 
@@ -107,7 +115,8 @@ class SidecarDiagnosticsTest {
 
     assertThatThrownBy(() -> stateful.process(batchAt(0, "\"ä\""), StateSnapshot.EMPTY))
         .isInstanceOf(RecordRejectedException.class)
-        .hasMessageContaining(sidecar.requests().get(0).getBytes(UTF_8).length + " bytes including state")
+        .hasMessageContaining(
+            sidecar.requests().get(0).getBytes(UTF_8).length + " bytes including state")
         .hasMessageContaining("increase the body size limit")
         .hasMessageNotContaining("html");
   }
