@@ -78,6 +78,7 @@
     <micrometer.version>1.16.10</micrometer.version>
     <onnxruntime.version>1.23.2</onnxruntime.version>
     <opentelemetry-agent.version>2.34.0</opentelemetry-agent.version>
+    <opentelemetry-api.version>1.66.0</opentelemetry-api.version>
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.20</slf4j.version>
   </properties>

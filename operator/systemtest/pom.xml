@@ -121,6 +121,25 @@
                       <version>${opentelemetry-agent.version}</version>
                       <destFileName>opentelemetry-javaagent.jar</destFileName>
                     </artifactItem>
+                    <!-- TraceContextRecipeTest compiles a stage against this API. -->
+                    <artifactItem>
+                      <groupId>io.opentelemetry</groupId>
+                      <artifactId>opentelemetry-api</artifactId>
+                      <version>${opentelemetry-api.version}</version>
+                      <destFileName>opentelemetry-api.jar</destFileName>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>io.opentelemetry</groupId>
+                      <artifactId>opentelemetry-context</artifactId>
+                      <version>${opentelemetry-api.version}</version>
+                      <destFileName>opentelemetry-context.jar</destFileName>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>io.opentelemetry</groupId>
+                      <artifactId>opentelemetry-common</artifactId>
+                      <version>${opentelemetry-api.version}</version>
+                      <destFileName>opentelemetry-common.jar</destFileName>
+                    </artifactItem>
                   </artifactItems>
                   <outputDirectory>${project.build.directory}</outputDirectory>
                   <overWriteReleases>true</overWriteReleases>
