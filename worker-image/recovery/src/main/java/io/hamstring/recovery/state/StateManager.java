@@ -99,6 +99,7 @@ public final class StateManager {
     private long neededBytes;
 
     private long waitsSince;
+    private long lastBlockedAt;
     private long freeAtBatchStart;
     private boolean wasRequested;
 
@@ -187,10 +188,16 @@ public final class StateManager {
       one.restorer.advance(consumer);
       one.changelog.advance(consumer, now);
       if (one.neededBytes > 0) {
+        one.lastBlockedAt = now;
         if (freeBytes() >= one.neededBytes || (!one.restorer.needsSource() && one.mayFitNow(now))) {
           one.neededBytes = 0;
         }
         one.updateWait();
+      } else if (one.memoryWait != null
+          && one.partition.hasState()
+          && now - one.lastBlockedAt > MEMORY_RETRY_DELAY.toNanos()) {
+        // The autoscaler acts on the age of a wait, so the next one must not continue this one.
+        one.memoryWait = null;
       }
     }
     if (reader != null) {
