@@ -5,7 +5,6 @@ import java.util.AbstractCollection;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Iterator;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -21,8 +20,8 @@ final class ChangeTable {
   private static final int FREE = -1;
   private static final long MULTIPLIER = 0x9e3779b97f4a7c15L;
 
-  /** Keys come from input records, so collisions must not be predictable. */
-  private final long seed = ThreadLocalRandom.current().nextLong();
+  /** Keys come from input records, so collisions must differ from topic to topic. */
+  private final long seed;
 
   /** Filled up to {@link #end}; a removed change leaves a null until the next rebuild. */
   private Change[] changes;
@@ -35,7 +34,8 @@ final class ChangeTable {
   private int end;
   private int size;
 
-  ChangeTable() {
+  ChangeTable(long seed) {
+    this.seed = seed;
     rebuild();
   }
 

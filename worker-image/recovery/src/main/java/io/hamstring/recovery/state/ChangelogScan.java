@@ -104,15 +104,16 @@ final class ChangelogScan {
 
   /** Begins a turn. A recreated topic is read from its beginning. */
   void continueIn(ChangelogReader.Topic checked, LatestChanges.Room room) {
-    if (topic == null || !topic.id().equals(checked.id())) {
+    boolean isNewTopic = topic == null || !topic.id().equals(checked.id());
+    topic = checked;
+    if (isNewTopic) {
       beginAt(request.needsValues ? request.found.restoreStartIn(checked.id()) : 0);
     }
-    topic = checked;
     latest.limitTo(room);
   }
 
   private void beginAt(long offset) {
-    latest = new LatestChanges();
+    latest = new LatestChanges(topic.id().hashCode());
     start = offset;
     inputTag = null;
     beginPass();

@@ -18,7 +18,7 @@ final class LatestChanges {
   /** What the earlier passes have found. */
   private StateSnapshot content = StateSnapshot.EMPTY;
 
-  private final ChangeTable byKey = new ChangeTable();
+  private final ChangeTable byKey;
 
   private long bytes;
 
@@ -36,6 +36,10 @@ final class LatestChanges {
    * @param dropsExpired whether expired entries may make room
    */
   record Room(long bytes, long spareBytes, boolean dropsExpired) {}
+
+  LatestChanges(long hashSeed) {
+    byKey = new ChangeTable(hashSeed);
+  }
 
   /** Sets the memory. It can change while the changelog is read. */
   void limitTo(Room present) {

@@ -16,7 +16,7 @@ class ChangeTableTest {
   @ValueSource(ints = {1, 20, 5_000})
   void behavesLikeALinkedHashMapWhileItGrowsAndShrinks(int keys) {
     var random = new Random(keys);
-    var table = new ChangeTable();
+    var table = new ChangeTable(keys);
     var expected = new LinkedHashMap<String, Change>();
     for (int pass = 0; pass < 2; pass++) {
       for (int tombstonePercent : new int[] {0, 50, 98, 10}) {
