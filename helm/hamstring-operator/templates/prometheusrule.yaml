@@ -30,6 +30,15 @@
     "summary" (printf "%s: %s" $pipeline .summary)
     "description" (printf "%skubectl -n {{ $labels.namespace }} get hpl {{ $labels.pipeline }} -o jsonpath='{.status.conditions[?(@.type==%q)].message}' says which pod and partition, and what to do." (include "hamstring.alerts.stages" $row) .condition)) }}
 {{- end }}
+{{- $nearlyFull := "max_over_time(hamstring_stage_state_nearly_full[2m]) == 1" }}
+{{- if not (has "HamstringStateDegraded" $values.disabled) }}
+{{- $nearlyFull = printf "%s unless on (namespace, pipeline, stage) max_over_time(hamstring_pipeline_problem{reason=\"StateMemoryFull\"}[2m])" $nearlyFull }}
+{{- end }}
+{{- $alerts = append $alerts (dict
+    "name" "HamstringStateNearlyFull" "for" "3m" "severity" "warning" "held" true
+    "expr" (printf "max by (namespace, pipeline) (%s)" $nearlyFull)
+    "summary" (printf "%s: a worker's state memory is nearly full" $pipeline)
+    "description" "Partitions are blocked when the state reaches its limit. hamstring status shows the stage and suggests a memory limit.") }}
 {{- $operator := list
     (dict "name" "HamstringSpecInvalid" "section" "SpecValid" "for" "5m" "severity" "warning" "held" true
       "expr" "max by (namespace, pipeline) (hamstring_pipeline_condition{condition=\"SpecValid\",status=\"false\"}) == 1"

@@ -9,8 +9,10 @@ import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.symptom.ConditionStatus;
 import io.hamstring.operator.symptom.SymptomType;
 import io.hamstring.operator.telemetry.PipelineKey;
+import io.hamstring.operator.telemetry.StageObservation;
 import io.hamstring.operator.telemetry.StageObservation.StageLag;
 import io.hamstring.operator.telemetry.TelemetryStore;
+import io.hamstring.operator.telemetry.WorkerStateMemory;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -137,6 +139,14 @@ public final class PipelineMetrics implements MultiCollector {
         gauge(
             "hamstring_stage_blocked_offsets",
             "offsets that consumers cannot read yet because of open transactions");
+    var stateUsage =
+        gauge(
+            "hamstring_stage_state_usage_ratio",
+            "unexpired state of the fullest worker, as a fraction of its state memory limit");
+    var stateWarnings =
+        gauge(
+            "hamstring_stage_state_nearly_full",
+            "1 while a worker's state memory is nearly full, else 0");
     var statusWrites =
         gauge(
             "hamstring_pipeline_status_write_failing",
@@ -161,6 +171,9 @@ public final class PipelineMetrics implements MultiCollector {
         add(workers, labels.add("state", "ready"), stage.ready());
         telemetryStore
             .of(key.stage(stage.stage()))
+            .ifPresent(window -> addState(stateUsage, stateWarnings, labels, window.latest()));
+        telemetryStore
+            .of(key.stage(stage.stage()))
             .map(window -> window.latest().lag())
             .filter(StageLag::isComplete)
             .ifPresent(
@@ -177,6 +190,8 @@ public final class PipelineMetrics implements MultiCollector {
         lags.build(),
         blockedOffsets.build(),
         membershipLosses(all),
+        stateUsage.build(),
+        stateWarnings.build(),
         statusWrites.build(),
         leading.build(),
         unjudged(known.orElse(Coverage.NONE), all),
@@ -203,6 +218,19 @@ public final class PipelineMetrics implements MultiCollector {
           .map(window -> window.lossesAfter(window.latest().at().minus(period)))
           .ifPresent(losses -> add(gauge, labels.add("stage", stage.name()), losses.size()));
     }
+  }
+
+  private static void addState(
+      GaugeSnapshot.Builder usage,
+      GaugeSnapshot.Builder warnings,
+      Labels stage,
+      StageObservation latest) {
+    WorkerStateMemory.fullestIn(latest)
+        .ifPresent(
+            fullest -> {
+              add(usage, stage, fullest.usedRatio());
+              add(warnings, stage, WorkerStateMemory.isNearlyFullIn(latest) ? 1 : 0);
+            });
   }
 
   private static InfoSnapshot buildInfo() {

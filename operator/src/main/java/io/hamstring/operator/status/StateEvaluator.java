@@ -308,7 +308,8 @@ public final class StateEvaluator {
             stage.objectName(),
             stage.settings().stage().onPoison().deadLetterTopic(),
             stage.settings().stage().processorKind(),
-            StagePace.of(stage.settings(), stage.maxWait()));
+            StagePace.of(stage.settings(), stage.maxWait()),
+            stage.template().memoryLimit());
     var thresholds = telemetryConfig.thresholds(pipeline);
     var history = telemetryStore.of(key.stage(stage.name()));
     var evaluated =

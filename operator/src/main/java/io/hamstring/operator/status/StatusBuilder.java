@@ -19,12 +19,14 @@ import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.symptom.SymptomType;
 import io.hamstring.operator.telemetry.ObservationWindow;
 import io.hamstring.operator.telemetry.PipelineKey;
+import io.hamstring.operator.telemetry.Runbook;
 import io.hamstring.operator.telemetry.StageObservation;
 import io.hamstring.operator.telemetry.StageWorkerStatus;
 import io.hamstring.operator.telemetry.StateWarnings;
 import io.hamstring.operator.telemetry.TelemetryStore;
 import io.hamstring.operator.telemetry.WorkerObservation;
 import io.hamstring.operator.telemetry.WorkerRecovery;
+import io.hamstring.operator.telemetry.WorkerStateMemory;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -210,6 +212,7 @@ public record StatusBuilder(TelemetryStore telemetryStore) {
       status.unavailableFeatures = latest.unavailableFeatures();
     }
     StateWarnings.lasting(latest).forEach(warning -> addWarning(status, warning));
+    addStateUsage(status, stage, latest);
     new OlderWorkers(BuildInfo.CURRENT.version())
         .warningAbout(stage, latest)
         .ifPresent(warning -> addWarning(status, warning));
@@ -222,6 +225,27 @@ public record StatusBuilder(TelemetryStore telemetryStore) {
     }
     status.lastRecovery =
         Optional.ofNullable(window.newestRecovery()).map(StatusBuilder::recovery).orElse(null);
+  }
+
+  private static void addStateUsage(
+      StageStatus status, PipelineStage stage, StageObservation latest) {
+    WorkerStateMemory.fullestIn(latest)
+        .ifPresent(
+            fullest -> {
+              status.state = new StageStatus.StateStatus();
+              status.state.usedBytes = fullest.usedBytes();
+              status.state.limitBytes = fullest.limit();
+            });
+    if (WorkerStateMemory.isNearlyFullIn(latest)) {
+      // The text omits the usage, because each changed warning is written immediately.
+      var remedy = WorkerStateMemory.remedyFor(latest, stage.template().memoryLimit());
+      addWarning(
+          status,
+          Runbook.pointTo(
+              "HamstringStateNearlyFull",
+              "a worker's state memory is nearly full, and its partitions will be blocked at the limit; "
+                  + remedy));
+    }
   }
 
   /** Workers without a report count as active. */
@@ -279,6 +303,7 @@ public record StatusBuilder(TelemetryStore telemetryStore) {
               status.partitions = before.partitions;
               status.lag = before.lag;
               status.lagAge = before.lagAge;
+              status.state = before.state;
               status.lastRecovery = before.lastRecovery;
             });
   }

@@ -4,6 +4,7 @@ import io.hamstring.contract.report.StateReport;
 import io.hamstring.contract.report.StateReport.Warning.Kind;
 import io.hamstring.contract.report.WaitCause;
 import io.hamstring.operator.telemetry.StateWarnings;
+import io.hamstring.operator.telemetry.WorkerStateMemory;
 import java.util.Comparator;
 import java.util.Objects;
 import java.util.Optional;
@@ -33,8 +34,8 @@ final class StateRules {
                 evidence.alertOfWait(
                     WaitCause.STATE_MEMORY,
                     ProblemReason.STATE_MEMORY_FULL,
-                    "stage %s waits in %s: %s. To add memory, raise the stage's"
-                        + " template.resources.limits.memory"))
+                    "stage %s is blocked in %s: %s; %s",
+                    WorkerStateMemory.remedyFor(evidence.latest(), evidence.stage().memoryLimit())))
         .or(
             () ->
                 evidence.alertOfWait(

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.function.Function;
 
 public final class SymptomEvaluator {
@@ -129,7 +130,19 @@ public final class SymptomEvaluator {
       String deployment,
       String deadLetterTopic,
       ProcessorKind processor,
-      StagePace pace) {
+      StagePace pace,
+      OptionalLong memoryLimit) {
+
+    /** Creates a stage whose workers have no memory limit. */
+    public MonitoredStage(
+        String namespace,
+        String name,
+        String deployment,
+        String deadLetterTopic,
+        ProcessorKind processor,
+        StagePace pace) {
+      this(namespace, name, deployment, deadLetterTopic, processor, pace, OptionalLong.empty());
+    }
 
     boolean isSql() {
       return processor == ProcessorKind.SQL;

@@ -45,7 +45,7 @@ class StateSymptomsTest {
   @Test
   void fullMemoryStopsTheStageOnlyIfAllPartitionsWait() {
     worker.blocked(0, WaitCause.STATE_MEMORY, "63 MB are used");
-    assertThat(verdictAt(0).message()).contains("in-0", "63 MB", "add memory");
+    assertThat(verdictAt(0).message()).contains("in-0", "63 MB", "limits.memory");
     assertThat(verdictAt(0).stopsStage()).isTrue();
 
     worker.owning(1);

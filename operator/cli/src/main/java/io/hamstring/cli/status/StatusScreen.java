@@ -77,6 +77,7 @@ record StatusScreen(HamstringPipeline pipeline, Map<String, DeployedStage> deplo
         lines,
         "Problems",
         problems().stream().flatMap(this::perStage).flatMap(this::describe).toList());
+    addSection(lines, "State memory (fullest worker)", stateUsage());
     addSection(lines, "Replays", replays());
     addSection(lines, "Notes", notes());
     return lines.stream().map(PrintableText::of).toList();
@@ -228,6 +229,25 @@ record StatusScreen(HamstringPipeline pipeline, Map<String, DeployedStage> deplo
     return SUMMARIES.contains(problem.type) || reason.equals(problem.type)
         ? reason
         : problem.type + " (" + reason + ")";
+  }
+
+  private List<String> stateUsage() {
+    var lines = new ArrayList<String>();
+    for (var stage : listOf(status().stages)) {
+      var state = stage.state;
+      if (state != null
+          && state.usedBytes != null
+          && requireNonNullElse(state.limitBytes, 0L) > 0) {
+        lines.add(
+            "stage %s: %s of %s MiB (%s%%)"
+                .formatted(
+                    stage.name,
+                    state.usedBytes >> 20,
+                    state.limitBytes >> 20,
+                    100 * state.usedBytes / state.limitBytes));
+      }
+    }
+    return lines;
   }
 
   private List<String> replays() {

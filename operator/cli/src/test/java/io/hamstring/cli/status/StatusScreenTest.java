@@ -59,6 +59,16 @@ class StatusScreenTest {
   }
 
   @Test
+  void onlyStatefulStagesShowTheirMemoryUsage() {
+    var stages =
+        "[{name: a, state: {usedBytes: 54525952, limitBytes: 63963136}}, {name: b}, {name: c, state: {}}]";
+
+    assertThat(screen(HEAD + "status: {stages: " + stages + "}"))
+        .contains("State memory (fullest worker)\n  stage a: 52 of 61 MiB (85%)")
+        .containsOnlyOnce("MiB");
+  }
+
+  @Test
   void aPipelineWithoutAnOperatorIsNotCalledHealthy() {
     assertThat(screen(HEAD)).contains(": unknown", "No operator has reported on it");
   }

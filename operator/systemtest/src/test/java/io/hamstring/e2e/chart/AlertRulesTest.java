@@ -109,6 +109,17 @@ class AlertRulesTest {
   }
 
   @Test
+  void nearlyFullStateOutlastsARestartAndYieldsToFullState() throws Exception {
+    var nearlyFull = "hamstring_stage_state_nearly_full{" + PIPELINE + ",stage='a'}";
+    series.put(nearlyFull, "####### .#######");
+    problem("a", "StateDegraded/StateMemoryFull", "...........#####");
+    expect(Map.of("StateNearlyFull", "......#####.....", "StateDegraded", ".............###"));
+
+    series.put(nearlyFull, ".#..............");
+    expect(Map.of("StateDegraded", ".............###"));
+  }
+
+  @Test
   void aDisabledCauseHidesNothing() throws Exception {
     disabled = "HamstringPartitionBlocked";
     problem("a", BLOCKED, "######..........");

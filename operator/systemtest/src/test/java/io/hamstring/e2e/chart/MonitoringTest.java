@@ -310,6 +310,11 @@ class MonitoringTest {
         labels.put("namespace", "default");
         labels.put("pipeline", "minimal");
       }
+      case "HamstringStateNearlyFull" -> {
+        inputs.add(input("hamstring_stage_state_nearly_full", "0x40 1x80 0x80"));
+        labels.put("namespace", "default");
+        labels.put("pipeline", "minimal");
+      }
       case "HamstringPartitionBlocked" -> {
         inputs.add(
             Map.of(

@@ -1,0 +1,119 @@
+package io.hamstring.operator.status;
+
+import static io.hamstring.operator.telemetry.StageObservations.T0;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hamstring.api.v1alpha1.StageStatus;
+import io.hamstring.contract.report.StateUsage;
+import io.hamstring.operator.autoscaler.ScalingPlan;
+import io.hamstring.operator.condition.PipelineConditions;
+import io.hamstring.operator.condition.ReconcileBlocker;
+import io.hamstring.operator.resources.ApplyResult;
+import io.hamstring.operator.spec.SpecResolver;
+import io.hamstring.operator.spec.TestSpecs;
+import io.hamstring.operator.telemetry.PipelineKey;
+import io.hamstring.operator.telemetry.StageObservation;
+import io.hamstring.operator.telemetry.StageObservations;
+import io.hamstring.operator.telemetry.StageObservations.Report;
+import io.hamstring.operator.telemetry.StagePhase;
+import io.hamstring.operator.telemetry.StageWorkerStatus;
+import io.hamstring.operator.telemetry.StatefulWorkers;
+import io.hamstring.operator.telemetry.TelemetryStore;
+import io.hamstring.operator.telemetry.WorkerStateMemory;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** State usage in the status and the metrics. */
+class StateUsageStatusTest {
+
+  private final TelemetryStore store = new TelemetryStore();
+  private final PrometheusMeterRegistry registry =
+      new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+
+  @Test
+  void fullestWorkerIsShownAndItsWarningNamesALimit() {
+    var status = statusWith(usage(10, false), usage(85, true));
+
+    assertThat(status.warnings).singleElement().asString().contains("nearly full", "to 768Mi");
+    assertThat(status.state.usedBytes).isEqualTo(85 << 20);
+    assertThat(status.state.limitBytes).isEqualTo(100 << 20);
+    assertThat(registry.scrape())
+        .containsPattern("hamstring_stage_state_usage_ratio.* 0.85\n")
+        .containsPattern("hamstring_stage_state_nearly_full.* 1.0\n");
+  }
+
+  @Test
+  void stageThatBoundsItsStateShowsOnlyItsUsage() {
+    var status = statusWith(usage(94, false));
+
+    assertThat(status.warnings).isNull();
+    assertThat(registry.scrape()).containsPattern("hamstring_stage_state_nearly_full.* 0.0\n");
+  }
+
+  @Test
+  void olderWorkerShowsNothing() {
+    var status = statusWith((StateUsage) null);
+
+    assertThat(status.warnings).isNull();
+    assertThat(status.state).isNull();
+    assertThat(registry.scrape()).doesNotContain("hamstring_stage_state");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"384, 2, 768Mi", "1024, 2, 2Gi", "1024, 200, 5Gi", ", 2, 1300Mi"})
+  void suggestedLimitIncludesStoresThatCannotBeRestored(Long limit, long awaited, String expected) {
+    var usage = new StateUsage(usage(99, true).stores(), awaited << 20, true);
+
+    assertThat(
+            WorkerStateMemory.remedyFor(
+                observed(usage),
+                limit == null ? OptionalLong.empty() : OptionalLong.of(limit << 20)))
+        .endsWith("to " + expected);
+  }
+
+  private static StateUsage usage(long mebibytes, boolean nearlyFull) {
+    return new StateUsage(List.of(new StateUsage.Store("in", 0, mebibytes << 20)), 0, nearlyFull);
+  }
+
+  private static StageObservation observed(StateUsage... workers) {
+    var seen = StageObservations.at(0).partition(0, 1, 1);
+    for (int i = 0; i < workers.length; i++) {
+      seen.worker(StatefulWorkers.observed(Report.of("w-" + i, 1), 0, 99 << 20, workers[i]));
+    }
+    return seen.build();
+  }
+
+  private StageStatus statusWith(StateUsage... workers) {
+    var resource = TestSpecs.sample("minimal-pipeline");
+    var resolved = SpecResolver.resolve(resource);
+    var pipeline = resolved.pipeline().orElseThrow();
+    var key = PipelineKey.of(pipeline);
+    store.record(key.stage("alerter"), Duration.ofMinutes(10), observed(workers));
+    var state =
+        new PipelineState(
+            new PipelineState.ReconcileOutcome(
+                resource,
+                resolved,
+                pipeline,
+                null,
+                ApplyResult.SUCCESS,
+                null,
+                ReconcileBlocker.NONE,
+                SecretGracePeriod.NONE),
+            List.of(new StageWorkerStatus("alerter", 2, 2, 0, StagePhase.RUNNING, null, "")),
+            Map.of(),
+            ScalingPlan.NONE,
+            PipelineConditions.notObserved(),
+            new PipelineState.WrittenStatus(null, T0, 0));
+    new PipelineMetrics(registry, () -> Map.of(key, state), store, Set::of);
+    return new StatusBuilder(store).build(state, T0).stages.get(0);
+  }
+}
