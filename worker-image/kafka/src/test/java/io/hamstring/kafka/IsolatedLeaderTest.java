@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,6 +21,9 @@ import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -62,15 +66,18 @@ class IsolatedLeaderTest {
         await().atMost(TIMEOUT).until(() -> !cachedEnd(admin).isEmpty());
         var verifier = new LogEndVerifier(() -> settingsOf(cluster.node(stale)));
 
-        handOver(
-            cluster.node(controller),
-            () -> {
-              network.isolate(stale);
-              await()
-                  .atMost(TIMEOUT)
-                  .pollInterval(Duration.ofSeconds(1))
-                  .until(() -> new LogEnd(1, 1).equals(verifier.verify(Set.of(INPUT)).get(INPUT)));
-            });
+        try (var kafka = TestKafka.connect(cluster.node(controller))) {
+          handOver(
+              kafka,
+              () -> {
+                network.isolate(stale);
+                await()
+                    .atMost(TIMEOUT)
+                    .pollInterval(Duration.ofSeconds(1))
+                    .until(
+                        () -> new LogEnd(1, 1).equals(verifier.verify(Set.of(INPUT)).get(INPUT)));
+              });
+        }
 
         assertThat(cachedEnd(admin)).containsEntry(INPUT, new LogEnd(1, 0));
         healthy.forEach(id -> cluster.node(id).kill());
@@ -80,17 +87,18 @@ class IsolatedLeaderTest {
   }
 
   /** Each worker caches the leaders of all partitions before it joins the group. */
-  private void handOver(BrokerProcess broker, Runnable isolate) throws IOException {
+  private void handOver(TestKafka kafka, Runnable isolate) throws IOException {
+    var broker = kafka.broker();
     var first = start(broker, "first");
-    try (var kafka = TestKafka.connect(broker)) {
-      process(broker, "before");
+    try {
+      process(kafka, "before");
       try (var second = start(broker, "second")) {
         await().atMost(TIMEOUT).until(() -> kafka.memberCount("group") == 2);
         isolate.run();
-        process(broker, "during");
+        process(kafka, "during");
         assertThat(second.report().partitions()).isEmpty();
         first.close();
-        process(broker, "after");
+        process(kafka, "after");
 
         assertThat(kafka.values(OUTPUT)).containsExactly("before", "during", "after");
         assertThat(second.report().diagnostics().offsetJumps()).isEmpty();
@@ -100,11 +108,15 @@ class IsolatedLeaderTest {
     }
   }
 
-  private static void process(BrokerProcess broker, String value) {
-    try (var kafka = TestKafka.connect(broker)) {
-      kafka.write(INPUT.topic(), 0, value);
-      await().atMost(TIMEOUT).until(() -> kafka.values(OUTPUT).contains(value));
+  /** A new producer gets the current leader from its bootstrap server. */
+  private static void process(TestKafka kafka, String value) {
+    var settings = new HashMap<>(settingsOf(kafka.broker()));
+    settings.put("enable.idempotence", false);
+    try (var producer =
+        new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+      KafkaOffsetReader.await(producer.send(new ProducerRecord<>(INPUT.topic(), value)));
     }
+    await().atMost(TIMEOUT).until(() -> kafka.values(OUTPUT).contains(value));
   }
 
   private static Map<Partition, LogEnd> cachedEnd(Admin admin) {
