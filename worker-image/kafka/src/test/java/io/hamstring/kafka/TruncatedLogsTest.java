@@ -16,6 +16,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -72,6 +75,36 @@ class TruncatedLogsTest {
       assertThat(counter.report().diagnostics().offsetJumps())
           .extracting(OffsetJump::kind, OffsetJump::from, OffsetJump::to)
           .containsExactly(tuple(OffsetJump.Kind.LOG_TRUNCATED, 5L, 1L));
+    }
+  }
+
+  /** The consumer reports a truncation, because no record has the committed leader epoch. */
+  @ParameterizedTest
+  @EnumSource
+  void outdatedEpochOfAnotherClientIsNoTruncation(GroupProtocol protocol) throws Exception {
+    createTopics("foreign-" + protocol, LEAVES, STAYS);
+    brokers.setLeaders(false);
+    brokers.setLeaders(true);
+    kafka.write(input, 0, "old", "old", "old");
+    var foreign = new OffsetAndMetadata(3, Optional.of(0), "");
+    brokers
+        .admin
+        .alterConsumerGroupOffsets(group, Map.of(new TopicPartition(input, 0), foreign))
+        .all()
+        .get();
+
+    try (var first = start(protocol)) {
+      await()
+          .atMost(TIMEOUT)
+          .during(Duration.ofSeconds(3))
+          .until(() -> !first.report().partitions().isEmpty());
+      assertThat(first.report().diagnostics().offsetJumps()).isEmpty();
+    }
+    try (var second = start(protocol)) {
+      count("new");
+
+      assertThat(kafka.values(output)).containsExactly("new=1");
+      assertThat(second.report().diagnostics().offsetJumps()).isEmpty();
     }
   }
 

@@ -21,6 +21,7 @@ import io.hamstring.recovery.context.RecoveryTracker;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,6 +73,9 @@ public final class StartOffsetResolver {
 
   /** Log ends below a partition's position, until the partition has acted on a verified one. */
   private final Map<PartitionState, LogEnd> suspectEnds = new HashMap<>();
+
+  /** Partitions whose consumer may still report a truncation based on another client's epoch. */
+  private final Set<PartitionState> foreignEpochs = new HashSet<>();
 
   /** The first known ID of each topic. */
   private final Map<String, String> firstTopicIds = new HashMap<>();
@@ -131,6 +135,7 @@ public final class StartOffsetResolver {
     mustCheckTopics = false;
     outOfRange.clear();
     suspectEnds.clear();
+    foreignEpochs.clear();
   }
 
   private void cancelRequest() {
@@ -149,7 +154,9 @@ public final class StartOffsetResolver {
         .outOfRange()
         .forEach(
             (partition, offset) ->
-                partitions.find(partition).ifPresent(state -> outOfRange.put(state, offset)));
+                partitions
+                    .find(partition)
+                    .ifPresent(state -> positionLost(consumer, state, offset)));
     if (!partitions.settings.isBlocking()) {
       return;
     }
@@ -163,6 +170,15 @@ public final class StartOffsetResolver {
                     .ifPresent(state -> state.admission.uncheckedFrom(records.get(0).offset()));
               }
             });
+  }
+
+  private void positionLost(ConsumerClient consumer, PartitionState state, long offset) {
+    if (foreignEpochs.remove(state) && offset < state.position().offset()) {
+      // After the seek, the consumer reports the truncation again if it is real.
+      consumer.seek(state.partition, state.position());
+    } else {
+      outOfRange.put(state, offset);
+    }
   }
 
   /** Moves a partition back to records that it has read before. */
@@ -310,6 +326,7 @@ public final class StartOffsetResolver {
     StringJoiner apply() {
       outOfRange.keySet().retainAll(partitions.all());
       suspectEnds.keySet().retainAll(partitions.all());
+      foreignEpochs.retainAll(partitions.all());
       for (var state : List.copyOf(partitions.all())) {
         if (!snapshot.isComplete(state.partition)) {
           if (state.isNew()) {
@@ -386,8 +403,8 @@ public final class StartOffsetResolver {
     private void park(PartitionState partitionState) {
       var partition = partitionState.partition;
       if (!partitionState.isWaiting()) {
-        pause(partitionState);
         consumer.seek(partition, Position.at(0));
+        pause(partitionState);
         partitionState.dropFetched();
       }
     }
@@ -512,15 +529,20 @@ public final class StartOffsetResolver {
       var partition = partitionState.partition;
       var range = snapshot.ranges().get(partition);
       var topic = snapshot.topic(partition.topic());
-      var position = committed.position();
       var stored = OffsetMetadata.parse(committed.metadata());
+      boolean isOwn =
+          !stored.topicId().isEmpty() && !stored.isOfAnotherCluster(snapshot.clusterId());
+      var position = isOwn ? committed.position() : Position.at(committed.position().offset());
+      boolean dropsEpoch = !position.equals(committed.position());
+      if (dropsEpoch) {
+        foreignEpochs.add(partitionState);
+      }
       if (stored.isOfAnotherTopic(snapshot.clusterId(), topic.id())) {
         startRecreated(partitionState, range, topic);
         return;
       }
       var metadata = stored.inTopic(snapshot.clusterId(), topic.id(), topic.partitions());
-      boolean leaderKnows =
-          !stored.isOfAnotherCluster(snapshot.clusterId()) && hasLaterLeader(partition, position);
+      boolean leaderKnows = hasLaterLeader(partition, position);
       long unchanged = leaderKnows && lostPosition != null ? lostPosition : position.offset();
       long to = range.nearest(unchanged);
       boolean isTruncated = to < position.offset();
@@ -531,7 +553,7 @@ public final class StartOffsetResolver {
         reportLoss(partition, position.offset(), to, to == unchanged);
         return;
       }
-      if (partitionState.isWaiting()) {
+      if (partitionState.isWaiting() || (dropsEpoch && partitionState.position() == null)) {
         consumer.seek(partition, position);
       }
       // A look-back moves the consumer, and only fetched records show that it has asked before.

@@ -13,7 +13,9 @@ import io.hamstring.recovery.simulation.SimulatedKafka.Faults;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -58,6 +60,9 @@ public final class SimulatedClientFactory implements ClientFactory {
 
   /** Whether Kafka's client never returns from the next send, so that only our limit ends it. */
   public boolean stallsNextSend;
+
+  /** Divergent offsets that the consumer found before a seek, and that its next poll reports. */
+  public final Map<Partition, Long> lateTruncations = new HashMap<>();
 
   /** How many sends have not returned. */
   public int stalledSends;

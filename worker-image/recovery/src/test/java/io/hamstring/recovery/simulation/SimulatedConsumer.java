@@ -137,6 +137,11 @@ final class SimulatedConsumer implements ConsumerClient {
   }
 
   private PollResult fetch() {
+    if (!client.lateTruncations.isEmpty()) {
+      var late = new PollResult(Map.of(), Map.of(), Map.copyOf(client.lateTruncations));
+      client.lateTruncations.clear();
+      return late;
+    }
     var records = new HashMap<Partition, List<InputRecord>>();
     var positions = new HashMap<Partition, Position>();
     var outOfRange = new TreeMap<Partition, Long>();

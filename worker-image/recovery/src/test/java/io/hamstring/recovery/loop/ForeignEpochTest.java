@@ -1,0 +1,80 @@
+package io.hamstring.recovery.loop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hamstring.contract.report.WorkerReport.RecoveryReport;
+import io.hamstring.recovery.client.CommittedOffset;
+import io.hamstring.recovery.client.Position;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Another client has processed three records of leader epoch 1, and committed epoch 0. */
+class ForeignEpochTest extends StateScenario {
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "member-1", "cluster=other topic=other"})
+  void nothingIsReprocessedAfterTwoHandovers(String metadata) {
+    takeOver(3, metadata);
+    stop();
+    assertThat(worker.endedRecoveries).isEmpty();
+    assertThat(scenario.kafka.offset(FIRST).orElseThrow().position()).isEqualTo(Position.at(3));
+
+    restart();
+    process("new");
+
+    assertThat(scenario.outputs()).containsExactly("new");
+    assertThat(worker.endedRecoveries).isEmpty();
+  }
+
+  @Test
+  void divergenceThatTheConsumerFoundBeforeTheSeekIsIgnored() {
+    takeOver(3, "");
+
+    worker.client.lateTruncations.put(FIRST, 0L);
+    scenario.runFor(Duration.ofSeconds(5));
+    process("new");
+
+    assertThat(scenario.outputs()).containsExactly("new");
+    assertThat(worker.endedRecoveries).isEmpty();
+  }
+
+  @Test
+  void offsetBeyondTheLogEndIsStillATruncation() {
+    takeOver(5, "");
+
+    assertThat(scenario.outputs()).isEmpty();
+    assertThatLossIs("at offset 3 instead of 5: the log ends there");
+  }
+
+  @Test
+  void laterUncleanElectionIsStillDetected() {
+    takeOver(3, "");
+    process("lost");
+
+    scenario.kafka.electUncleanLeader(FIRST, 2);
+    process("a", "b", "c");
+    scenario.runFor(Duration.ofSeconds(1));
+
+    assertThat(scenario.outputs()).containsExactly("lost", "a", "b", "c");
+    assertThatLossIs("at offset 2 instead of 4: the log was truncated there");
+  }
+
+  private void assertThatLossIs(String detail) {
+    assertThat(worker.endedRecoveries)
+        .extracting(RecoveryReport::detail)
+        .singleElement()
+        .asString()
+        .contains(detail);
+  }
+
+  private void takeOver(long offset, String metadata) {
+    scenario = Scenario.of(CopyProcessor.everything(), new String[0]);
+    scenario.kafka.electLeader(FIRST);
+    scenario.write(0, "old", "old", "old");
+    scenario.kafka.setOffset(FIRST, new CommittedOffset(new Position(offset, 0), metadata));
+    worker = scenario.start("pod");
+    scenario.runFor(Duration.ofSeconds(40));
+  }
+}
