@@ -184,12 +184,13 @@ enum Mutant {
   RECORDS_FETCHED_BEFORE_THE_START_IS_KNOWN_ARE_KEPT(
       LostOffsetsTest.class,
       "recordsFetchedBeforeAnOffsetBecameUnstableAreProcessedOnce",
-      new Edit("partition/StartOffsetResolver", "partitionState.dropFetched();", "")),
+      new Edit("partition/PartitionSeeker", "state.dropFetched();", "")),
   A_TRUNCATED_LOG_CONTINUES_AT_ITS_END(
       new Edit(
-          "partition/StartOffsetResolver",
+          "partition/StartOffsetPolicy",
           "snapshot.leaderEpoch(partition) > position.leaderEpoch()",
           "snapshot.leaderEpoch(partition) < 0")),
+  A_STALE_LOG_END_IS_TRUSTED(new Edit("client/LogEnd", "later.leaderEpoch > leaderEpoch ||", "")),
   FREED_RECORDS_ARE_NOT_READ_AGAIN(
       BatchSeriesTest.class,
       "quickBatchesAreReadAgainAfterAnAbort",

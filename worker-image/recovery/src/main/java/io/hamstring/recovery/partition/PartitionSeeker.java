@@ -1,0 +1,258 @@
+package io.hamstring.recovery.partition;
+
+import io.hamstring.contract.report.OffsetJump;
+import io.hamstring.contract.report.WorkerReport.WaitReason;
+import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
+import io.hamstring.recovery.client.ConsumerClient;
+import io.hamstring.recovery.client.LogEnd;
+import io.hamstring.recovery.client.OffsetSnapshot;
+import io.hamstring.recovery.client.Position;
+import io.hamstring.recovery.context.LoopContext;
+import io.hamstring.recovery.context.RecoveryTracker;
+import io.hamstring.recovery.partition.StartDecision.Reset;
+import io.hamstring.recovery.partition.StartDecision.Resume;
+import io.hamstring.recovery.partition.StartDecision.Validate;
+import io.hamstring.stage.Partition;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Applies the decisions of {@link StartOffsetPolicy} to the consumer and the partitions. A
+ * partition whose log seems too short is blocked until other brokers have verified the log end.
+ * Used by the loop thread only.
+ */
+final class PartitionSeeker {
+
+  private final StartOffsetPolicy policy;
+  private final LoopContext context;
+  private final AssignedPartitions partitions;
+  private final RecoveryTracker recoveryTracker;
+
+  /** The position that the log lacks, or after a truncation, up to where the log is unchanged. */
+  private final Map<PartitionState, Long> outOfRange = new HashMap<>();
+
+  /** Log ends below a partition's position, until the partition has acted on a verified one. */
+  private final Map<PartitionState, LogEnd> suspectEnds = new HashMap<>();
+
+  /** Partitions whose consumer may still report a truncation based on another client's epoch. */
+  private final Set<PartitionState> foreignEpochs = new HashSet<>();
+
+  private final Map<String, String> firstTopicIds = new HashMap<>();
+
+  /**
+   * The brokers' response, including the log ends of those {@link #suspects} that they verified.
+   */
+  record Response(OffsetSnapshot snapshot, Map<Partition, LogEnd> verifiedEnds) {}
+
+  PartitionSeeker(
+      OffsetReset reset,
+      LoopContext context,
+      AssignedPartitions partitions,
+      RecoveryTracker recoveryTracker) {
+    this.policy = new StartOffsetPolicy(reset, partitions.settings.hasLookBack());
+    this.context = context;
+    this.partitions = partitions;
+    this.recoveryTracker = recoveryTracker;
+  }
+
+  boolean awaitsPositions() {
+    return !outOfRange.isEmpty()
+        || !suspectEnds.isEmpty()
+        || partitions.all().stream().anyMatch(PartitionState::isNew);
+  }
+
+  /** The partitions whose log ends the next request must verify. */
+  Set<Partition> suspects() {
+    return suspectEnds.keySet().stream().map(state -> state.partition).collect(Collectors.toSet());
+  }
+
+  void clear() {
+    outOfRange.clear();
+    suspectEnds.clear();
+    foreignEpochs.clear();
+  }
+
+  void topicSeen(String name, String id) {
+    firstTopicIds.putIfAbsent(name, id);
+  }
+
+  void positionLost(ConsumerClient consumer, PartitionState state, long offset) {
+    if (foreignEpochs.remove(state) && offset < state.position().offset()) {
+      // After the seek, the consumer reports the truncation again if it is real.
+      consumer.seek(state.partition, state.position());
+    } else {
+      outOfRange.put(state, offset);
+    }
+  }
+
+  void forgetLostPosition(PartitionState state) {
+    outOfRange.remove(state);
+  }
+
+  /** Positions the waiting partitions, and returns the descriptions of lost records. */
+  List<String> apply(ConsumerClient consumer, Response response) {
+    outOfRange.keySet().retainAll(partitions.all());
+    suspectEnds.keySet().retainAll(partitions.all());
+    foreignEpochs.retainAll(partitions.all());
+    var losses = new ArrayList<String>();
+    for (var state : List.copyOf(partitions.all())) {
+      var change =
+          state.isNew() ? locate(consumer, state, response) : relocate(consumer, state, response);
+      change.flatMap(one -> report(state.partition, one)).ifPresent(losses::add);
+    }
+    return losses;
+  }
+
+  private Optional<String> report(Partition partition, PositionChange change) {
+    recoveryTracker.offsetJumped(
+        new OffsetJump(
+            change.kind(),
+            partition.topic(),
+            partition.number(),
+            change.from(),
+            change.to().offset(),
+            context.now()));
+    return change.describeLoss(partition);
+  }
+
+  private Optional<PositionChange> locate(
+      ConsumerClient consumer, PartitionState state, Response response) {
+    var snapshot = response.snapshot();
+    if (!snapshot.isComplete(state.partition)) {
+      park(consumer, state);
+      boolean isUnstable = snapshot.unstable().contains(state.partition);
+      state.waitForOffset(
+          isUnstable ? WaitReason.UNSTABLE_OFFSET : WaitReason.LEADER, context.now());
+      return Optional.empty();
+    }
+    var local = localView(state, snapshot);
+    outOfRange.remove(state);
+    var committed = snapshot.committed().get(state.partition);
+    long reached =
+        committed == null ? local.formerOffset().orElse(0L) : committed.position().offset();
+    var verified = withVerifiedEnd(state, reached, response);
+    if (verified.isEmpty()) {
+      park(consumer, state);
+      state.waitForVerification(suspectEnds.get(state), context.now());
+      return Optional.empty();
+    }
+    if (committed != null && StartOffsetPolicy.hasForeignEpoch(committed, snapshot.clusterId())) {
+      foreignEpochs.add(state);
+    }
+    var decision = policy.decide(state.partition, verified.get(), local);
+    start(consumer, state, decision, verified.get().ranges().get(state.partition).end());
+    state.checkpoint.found(committed, snapshot);
+    if (!state.isNew()) {
+      suspectEnds.remove(state);
+    }
+    return decision instanceof Reset reset ? Optional.of(reset.change()) : Optional.empty();
+  }
+
+  /** The consumer's position of a parked partition is meaningless. */
+  private StartOffsetPolicy.LocalView localView(PartitionState state, OffsetSnapshot snapshot) {
+    var topic = state.partition.topic();
+    return new StartOffsetPolicy.LocalView(
+        firstTopicIds.get(topic),
+        partitions
+            .formerOffset(state.partition)
+            .filter(known -> known.topicId().equals(snapshot.topic(topic).id()))
+            .map(KnownOffset::offset),
+        state.isWaiting() ? Optional.empty() : Optional.ofNullable(outOfRange.get(state)),
+        state.position() != null);
+  }
+
+  private void start(
+      ConsumerClient consumer, PartitionState state, StartDecision decision, long readableEnd) {
+    if (decision instanceof Reset reset) {
+      consumer.seek(state.partition, Position.at(reset.change().to().offset()));
+      state.startAt(reset.change().to(), reset.metadata());
+    } else if (decision instanceof Resume resume) {
+      if (state.isWaiting() || (foreignEpochs.contains(state) && state.position() == null)) {
+        consumer.seek(state.partition, resume.position());
+      }
+      state.continueFrom(resume.position(), resume.metadata(), readableEnd);
+    } else if (decision instanceof Validate validate && state.isWaiting()) {
+      consumer.seek(state.partition, validate.position());
+      state.endWaitForOffset();
+    }
+  }
+
+  private Optional<PositionChange> relocate(
+      ConsumerClient consumer, PartitionState state, Response response) {
+    boolean isSuspect = suspectEnds.containsKey(state);
+    if (!(isSuspect || outOfRange.containsKey(state))
+        || !response.snapshot().isComplete(state.partition)) {
+      return Optional.empty();
+    }
+    long reported = outOfRange.getOrDefault(state, Long.MAX_VALUE);
+    // Fetched records may have been dropped during the verification.
+    long lost = isSuspect ? Math.min(reported, state.position().offset()) : reported;
+    var verified = withVerifiedEnd(state, lost, response);
+    if (verified.isEmpty()) {
+      consumer.seek(state.partition, Position.at(lost));
+      pause(consumer, state);
+      state.waitForVerification(suspectEnds.get(state), context.now());
+      return Optional.empty();
+    }
+    outOfRange.remove(state);
+    suspectEnds.remove(state);
+    state.endWaitForOffset();
+    long from = Math.max(lost, state.position().offset());
+    var change =
+        StartOffsetPolicy.intoRange(state.partition, verified.get(), state.position(), lost);
+    var to = change.map(PositionChange::to).orElse(Position.at(from));
+    consumer.seek(state.partition, Position.at(to.offset()));
+    if (to.offset() < from) {
+      pause(consumer, state);
+      state.moveBackTo(to);
+    } else {
+      state.moveTo(to);
+    }
+    return change;
+  }
+
+  /** The snapshot to act on; empty while a log end below {@code reached} is not verified. */
+  private Optional<OffsetSnapshot> withVerifiedEnd(
+      PartitionState state, long reached, Response response) {
+    var snapshot = response.snapshot();
+    var reported = snapshot.logEnd(state.partition);
+    if (reported.offset() >= reached && !suspectEnds.containsKey(state)) {
+      return Optional.of(snapshot);
+    }
+    var verified = response.verifiedEnds().get(state.partition);
+    var latest = verified == null ? reported : reported.followedBy(verified);
+    var end = suspectEnds.merge(state, latest, LogEnd::followedBy);
+    return verified == null
+        ? Optional.empty()
+        : Optional.of(snapshot.withLogEnd(state.partition, end));
+  }
+
+  /**
+   * Pauses a partition at a placeholder position, because the consumer fetches from no partition
+   * until all of them have a position.
+   */
+  private static void park(ConsumerClient consumer, PartitionState state) {
+    if (!state.isWaiting()) {
+      consumer.seek(state.partition, Position.at(0));
+      pause(consumer, state);
+      state.dropFetched();
+    }
+  }
+
+  /**
+   * Pauses immediately, because the next poll can come before the pauses are updated. A second
+   * pause could make the consumer forget the partition's position.
+   */
+  private static void pause(ConsumerClient consumer, PartitionState state) {
+    if (!state.isPaused()) {
+      consumer.pause(Set.of(state.partition));
+      state.setPaused(true);
+    }
+  }
+}

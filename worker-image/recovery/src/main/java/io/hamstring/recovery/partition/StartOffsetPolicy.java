@@ -1,0 +1,177 @@
+package io.hamstring.recovery.partition;
+
+import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.offsets.OffsetMetadata;
+import io.hamstring.contract.report.OffsetJump.Kind;
+import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
+import io.hamstring.recovery.client.CommittedOffset;
+import io.hamstring.recovery.client.KafkaCallException;
+import io.hamstring.recovery.client.OffsetSnapshot;
+import io.hamstring.recovery.client.Position;
+import io.hamstring.recovery.partition.StartDecision.Reset;
+import io.hamstring.recovery.partition.StartDecision.Resume;
+import io.hamstring.recovery.partition.StartDecision.Validate;
+import io.hamstring.stage.Partition;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+
+/**
+ * Decides from which position a partition is read. All methods are pure functions, and expect a
+ * verified log end in the snapshot.
+ *
+ * <p>Only the high watermark or the leader epoch shows a truncation, because an open transaction
+ * holds back the last stable offset.
+ */
+record StartOffsetPolicy(OffsetReset reset, boolean hasLookBack) {
+
+  /**
+   * What the worker knows about a partition, apart from the brokers' response.
+   *
+   * @param firstTopicId the first ID that the worker has seen for the topic, or null
+   * @param formerOffset the committed offset when the worker last gave up the partition
+   * @param lostPosition the out-of-range or divergent offset that the consumer has reported
+   * @param hasFetched whether the consumer has fetched from the committed offset
+   */
+  record LocalView(
+      String firstTopicId,
+      Optional<Long> formerOffset,
+      Optional<Long> lostPosition,
+      boolean hasFetched) {}
+
+  /**
+   * Decides the start of a newly assigned partition.
+   *
+   * @throws KafkaCallException if there is no committed offset and the reset policy is {@code none}
+   */
+  StartDecision decide(Partition partition, OffsetSnapshot snapshot, LocalView local) {
+    var committed = snapshot.committed().get(partition);
+    var topic = snapshot.topic(partition.topic());
+    // Brokers delete the committed offsets with a topic.
+    boolean isRecreated =
+        committed == null
+            ? local.formerOffset().isEmpty()
+                && !topic.id().isEmpty()
+                && !topic.id().equals(local.firstTopicId())
+            : OffsetMetadata.parse(committed.metadata())
+                .isOfAnotherTopic(snapshot.clusterId(), topic.id());
+    if (isRecreated) {
+      var start = Position.at(snapshot.ranges().get(partition).start());
+      return new Reset(
+          new PositionChange(Kind.TOPIC_RECREATED, -1, start),
+          OffsetMetadata.NONE.withTopic(snapshot.clusterId(), topic.id(), topic.partitions()));
+    }
+    return committed == null
+        ? withoutCommit(partition, snapshot, local)
+        : fromCommit(partition, snapshot, local);
+  }
+
+  /** Other clients commit arbitrary epochs, and the epochs of another cluster are unrelated. */
+  static boolean hasForeignEpoch(CommittedOffset committed, String clusterId) {
+    var stored = OffsetMetadata.parse(committed.metadata());
+    return committed.position().leaderEpoch() >= 0
+        && (stored.topicId().isEmpty() || stored.isOfAnotherCluster(clusterId));
+  }
+
+  /**
+   * Decides where a partition continues after its position went out of range.
+   *
+   * @param lostPosition the out-of-range or divergent offset
+   * @return empty if the log contains the position after all
+   */
+  static Optional<PositionChange> intoRange(
+      Partition partition, OffsetSnapshot snapshot, Position fetched, long lostPosition) {
+    long to = snapshot.ranges().get(partition).nearest(lostPosition);
+    long from = Math.max(lostPosition, fetched.offset());
+    if (to >= from) {
+      return to == from
+          ? Optional.empty()
+          : Optional.of(new PositionChange(Kind.RECORDS_DELETED, from, Position.at(to)));
+    }
+    // The higher epoch shows that this position follows the outdated one, despite its lower offset.
+    boolean isDivergence = to == lostPosition && hasLaterLeader(partition, snapshot, fetched);
+    var position = isDivergence ? new Position(to, fetched.leaderEpoch() + 1) : Position.at(to);
+    return Optional.of(new PositionChange(Kind.LOG_TRUNCATED, from, position));
+  }
+
+  private StartDecision fromCommit(Partition partition, OffsetSnapshot snapshot, LocalView local) {
+    var committed = snapshot.committed().get(partition);
+    var topic = snapshot.topic(partition.topic());
+    long offset = committed.position().offset();
+    var position =
+        hasForeignEpoch(committed, snapshot.clusterId())
+            ? Position.at(offset)
+            : committed.position();
+    boolean leaderKnows = hasLaterLeader(partition, snapshot, position);
+    long unchanged = leaderKnows ? local.lostPosition().orElse(offset) : offset;
+    var truncation =
+        intoRange(partition, snapshot, position, unchanged)
+            .filter(change -> change.to().offset() < offset);
+    // A look-back moves the consumer, and only fetched records show that it has validated before.
+    boolean mayHideTruncation =
+        hasLookBack && !local.hasFetched() && snapshot.ranges().get(partition).end() > offset;
+    if (leaderKnows
+        && local.lostPosition().isEmpty()
+        && (truncation.isPresent() || mayHideTruncation)) {
+      return new Validate(position);
+    }
+    var metadata =
+        OffsetMetadata.parse(committed.metadata())
+            .inTopic(snapshot.clusterId(), topic.id(), topic.partitions());
+    return truncation.isPresent()
+        ? new Reset(truncation.get(), metadata)
+        : new Resume(position, metadata);
+  }
+
+  /** A restored broker can reuse an epoch, so only a higher one proves anything. */
+  private static boolean hasLaterLeader(
+      Partition partition, OffsetSnapshot snapshot, Position position) {
+    return position.leaderEpoch() >= 0 && snapshot.leaderEpoch(partition) > position.leaderEpoch();
+  }
+
+  private Reset withoutCommit(Partition partition, OffsetSnapshot snapshot, LocalView local) {
+    var range = snapshot.ranges().get(partition);
+    var topic = snapshot.topic(partition.topic());
+    int count =
+        reset == OffsetReset.EARLIEST
+            ? topic.partitions()
+            : initialPartitionCount(snapshot, partition.topic()).orElse(topic.partitions());
+    boolean startsAtBeginning =
+        reset == OffsetReset.EARLIEST || (count > 0 && partition.number() >= count);
+    if (!startsAtBeginning && reset == OffsetReset.NONE) {
+      throw new KafkaCallException(
+          FailureKind.MISCONFIGURED,
+          partition
+              + " has no committed offset and autoOffsetReset is none; set it to earliest or"
+              + " latest, or commit an offset for the group",
+          null);
+    }
+    var start = Position.at(startsAtBeginning ? range.start() : range.end());
+    PositionChange change;
+    if (local.formerOffset().isPresent()) {
+      // An offset that was committed once proves that all records before it were processed.
+      long former = local.formerOffset().get();
+      change = new PositionChange(Kind.OFFSET_VANISHED, former, Position.at(range.nearest(former)));
+    } else if (startsAtBeginning && start.offset() > 0) {
+      change = new PositionChange(Kind.DELETED_BEFORE_FIRST_READ, 0, start);
+    } else {
+      change = new PositionChange(Kind.NO_COMMITTED_OFFSET, -1, start);
+    }
+    return new Reset(
+        change, OffsetMetadata.NONE.withTopic(snapshot.clusterId(), topic.id(), count));
+  }
+
+  /** How many partitions the topic had when the group first started, if it started before. */
+  private static OptionalInt initialPartitionCount(OffsetSnapshot snapshot, String topic) {
+    var committed = new TreeMap<Partition, CommittedOffset>(snapshot.committed());
+    committed.keySet().removeIf(sibling -> !sibling.topic().equals(topic));
+    var stored =
+        committed.values().stream()
+            .mapToInt(offset -> OffsetMetadata.parse(offset.metadata()).initialPartitionCount())
+            .filter(count -> count > 0)
+            .min();
+    return stored.isPresent()
+        ? stored
+        : committed.keySet().stream().mapToInt(partition -> partition.number() + 1).max();
+  }
+}
