@@ -92,11 +92,16 @@ class MonitorsTest {
   @Test
   @Tag("nightly")
   void theManualsRelabelingDropsTheMetricsOfKafkaClients() throws IOException {
-    var exported = "hamstring_worker_ready 1\nkafka_consumer_lag 1\nkafka_producer_io 1\n";
+    var kept =
+        List.of(
+            "hamstring_worker_ready",
+            "kafka_consumer_fetch_manager_records_lag",
+            "kafka_consumer_coordinator_rebalance_latency_max");
+    var exported = String.join(" 1\n", kept) + " 1\nkafka_consumer_io 1\nkafka_producer_io 1\n";
 
     assertThat(stored(blockWith("metricRelabelings:"), exported))
         .extracting(series -> series.get("__name__").asText())
-        .containsExactly("hamstring_worker_ready");
+        .containsExactlyInAnyOrderElementsOf(kept);
   }
 
   /** What Prometheus stores of a pod in the namespace {@code own}. */
