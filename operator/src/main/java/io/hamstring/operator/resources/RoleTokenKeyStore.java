@@ -1,5 +1,6 @@
 package io.hamstring.operator.resources;
 
+import io.hamstring.operator.spec.SpecProblem;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -109,8 +110,8 @@ public final class RoleTokenKeyStore {
                       : refused.getMessage());
       LOG.warn("{}", problem);
       var pipeline = specResolution.pipeline().orElseThrow();
-      var warnings = new ArrayList<>(specResolution.warnings());
-      warnings.add(problem);
+      var warnings = new ArrayList<>(specResolution.specWarnings());
+      warnings.add(SpecProblem.ofPipeline(problem));
       return SpecResolution.of(
           pipeline.with(pipeline.stages().stream().map(PipelineStage::withoutStandby).toList()),
           warnings);

@@ -1,6 +1,7 @@
 package io.hamstring.operator.spec;
 
 import io.hamstring.contract.settings.InvalidSettingsException;
+import io.hamstring.contract.settings.SettingProblem;
 import io.hamstring.contract.settings.SidecarSettings;
 import io.hamstring.support.BuiltInStageProvider;
 import java.util.ArrayList;
@@ -30,16 +31,19 @@ final class BuiltInStageSettings {
             .flatMap(
                 stage ->
                     problemsOf(stage).stream()
-                        .filter(problem -> problem.startsWith("config"))
-                        .map(problem -> "stage " + stage.name() + ", " + problem))
+                        .filter(problem -> problem.isIn("config"))
+                        .map(problem -> inStage(stage, problem, "")))
             .toList();
-    var warnings = new ArrayList<>(resolution.warnings());
+    var warnings = new ArrayList<>(resolution.specWarnings());
     resolution.pipeline().stream()
         .flatMap(pipeline -> pipeline.stages().stream())
         .forEach(stage -> warnings.addAll(sidecarWarnings(stage)));
     return problems.isEmpty()
         ? new SpecResolution(
-            resolution.pipeline(), resolution.problems(), warnings, resolution.lacksOnlySecrets())
+            resolution.pipeline(),
+            resolution.specProblems(),
+            warnings,
+            resolution.lacksOnlySecrets())
         : SpecResolution.invalid(problems, warnings);
   }
 
@@ -47,7 +51,7 @@ final class BuiltInStageSettings {
    * These are only warnings, because such a pipeline can be running: with its previous workers, or
    * with an image of another release.
    */
-  private static List<String> sidecarWarnings(PipelineStage stage) {
+  private static List<SpecProblem> sidecarWarnings(PipelineStage stage) {
     var settings = stage.settings().stage();
     try {
       if (settings.className() == null && settings.config().containsKey(SidecarSettings.KEY)) {
@@ -55,11 +59,9 @@ final class BuiltInStageSettings {
       }
       return List.of();
     } catch (InvalidSettingsException invalid) {
-      return invalid.problems().stream()
+      return invalid.settingProblems().stream()
           .map(
-              problem ->
-                  "stage %s, %s; a worker of this release does not start with it"
-                      .formatted(stage.name(), problem))
+              problem -> inStage(stage, problem, "a worker of this release does not start with it"))
           .toList();
     }
   }
@@ -74,14 +76,19 @@ final class BuiltInStageSettings {
         && stage.template().worker().getImage() == null;
   }
 
-  private static List<String> problemsOf(PipelineStage stage) {
+  private static SpecProblem inStage(PipelineStage stage, SettingProblem problem, String remedy) {
+    return new SpecProblem(
+        new SpecField(stage.name(), problem.path()), problem.description(), remedy);
+  }
+
+  private static List<SettingProblem> problemsOf(PipelineStage stage) {
     try {
       PROVIDERS.stream()
           .filter(provider -> provider.types().contains(stage.type()))
           .forEach(provider -> provider.check(stage.settings().stage()));
       return List.of();
     } catch (InvalidSettingsException invalid) {
-      return invalid.problems();
+      return invalid.settingProblems();
     }
   }
 }

@@ -105,20 +105,22 @@ public record PipelineAnnotations(Map<String, String> annotations) {
 
   /** Applies requested removals and restarts to the pipeline. Invalid values become warnings. */
   SpecResolution applyTo(SpecResolution specResolution) {
-    var warnings = new ArrayList<>(specResolution.warnings());
+    var warnings = new ArrayList<>(specResolution.specWarnings());
     var pause = annotations.getOrDefault(PAUSE, "false");
     if (!isPaused() && !"false".equalsIgnoreCase(pause)) {
-      warnings.add("annotation " + PAUSE + ": is '" + pause + "', not 'true'");
+      warnings.add(SpecProblem.at("annotation " + PAUSE, "is '" + pause + "', not 'true'"));
     }
     for (var member : membersToRemove()) {
       if (GroupInstanceId.of(member).isEmpty()) {
         warnings.add(
-            "annotation %s: '%s' is not the group.instance.id of a worker; copy it from the condition GhostMember"
-                .formatted(REMOVE_MEMBERS, member));
+            SpecProblem.at(
+                "annotation " + REMOVE_MEMBERS,
+                "'%s' is not the group.instance.id of a worker".formatted(member),
+                "copy it from the condition GhostMember"));
       }
     }
     if (specResolution.pipeline().isEmpty()) {
-      return SpecResolution.invalid(specResolution.problems(), warnings);
+      return SpecResolution.invalid(specResolution.specProblems(), warnings);
     }
     var tokens = tokens();
     var stages = new ArrayList<PipelineStage>();
@@ -128,7 +130,8 @@ public record PipelineAnnotations(Map<String, String> annotations) {
     }
     tokens.forEach(
         (stage, token) ->
-            warnings.add("annotation " + RESTART + ": there is no stage '" + stage + "'"));
+            warnings.add(
+                SpecProblem.at("annotation " + RESTART, "there is no stage '" + stage + "'")));
     return SpecResolution.of(
         specResolution.pipeline().get().with(stages).removing(membersToRemove()), warnings);
   }

@@ -89,7 +89,7 @@ public record PipelinePolicy(
     }
     pods.check(pipeline, problems);
     return problems.hasProblems()
-        ? SpecResolution.invalid(problems.problems(), resolution.warnings())
+        ? SpecResolution.invalid(problems.problems(), resolution.specWarnings())
         : resolution;
   }
 

@@ -11,29 +11,37 @@ final class ProblemCollector {
 
   private static final Pattern PLAIN_NAME = Pattern.compile("[A-Za-z0-9_-]+");
 
-  private final Set<String> problems = new LinkedHashSet<>();
-  private final Set<String> warnings = new LinkedHashSet<>();
+  private final Set<SpecProblem> problems = new LinkedHashSet<>();
+  private final Set<SpecProblem> warnings = new LinkedHashSet<>();
 
   /**
    * @param field path of the field, such as {@code spec.stages[2].inputs.stages[0]}
    */
   void add(String field, String fault, String remedy) {
-    problems.add(field + ": " + fault + "; " + remedy);
+    add(SpecField.at(field), fault, remedy);
+  }
+
+  void add(SpecField field, String fault, String remedy) {
+    problems.add(new SpecProblem(field, fault, remedy));
   }
 
   void warn(String field, String what) {
-    warnings.add(field + ": " + what);
+    warn(SpecField.at(field), what);
+  }
+
+  void warn(SpecField field, String what) {
+    warnings.add(new SpecProblem(field, what, ""));
   }
 
   boolean hasProblems() {
     return !problems.isEmpty();
   }
 
-  List<String> problems() {
+  List<SpecProblem> problems() {
     return List.copyOf(problems);
   }
 
-  List<String> warnings() {
+  List<SpecProblem> warnings() {
     return List.copyOf(warnings);
   }
 

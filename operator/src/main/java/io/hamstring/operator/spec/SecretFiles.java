@@ -20,13 +20,21 @@ final class SecretFiles {
     return files;
   }
 
-  String add(String file, SecretKeyRef entry, String field, Content content) {
+  String add(String file, SecretKeyRef entry, String path, Content content) {
+    return add(file, entry, SpecField.at(path), content);
+  }
+
+  String add(String file, SecretKeyRef entry, SpecField field, Content content) {
     files.put(file, new SecretKeyReference(entry.name, entry.key, field, content));
     return file;
   }
 
   /** Adds certificates, which may be null, and returns the names of their files. */
-  List<String> addCertificates(String name, List<CertificateRef> entries, String field) {
+  List<String> addCertificates(String name, List<CertificateRef> entries, String path) {
+    return addCertificates(name, entries, SpecField.at(path));
+  }
+
+  List<String> addCertificates(String name, List<CertificateRef> entries, SpecField field) {
     var names = new ArrayList<String>();
     for (int i = 0; entries != null && i < entries.size(); i++) {
       var entry = entries.get(i);
@@ -35,10 +43,7 @@ final class SecretFiles {
       files.put(
           names.get(i),
           new SecretKeyReference(
-              new Source(kind, entry.name),
-              entry.key,
-              field + "[" + i + "]",
-              Content.CERTIFICATES));
+              new Source(kind, entry.name), entry.key, field.item(i), Content.CERTIFICATES));
     }
     return names;
   }

@@ -5,9 +5,9 @@ package io.hamstring.operator.spec;
  *
  * @param key null for all entries
  */
-public record SecretKeyReference(Source source, String key, String field, Content content) {
+public record SecretKeyReference(Source source, String key, SpecField field, Content content) {
 
-  SecretKeyReference(String secret, String key, String field, Content content) {
+  SecretKeyReference(String secret, String key, SpecField field, Content content) {
     this(Source.secret(secret), key, field, content);
   }
 

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,10 +31,13 @@ public final class SecretResolver {
 
   private final Pipeline pipeline;
   private final Map<Source, SecretContent> contents;
+  private final String afterRemedy;
   private final ProblemCollector problems = new ProblemCollector();
   private final ProblemCollector missing = new ProblemCollector();
 
-  private SecretResolver(Pipeline pipeline, Map<Source, SecretContent> contents) {
+  private SecretResolver(
+      Pipeline pipeline, Map<Source, SecretContent> contents, boolean isWatched) {
+    this.afterRemedy = isWatched ? "; the operator notices the change" : "";
     this.pipeline = pipeline;
     this.contents = contents;
   }
@@ -55,11 +59,22 @@ public final class SecretResolver {
         .pipeline()
         .map(
             pipeline ->
-                new SecretResolver(pipeline, contents).resolution(specResolution.warnings()))
+                new SecretResolver(pipeline, contents, true)
+                    .resolution(specResolution.specWarnings()))
         .orElse(specResolution);
   }
 
-  private SpecResolution resolution(List<String> earlierWarnings) {
+  /** Checks only the references to the given objects, for validation without a cluster. */
+  public static List<SpecProblem> problemsIn(
+      Pipeline pipeline, Map<Source, SecretContent> contents) {
+    var resolver = new SecretResolver(pipeline, contents, false);
+    referencesOf(pipeline).stream()
+        .filter(key -> contents.containsKey(key.source()))
+        .forEach(resolver::check);
+    return resolver.problems.problems();
+  }
+
+  private SpecResolution resolution(List<SpecProblem> earlierWarnings) {
     referencesOf(pipeline).forEach(this::check);
     var warnings = Stream.concat(earlierWarnings.stream(), problems.warnings().stream()).toList();
     if (problems.hasProblems()) {
@@ -132,15 +147,15 @@ public final class SecretResolver {
   private static Set<SecretKeyReference> referencesOf(Pipeline pipeline, PipelineStage stage) {
     var keys = new LinkedHashSet<>(pipeline.access().workers().files().values());
     keys.addAll(stage.secretFiles().values());
-    var field = "stage " + stage.name() + ", environment";
+    Function<String, SpecField> field = owner -> new SpecField(stage.name(), "environment" + owner);
     var template = stage.template();
-    addEnvironment(template.worker(), field, keys);
+    addEnvironment(template.worker(), field.apply(""), keys);
     if (template.sidecar() != null) {
-      addEnvironment(template.sidecar(), field + " of the processor", keys);
+      addEnvironment(template.sidecar(), field.apply(" of the processor"), keys);
     }
     Stream.of(template.pod().getInitContainers(), template.pod().getContainers())
         .flatMap(List::stream)
-        .forEach(one -> addEnvironment(one, field + " of container " + one.getName(), keys));
+        .forEach(one -> addEnvironment(one, field.apply(" of container " + one.getName()), keys));
     return keys;
   }
 
@@ -148,7 +163,7 @@ public final class SecretResolver {
   private static Set<SecretKeyReference> referencesOf(PodSpec pod) {
     var keys = new LinkedHashSet<SecretKeyReference>();
     Stream.concat(pod.getInitContainers().stream(), pod.getContainers().stream())
-        .forEach(one -> addEnvironment(one, one.getName(), keys));
+        .forEach(one -> addEnvironment(one, SpecField.at(one.getName()), keys));
     pod.getVolumes().stream()
         .filter(
             volume ->
@@ -167,12 +182,13 @@ public final class SecretResolver {
             ? Source.secret(secret.getName())
             : new Source(SecretKeyReference.Kind.CONFIG_MAP, configMap.getName());
     for (var item : secret != null ? secret.getItems() : configMap.getItems()) {
-      keys.add(new SecretKeyReference(source, item.getKey(), item.getPath(), Content.ANY));
+      keys.add(
+          new SecretKeyReference(source, item.getKey(), SpecField.at(item.getPath()), Content.ANY));
     }
   }
 
   private static void addEnvironment(
-      Container container, String field, Set<SecretKeyReference> keys) {
+      Container container, SpecField field, Set<SecretKeyReference> keys) {
     for (var variable : container.getEnv()) {
       var from = variable.getValueFrom() == null ? null : variable.getValueFrom().getSecretKeyRef();
       if (from != null && from.getName() != null && from.getKey() != null) {
@@ -208,7 +224,7 @@ public final class SecretResolver {
               key,
               "refers to key '%s', which %s does not have (it has: %s)"
                   .formatted(key.key(), key.source(), content.keys()),
-              "add the key or correct the name; the operator notices the change");
+              "add the key or correct the name" + afterRemedy);
         }
       }
       case ABSENT -> {
@@ -220,7 +236,7 @@ public final class SecretResolver {
                       key.source(),
                       key.key() == null ? "" : " (key '" + key.key() + "')",
                       pipeline.namespace()),
-              "create it or correct the name; the operator notices the change");
+              "create it or correct the name" + afterRemedy);
         }
       }
       case FORBIDDEN -> {

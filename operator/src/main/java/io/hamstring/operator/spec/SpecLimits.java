@@ -29,7 +29,7 @@ final class SpecLimits {
 
   private SpecLimits() {}
 
-  static List<String> problemsOf(JsonNode spec) {
+  static List<SpecProblem> problemsOf(JsonNode spec) {
     var limits = new SpecLimits();
     limits.check(spec, "spec", 1);
     return limits.problems.problems();

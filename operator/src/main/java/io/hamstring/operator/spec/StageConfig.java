@@ -158,8 +158,8 @@ record StageConfig(
           files.addCertificates(filePrefix + "trusted", entries, named(CERTIFICATES)));
     }
 
-    private String named(String field) {
-      return "stage " + node.name() + ", " + path + field;
+    private SpecField named(String field) {
+      return new SpecField(node.name(), path + field);
     }
   }
 

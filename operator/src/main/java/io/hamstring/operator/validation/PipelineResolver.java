@@ -11,6 +11,7 @@ import io.hamstring.operator.resources.SecretWatcher.SpecVersion;
 import io.hamstring.operator.runtime.ErrorBoundary;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelinePolicy;
+import io.hamstring.operator.spec.SpecProblem;
 import io.hamstring.operator.spec.SpecResolution;
 import io.hamstring.operator.spec.SpecResolver;
 import io.hamstring.operator.telemetry.PipelineKey;
@@ -45,9 +46,12 @@ public final class PipelineResolver {
   }
 
   private static SpecResolution uncheckable(Throwable bug) {
-    var problem = "spec: cannot be checked (%s); undo the last edit, and report the operator's log";
-    return SpecResolution.invalid(
-        List.of(problem.formatted(bug.getClass().getSimpleName())), List.of());
+    var problem =
+        SpecProblem.at(
+            "spec",
+            "cannot be checked (%s)".formatted(bug.getClass().getSimpleName()),
+            "undo the last edit, and report the operator's log");
+    return SpecResolution.invalid(List.of(problem), List.of());
   }
 
   /**

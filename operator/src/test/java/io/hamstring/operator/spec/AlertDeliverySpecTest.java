@@ -75,7 +75,7 @@ class AlertDeliverySpecTest {
             new SecretKeyReference(
                 "siem",
                 "header",
-                "stage alert-webhook, config.webhook.authorization",
+                new SpecField("alert-webhook", "config.webhook.authorization"),
                 Content.PASSWORD));
   }
 

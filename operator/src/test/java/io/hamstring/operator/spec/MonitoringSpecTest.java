@@ -61,7 +61,7 @@ class MonitoringSpecTest {
             new SecretKeyReference(
                 "clickhouse",
                 "password",
-                "spec.monitoring.clickhouse.passwordSecret",
+                SpecField.at("spec.monitoring.clickhouse.passwordSecret"),
                 Content.PASSWORD));
     assertThat(pipeline.stages().get(0).secretFiles()).isEmpty();
     assertThat(SecretResolver.sourcesOf(pipeline))

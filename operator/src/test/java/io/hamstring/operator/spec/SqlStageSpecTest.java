@@ -46,7 +46,7 @@ class SqlStageSpecTest {
     assertThat(stage.secretFiles().get("database-password"))
         .isEqualTo(
             new SecretKeyReference(
-                "shop", "password", "stage table, config.password", Content.PASSWORD));
+                "shop", "password", new SpecField("table", "config.password"), Content.PASSWORD));
     assertThat(stage.settings().monitoringRows()).isFalse();
   }
 

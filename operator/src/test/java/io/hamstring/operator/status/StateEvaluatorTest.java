@@ -11,6 +11,7 @@ import io.hamstring.operator.autoscaler.ScalingPlan;
 import io.hamstring.operator.condition.PipelineObservation.Activity;
 import io.hamstring.operator.condition.ReconcileBlocker;
 import io.hamstring.operator.resources.ApplyResult;
+import io.hamstring.operator.spec.SpecProblem;
 import io.hamstring.operator.spec.SpecResolution;
 import io.hamstring.operator.spec.SpecResolver;
 import io.hamstring.operator.spec.TestSpecs;
@@ -46,7 +47,8 @@ class StateEvaluatorTest {
     var outcome =
         new ReconcileOutcome(
             resource,
-            SpecResolution.invalid(List.of("spec.stages: must not be empty; name one"), List.of()),
+            SpecResolution.invalid(
+                List.of(SpecProblem.at("spec.stages", "must not be empty", "name one")), List.of()),
             null,
             null,
             ApplyResult.SUCCESS,

@@ -136,7 +136,7 @@ final class DnsStageFactory {
         problems.add(
             new SettingProblem(
                 "outputs",
-                "an alerter needs an output topic, config.logToFile: true or" + " config.webhook"));
+                "an alerter needs an output topic, config.logToFile: true or config.webhook"));
       }
       return ready(AlerterProcessor.of(settings, topics));
     }

@@ -17,7 +17,26 @@ final class ApiException extends RuntimeException {
    *
    * @param field path of the field, such as {@code spec.stages[0].name}
    */
-  record FieldError(String field, String message) {
+  record FieldError(String field, Kind kind, String message) {
+
+    /** The violations for which the validator suggests a specific remedy. */
+    enum Kind {
+      REQUIRED,
+      PATTERN,
+      NOT_STRING,
+      NOT_ARRAY,
+      NOT_OBJECT,
+      OTHER;
+
+      static Kind notOfType(String expected) {
+        return switch (expected) {
+          case "string" -> NOT_STRING;
+          case "array" -> NOT_ARRAY;
+          case "object" -> NOT_OBJECT;
+          default -> OTHER;
+        };
+      }
+    }
 
     @Override
     public String toString() {

@@ -13,6 +13,7 @@ import dev.cel.runtime.CelEvaluationException;
 import dev.cel.runtime.CelRuntime;
 import dev.cel.runtime.CelRuntimeFactory;
 import io.hamstring.cli.apiserver.ApiException.FieldError;
+import io.hamstring.cli.apiserver.ApiException.FieldError.Kind;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -70,7 +71,7 @@ final class CustomSchema {
   private void check(String path, JsonNode schema, JsonNode value) {
     var expected = schema.path("type").asText();
     if (!expected.isEmpty() && !hasType(value, expected)) {
-      addInvalid(path, value + ": must be of type " + expected);
+      addInvalid(path, Kind.notOfType(expected), value + ": must be of type " + expected);
       return;
     }
     if (value instanceof ObjectNode object) {
@@ -81,10 +82,10 @@ final class CustomSchema {
     }
     if (schema.has("enum") && schema.get("enum").valueStream().noneMatch(value::equals)) {
       var supported = ": supported values: " + schema.get("enum");
-      errors.add(new FieldError(path, "Unsupported value: " + value + supported));
+      errors.add(new FieldError(path, Kind.OTHER, "Unsupported value: " + value + supported));
     }
     if (!Pattern.compile(schema.path("pattern").asText()).matcher(value.asText()).find()) {
-      addInvalid(path, value + ": should match " + schema.get("pattern"));
+      addInvalid(path, Kind.PATTERN, value + ": should match " + schema.get("pattern"));
     }
     checkRange(path, value.asDouble(), schema.get("minimum"), schema.get("maximum"));
     checkRange(path, value.asText().length(), schema.get("minLength"), schema.get("maxLength"));
@@ -95,7 +96,7 @@ final class CustomSchema {
       rules.add(
           () -> {
             if (!holds(rule.path("rule").asText(), value)) {
-              addInvalid(path, rule.path("message").asText());
+              addInvalid(path, Kind.OTHER, rule.path("message").asText());
             }
           });
     }
@@ -119,7 +120,7 @@ final class CustomSchema {
     }
     for (var name : schema.path("required")) {
       if (!object.has(name.asText())) {
-        errors.add(new FieldError(path + "." + name.asText(), "Required value"));
+        errors.add(new FieldError(path + "." + name.asText(), Kind.REQUIRED, "Required value"));
       }
     }
   }
@@ -138,10 +139,10 @@ final class CustomSchema {
   /** Checks a number, or the length of a text or list. The limits may be null. */
   private void checkRange(String path, double number, JsonNode least, JsonNode most) {
     if (least != null && number < least.asDouble()) {
-      addInvalid(path, "should be greater than or equal to " + least);
+      addInvalid(path, Kind.OTHER, "should be greater than or equal to " + least);
     }
     if (most != null && number > most.asDouble()) {
-      addInvalid(path, "should be less than or equal to " + most);
+      addInvalid(path, Kind.OTHER, "should be less than or equal to " + most);
     }
   }
 
@@ -157,13 +158,13 @@ final class CustomSchema {
               ? object.deepCopy().retain(keys)
               : item;
       if (!seen.add(id)) {
-        errors.add(new FieldError(path + "[" + i + "]", "Duplicate value: " + id));
+        errors.add(new FieldError(path + "[" + i + "]", Kind.OTHER, "Duplicate value: " + id));
       }
     }
   }
 
-  private void addInvalid(String path, String detail) {
-    errors.add(new FieldError(path, "Invalid value: " + detail));
+  private void addInvalid(String path, Kind kind, String detail) {
+    errors.add(new FieldError(path, kind, "Invalid value: " + detail));
   }
 
   /** Evaluates a CEL rule. */

@@ -1,6 +1,7 @@
 package io.hamstring.cli.apiserver;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.hamstring.operator.spec.SpecProblem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -34,14 +35,14 @@ final class MetadataRules {
 
   private MetadataRules() {}
 
-  /** All problems, each as {@code field: explanation}. */
-  static List<String> problems(JsonNode metadata) {
-    var problems = new ArrayList<String>();
+  static List<SpecProblem> problems(JsonNode metadata) {
+    var problems = new ArrayList<SpecProblem>();
     Json.names(metadata).stream()
         .filter(name -> !FIELDS.contains(name))
-        .forEach(name -> problems.add("metadata." + name + ": is unknown; remove it"));
+        .forEach(
+            name -> problems.add(SpecProblem.at("metadata." + name, "is unknown", "remove it")));
     if (!metadata.has("name")) {
-      problems.add("metadata.name: is missing; add it");
+      problems.add(SpecProblem.at("metadata.name", "is missing", "add it"));
     } else if (!matches(metadata.get("name"), SUBDOMAIN)) {
       problems.add(notDnsName("name", metadata));
     }
@@ -58,26 +59,33 @@ final class MetadataRules {
     return value.isTextual() && value.asText().matches(pattern);
   }
 
-  private static String notDnsName(String field, JsonNode metadata) {
-    return "metadata.%s: is %s; use a text of at most 63 lower-case letters, digits and '-', with a letter or digit at each end"
-            .formatted(field, metadata.get(field))
-        + TextForm.NAME.suggestion(metadata.get(field).asText(), "(?=.{1,63}$)" + DNS_LABEL);
+  private static SpecProblem notDnsName(String field, JsonNode metadata) {
+    return SpecProblem.at(
+        "metadata." + field,
+        "is " + metadata.get(field),
+        "use a text of at most 63 lower-case letters, digits and '-', with a letter or digit at each end"
+            + TextForm.NAME.suggestion(metadata.get(field).asText(), "(?=.{1,63}$)" + DNS_LABEL));
   }
 
-  private static List<String> entryProblems(String field, JsonNode metadata, String valuePattern) {
+  private static List<SpecProblem> entryProblems(
+      String field, JsonNode metadata, String valuePattern) {
     if (metadata.has(field) && !metadata.get(field).isObject()) {
-      return List.of("metadata." + field + ": must be a map, such as {team: security}");
+      return List.of(
+          SpecProblem.at("metadata." + field, "must be a map, such as {team: security}"));
     }
-    var problems = new ArrayList<String>();
+    var problems = new ArrayList<SpecProblem>();
     for (var entry : metadata.path(field).properties()) {
       var path = "metadata." + field + "." + entry.getKey();
       if (!entry.getKey().matches(KEY)) {
         problems.add(
-            path + ": is not a valid key; after an optional domain and '/', " + SHORT_NAME_RULE);
+            SpecProblem.at(
+                path,
+                "is not a valid key",
+                "after an optional domain and '/', " + SHORT_NAME_RULE));
       } else if (!entry.getValue().isTextual()) {
-        problems.add(path + ": must be of type string; write one value in quotes");
+        problems.add(SpecProblem.at(path, "must be of type string", "write one value in quotes"));
       } else if (!matches(entry.getValue(), valuePattern)) {
-        problems.add(path + ": is " + entry.getValue() + "; " + SHORT_NAME_RULE);
+        problems.add(SpecProblem.at(path, "is " + entry.getValue(), SHORT_NAME_RULE));
       }
     }
     return problems;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.hamstring.cli.apiserver.ApiException.FieldError;
+import io.hamstring.operator.spec.SpecProblem;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -34,27 +35,29 @@ public final class ResourceValidator {
     schema = spec.at("/versions/0/schema/openAPIV3Schema");
   }
 
-  /** All problems, each as {@code field: explanation}. */
-  public List<String> problems(ObjectNode resource) {
-    var problems = new ArrayList<String>();
+  public List<SpecProblem> problems(ObjectNode resource) {
+    var problems = new ArrayList<SpecProblem>();
     if (!apiVersion.equals(resource.path("apiVersion").asText())) {
-      problems.add("apiVersion: must be " + apiVersion);
+      problems.add(SpecProblem.at("apiVersion", "must be " + apiVersion));
     }
     Json.names(resource).stream()
         .filter(name -> !ROOT_FIELDS.contains(name))
-        .forEach(name -> problems.add(name + ": is unknown; remove it, or indent it below spec"));
+        .forEach(
+            name ->
+                problems.add(
+                    SpecProblem.at(name, "is unknown", "remove it, or indent it below spec")));
     problems.addAll(MetadataRules.problems(resource.path("metadata")));
     if (!resource.has("spec")) {
-      problems.add("spec: is missing; add it");
+      problems.add(SpecProblem.at("spec", "is missing", "add it"));
       return problems;
     }
     var checked = new CustomSchema("spec", schemaOf("spec"), resource.path("spec").deepCopy());
     checked
         .unknown()
-        .forEach(field -> problems.add(field + ": is unknown; " + alternatives(field)));
+        .forEach(field -> problems.add(SpecProblem.at(field, "is unknown", alternatives(field))));
     checked
         .errors()
-        .forEach(error -> problems.add(error.field() + ": " + explain(error, resource)));
+        .forEach(error -> problems.add(SpecProblem.at(error.field(), explain(error, resource))));
     return problems;
   }
 
@@ -64,7 +67,7 @@ public final class ResourceValidator {
    *
    * @param prefix the path of the field's object with a final dot, or empty
    */
-  public Optional<String> warningAboutEmpty(String prefix, String name) {
+  public Optional<SpecProblem> warningAboutEmpty(String prefix, String name) {
     var known = fieldsAt(prefix);
     var parts = name.split(":", 2);
     String reason;
@@ -82,7 +85,7 @@ public final class ResourceValidator {
     } else {
       return Optional.empty();
     }
-    return Optional.of(prefix + name + ": " + reason);
+    return Optional.of(SpecProblem.at(prefix + name, reason));
   }
 
   /** None if the object takes any name. */
@@ -94,8 +97,8 @@ public final class ResourceValidator {
     };
   }
 
-  /** The problems of the metadata of any kind of object, each as {@code field: explanation}. */
-  public static List<String> metadataProblems(JsonNode metadata) {
+  /** The problems of the metadata of any kind of object. */
+  public static List<SpecProblem> metadataProblems(JsonNode metadata) {
     return MetadataRules.problems(metadata);
   }
 
@@ -144,11 +147,11 @@ public final class ResourceValidator {
     var values = field.path("enum").valueStream().map(JsonNode::asText).toList();
     var message = error.message();
     var value = resource.at("/" + error.field().replace("]", "").replaceAll("[.\\[]", "/"));
-    if (message.startsWith("Required")) {
+    if (error.kind() == FieldError.Kind.REQUIRED) {
       return "is missing; "
           + (values.isEmpty() ? "add it" : "set it to one of " + String.join(", ", values));
     }
-    if (message.endsWith("should match " + field.get("pattern"))) {
+    if (error.kind() == FieldError.Kind.PATTERN) {
       var pattern = field.path("pattern").asText();
       // YAML joins a line without its dash to the item before it.
       boolean mayLackDash = error.field().endsWith("]") && value.asText().strip().contains(" ");
@@ -157,18 +160,18 @@ public final class ResourceValidator {
               ? " if this is one item, and otherwise begin each with a dash and a space"
               : "");
     }
-    boolean needsText = message.endsWith("must be of type string");
-    if (needsText) {
+
+    if (error.kind() == FieldError.Kind.NOT_STRING) {
       return durationRemedy(field)
           .map(remedy -> "must be a duration with a unit; " + remedy)
           .orElse(message + "; write one value in quotes");
     }
-    if (message.endsWith("must be of type array")) {
+    if (error.kind() == FieldError.Kind.NOT_ARRAY) {
       return value.isObject()
           ? "must be a list; put a dash and a space before the first field of each item"
           : message + "; write a list, such as [a, b]";
     }
-    return message.endsWith("must be of type object") && value.asText().matches("\\w+:[^\\s/].*")
+    return error.kind() == FieldError.Kind.NOT_OBJECT && value.asText().matches("\\w+:[^\\s/].*")
         ? message + "; put a space after the colon"
         : message;
   }

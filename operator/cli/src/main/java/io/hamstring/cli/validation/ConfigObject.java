@@ -7,6 +7,7 @@ import io.hamstring.cli.apiserver.ResourceValidator;
 import io.hamstring.contract.PrintableText;
 import io.hamstring.operator.spec.SecretKeyReference.Kind;
 import io.hamstring.operator.spec.SecretKeyReference.Source;
+import io.hamstring.operator.spec.SpecProblem;
 import io.hamstring.operator.yaml.YamlDocument;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -70,10 +71,10 @@ public record ConfigObject(Kind kind, YamlDocument document) {
     var content = document.content();
     var problems = new ArrayList<>(ResourceValidator.metadataProblems(content.path("metadata")));
     if (!content.path("apiVersion").asText().equals("v1")) {
-      problems.add("apiVersion: must be v1");
+      problems.add(SpecProblem.at("apiVersion", "must be v1"));
     }
     if (!content.path("kind").asText().equals(nameOf(kind))) {
-      problems.add("kind: must be " + nameOf(kind));
+      problems.add(SpecProblem.at("kind", "must be " + nameOf(kind)));
     }
     content.forEachEntry(
         (field, value) -> {
@@ -82,32 +83,36 @@ public record ConfigObject(Kind kind, YamlDocument document) {
           } else if (!List.of("apiVersion", "kind", "metadata", "immutable").contains(field)
               && !(field.equals("type") && kind == Kind.SECRET)) {
             problems.add(
-                "%s: is unknown; write the entries below %s".formatted(field, textField()));
+                SpecProblem.at(field, "is unknown", "write the entries below " + textField()));
           }
         });
     return problems.stream()
         .map(
             problem ->
                 "%s:%d: %s, %s"
-                    .formatted(file, document.lineOf(problem.split(": ")[0]), source(), problem))
+                    .formatted(
+                        file, document.lineOf(problem.field().path()), source(), problem.message()))
         .map(PrintableText::of)
         .toList();
   }
 
-  private List<String> entryProblems(String field, JsonNode entries) {
+  private List<SpecProblem> entryProblems(String field, JsonNode entries) {
     if (!entries.isObject() && !entries.isNull()) {
-      return List.of(field + ": must have one 'key: value' in each line");
+      return List.of(SpecProblem.at(field, "must have one 'key: value' in each line"));
     }
-    var problems = new ArrayList<String>();
+    var problems = new ArrayList<SpecProblem>();
     entries.forEachEntry(
         (key, value) -> {
           var path = field + "." + key;
           if (!key.matches(KEY)) {
-            problems.add(path + ": is not a valid key; use letters, digits, '-', '_' and '.'");
+            problems.add(
+                SpecProblem.at(
+                    path, "is not a valid key", "use letters, digits, '-', '_' and '.'"));
           } else if (!value.isTextual() && !value.isNull()) {
-            problems.add(path + ": must be a string; write the value in quotes");
+            problems.add(SpecProblem.at(path, "must be a string", "write the value in quotes"));
           } else if (field.equals(base64Field()) && decoded(value).isEmpty()) {
-            problems.add(path + ": is not Base64; write plain text below " + textField());
+            problems.add(
+                SpecProblem.at(path, "is not Base64", "write plain text below " + textField()));
           }
         });
     return problems;

@@ -2,6 +2,7 @@ package io.hamstring.cli.validation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.hamstring.operator.spec.SpecProblem;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +44,7 @@ final class ContainerResources {
   private ContainerResources() {}
 
   /** Checks only what a valid spec sets, because the operator's defaults give way to that. */
-  static List<String> warnings(JsonNode validSpec) {
+  static List<SpecProblem> warnings(JsonNode validSpec) {
     var spec = new Field("spec", validSpec);
     var common = spec.child("template");
     return spec.child("stages")
@@ -66,24 +67,29 @@ final class ContainerResources {
     return Stream.concat(Stream.of(templates, sidecar), byName.values().stream());
   }
 
-  private static List<String> check(List<Field> container) {
+  private static List<SpecProblem> check(List<Field> container) {
     var requests = quantities(container, "requests");
     var limits = quantities(container, "limits");
-    var warnings = new ArrayList<String>();
+    var warnings = new ArrayList<SpecProblem>();
     Stream.concat(requests.values().stream(), limits.values().stream())
         .filter(field -> field.amount().isEmpty())
         .map(
             field ->
-                "%s: is '%s', so Kubernetes refuses the pod; use a quantity such as 500m for CPU, or 512Mi for memory"
-                    .formatted(field.path, field.text()))
+                SpecProblem.at(
+                    field.path,
+                    "is '%s', so Kubernetes refuses the pod".formatted(field.text()),
+                    "use a quantity such as 500m for CPU, or 512Mi for memory"))
         .forEach(warnings::add);
     requests.forEach(
         (resource, request) -> {
           var limit = limits.get(resource);
           if (limit != null && isAbove(request, limit)) {
             warnings.add(
-                "%s: is %s, which is above the limit of %s in %s, so Kubernetes refuses the pod; lower the request, or raise the limit"
-                    .formatted(request.path, request.text(), limit.text(), limit.path));
+                SpecProblem.at(
+                    request.path,
+                    "is %s, which is above the limit of %s in %s, so Kubernetes refuses the pod"
+                        .formatted(request.text(), limit.text(), limit.path),
+                    "lower the request, or raise the limit"));
           }
         });
     return warnings;

@@ -11,6 +11,8 @@ import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.SecretContent;
 import io.hamstring.operator.spec.SecretKeyReference.Source;
 import io.hamstring.operator.spec.SecretResolver;
+import io.hamstring.operator.spec.SpecField;
+import io.hamstring.operator.spec.SpecProblem;
 import io.hamstring.operator.spec.SpecResolution;
 import io.hamstring.operator.spec.SpecResolver;
 import io.hamstring.operator.yaml.YamlDocument;
@@ -66,16 +68,16 @@ public final class PipelineChecker {
    */
   public Findings check(String file, YamlDocument document, List<ConfigObject> objects) {
     var problems = crd.problems((ObjectNode) document.content());
-    var warnings = List.<String>of();
+    var warnings = List.<SpecProblem>of();
     // The CRD's rules for the whole spec name no field, but the operator's checks do.
-    if (problems.stream().allMatch(problem -> problem.startsWith("spec: Invalid value"))
+    if (problems.stream().allMatch(problem -> problem.field().equals(SpecField.at("spec")))
         && document.content().path("spec").isObject()) {
       var resolution = resolve(document.content());
-      warnings = new ArrayList<>(resolution.warnings());
+      warnings = new ArrayList<>(resolution.specWarnings());
       warnings.addAll(stagesNamedAsTopics(document.content().at("/spec/stages")));
       warnings.addAll(PodValues.warnings(document.content().path("spec")));
-      if (!resolution.problems().isEmpty()) {
-        problems = resolution.problems();
+      if (!resolution.specProblems().isEmpty()) {
+        problems = resolution.specProblems();
       } else if (problems.isEmpty()) {
         problems = new ArrayList<>(claimNames(resolution.pipeline().orElseThrow()));
         problems.addAll(referenceProblems(resolution, objects));
@@ -86,24 +88,15 @@ public final class PipelineChecker {
     return new Findings(
         locate(problems, file, document, ""),
         Stream.concat(
-                emptyFieldWarnings(file, document),
+                emptyFieldWarnings(document)
+                    .map(warning -> printed(warning, file, document, "warning: ")),
                 locate(warnings, file, document, "warning: ").stream())
             .toList());
   }
 
-  /** Their names can have colons and spaces, so a message does not reveal its path. */
-  private Stream<String> emptyFieldWarnings(String file, YamlDocument document) {
+  private Stream<SpecProblem> emptyFieldWarnings(YamlDocument document) {
     return document.emptyFields().stream()
-        .flatMap(
-            field ->
-                crd.warningAboutEmpty(field.prefix(), field.name()).stream()
-                    .map(
-                        warning ->
-                            "%s:%d: warning: %s"
-                                .formatted(
-                                    file,
-                                    document.lineOf(field.prefix() + field.name()),
-                                    PrintableText.of(warning))));
+        .flatMap(field -> crd.warningAboutEmpty(field.prefix(), field.name()).stream());
   }
 
   private SpecResolution resolve(JsonNode written) {
@@ -113,7 +106,7 @@ public final class PipelineChecker {
   }
 
   /** Finds the name of another stage among a stage's input topics, unless a stage writes it. */
-  private static List<String> stagesNamedAsTopics(JsonNode stages) {
+  private static List<SpecProblem> stagesNamedAsTopics(JsonNode stages) {
     var names = new HashSet<String>();
     stages.forEach(stage -> names.add(stage.path("name").asText()));
     for (var stage : stages) {
@@ -126,13 +119,16 @@ public final class PipelineChecker {
         .filter(
             stage -> stage.at("/inputs/topics").valueStream().anyMatch(stage.path("name")::equals))
         .forEach(stage -> names.remove(stage.path("name").asText()));
-    var warnings = new ArrayList<String>();
+    var warnings = new ArrayList<SpecProblem>();
     for (int index = 0; index < stages.size(); index++) {
       for (var topic : stages.path(index).at("/inputs/topics")) {
         if (names.contains(topic.asText())) {
           warnings.add(
-              "spec.stages[%d].inputs.topics: '%2$s' is the name of a stage, and no stage writes such a topic; to read that stage's output, write inputs.stages: [%2$s]"
-                  .formatted(index, topic.asText()));
+              SpecProblem.at(
+                  "spec.stages[" + index + "].inputs.topics",
+                  "'%s' is the name of a stage, and no stage writes such a topic"
+                      .formatted(topic.asText()),
+                  "to read that stage's output, write inputs.stages: [" + topic.asText() + "]"));
         }
       }
     }
@@ -140,21 +136,16 @@ public final class PipelineChecker {
   }
 
   /** Objects that are not in the file may exist in the cluster. */
-  private static List<String> referenceProblems(
+  private static List<SpecProblem> referenceProblems(
       SpecResolution resolution, List<ConfigObject> objects) {
     var contents = new HashMap<Source, SecretContent>();
     ConfigEntries.of(objects, resolution.pipeline().orElseThrow().namespace())
         .bySource()
         .forEach((source, entries) -> contents.put(source, SecretContent.of(entries)));
-    return SecretResolver.resolve(resolution, contents).problems().stream()
-        .filter(
-            problem ->
-                contents.keySet().stream().anyMatch(source -> problem.contains(source.toString())))
-        .map(problem -> problem.replace("; the operator notices the change", ""))
-        .toList();
+    return SecretResolver.problemsIn(resolution.pipeline().orElseThrow(), contents);
   }
 
-  private List<String> claimNames(Pipeline pipeline) {
+  private List<SpecProblem> claimNames(Pipeline pipeline) {
     var claimant = pipeline.namespace() + "/" + pipeline.name();
     var names = ExclusiveResources.of(pipeline);
     names.forEach(name -> owners.putIfAbsent(name, claimant));
@@ -162,39 +153,39 @@ public final class PipelineChecker {
         .filter(name -> !owners.get(name).equals(claimant))
         .map(
             name ->
-                "spec: %s is already used by the pipeline %s; %s"
-                    .formatted(name, owners.get(name), ExclusiveResources.remedy(List.of(name))))
+                SpecProblem.at(
+                    "spec",
+                    name + " is already used by the pipeline " + owners.get(name),
+                    ExclusiveResources.remedy(List.of(name))))
         .toList();
   }
 
   private static List<String> locate(
-      List<String> messages, String file, YamlDocument document, String severity) {
-    return messages.stream()
-        .sorted(Comparator.comparingInt(message -> lineOf(message, document)))
-        .map(
-            message ->
-                file
-                    + ":"
-                    + lineOf(message, document)
-                    + ": "
-                    + severity
-                    + PrintableText.of(message))
+      List<SpecProblem> problems, String file, YamlDocument document, String severity) {
+    return problems.stream()
+        .sorted(Comparator.comparingInt(problem -> lineOf(problem.field(), document)))
+        .map(problem -> printed(problem, file, document, severity))
         .toList();
   }
 
-  private static int lineOf(String message, YamlDocument document) {
-    return document.lineOf(withStagePath(message, document).split("[: ]", 2)[0]);
+  private static String printed(
+      SpecProblem problem, String file, YamlDocument document, String severity) {
+    return "%s:%s: %s%s"
+        .formatted(
+            file, lineOf(problem.field(), document), severity, PrintableText.of(problem.message()));
   }
 
-  /** Built-in stages name their settings as in {@code stage alerter, config.format}. */
-  private static String withStagePath(String message, YamlDocument document) {
+  /** A stage that the operator adds implicitly is reported at the start of the document. */
+  private static int lineOf(SpecField field, YamlDocument document) {
+    if (field.stage() == null) {
+      return document.lineOf(field.path());
+    }
     var stages = document.content().at("/spec/stages");
-    for (int index = 0; stages.isArray() && index < stages.size(); index++) {
-      var prefix = "stage " + stages.get(index).path("name").asText() + ", ";
-      if (message.startsWith(prefix)) {
-        return "spec.stages[" + index + "]." + message.substring(prefix.length());
+    for (int index = 0; index < stages.size(); index++) {
+      if (stages.path(index).path("name").asText().equals(field.stage())) {
+        return document.lineOf("spec.stages[" + index + "]." + field.path());
       }
     }
-    return message;
+    return document.lineOf("");
   }
 }

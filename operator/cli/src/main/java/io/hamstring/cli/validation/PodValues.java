@@ -1,6 +1,7 @@
 package io.hamstring.cli.validation;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.hamstring.operator.spec.SpecProblem;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -21,7 +22,7 @@ final class PodValues {
   private PodValues() {}
 
   /** Sizes such as {@code 512m}, which Kubernetes reads as thousandths of a byte. */
-  static List<String> problems(JsonNode spec) {
+  static List<SpecProblem> problems(JsonNode spec) {
     return fields(spec, "spec")
         .filter(
             field ->
@@ -29,14 +30,15 @@ final class PodValues {
                     && THOUSANDTHS.matcher(field.value.asText()).matches())
         .map(
             field ->
-                "%s: is %s, which means thousandths of a byte; write %s"
-                    .formatted(
-                        field.path, field.value.asText(), field.value.asText().replace("m", "Mi")))
+                SpecProblem.at(
+                    field.path,
+                    "is %s, which means thousandths of a byte".formatted(field.value.asText()),
+                    "write " + field.value.asText().replace("m", "Mi")))
         .toList();
   }
 
   /** Variables that the operator turns into text, after YAML has read 1.10 as 1.1 or 010 as 8. */
-  static List<String> warnings(JsonNode spec) {
+  static List<SpecProblem> warnings(JsonNode spec) {
     return fields(spec, "spec")
         .filter(
             field ->
@@ -44,8 +46,10 @@ final class PodValues {
                     && (field.value.isNumber() || field.value.isBoolean()))
         .map(
             field ->
-                "%s: is no text, so the variable gets \"%s\"; write the value in quotes to keep its spelling"
-                    .formatted(field.path, field.value))
+                SpecProblem.at(
+                    field.path,
+                    "is no text, so the variable gets \"%s\"".formatted(field.value),
+                    "write the value in quotes to keep its spelling"))
         .toList();
   }
 

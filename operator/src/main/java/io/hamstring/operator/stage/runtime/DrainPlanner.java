@@ -9,6 +9,7 @@ import io.hamstring.operator.spec.DropRecordsEntry;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineAnnotations;
 import io.hamstring.operator.spec.PipelineStage;
+import io.hamstring.operator.spec.SpecProblem;
 import io.hamstring.operator.spec.SpecResolution;
 import io.hamstring.operator.telemetry.KnownStageState;
 import io.hamstring.operator.telemetry.Partition;
@@ -109,10 +110,11 @@ public final class DrainPlanner {
             predecessors(pipeline, running),
             former -> pastOf(pipeline, former),
             annotationsOf(resource));
-    var warnings = new ArrayList<>(resolved.warnings());
+    var warnings = new ArrayList<>(resolved.specWarnings());
+    Consumer<String> warn = text -> warnings.add(SpecProblem.ofPipeline(text));
     return problems.isEmpty()
-        ? SpecResolution.of(withFormerTopics(resource, pipeline, running, warnings::add), warnings)
-        : SpecResolution.invalid(problems, warnings);
+        ? SpecResolution.of(withFormerTopics(resource, pipeline, running, warn), warnings)
+        : SpecResolution.invalid(problems.stream().map(SpecProblem::ofPipeline).toList(), warnings);
   }
 
   /** Adds removed stages and former topics to a pipeline that was applied before. */
