@@ -1,5 +1,6 @@
 package io.hamstring.operator.resources;
 
+import io.hamstring.contract.report.ReportClassifier;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
@@ -290,12 +291,11 @@ final class WorkerPodReader {
   }
 
   private static String remedyFor(String invalidSetting) {
-    if (invalidSetting.contains("NoClassDefFoundError")) {
-      return "; add the stage's libraries to the worker's image";
-    }
-    return invalidSetting.endsWith("is not on the class path")
-        ? "; correct the name, or add the class to the worker's image"
-        : StartProblem.FIX_SPEC;
+    return switch (ReportClassifier.startFailure(invalidSetting)) {
+case MISSING_LIBRARY -> "; add the stage's libraries to the worker's image";
+case MISSING_CLASS -> "; correct the name, or add the class to the worker's image";
+case INVALID_SETTING -> StartProblem.FIX_SPEC;
+};
   }
 
   private static Optional<String> unscheduled(Pod pod) {

@@ -36,6 +36,13 @@ public record ReportClassifier(ProcessorKind processor) {
     RECORDS_DELETED
   }
 
+  /** Why a worker rejected its settings at startup. */
+  public enum StartFailure {
+    MISSING_LIBRARY,
+    MISSING_CLASS,
+    INVALID_SETTING
+  }
+
   /** The ClickHouse failure behind a recovery, if any. */
   public Optional<SinkFailure> sinkFailure(FailureKind cause, String detail) {
     if (processor != ProcessorKind.CLICKHOUSE_SINK || cause != FailureKind.PROCESSOR_UNAVAILABLE) {
@@ -99,6 +106,16 @@ public record ReportClassifier(ProcessorKind processor) {
     boolean quotesProcessor =
         cause == FailureKind.PROCESSOR_UNAVAILABLE || cause == FailureKind.RECORD_REJECTED;
     return !quotesProcessor && contains(detail, ReportPhrase.MISSING_MARKER);
+  }
+
+  /** Classifies the problem in a worker's termination message. */
+  public static StartFailure startFailure(String problem) {
+    if (problem.contains(NoClassDefFoundError.class.getSimpleName())) {
+      return StartFailure.MISSING_LIBRARY;
+    }
+    return problem.endsWith(ReportPhrase.MISSING_CLASS.text())
+        ? StartFailure.MISSING_CLASS
+        : StartFailure.INVALID_SETTING;
   }
 
   static boolean isAtFailureLimit(PartitionWait wait) {

@@ -26,7 +26,9 @@ public enum ReportPhrase {
   NO_OUTPUT_TOPIC("the stage has no output topic"),
   /** Python's own text for the exception. */
   PYTHON_IMPORT("ImportError("),
-  PYTHON_MODULE("ModuleNotFoundError(");
+  PYTHON_MODULE("ModuleNotFoundError("),
+  /** Ends the termination message of a worker that cannot find the stage's class. */
+  MISSING_CLASS("is not on the class path");
 
   private final String text;
   private final Pattern atStartOfWord;

@@ -28,7 +28,8 @@ class ReportClassifierTest {
             "belongs to a recreated topic",
             "the stage has no output topic",
             "ImportError(",
-            "ModuleNotFoundError(");
+            "ModuleNotFoundError(",
+            "is not on the class path");
     assertThat(Stream.of(SinkFailure.values()).map(failure -> failure.describe("x")))
         .containsExactly(
             "ClickHouse cannot be reached: x",

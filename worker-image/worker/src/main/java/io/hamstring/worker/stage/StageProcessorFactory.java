@@ -1,6 +1,7 @@
 package io.hamstring.worker.stage;
 
 import io.hamstring.contract.StageType;
+import io.hamstring.contract.report.ReportPhrase;
 import io.hamstring.contract.settings.InvalidSettingsException;
 import io.hamstring.contract.settings.SidecarSettings;
 import io.hamstring.contract.settings.WorkerSettings;
@@ -140,7 +141,7 @@ public record StageProcessorFactory(ClassLoader classLoader, Clock clock, Path s
       return Class.forName(className, true, classLoader).getConstructor().newInstance();
     } catch (ClassNotFoundException e) {
       return DeprecatedProcessors.provider(className, classLoader)
-          .orElseThrow(() -> invalidClassName(className + " is not on the class path"));
+          .orElseThrow(() -> invalidClassName(className + " " + ReportPhrase.MISSING_CLASS.text()));
     } catch (NoSuchMethodException | IllegalAccessException | InstantiationException e) {
       throw invalidClassName(
           className + " must be a public class with a public constructor without arguments");
