@@ -202,12 +202,13 @@ record SummaryConditions(
     }
     var incomplete = describe(workers -> !workers.isComplete());
     if (!isRolledOut && !incomplete.isEmpty()) {
-      var hasFailed =
-          look.workers().stream().anyMatch(stage -> stage.phase() == StagePhase.ROLLOUT_FAILED);
-      return ObservedCondition.of(
-          FALSE,
-          hasFailed ? ROLLOUT_FAILED : "RolloutInProgress",
-          "not all workers have the current spec yet: " + incomplete);
+      var failures = describe(workers -> workers.phase() == StagePhase.ROLLOUT_FAILED);
+      return failures.isEmpty()
+          ? ObservedCondition.of(
+              FALSE,
+              "RolloutInProgress",
+              "not all workers have the current spec yet: " + incomplete)
+          : ObservedCondition.of(FALSE, ROLLOUT_FAILED, failures);
     }
     for (var type : symptomsWith(TRUE)) {
       var symptom = symptoms.get(type).observed();

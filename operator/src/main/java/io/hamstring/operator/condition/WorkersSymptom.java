@@ -5,8 +5,10 @@ import io.hamstring.operator.symptom.ProblemReason;
 import io.hamstring.operator.symptom.SymptomType;
 import io.hamstring.operator.telemetry.StagePhase;
 import io.hamstring.operator.telemetry.StageWorkerStatus;
+import io.hamstring.operator.telemetry.WorkerObservation;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 
 /** The rule of the condition {@code WorkersNotReady}. */
 public final class WorkersSymptom {
@@ -20,10 +22,17 @@ public final class WorkersSymptom {
 
   /** Whether the stage lacks workers, and why. */
   public static ObservedCondition of(StageWorkerStatus workers, Instant now) {
+    return of(workers, List.of(), now);
+  }
+
+  /** The same, counting the healthy canaries among the polled workers as ready. */
+  public static ObservedCondition of(
+      StageWorkerStatus workers, List<WorkerObservation> polled, Instant now) {
+    long canaries = polled.stream().filter(WorkerObservation::isHealthyCanary).count();
     var hasFailed =
         workers.phase() == StagePhase.ROLLOUT_HALTED
             || workers.phase() == StagePhase.ROLLOUT_FAILED;
-    if (!hasFailed && workers.ready() >= workers.wanted()) {
+    if (!hasFailed && workers.ready() + canaries >= workers.wanted()) {
       return SymptomType.WORKERS_NOT_READY.healthy();
     }
     var since = now.minus(MAX_START_TIME);

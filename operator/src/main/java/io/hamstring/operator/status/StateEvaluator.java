@@ -335,7 +335,12 @@ public final class StateEvaluator {
       return symptoms;
     }
     var symptoms = evaluated.orElseGet(() -> SymptomEvaluator.notObserved(stage.name()));
-    symptoms.put(SymptomType.WORKERS_NOT_READY, WorkersSymptom.of(workers, now));
+    var polled =
+        telemetryStore
+            .of(key.stage(stage.name()))
+            .map(window -> window.latest().workers())
+            .orElse(List.of());
+    symptoms.put(SymptomType.WORKERS_NOT_READY, WorkersSymptom.of(workers, polled, now));
     return symptoms;
   }
 }

@@ -102,8 +102,11 @@ final class LagRules {
    */
   private ObservedCondition judgeGrowth(ObservedCondition active) {
     boolean waitsOnPurpose = pace.oldestFirst() && backlog.flow(window).hasLagShrunk();
+    var held = evidence.trial().heldPartitions();
     var behind =
-        backlog.partitions().stream().filter(one -> !waitsOnPurpose && isBehind(one)).toList();
+        backlog.partitions().stream()
+            .filter(one -> !waitsOnPurpose && !held.contains(one) && isBehind(one))
+            .toList();
     var overloaded = behind.stream().filter(one -> !standsStill(one)).toList();
     if (!overloaded.isEmpty()) {
       return alert(overloaded, false);

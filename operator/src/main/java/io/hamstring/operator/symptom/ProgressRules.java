@@ -67,7 +67,7 @@ final class ProgressRules {
             .filter(since -> lag.total().value() > 0)
             .map(since -> Duration.between(since, evidence.now()))
             .orElse(Duration.ZERO);
-    if (silence.compareTo(maxSilence(evidence)) >= 0) {
+    if (silence.compareTo(maxSilence(evidence)) >= 0 && !evidence.trial().explainsLag()) {
       return silenceAlert(evidence, silence).stoppingStage(true);
     }
     var healthy = neverWritten(evidence).orElseGet(SymptomType.INPUT_WITHOUT_OUTPUT::healthy);
@@ -212,7 +212,10 @@ final class ProgressRules {
   private static String causeOfFailure(
       StageEvidence evidence, String pod, FailureKind cause, String detail) {
     return "%s reports: %s. The worker tries again; if this lasts, run %s"
-        .formatted(pod, detail == null ? cause : detail, evidence.stage().restartCommand());
+        .formatted(
+            pod,
+            detail == null ? cause : detail,
+            evidence.stage().restartCommand(evidence.pipelineName()));
   }
 
   private static String causeOfSilence(StageEvidence evidence) {

@@ -98,7 +98,8 @@ final class RecordRules {
   }
 
   /** The action that loses nothing. At the limit of failures, the worker's detail has it. */
-  private static String remedy(StageEvidence evidence, WaitKind kind) {
+  private static String remedy(StageEvidence evidence, PartitionReport blocked) {
+    var kind = WaitKind.of(blocked.waiting());
     if (kind == WaitKind.FAILURE_LIMIT) {
       return "";
     }
@@ -106,11 +107,17 @@ final class RecordRules {
       return "; check the stage and what it calls, because the record may be good. The worker"
           + " keeps trying it";
     }
-    return evidence.stage().deadLetterTopic() == null
-        ? "; if a change of the stage caused this, undo it. Otherwise set the stage's"
-            + " onPoison.deadLetterTopic to keep the record"
-        : "; wait a minute, because a new version writes no dead letter until it is proven. Then"
-            + " follow the condition Stalled";
+    if (evidence.trial().hasFailedIn(blocked)) {
+      return ". The record may be valid, because the new version failed its trial; follow the Stalled condition";
+    }
+    if (evidence.stage().deadLetterTopic() != null) {
+      return "; wait for the trial to end, because only a proven version writes dead letters. If it fails, follow the Stalled condition";
+    }
+    var isStateful = evidence.anyReported(report -> report.diagnostics().state()).isPresent();
+    return (isStateful
+            ? "; if a change caused this, fix it, as old code may misread state"
+            : "; if a change of the stage caused this, undo it")
+        + ". Otherwise set the stage's onPoison.deadLetterTopic to keep the record";
   }
 
   private static ObservedCondition blockedAlert(
@@ -119,18 +126,21 @@ final class RecordRules {
         blocked.stream()
             .min(Comparator.comparing(partition -> partition.waiting().since()))
             .orElseThrow();
+    var offersSkip = !evidence.trial().isRunning();
     return evidence.alert(
         ProblemReason.PARTITION_BLOCKED,
         Objects.hash(blocked.size(), oldest.waiting().offset()),
         "stage %s stopped in %s at the record with offset %s%s, which it cannot"
-            + " process: %s%s. As a last resort, spec.replays can skip it, but it then has"
-            + " no result and no dead letter: %s",
+            + " process: %s%s%s%s",
         Partition.of(oldest),
         oldest.waiting().offset(),
         blocked.size() > 1 ? ", and in " + (blocked.size() - 1) + " more partitions" : "",
         oldest.waiting().detail(),
-        remedy(evidence, WaitKind.of(oldest.waiting())),
-        skipCommand(evidence, oldest));
+        remedy(evidence, oldest),
+        offersSkip
+            ? ". As a last resort, spec.replays can skip it, but it then has no result and no dead letter: "
+            : "",
+        offersSkip ? skipCommand(evidence, oldest) : "");
   }
 
   private static String skipCommand(StageEvidence evidence, PartitionReport blocked) {

@@ -132,8 +132,15 @@ record StageEvidence(
     return waits;
   }
 
+  TrialEvidence trial() {
+    return new TrialEvidence(this);
+  }
+
+  /** Excludes partitions that only wait for the end of a healthy canary trial. */
   List<PartitionReport> partitionsWaitingFor(SymptomType type) {
+    var held = trial().heldPartitions();
     return ownedPartitions()
+        .filter(one -> !held.contains(Partition.of(one)))
         .filter(one -> one.waiting() != null && symptomOf(one.waiting()) == type)
         .toList();
   }

@@ -4,6 +4,7 @@ import static java.util.Map.entry;
 
 import io.hamstring.contract.ProcessorKind;
 import io.hamstring.contract.report.ReportClassifier;
+import io.hamstring.operator.spec.PipelineAnnotations;
 import io.hamstring.operator.telemetry.ObservationWindow;
 import io.hamstring.operator.telemetry.SymptomThresholds;
 import java.time.Instant;
@@ -161,8 +162,10 @@ public final class SymptomEvaluator {
       return logsCommand(pod) + " -c " + (sidecar == null ? "worker" : sidecar) + " --previous";
     }
 
-    String restartCommand() {
-      return "kubectl rollout restart -n " + namespace + " deployment/" + deployment;
+    /** Unlike {@code kubectl rollout restart}, this command runs a canary trial. */
+    String restartCommand(String pipeline) {
+      return "kubectl -n %s annotate --overwrite hpl %s %s=%s@$(date +%%s)"
+          .formatted(namespace, pipeline, PipelineAnnotations.RESTART, name);
     }
   }
 }

@@ -102,8 +102,7 @@ public record StageWorkerStatus(
   public StageWorkerStatus withRolloutHalted(String reason) {
     return with(
         StagePhase.ROLLOUT_HALTED,
-        "rollout halted: %s. For now, the old workers continue; correct the spec"
-            .formatted(reason));
+        "rollout halted: %s. For now, the old workers continue; fix the change".formatted(reason));
   }
 
   /** The same with a rollout that has failed. */
@@ -157,8 +156,11 @@ public record StageWorkerStatus(
     return wanted == 0 && !isAsleep();
   }
 
-  /** For example {@code name: 1/2 workers ready (reason)}. */
+  /** For example {@code name: 1/2 workers ready (reason)}. A failed rollout has only its reason. */
   public String describe() {
+    if (phase == StagePhase.ROLLOUT_FAILED) {
+      return stage + ": " + detail;
+    }
     var reason = detail.isEmpty() ? "" : " (" + detail + ")";
     return "%s: %s/%s workers ready%s".formatted(stage, ready, wanted, reason);
   }

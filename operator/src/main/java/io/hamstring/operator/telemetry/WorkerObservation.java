@@ -1,6 +1,7 @@
 package io.hamstring.operator.telemetry;
 
 import io.hamstring.contract.report.ReportExtensions;
+import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport;
 import java.time.Duration;
 import java.time.Instant;
@@ -76,6 +77,17 @@ public record WorkerObservation(
   /** Whether the worker answered the last request. */
   public boolean hasNewReport() {
     return report != null && noReportReason == null;
+  }
+
+  /** Whether the worker is in its group, and is unready only because its trial is still running. */
+  public boolean isHealthyCanary() {
+    return !ready
+        && !terminating
+        && hasNewReport()
+        && report.diagnostics().awaitsProof()
+        && report.diagnostics().problem(WorkerProblem.Kind.TRIAL_FAILED).isEmpty()
+        && report.recovery() == null
+        && report.memberId() != null;
   }
 
   public boolean hasFreshReport(Instant now, Duration bound) {

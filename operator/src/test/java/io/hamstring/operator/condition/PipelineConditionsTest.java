@@ -423,7 +423,7 @@ class PipelineConditionsTest {
     assertThat(progressing.message())
         .isEqualTo(
             "a: 19/20 workers ready (rollout halted: the new worker w-1 is not in the group. For now, the old"
-                + " workers continue; correct the spec)");
+                + " workers continue; fix the change)");
   }
 
   @Test

@@ -4,10 +4,14 @@ import static io.hamstring.operator.telemetry.StageObservations.T0;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.operator.symptom.SymptomType;
+import io.hamstring.operator.telemetry.ContainerEnd;
+import io.hamstring.operator.telemetry.StageObservations.Report;
 import io.hamstring.operator.telemetry.StagePhase;
 import io.hamstring.operator.telemetry.StageWorkerStatus;
 import io.hamstring.operator.telemetry.TimeScale;
+import io.hamstring.operator.telemetry.WorkerObservation;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -46,6 +50,28 @@ class WorkersSymptomTest {
     }
 
     assertThat(seen).hasToString(expected);
+  }
+
+  @Test
+  void healthyCanaryStandsInForTheWorkerThatItReplaced() {
+    assertThat(reasonWith(Report.of("new", 1).onTrial())).isNotEqualTo("PodsNotReady");
+    assertThat(reasonWith(Report.of("new", 1).onTrial("fails"))).isEqualTo("PodsNotReady");
+    assertThat(reasonWith(Report.of("new", 1).onTrial().outsideTheGroup()))
+        .isEqualTo("PodsNotReady");
+  }
+
+  @Test
+  void failedRolloutStartsWithTheFailureAndEndsWithTheAction() {
+    assertThat(
+            WorkersSymptom.of(counted("1/1").withRolloutFailed("it fails; fix it"), T0).message())
+        .startsWith("stage a: it fails; fix it (see ");
+  }
+
+  private static String reasonWith(Report canary) {
+    var polled =
+        new WorkerObservation(
+            "new", "Running", false, 0, 0, canary.report(), T0, null, false, ContainerEnd.NONE);
+    return WorkersSymptom.of(counted("1/2"), List.of(polled), T0).reason();
   }
 
   private static StageWorkerStatus counted(String step) {

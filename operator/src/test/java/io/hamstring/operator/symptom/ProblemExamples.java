@@ -141,6 +141,8 @@ final class ProblemExamples {
       watch(stage, 5, at -> caughtUp(at, at == 0 ? worker() : failed));
     }
     see(worker().atLimit(0, 5));
+    see(worker().state(null, null).waiting(0, WaitReason.POISON_RECORD));
+    see(worker().onTrial(ERROR).waiting(0, WaitReason.POISON_RECORD));
     watch(
         new ObservedStage("dead"),
         0,

@@ -304,7 +304,7 @@ class SymptomEvaluatorTest {
     assertThat(silent.message())
         .contains("for 50s while 1000 records wait", "as the client said")
         .endsWith(
-            "if this lasts, run kubectl rollout restart -n dns deployment/p-detector"
+            "if this lasts, run kubectl -n dns annotate --overwrite hpl dns hamstring.io/restart=detector@$(date +%s)"
                 + " (see InputWithoutOutput in the runbook)");
     assertThat(silent.stopsStage()).isTrue();
   }

@@ -1,0 +1,63 @@
+package io.hamstring.operator.symptom;
+
+import io.hamstring.contract.report.TrialPolicy;
+import io.hamstring.contract.report.WaitKind;
+import io.hamstring.contract.report.WorkerProblem;
+import io.hamstring.contract.report.WorkerReport;
+import io.hamstring.contract.report.WorkerReport.PartitionReport;
+import io.hamstring.operator.telemetry.Partition;
+import java.time.Duration;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What a canary trial explains about the blocked partitions of a stage. */
+record TrialEvidence(StageEvidence evidence) {
+
+  /** No healthy trial blocks a partition for longer. */
+  private static final Duration MAX_HOLD = TrialPolicy.MAX_DURATION.plusMinutes(1);
+
+  boolean isRunning() {
+    return canaries().findAny().isPresent();
+  }
+
+  /**
+   * The partitions in which a tolerated bad record waits for the end of the trial. Any other
+   * failing record fails the trial within seconds.
+   */
+  Set<Partition> heldPartitions() {
+    return canaries()
+        .filter(report -> !hasFailed(report))
+        .flatMap(report -> report.partitions().stream())
+        .filter(
+            one ->
+                one.waiting() != null
+                    && WaitKind.of(one.waiting()) == WaitKind.BAD_RECORD
+                    && !evidence.hasLasted(one.waiting().since(), MAX_HOLD))
+        .map(Partition::of)
+        .collect(Collectors.toSet());
+  }
+
+  /** Whether all lag is in {@link #heldPartitions}. */
+  boolean explainsLag() {
+    var held = heldPartitions();
+    var latest = evidence.latest();
+    return !held.isEmpty()
+        && latest.partitions().keySet().stream()
+            .allMatch(one -> held.contains(one) || latest.lagOf(one).toOptional().orElse(1) == 0);
+  }
+
+  /** Whether the partition's worker has failed its trial, so the blocking record may be valid. */
+  boolean hasFailedIn(PartitionReport partition) {
+    return canaries()
+        .anyMatch(report -> hasFailed(report) && report.partitions().contains(partition));
+  }
+
+  private Stream<WorkerReport> canaries() {
+    return evidence.freshReports().stream().filter(report -> report.diagnostics().awaitsProof());
+  }
+
+  private static boolean hasFailed(WorkerReport report) {
+    return report.diagnostics().problem(WorkerProblem.Kind.TRIAL_FAILED).isPresent();
+  }
+}
