@@ -1,17 +1,17 @@
-# All values with their defaults. Helm rejects unknown keys, except under `global`.
+# Default values. Helm rejects unknown keys, except under `global`.
 
 # Not used by this chart. Parent charts can set values here.
 global: {}
 
-# nameOverride replaces the chart's name in the names of all objects, fullnameOverride the whole name.
+# nameOverride replaces the chart name in object names. fullnameOverride replaces the entire name.
 nameOverride: ""
 fullnameOverride: ""
 
-# Number of operators. One is active, and the others take over if it fails.
+# Number of operator replicas. One replica is the leader, and another takes over if the leader fails.
 replicaCount: 1
 
 image:
-  # Registry of all images, such as registry.example/team. Set it to use a mirror.
+  # Registry for all images, such as registry.example/team. Set this value to use a mirror.
   registry: ""
   repository: hamstring-operator
   # Default: the chart's appVersion.
@@ -21,45 +21,46 @@ image:
   pullPolicy: IfNotPresent
 
 worker:
-  # The image of the workers, unless a stage has its own.
+  # Default worker image. A stage can override it.
   image:
     repository: hamstring-worker
     tag: ""
     digest: ""
-    # Default: Kubernetes decides.
+    # Default: the Kubernetes default for the image tag.
     pullPolicy: ""
-  # Whether each stage gets a PodDisruptionBudget. Without one, a drain may evict all workers of a stage at once.
+  # Create a PodDisruptionBudget per stage. If disabled, a node drain can evict all of a stage's workers at once.
   disruptionBudgets: true
-  # Without restrictions, whoever may create a pipeline can run any container with any ServiceAccount and volume in its namespace.
+  # Without restrictions, any user who can create a pipeline can run any container with any ServiceAccount and volume in the
+  # pipeline's namespace.
   restrictions:
-    # Refuses pipelines with host volumes or ports, weaker security settings, annotations of the ServiceAccount, or images and
-    # ServiceAccounts that are not listed here.
+    # Reject pipelines that use host volumes, host ports, weakened security settings, ServiceAccount annotations, or images
+    # and ServiceAccounts that are not listed below.
     enabled: false
-    # Images that a pipeline may name. An entry that ends with * is a prefix: registry.example/team/*.
+    # Images that pipelines are allowed to use. A trailing * matches by prefix: registry.example/team/*.
     allowedImages: []
-    # ServiceAccounts that a pipeline may name: namespace/name, or a name for all namespaces.
+    # ServiceAccounts that pipelines are allowed to use, as namespace/name. A name alone applies to all namespaces.
     allowedServiceAccounts: []
 
-# Secrets for pulling the images of the operator and the workers, as a list of {name}.
-# For the workers, they must exist in the namespace of each pipeline.
+# Image pull Secrets for the operator and workers, as a list of {name}. For workers, the Secrets must exist in each
+# pipeline's namespace.
 imagePullSecrets: []
 
-# Namespaces whose pipelines the operator manages. Default: all namespaces.
-# If you name some, the operator gets a Role in each of them, and no permissions for the whole cluster.
+# Namespaces in which the operator manages pipelines. Default: all namespaces.
+# If set, the operator is granted a Role in each listed namespace instead of cluster-wide permissions.
 watchNamespaces: []
 
 rbac:
-  # Whether the chart creates the roles. operator/docs/security.md lists the permissions.
+  # Create the RBAC roles. See operator/docs/security.md for the permissions.
   create: true
-  # Secrets that the operator may read, by namespace: {security: [kafka-ca, dns-user]}. Pipelines use them for Kafka.
+  # Secrets that the operator is allowed to read for Kafka connections, by namespace: {security: [kafka-ca, dns-user]}.
   secrets: {}
-  # Whether the operator may read all Secrets in the namespaces whose pipelines it manages.
+  # Allow the operator to read all Secrets in the watched namespaces.
   allSecrets: false
-  # Needed for stages with standby workers. The operator may then create Secrets for the tokens with which it assigns
-  # roles to workers, and annotate pods. Without it, these stages run without standby workers.
+  # Required for standby workers. Allows the operator to annotate pods and create Secrets for the tokens that authenticate
+  # role assignments. If disabled, stages run without standby workers.
   standby: false
-  # Adds pipelines to the cluster's roles view, edit and admin: people with such a role in a namespace can view or edit its
-  # pipelines.
+  # Aggregate pipeline permissions into the view, edit and admin ClusterRoles, so that users with these roles in a namespace
+  # can view or edit its pipelines.
   aggregateClusterRoles: true
 
 serviceAccount:
@@ -69,20 +70,20 @@ serviceAccount:
   annotations: {}
 
 crds:
-  # Whether the CRD is part of the release, so that an upgrade also updates it.
+  # Install the CRD as part of the release, so that upgrades also update the CRD.
   install: true
-  # Whether the CRD and all pipelines stay when the release is removed.
+  # Keep the CRD and all pipelines when the release is uninstalled.
   keep: true
 
-# Rejects invalid pipelines when they are applied. This needs permissions for the whole cluster.
+# Admission webhook that rejects invalid pipelines when they are applied. Requires cluster-wide permissions.
 webhook:
   enabled: false
   port: 9443
-  # Ignore: if no operator answers, the API server stores the pipeline, and the operator checks it later.
+  # With Ignore, the API server accepts pipelines while the webhook is unavailable, and the operator validates them later.
   failurePolicy: Ignore
   timeoutSeconds: 10
 
-# on, off, or auto: on with more than one replica.
+# on, off or auto. auto enables leader election if there is more than one replica.
 leaderElection: auto
 
 # How often the operator polls Kafka and the workers.
@@ -94,45 +95,48 @@ log:
   # json or text.
   format: json
 
-# Port of /livez, /readyz and /metrics.
+# Port that serves /livez, /readyz and /metrics.
 httpPort: 8080
 
-# A read-only web page that shows the health, lag and recoveries of all pipelines. It listens only inside the pod; open it with
-# kubectl port-forward.
+# Read-only web page that shows the health, lag and recoveries of all pipelines. The page is reachable only from inside the
+# pod, so use kubectl port-forward to open it.
 statusPage:
   enabled: false
   port: 8090
 
-# Additional environment variables of the operator, as in a Pod: a list of {name, value} or {name, valueFrom}.
+# Additional environment variables for the operator, as in a Pod: a list of {name, value} or {name, valueFrom}.
 extraEnv: []
 
-# Additional arguments of the JVM.
+# Additional JVM options.
 javaOptions: []
 
 kafka:
-  # Addresses from which the operator may get access tokens: each spec.kafka.authentication.tokenEndpointUrl that pipelines
-  # use. Workers need no entry here. Any pipeline can send a file:// entry to any address, so use tokenFiles for files.
+  # OAuth token endpoints that the operator is allowed to use. List every spec.kafka.authentication.tokenEndpointUrl in your
+  # pipelines. This list does not apply to workers. Use tokenFiles instead of file:// entries, because any pipeline can send
+  # the token from a file:// entry to any address.
   allowedTokenUrls: []
-  # Token files in the operator's pod, with the namespaces whose pipelines may use each, and the brokers that may receive it:
+  # Token files in the operator pod, each restricted to the listed pipeline namespaces and brokers:
   # [{path: /run/kafka/token, namespaces: [security], bootstrapServers: ["kafka.shared.svc:9093"]}]
   tokenFiles: []
-  # The namespaces and brokers for which the operator may log in with its own IAM role. Other pipelines with aws-msk-iam are refused:
+  # Namespaces and brokers for which the operator is allowed to authenticate with its own IAM role. Other pipelines that use
+  # aws-msk-iam are rejected:
   # [{namespaces: [security], bootstrapServers: ["boot-abc.c1.kafka-serverless.eu-west-1.amazonaws.com:9098"]}]
   awsMskIam: []
 
-# The limit holds 500 pipelines of six stages with a Kafka user for each. The operator uses about 600Mi for the first hundred
-# and 150Mi for each further hundred, and 300m of CPU for each hundred. Raise the requests with your fleet, and keep the limit above.
-# With TLS, give 500 pipelines a limit of 2Gi. More brokers need more memory. With several watchNamespaces, double the memory.
-# One kafka.admin.authentication for all pipelines saves most threads and half of the CPU. Allow over 20 open files for each pipeline.
+# The default limit is sufficient for 500 six-stage pipelines, each with its own Kafka user. The operator uses about 600Mi
+# for the first 100 pipelines, 150Mi per additional 100, and 300m of CPU per 100. Increase the requests as you add pipelines,
+# and keep the limit above the request. With TLS, 500 pipelines require a limit of 2Gi. Memory usage also grows with the
+# number of brokers. With several watchNamespaces, double the memory. Sharing one kafka.admin.authentication across all
+# pipelines eliminates most threads and halves CPU usage. Allow more than 20 open files per pipeline.
 # See "Operator sizing" in operator/docs/performance.md.
 resources:
   requests: {cpu: 100m, memory: 384Mi}
   limits: {memory: 1536Mi}
 
-# Leaves the IDs of user and group out of the pods of operator and workers, so that OpenShift can assign them.
+# Omit user and group IDs from the operator and worker pods, so that OpenShift can assign them.
 openShift: false
 
-# These settings fulfil the pod security standard "restricted". The user can be any number except 0.
+# These defaults comply with the "restricted" Pod Security Standard. Any non-zero user ID is supported.
 podSecurityContext:
   runAsNonRoot: true
   runAsUser: 10001
@@ -144,7 +148,8 @@ securityContext:
   readOnlyRootFilesystem: true
   capabilities: {drop: [ALL]}
 
-# Labels and annotations of all objects, and of the operator's pods. They cannot replace the two labels of the selector.
+# Labels and annotations for all objects (common*) and for the operator pods (pod*). The two selector labels cannot be
+# overridden.
 # Helm sets app.kubernetes.io/managed-by on the objects itself.
 commonLabels: {}
 commonAnnotations: {}
@@ -153,9 +158,10 @@ podAnnotations: {}
 
 priorityClassName: ""
 nodeSelector: {}
-# With leader election, the pod also tolerates a lost node for only 15 seconds, unless you list these taints.
+# With leader election, the pod is evicted from a not-ready or unreachable node after 15 seconds, unless you add your own
+# tolerations for these taints.
 tolerations: []
-# Without podAffinity, podAntiAffinity and topologySpreadConstraints, the replicas prefer different nodes.
+# Unless podAffinity, podAntiAffinity or topologySpreadConstraints is set, replicas are spread across nodes where possible.
 affinity: {}
 # The default labelSelector selects the operator's pods.
 topologySpreadConstraints: []
@@ -164,55 +170,57 @@ extraVolumes: []
 extraVolumeMounts: []
 
 podDisruptionBudget:
-  # "on" or "off", with the quotes, or auto: on with more than one replica.
+  # "on", "off" (both quoted) or auto. auto enables the budget if there is more than one replica.
   enabled: auto
   maxUnavailable: 1
 
 networkPolicy:
   enabled: false
-  # Who may read /metrics, as in `from` of an ingress rule. Default: everyone.
+  # Peers allowed to scrape /metrics, in the format of an ingress rule's `from` field. Default: all sources.
   metricsFrom: []
-  # Egress rules. Without any, this policy neither restricts nor allows egress, so a default deny blocks the operator. It needs
-  # DNS, the API server, Kafka, and port 8080 of the workers; for logins with OAuth or IAM, also the token endpoints or AWS STS.
+  # Egress rules. If empty, this policy does not apply to egress, so a default-deny policy blocks the operator. The operator
+  # requires access to DNS, the API server, Kafka and worker port 8080. OAuth and IAM authentication also require access to
+  # the token endpoints and AWS STS, respectively.
   egress: []
 
 metrics:
   service:
     annotations: {}
-  # For the metrics of the operator.
+  # ServiceMonitor for operator metrics.
   serviceMonitor:
     enabled: false
     interval: 30s
     labels: {}
-    # Rules that change or drop series, in the format of the Prometheus Operator.
+    # Metric relabeling rules, in Prometheus Operator format.
     metricRelabelings: []
-  # For the metrics of the workers in all watched namespaces.
+  # PodMonitor for worker metrics in all watched namespaces.
   podMonitor:
     enabled: false
     interval: 30s
     labels: {}
-    # Rules that change or drop series, in the format of the Prometheus Operator.
+    # Metric relabeling rules, in Prometheus Operator format.
     metricRelabelings: []
 
 prometheusRule:
   enabled: false
   labels: {}
-  # Address where your team reads the runbook. Each alert links to its section.
+  # Runbook URL. Each alert links to the corresponding section.
   runbookUrl: operator/docs/runbook.md
-  # Additional labels of all alerts. They cannot change severity. Do not set namespace or pipeline, which the rules need.
+  # Additional labels for all alerts. severity cannot be overridden. Do not set namespace or pipeline, because the rules
+  # depend on these labels.
   alertLabels: {}
-  # Names of alerts that you do not want, such as HamstringSlowBatches.
+  # Alerts to disable, such as HamstringSlowBatches.
   disabled: []
 
 dashboards:
   enabled: false
-  # Labels by which the sidecar of Grafana's chart finds the dashboards.
+  # Labels that the Grafana sidecar uses to discover dashboards.
   labels: {grafana_dashboard: "1"}
   annotations: {}
-  # Default: the namespace of the release.
+  # Default: the release namespace.
   namespace: ""
 
-# `helm test` asks the operator for its health. With bootstrapServers, it also runs a small pipeline.
+# `helm test` checks the operator's health. If bootstrapServers is set, the test also runs a small pipeline.
 test:
   bootstrapServers: ""
   timeout: 180s

@@ -28,7 +28,7 @@
     "name" .name "section" .condition "for" .for "severity" .severity "held" true
     "expr" (include "hamstring.alerts.active" (dict "row" $row "causes" $explainedBy "standstillCauses" $standstillBy))
     "summary" (printf "%s: %s" $pipeline .summary)
-    "description" (printf "%skubectl -n {{ $labels.namespace }} get hpl {{ $labels.pipeline }} -o jsonpath='{.status.conditions[?(@.type==%q)].message}' says which pod and partition, and what to do." (include "hamstring.alerts.stages" $row) .condition)) }}
+    "description" (printf "%skubectl -n {{ $labels.namespace }} get hpl {{ $labels.pipeline }} -o jsonpath='{.status.conditions[?(@.type==%q)].message}' shows the affected pod and partition and the recommended action." (include "hamstring.alerts.stages" $row) .condition)) }}
 {{- end }}
 {{- $nearlyFull := "max_over_time(hamstring_stage_state_nearly_full[2m]) == 1" }}
 {{- if not (has "HamstringStateDegraded" $values.disabled) }}
@@ -43,47 +43,47 @@
     (dict "name" "HamstringSpecInvalid" "section" "SpecValid" "for" "5m" "severity" "warning" "held" true
       "expr" "max by (namespace, pipeline) (hamstring_pipeline_condition{condition=\"SpecValid\",status=\"false\"}) == 1"
       "summary" (printf "%s: the spec is invalid" $pipeline)
-      "description" "Running workers continue with the last valid spec. The condition SpecValid lists all problems.")
+      "description" "Running workers continue with the last valid spec. See the SpecValid condition for the validation errors.")
     (dict "name" "HamstringStalled" "section" "Stalled" "for" "5m" "severity" "warning" "held" true
       "expr" "max by (namespace, pipeline) (hamstring_pipeline_condition{condition=\"Stalled\",status=\"true\"}) == 1 unless on (namespace, pipeline) (hamstring_pipeline_condition{condition=\"SpecValid\",status=\"false\"} == 1 or hamstring_pipeline_condition{condition=\"IdentityConflict\",status=\"true\"} == 1)"
-      "summary" (printf "%s: the latest spec does not run, and a person must act" $pipeline)
-      "description" "A rollout has failed, or the operator cannot apply an object. The condition Stalled says why.")
+      "summary" (printf "%s: the latest spec is not running, and manual intervention is required" $pipeline)
+      "description" "A rollout failed, or the operator cannot apply an object. See the Stalled condition for the cause.")
     (dict "name" "HamstringStatusWritesFail" "for" "5m" "severity" "warning" "held" true
       "expr" "max by (namespace, pipeline) (hamstring_pipeline_status_write_failing) == 1"
-      "summary" (printf "%s: the operator cannot write its status" $pipeline)
-      "description" "What kubectl shows is outdated; metrics and the status page are not. The Event StatusRejected or the operator's log names the cause.")
+      "summary" (printf "%s: the operator cannot update the pipeline status" $pipeline)
+      "description" "The status shown by kubectl is stale, but metrics and the status page are current. See the StatusRejected Event or the operator log for the cause.")
     (dict "name" "HamstringNotReady" "section" "Ready" "for" "15m" "severity" "warning" "held" true
       "expr" "max by (namespace, pipeline) (hamstring_pipeline_condition{condition=\"Ready\",status=\"false\"}) == 1 and sum by (namespace, pipeline) (hamstring_stage_workers{state=\"wanted\"}) > 0"
       "summary" (printf "%s: not ready for 15 minutes" $pipeline)
-      "description" "The condition Ready names the most severe reason: a problem with its own alert, or workers that do not start.")
+      "description" "See the Ready condition for the most severe cause, which is either a problem with its own alert or a worker startup failure.")
     (dict "name" "HamstringReadyUnknown" "section" "Ready" "for" "15m" "severity" "warning" "held" true
       "expr" "max by (namespace, pipeline) (hamstring_pipeline_condition{condition=\"Ready\",status=\"unknown\"}) == 1"
-      "summary" (printf "%s: its state is unknown" $pipeline)
-      "description" "The operator has had no recent information from the workers or from Kafka for 15 minutes. The condition Ready names what is missing.")
+      "summary" (printf "%s: pipeline readiness is unknown" $pipeline)
+      "description" "The operator has not received current data from the workers or from Kafka for 15 minutes. The Ready condition shows which data is missing.")
     (dict "name" "HamstringOperatorDown" "for" "2m" "severity" "critical"
       "expr" (printf "max by (job, namespace) (hamstring_operator_leading{%[1]s}) == 0 or (absent(hamstring_operator_leading{%[1]s}) and absent(operator_sdk_reconciliations_queue_size_hamstringpipeline{%[1]s}))" $job)
-      "summary" "no operator runs and leads, or Prometheus does not scrape it"
-      "description" "The workers continue, but they are not monitored, repaired or scaled. Read the log of the operator's pod.")
+      "summary" "no operator leader is running, or Prometheus is not scraping it"
+      "description" "Workers keep running, but they are not monitored, repaired or scaled. Check the operator log.")
     (dict "name" "HamstringOperatorCannotWatch" "for" "5m" "severity" "warning"
       "expr" (include "hamstring.alerts.unwatched" .)
       "summary" "the operator cannot watch namespace {{ $labels.watched_namespace }}"
-      "description" "The operator misses changes of pipelines there, and their status can be wrong. Either it lacks permissions or the API server does not answer; the operator's log says which. It keeps trying.")
+      "description" "Pipeline changes in this namespace are not detected, and statuses may be stale. Check the operator log for missing permissions or an unresponsive API server. The operator retries automatically.")
     (dict "name" "HamstringOperatorCrdOutdated" "for" "5m" "severity" "warning"
       "expr" "max by (namespace) (hamstring_operator_crd_missing_fields) > 0"
-      "summary" "the CRD HamstringPipeline is older than the operator"
-      "description" "Fields that the CRD lacks cannot be set in a spec and are missing in the status. The operator's log names them; apply the CRD of this release.")
+      "summary" "the HamstringPipeline CRD is older than the operator"
+      "description" "Fields missing from the CRD cannot be set in the spec or reported in the status. The operator log lists these fields. Apply the CRD from this release.")
     (dict "name" "HamstringOperatorReconcileFails" "for" "10m" "severity" "warning"
       "expr" (printf "sum by (namespace, exception) (increase(hamstring_operator_unexpected_errors_total[10m]) or increase(operator_sdk_reconciliations_failed_total{%s}[10m])) > 3" $job)
-      "summary" "reconciliations fail repeatedly: {{ $labels.exception }}"
-      "description" "The operator's log names the pipeline and the cause.")
+      "summary" "reconciliation is failing repeatedly: {{ $labels.exception }}"
+      "description" "See the operator log for the affected pipeline and the cause.")
     (dict "name" "HamstringOperatorQueueStuck" "for" "10m" "severity" "warning"
       "expr" (printf "min_over_time(operator_sdk_reconciliations_queue_size_hamstringpipeline{%s}[5m]) > 10" $job)
-      "summary" "more than 10 pipelines have been waiting for the operator for minutes"
-      "description" "The API server is slow, or the operator has too little CPU. Check the operator's CPU usage first.")
+      "summary" "the reconciliation queue has held more than 10 pipelines for 15 minutes"
+      "description" "The API server is slow, or the operator has insufficient CPU. Check the operator's CPU usage first.")
     (dict "name" "HamstringOperatorMemory" "for" "10m" "severity" "warning"
       "expr" (printf "sum by (namespace, pod) (jvm_memory_used_bytes{%s,area=\"heap\",id=~\".*Old.*|.*Tenured.*\"}) / sum by (namespace, pod) (jvm_memory_max_bytes{%s,area=\"heap\",id=~\".*Old.*|.*Tenured.*\"}) > 0.9" $job $job)
       "summary" "the operator's heap is nearly full"
-      "description" "Raise resources.limits.memory in the chart's values. The heap is two thirds of it.") }}
+      "description" "Increase the resources.limits.memory chart value. The maximum heap size is two thirds of this limit.") }}
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
