@@ -6,30 +6,31 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Runs the calls of a stage, and reports the first send or change of state that comes after its
- * call has returned. The worker and {@link StageTestDriver} use it; a stage does not. Thread-safe.
+ * Runs stage calls and reports the first send or state update made after its call has returned.
+ * Used by the worker and {@link StageTestDriver}, not by stage code. Thread-safe.
  */
 public final class CallGuard {
 
-  /** Each report begins with this text. */
+  /** The prefix of every report. */
   public static final String MESSAGE_START = "the stage has lost a result: ";
 
   private final Consumer<String> report;
   private final AtomicBoolean hasReported = new AtomicBoolean();
 
   /**
-   * Creates the guard of one stage.
+   * Creates a guard for one stage.
    *
-   * @param report gets the message, on the thread that was too late
+   * @param report receives the message on the thread that made the late send or update
    */
   public CallGuard(Consumer<String> report) {
     this.report = report;
   }
 
   /**
-   * Runs one call on this thread. The outputs, builders and stores that it uses end with it.
+   * Runs one call on the current thread. The outputs, builders and stores used by the call become
+   * invalid when it returns.
    *
-   * @param isCancelled whether the call has timed out, so that its result is discarded anyway
+   * @param isCancelled whether the call has timed out, in which case its result is discarded
    */
   public <S> PartialResult<S> run(
       Batch batch, BooleanSupplier isCancelled, Callable<PartialResult<S>> code) throws Exception {
@@ -43,7 +44,7 @@ public final class CallGuard {
     }
   }
 
-  /** Reports a loss unless it has reported one before, and returns its message. */
+  /** Returns the message for a lost result. Only the first loss is reported. */
   String reportLoss(String action, Partition partition) {
     var message =
         MESSAGE_START

@@ -3,8 +3,9 @@ package io.hamstring.stage;
 import java.util.OptionalLong;
 
 /**
- * A partition of which the system of an {@link OffsetStoringProcessor} has lost deliveries.
+ * A partition for which the external system of an {@link OffsetStoringProcessor} has lost delivered
+ * records.
  *
- * @param resumeOffset the first offset that the system lacks; empty if that is not known
+ * @param resumeOffset the first offset missing from the external system, or empty if unknown
  */
 public record DeliveryGap(Partition partition, OptionalLong resumeOffset) {}

@@ -8,13 +8,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The names to which a stage can send records: its output topics, and the stages that follow it.
+ * The destinations to which a stage can send records: its output topics and downstream stages.
  *
- * <p>The topic to a following stage ends with that stage's name, or with its {@code topicName} if
- * it has one. This end is a destination too, unless an output topic has the same name.
+ * <p>The name of a topic that feeds a downstream stage ends with that stage's name, or with its
+ * {@code topicName} if set. This suffix is also a valid destination, unless an output topic has the
+ * same name.
  *
- * <p>The name comes from the topic so that the worker's settings need no list of stages, and an
- * older operator works too.
+ * <p>Stage names are derived from topic names so that the worker settings require no list of stages
+ * and remain compatible with older operators.
  */
 public final class Destinations {
 
@@ -43,12 +44,12 @@ public final class Destinations {
     return new Destinations(outputTopics);
   }
 
-  /** The output topic that a name stands for; empty if the name is not a destination. */
+  /** Resolves a destination name to its output topic, or returns empty if the name is unknown. */
   public Optional<String> topicOf(String name) {
     return Optional.ofNullable(topicsByName.get(name));
   }
 
-  /** All names, those of stages first. */
+  /** Returns all destination names, with stage names first. */
   public List<String> names() {
     return List.copyOf(topicsByName.keySet());
   }

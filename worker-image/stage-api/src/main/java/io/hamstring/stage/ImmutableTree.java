@@ -8,15 +8,15 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
- * A sorted set that never changes. A changed copy shares all nodes with the original, except those
- * on the way to the changed element. It is a B+ tree, because a search in a binary tree spends most
- * of its time waiting for the memory.
+ * An immutable sorted set. A modified copy shares all nodes with the original, except those on the
+ * path to the modified element. It is a B+ tree because binary tree lookups are dominated by cache
+ * misses.
  */
 final class ImmutableTree<E> {
 
   private static final int MAX_SLOTS = 32;
 
-  /** Only the root can have fewer. */
+  /** The minimum size of every node except the root. */
   private static final int MIN_SLOTS = MAX_SLOTS / 4;
 
   private final TreeOrder<E> order;
@@ -53,7 +53,7 @@ final class ImmutableTree<E> {
     return root.firstOf(0);
   }
 
-  /** The element that has the place of {@code probe}, or null. */
+  /** The element that compares equal to {@code probe}, or null. */
   E find(E probe) {
     var node = root;
     while (!node.isLeaf()) {
@@ -216,7 +216,7 @@ final class ImmutableTree<E> {
     return order.comparator().compare(one.node.firstOf(one.index), other.node.firstOf(other.index));
   }
 
-  /** A walk in order. It stands at a slot, which it can skip as a whole. */
+  /** An in-order cursor that points to a slot and can skip the slot's entire subtree. */
   private static final class Cursor<E> {
 
     private record Resumption<E>(TreeNode<E> node, int index) {}

@@ -1,16 +1,18 @@
 package io.hamstring.stage;
 
 /**
- * What a consumer group has committed to Kafka for one input partition. An {@link
- * OffsetStoringProcessor} compares it with the offset that it has stored itself.
+ * The position that a consumer group has committed to Kafka for one input partition. An {@link
+ * OffsetStoringProcessor} compares this position with its externally stored offset.
  *
- * @param topicId ID of the topic, or empty if it is not known
- * @param committedOffset Kafka has the results and dead letters of all records before it
- * @param deliveredOffset the offset after the last record that the stage has reported as {@link
- *     RecordOutcome#DELIVERED}, or 0; skipped records and markers of transactions do not move it
- * @param rewind the latest request that has moved the offset back
- * @param firstOffset where the stage has begun to deliver, or -1 if that is not known
- * @param givenUpOffset no record from this offset on was given up or skipped; 0 if none is known
+ * @param topicId the topic ID, or empty if unknown
+ * @param committedOffset the offset before which all results and dead letters are committed to
+ *     Kafka
+ * @param deliveredOffset the offset after the last record reported as {@link
+ *     RecordOutcome#DELIVERED}, or 0; skipped records and transaction markers do not advance it
+ * @param rewind the most recent rewind request
+ * @param firstOffset the offset at which the stage started delivering, or -1 if unknown
+ * @param givenUpOffset the offset at and after which no record was dead-lettered or skipped; 0 if
+ *     no such record is known
  */
 public record InputPosition(
     String group,
@@ -22,7 +24,7 @@ public record InputPosition(
     long firstOffset,
     long givenUpOffset) {
 
-  /** A position whose first offset is not known, and before which no record was given up. */
+  /** Creates a position with an unknown first offset and no dead-lettered or skipped records. */
   public InputPosition(
       String group,
       Partition partition,
@@ -39,14 +41,14 @@ public record InputPosition(
   }
 
   /**
-   * A request to process records again.
+   * A request to reprocess records.
    *
-   * @param number greater than that of each earlier rewind of the partition
-   * @param offset the first offset to process again
+   * @param number a number that increases with each rewind of the partition
+   * @param offset the first offset to reprocess
    */
   public record Rewind(long number, long offset) {
 
-    /** No request has moved the offset back. */
+    /** Indicates that the partition has never been rewound. */
     public static final Rewind NONE = new Rewind(0, 0);
   }
 }

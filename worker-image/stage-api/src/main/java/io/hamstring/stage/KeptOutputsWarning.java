@@ -2,7 +2,7 @@ package io.hamstring.stage;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Warns once that a stage has rejected a record after it has sent outputs for it. Thread-safe. */
+/** Warns once if a stage rejects a record after sending outputs for it. Thread-safe. */
 final class KeptOutputsWarning {
 
   private final AtomicBoolean hasWarned = new AtomicBoolean();

@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Finds keys of a store that contain {@link InputRecord#keyText()} of a key that is not UTF-8. That
- * text has U+FFFD for each invalid byte, so different keys give the same text.
+ * Detects store keys derived from the {@link InputRecord#keyText()} of a non-UTF-8 record key.
+ * Decoding replaces invalid bytes with U+FFFD, so distinct keys can collide.
  */
 final class LossyKeys {
 
@@ -14,14 +14,14 @@ final class LossyKeys {
 
   private final List<? extends InputRecord> batch;
 
-  /** The lossy texts of the batch's keys. Null until a key has the replacement character. */
+  /** The batch's lossily decoded keys. Null until a key contains the replacement character. */
   private List<byte[]> texts;
 
   LossyKeys(List<? extends InputRecord> batch) {
     this.batch = batch;
   }
 
-  /** Whether a key of the store is made of the text of such a key of the batch. */
+  /** Whether the store key contains a lossily decoded key from the batch. */
   boolean isLossy(byte[] storeKey) {
     if (!contains(storeKey, REPLACEMENT)) {
       return false;

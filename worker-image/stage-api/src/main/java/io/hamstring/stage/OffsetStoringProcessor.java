@@ -8,31 +8,32 @@ import java.util.OptionalLong;
 import java.util.function.Supplier;
 
 /**
- * A stage that stores its offsets in another system, in the same transaction as its results, so
- * that it can leave out the records that it has delivered before. It needs the records of each
- * partition in order, so {@code parallelRecords} is refused.
+ * A stage that stores its offsets in an external system, in the same transaction as its results, so
+ * that it can skip records that were already delivered. Requires per-partition ordering and cannot
+ * be used with {@code parallelRecords}.
  *
- * <p>The worker commits the end of the delivered records with each offset. The stage gets it back
- * in an {@link InputPosition}, and can so notice that the other system has lost deliveries.
+ * <p>With each offset, the worker also commits the end offset of the delivered records. The stage
+ * receives this value in an {@link InputPosition} and can use it to detect data loss in the
+ * external system.
  */
 public interface OffsetStoringProcessor extends StageProcessor<Void> {
 
   /**
-   * Looks for deliveries that the other system no longer has. The worker calls it regularly, also
-   * while no records arrive. Batches may run on other threads at the same time.
+   * Checks whether the external system has lost delivered records. The worker calls this method
+   * periodically, even when idle, and possibly while batches are running on other threads.
    *
-   * @param positions those of the worker's partitions
-   * @return what is lost and what the user can do, or empty if nothing is lost
-   * @throws ProcessorUnavailableException if the other system cannot be asked
+   * @param positions the positions of the worker's assigned partitions
+   * @return a description of the loss and the recommended action, or empty if nothing was lost
+   * @throws ProcessorUnavailableException if the external system is unavailable
    */
   Optional<String> findLostDeliveries(List<InputPosition> positions)
       throws ProcessorUnavailableException;
 
   /**
-   * The partitions that have lost deliveries, each with the offset from which the stage has to read
-   * again. It changes nothing. By default, that offset is not known.
+   * Returns the partitions with lost deliveries, each with the offset from which to reprocess. This
+   * method has no side effects. The default implementation reports the offset as unknown.
    *
-   * @throws ProcessorUnavailableException if the other system cannot be asked
+   * @throws ProcessorUnavailableException if the external system is unavailable
    */
   default List<DeliveryGap> findGaps(List<InputPosition> positions)
       throws ProcessorUnavailableException {
@@ -46,17 +47,18 @@ public interface OffsetStoringProcessor extends StageProcessor<Void> {
   }
 
   /**
-   * Looks for stored offsets beyond the end of their log, as after a restore of Kafka. New records
-   * reuse such offsets, so the stage would leave them out. The worker calls it like {@link
-   * #findLostDeliveries}, and at once when it gets a partition or an offset goes back. By default,
-   * it finds nothing.
+   * Checks for stored offsets beyond the end of the log, for example after Kafka is restored from a
+   * backup. New records reuse these offsets, so the stage would skip them. The worker calls this
+   * method periodically, like {@link #findLostDeliveries}, and immediately when a partition is
+   * assigned or an offset moves backward. The default implementation returns empty.
    *
-   * @param highWatermarks asks the leaders at each call, and leaves out those that do not answer.
-   *     The first result can come from a stale leader, so call it again before acting on a low
-   *     value. Later results are verified with other brokers, and keep the lowest end that the
-   *     leader reported.
-   * @return what is ahead and what the user can do, or empty if nothing is
-   * @throws ProcessorUnavailableException if the other system cannot be asked
+   * @param highWatermarks queries the partition leaders on each call, omitting those that do not
+   *     respond. The first result can come from a stale leader, so call it again before acting on a
+   *     low value. Later results are verified with other brokers, and keep the lowest end offset
+   *     that the leader reported.
+   * @return a description of the affected offsets and the recommended action, or empty if there are
+   *     none
+   * @throws ProcessorUnavailableException if the external system is unavailable
    */
   default Optional<String> findTruncatedLogs(
       List<InputPosition> positions, Supplier<Map<Partition, Long>> highWatermarks)

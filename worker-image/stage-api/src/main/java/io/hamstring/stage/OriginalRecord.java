@@ -5,15 +5,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The input record that a dead letter stands for. Several dead letters can have the same one.
+ * Identifies the input record from which a dead letter originated. Several dead letters can refer
+ * to the same record.
  *
- * @param group the consumer group that has given the record up
+ * @param group the consumer group that dead-lettered the record
  */
 public record OriginalRecord(String group, String topicId, int partition, long offset) {
 
   private static final Pattern FORMAT = Pattern.compile("([^:]{1,40}):(\\d{1,9}):(\\d{1,18}):(.+)");
 
-  /** Reads what {@link #encoded} has written; empty for any other text. */
+  /** Parses the output of {@link #encoded}, or returns empty for any other string. */
   public static Optional<OriginalRecord> parse(String text) {
     return Optional.of(FORMAT.matcher(text))
         .filter(Matcher::matches)
@@ -26,7 +27,7 @@ public record OriginalRecord(String group, String topicId, int partition, long o
                     Long.parseLong(found.group(3))));
   }
 
-  /** The text in the header of a dead letter: {@code topicId:partition:offset:group}. */
+  /** Returns the dead-letter header value: {@code topicId:partition:offset:group}. */
   public String encoded() {
     return topicId + ":" + partition + ":" + offset + ":" + group;
   }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Fails a test if a worker would refuse one of its output records. */
+/** Fails a test if a worker would reject one of the output records. */
 final class OutputCheck {
 
   /** The default of the producer's {@code max.request.size}. */
@@ -30,7 +30,7 @@ final class OutputCheck {
     return new OutputCheck(outputTopics, true, MAX_RECORD_BYTES);
   }
 
-  /** For a test that says nothing about its pipeline; refuses what no worker could accept. */
+  /** For a test that declares no output topics. Rejects only outputs that are always invalid. */
   static OutputCheck ofAnyPipeline() {
     return new OutputCheck(List.of(), false, Integer.MAX_VALUE);
   }

@@ -3,17 +3,17 @@ package io.hamstring.stage;
 import java.util.Objects;
 
 /**
- * What a stage has made of a batch, up to the first record that failed.
+ * The result of processing a batch up to the first failed record.
  *
  * @param result the result of the first {@code records} records
- * @param failure what was thrown for the next records, or null if none failed
- * @param failedRecords one of this many next records has caused the failure, as when they were sent
- *     in one request; 0 without a failure
+ * @param failure the exception thrown for the subsequent records, or null if none failed
+ * @param failedRecords the number of subsequent records that may have caused the failure, for
+ *     example because they were sent in one request; 0 if there is no failure
  */
 public record PartialResult<S>(
     Result<S> result, int records, Exception failure, int failedRecords) {
 
-  /** A result whose failure, if it has one, is that of the next record. */
+  /** Creates a result that attributes the failure, if any, to the next record. */
   public PartialResult(Result<S> result, int records, Exception failure) {
     this(result, records, failure, failure == null ? 0 : 1);
   }
@@ -26,10 +26,10 @@ public record PartialResult<S>(
   }
 
   /**
-   * Checks that this can be the result of the batch.
+   * Validates this result against the batch.
    *
-   * @throws IllegalStateException if records are missing without a failure, or none is left that
-   *     can have failed
+   * @throws IllegalStateException if records are missing without a failure, or if no record remains
+   *     that could have caused the failure
    */
   public PartialResult<S> checkedFor(Batch batch) {
     Objects.requireNonNull(result, "result");

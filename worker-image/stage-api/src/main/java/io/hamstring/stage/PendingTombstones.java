@@ -5,18 +5,18 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The keys of expired entries that a restore has dropped, and that the changelog still has. They
- * are packed into parts, each of which fits into one transaction.
+ * The keys of expired entries that were dropped during a restore but remain in the changelog. The
+ * keys are packed into parts that each fit in one transaction.
  *
- * @param keys of this part, each after its length
- * @param checksum the sum over the entries of this part
- * @param rest the other parts, or null
+ * @param keys the length-prefixed keys in this part
+ * @param checksum the sum of the entry checksums in this part
+ * @param rest the remaining parts, or null
  */
 record PendingTombstones(byte[] keys, int count, long checksum, PendingTombstones rest) {
 
   private static final int PART_BYTES = 256 << 10;
 
-  /** About what a record of the changelog needs besides its key. */
+  /** The approximate size of a changelog record, excluding its key. */
   private static final int RECORD_BYTES = 32;
 
   /** Adds entries to {@code earlier}, which may be null. */
@@ -42,7 +42,7 @@ record PendingTombstones(byte[] keys, int count, long checksum, PendingTombstone
     return new PendingTombstones(keys.array(), entries.size(), checksum, rest);
   }
 
-  /** The memory that an entry needs here. */
+  /** The size of an entry in packed form. */
   static int bytesOf(StateEntry entry) {
     return Integer.BYTES + entry.key().length;
   }

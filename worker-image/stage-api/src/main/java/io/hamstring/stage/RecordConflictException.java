@@ -1,9 +1,10 @@
 package io.hamstring.stage;
 
 /**
- * The record conflicts with other data that may still change, such as a row whose parent has not
- * arrived. It gets its attempts with their delays, and is then rejected. The records of one call
- * share these attempts, so that many conflicts take no longer than one.
+ * Signals that a record conflicts with data that may still change, such as a row whose parent has
+ * not arrived yet. The record is retried with the configured delays, and rejected when its attempts
+ * are exhausted. All records in a call share these attempts, so multiple conflicts take no longer
+ * than one.
  */
 public final class RecordConflictException extends RuntimeException {
 
@@ -12,8 +13,8 @@ public final class RecordConflictException extends RuntimeException {
   /**
    * Creates the exception.
    *
-   * @param reason an explanation for people, which the dead letter carries
-   * @param cause may be null
+   * @param reason a human-readable explanation, included in the dead letter
+   * @param cause the underlying exception, or null
    */
   public RecordConflictException(String reason, Throwable cause) {
     super(reason, cause);

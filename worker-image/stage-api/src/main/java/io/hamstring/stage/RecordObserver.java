@@ -3,28 +3,28 @@ package io.hamstring.stage;
 import java.util.List;
 
 /**
- * Surrounds each call for a single record, for example with a span. Stages that take whole batches
- * do not use it. It is called on several threads at once.
+ * Wraps each per-record call, for example in a tracing span. Not used by stages that process whole
+ * batches. Implementations must be thread-safe.
  */
 @FunctionalInterface
 public interface RecordObserver {
 
-  /** Observes nothing. Stages recognize it, and call their code directly. */
+  /** A no-op observer. Stages bypass this instance and invoke the processor directly. */
   RecordObserver NONE = (record, call) -> call.run(List.of());
 
-  /** The stage's work for one record. */
+  /** A processor invocation for one record. */
   @FunctionalInterface
   interface Call {
 
     /**
      * Processes the record.
      *
-     * @param traceHeaders for its outputs; they replace the input's {@link TraceHeaders} of the
-     *     same names
+     * @param traceHeaders headers for the record's outputs, which override the input's {@link
+     *     TraceHeaders} with the same names
      */
     void run(List<RecordHeader> traceHeaders) throws Exception;
   }
 
-  /** Runs {@code call} once on this thread, and throws what it throws. */
+  /** Runs {@code call} once on the current thread and propagates any exception. */
   void observe(InputRecord record, Call call) throws Exception;
 }

@@ -1,9 +1,9 @@
 package io.hamstring.stage;
 
 /**
- * The record can never be processed. The worker gives it up without further attempts, and discards
- * its outputs and its changes of the state. If a call with several records throws it, the worker
- * passes them again in smaller parts until it has found the record.
+ * Signals that a record can never be processed. The worker rejects the record without retrying, and
+ * discards its outputs and state changes. If a call with several records throws this exception, the
+ * worker retries with smaller batches until the record is isolated.
  */
 public class RecordRejectedException extends RuntimeException {
 
@@ -12,13 +12,13 @@ public class RecordRejectedException extends RuntimeException {
   /**
    * Creates the exception.
    *
-   * @param reason an explanation for people, which the dead letter carries
+   * @param reason a human-readable explanation, included in the dead letter
    */
   public RecordRejectedException(String reason) {
     super(reason);
   }
 
-  /** The record is rejected whatever the cause is, even if that looks like an outage. */
+  /** Creates the exception. The record is rejected even if the cause indicates an outage. */
   public RecordRejectedException(String reason, Throwable cause) {
     super(reason, cause);
   }

@@ -4,8 +4,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * One call of a stage for a batch, which decides whether a result still arrives. The output of a
- * record takes results until the whole batch has ended. Any thread may ask.
+ * Tracks one stage call for a batch to detect late results. A record's output accepts results until
+ * the entire batch completes. Can be queried from any thread.
  */
 final class StageCall {
 
@@ -27,7 +27,9 @@ final class StageCall {
   /** Null while the call runs. */
   private volatile Failures failures;
 
-  /** The records that have no result to lose: the rejected ones, and all from an offset on. */
+  /**
+   * The records with no result to lose: rejected records, and all records starting at an offset.
+   */
   private record Failures(Set<Long> rejected, long from) {
 
     static final Failures NO_RECORD = new Failures(Set.of(), Long.MAX_VALUE);
@@ -70,17 +72,17 @@ final class StageCall {
     return call;
   }
 
-  /** Ends the call with its result, which is null if it has thrown or timed out. */
+  /** Completes the call. The result is null if the call threw an exception or timed out. */
   void end(Batch batch, PartialResult<?> result) {
     RUNNING.set(outer);
     failures = Failures.of(batch, result);
   }
 
   /**
-   * Whether a result for this record still arrives. Otherwise it reports the loss, unless the
-   * record has failed.
+   * Whether a result for this record is still accepted. If not, the loss is reported unless the
+   * record failed.
    *
-   * @throws IllegalStateException after a loss, unless another call runs on this thread
+   * @throws IllegalStateException after a loss, unless another call is running on this thread
    */
   boolean accepts(String action, InputRecord record) {
     var ended = failures;
@@ -91,8 +93,8 @@ final class StageCall {
   }
 
   /**
-   * The same for a change that names no record. It may be for a record that has failed, so it is
-   * reported only if none has.
+   * Whether a change that is not tied to a record is still accepted. The change might belong to a
+   * failed record, so a loss is reported only if no record failed.
    */
   boolean accepts(String action) {
     var ended = failures;

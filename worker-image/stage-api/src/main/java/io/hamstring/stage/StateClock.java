@@ -1,12 +1,12 @@
 package io.hamstring.stage;
 
 /**
- * How long a worker has held the entries of a store. Times are milliseconds of its monotonic clock,
- * counted from the store's first use after it was restored.
+ * Tracks how long a worker has held a store's entries. Times are monotonic milliseconds since the
+ * store was first used after a restore.
  *
- * @param origin the clock's nanoseconds at that use, or null before it
- * @param longestTimeToLive of the entries written since, or 0
- * @param nextSearchAt before this time, the store does not search for entries to remove
+ * @param origin the monotonic time of the first use in nanoseconds, or null before the first use
+ * @param longestTimeToLive the longest TTL written since the first use, or 0
+ * @param nextSearchAt the earliest time of the next scan for expired entries
  */
 record StateClock(Long origin, long now, long longestTimeToLive, long nextSearchAt) {
 

@@ -8,20 +8,19 @@ import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 
 /**
- * An entry of a state store, as it is written to the changelog.
+ * A state store entry in changelog format.
  *
- * @param key a byte for the kind of entry, then the stage's key
- * @param value the format version in one byte, the time of expiry in eight, then the stage's value
- * @param written null if the entry does not expire, or an earlier release wrote it
+ * @param key one byte for the entry type, followed by the stage's key
+ * @param value one byte for the format version, eight for the expiry time, then the stage's value
+ * @param written null if the entry does not expire or was written by an earlier release
  */
 record StateEntry(byte[] key, byte[] value, Written written) {
 
   /**
-   * When an entry that expires was written. It is an object of its own, so that other entries stay
-   * small.
+   * The write times of an expiring entry, stored separately to keep other entries small.
    *
-   * @param at the timestamp of the newest record that wrote it
-   * @param heldSince when this worker wrote or restored it, by the {@link StateClock}
+   * @param at the timestamp of the newest record that wrote the entry
+   * @param heldSince the {@link StateClock} time at which this worker wrote or restored the entry
    */
   record Written(long at, long heldSince) {}
 
@@ -56,7 +55,7 @@ record StateEntry(byte[] key, byte[] value, Written written) {
     return new StateSnapshot.Change(key, value, written == null ? -1 : written.at);
   }
 
-  /** An entry that only serves to find a key. */
+  /** Creates an entry for key lookups only. */
   static StateEntry probe(byte[] key) {
     return new StateEntry(key, null, null);
   }

@@ -6,23 +6,23 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Removes expired entries from a store. A backlog puts records hours out of order, and an older
- * record still sees an entry that has expired for a newer one. So an entry stays until the worker
- * has held it for its time to live, or until its room is needed.
+ * Removes expired entries from a store. During a backlog, records can be hours out of order, and an
+ * entry that has expired for a newer record is still visible to an older one. An entry is therefore
+ * retained until the worker has held it for its TTL, or until its memory is required.
  *
- * <p>The three times are an entry of the store, so that the next owner of the partition knows them.
+ * <p>The three timestamps are persisted in the store for the partition's next owner.
  *
- * <p>An entry is removed when three quarters of a block of records are past its expiry. If room is
- * needed, three of the last five records suffice. A block that is more than a year older than what
- * was removed shows that a clock in the future caused that removal; it is reported as too late, and
- * later ones are not. A partition that waits keeps its expired entries. A value without a time to
- * live has no timestamp, so a late record can give it one.
+ * <p>An entry is removed when three quarters of a block of records are past its expiry. Under
+ * memory pressure, three of the last five records suffice. A block more than a year older than the
+ * removed entries indicates that future timestamps caused the removal; that block is reported as
+ * too late, but subsequent blocks are not. A blocked partition retains its expired entries. A value
+ * without a TTL has no timestamp, so a late record can assign it a TTL.
  *
- * @param recordTime a time that most records of the latest block had reached, or -1
- * @param recentTime a time that most of the last few records had reached, or -1
- * @param removedUntil a record with an older timestamp may miss a removed entry
- * @param block the records since {@code recordTime} was determined
- * @param tooLateRecords number of records older than {@code removedUntil}, since the restore
+ * @param recordTime a timestamp reached by most records in the latest block, or -1
+ * @param recentTime a timestamp reached by most of the last few records, or -1
+ * @param removedUntil the timestamp before which a record may miss a removed entry
+ * @param block the records seen since {@code recordTime} was determined
+ * @param tooLateRecords the number of records older than {@code removedUntil} since the restore
  */
 record StateExpiry(
     long recordTime,
@@ -42,7 +42,7 @@ record StateExpiry(
   /** Spreads the tombstones of many entries over several transactions. */
   private static final int REMOVALS_PER_BLOCK = 8 * BLOCK;
 
-  /** A search that passes many entries is repeated less often, and may remove more instead. */
+  /** A scan that skips many entries runs less often, but can remove more entries per run. */
   private static final int PASSED_PER_MILLISECOND_OF_PAUSE = 100;
 
   private static final int PASSED_PER_ADDED_REMOVAL = 8;
@@ -75,7 +75,7 @@ record StateExpiry(
     return removedUntil > 0 && timestamp < removedUntil;
   }
 
-  /** Notes a record. After each block of records, it removes what is due. */
+  /** Tracks a record's timestamp, and removes eligible entries after each block of records. */
   static StateSnapshot advance(StateSnapshot store, long timestamp) {
     if (store.byExpiry().isEmpty() || timestamp < 0) {
       return store;
@@ -123,16 +123,16 @@ record StateExpiry(
         .remove(store, search.found);
   }
 
-  /** Frees about {@code bytes}, if so much has expired. The oldest entries go first. */
+  /** Frees up to approximately {@code bytes} by removing expired entries, oldest first. */
   StateSnapshot free(StateSnapshot store, long bytes) {
     return free(store, bytes, new Search(recordTime, recordTime));
   }
 
   /**
-   * Frees memory for a record that cannot be processed otherwise. The block cannot end before that,
-   * so fewer records have to show that time has passed, or the record and the worker's clock.
+   * Frees memory for a record that cannot otherwise be processed. The current block cannot complete
+   * first, so expiry is based on fewer records, or on this record and the worker's clock.
    *
-   * @param timestamp of the record; -1 if it belongs to another store
+   * @param timestamp the record's timestamp, or -1 if the record belongs to another store
    */
   StateSnapshot freeForRecord(StateSnapshot store, long bytes, long timestamp) {
     long agreed = Math.max(recordTime, recentTime);
@@ -148,8 +148,8 @@ record StateExpiry(
   }
 
   /**
-   * The entries that a restore may drop so that {@code bytes} are free while it keeps their keys.
-   * They are those that a running store gives up for a partition that waits.
+   * The entries that a restore can drop to free {@code bytes} while retaining their keys. A running
+   * store would remove the same entries for a blocked partition.
    */
   List<StateEntry> oldestExpired(StateSnapshot store, long bytes) {
     long agreed = Math.max(recordTime, recentTime);

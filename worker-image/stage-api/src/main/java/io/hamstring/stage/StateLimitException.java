@@ -1,8 +1,8 @@
 package io.hamstring.stage;
 
 /**
- * The worker has no memory for more state. The record is not at fault: its partition waits, also if
- * the stage catches this exception.
+ * Signals that the worker has reached its state memory limit. This does not count as a record
+ * failure. The partition is blocked, even if the stage catches this exception.
  */
 public final class StateLimitException extends RuntimeException {
 

@@ -9,15 +9,15 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * The content of a partition's {@link StateStore} between two batches. It never changes, so a
- * worker undoes a batch by continuing with an earlier snapshot. Stages need it only in tests.
+ * An immutable snapshot of a partition's {@link StateStore} between two batches. A worker rolls
+ * back a batch by resuming from an earlier snapshot. Stage code uses this class only in tests.
  */
 public final class StateSnapshot {
 
-  /** The bytes that an entry needs in memory besides its key and value. */
+  /** The memory overhead per entry in bytes, excluding the key and value. */
   public static final int ENTRY_OVERHEAD = 128;
 
-  /** The most bytes that a record of the changelog needs besides the stage's key and value. */
+  /** The maximum overhead per changelog record in bytes, excluding the stage's key and value. */
   private static final int RECORD_OVERHEAD = 128;
 
   public static final StateSnapshot EMPTY = fromChangelog(List.of());
@@ -37,13 +37,13 @@ public final class StateSnapshot {
   private record Limits(long storeBytes, int recordBytes) {}
 
   /**
-   * Sums over a store.
+   * Aggregate statistics for a store.
    *
-   * @param entries number of the stage's keys
-   * @param bytes memory that the store needs
-   * @param checksum the same for stores with the same content
-   * @param changedBytes size of all entries that were added or removed since the store was restored
-   * @param evictions number of keys that the stage has evicted since then
+   * @param entries the number of keys written by the stage
+   * @param bytes the store's memory usage
+   * @param checksum a checksum that is equal for stores with the same content
+   * @param changedBytes the total size of entries added or removed since the store was restored
+   * @param evictions the number of keys evicted by the stage since the store was restored
    */
   public record Totals(int entries, long bytes, long checksum, long changedBytes, long evictions) {
 
@@ -75,11 +75,11 @@ public final class StateSnapshot {
   }
 
   /**
-   * A record of the changelog topic. Its arrays must not be changed.
+   * A changelog record. Its arrays must not be modified.
    *
-   * @param value null if the key was deleted
-   * @param writtenAt for a value that expires, the timestamp of the input record that wrote it; -1
-   *     if that is unknown
+   * @param value the new value, or null if the key was deleted
+   * @param writtenAt for an expiring value, the timestamp of the input record that wrote it, or -1
+   *     if unknown
    */
   public record Change(byte[] key, byte[] value, long writtenAt) {
 
@@ -135,7 +135,7 @@ public final class StateSnapshot {
         null);
   }
 
-  /** This content and further keys of the same changelog. */
+  /** Returns a copy with additional keys from the same changelog. */
   public StateSnapshot plus(Collection<Change> changes) {
     var sum = this;
     for (var change : changes) {
@@ -145,8 +145,8 @@ public final class StateSnapshot {
   }
 
   /**
-   * Makes a restored content smaller by about {@code bytes}, if so much has expired. Of these
-   * entries, only the keys stay until their tombstones are written. The checksum does not change.
+   * Shrinks a restored snapshot by up to approximately {@code bytes} by dropping expired entries.
+   * Their keys are retained until the tombstones are written. The checksum does not change.
    */
   public StateSnapshot packExpired(long bytes) {
     var expired = expiry.oldestExpired(this, bytes);
@@ -169,13 +169,14 @@ public final class StateSnapshot {
         PendingTombstones.of(expired, pending));
   }
 
-  /** Whether {@link #packExpired} has dropped entries that the changelog still has. */
+  /** Whether {@link #packExpired} has dropped entries that remain in the changelog. */
   public boolean hasPackedEntries() {
     return pending != null;
   }
 
   /**
-   * This content when the tombstones of all packed entries are written. A stage can use only that.
+   * Returns the snapshot that results from writing the tombstones of all packed entries. A stage
+   * can use only a snapshot without packed entries.
    */
   public StateSnapshot withoutPackedEntries() {
     var rest = this;
@@ -191,7 +192,7 @@ public final class StateSnapshot {
             byKey, byExpiry, totals.minus(pending), limits, expiry, notes, pending.rest()));
   }
 
-  /** Reports the records that turn a changelog with the content {@code earlier} into this one. */
+  /** Reports the changelog records that transform {@code earlier} into this snapshot. */
   public void changesSince(StateSnapshot earlier, Consumer<Change> changes) {
     for (var part = earlier.pending; part != null && part != pending; part = part.rest()) {
       part.forEachKey(key -> changes.accept(new Change(key, null)));
@@ -203,10 +204,10 @@ public final class StateSnapshot {
   }
 
   /**
-   * Visits the records of this content that {@link #changesSince} leaves out, also those of expired
-   * and internal entries. It goes by the order of their keys, until the visitor returns false.
+   * Visits the records that {@link #changesSince} omits, including expired and internal entries, in
+   * key order until the visitor returns false.
    *
-   * @param fromKey the lowest key of the changelog to visit
+   * @param fromKey the lowest changelog key to visit
    */
   public void visitUnchangedSince(
       StateSnapshot earlier, byte[] fromKey, Predicate<Change> visitor) {
@@ -216,8 +217,8 @@ public final class StateSnapshot {
   }
 
   /**
-   * This content with about {@code bytes} of the changes that lead to {@code target}, or the target
-   * itself if that needs no more.
+   * Returns a copy with approximately {@code bytes} of the changes towards {@code target} applied,
+   * or the target itself if all remaining changes fit.
    */
   public StateSnapshot towards(StateSnapshot target, long bytes) {
     if (hasPackedEntries() && pending.rest() != null) {
@@ -229,7 +230,7 @@ public final class StateSnapshot {
     return new CatchUpStep(this, bytes).towards(target, notes.catchUp);
   }
 
-  /** A store that starts with this content. Writing to it does not change this snapshot. */
+  /** Opens a store initialized from this snapshot. Writes do not affect the snapshot. */
   public StateStore open() {
     return new StateStore(this, new LossyKeys(List.of()), StageCall.NONE);
   }
@@ -257,16 +258,17 @@ public final class StateSnapshot {
   }
 
   /**
-   * How often the stage has used {@link InputRecord#keyText()} of a key that is not UTF-8 in a key
-   * of the store, since the store was restored. Different keys can then share one entry.
+   * The number of times since the last restore that a store key contained the {@link
+   * InputRecord#keyText()} of a non-UTF-8 record key. Distinct record keys can then map to the same
+   * entry.
    */
   public long lossyKeys() {
     return notes.lossyKeys;
   }
 
   /**
-   * The number of records since the store was restored that were older than an entry that it had
-   * removed. They may have missed that entry.
+   * The number of records since the last restore that were older than an already removed entry, and
+   * may therefore have missed that entry.
    */
   public long tooLateRecords() {
     return expiry.tooLateRecords();
@@ -277,37 +279,38 @@ public final class StateSnapshot {
     return !byExpiry.isEmpty();
   }
 
-  /** The same content, whose store may grow to {@code bytes}. */
+  /** Returns a copy whose store is limited to {@code bytes}. */
   public StateSnapshot limitedTo(long bytes) {
     return with(new Limits(bytes, limits.recordBytes));
   }
 
-  /** The same content, for a changelog that takes records of up to {@code bytes}. */
+  /** Returns a copy whose changelog records are limited to {@code bytes}. */
   public StateSnapshot withRecordLimit(int bytes) {
     return with(new Limits(limits.storeBytes, bytes));
   }
 
-  /** The same content at a time of the worker's monotonic clock. */
+  /** Returns a copy at the given time on the worker's monotonic clock. */
   public StateSnapshot at(long nanos) {
     return with(expiry.with(expiry.clock().at(nanos)));
   }
 
   /**
-   * This content without about {@code bytes} of expired entries, or itself if it has none.
+   * Returns a copy with approximately {@code bytes} of expired entries removed, or this snapshot if
+   * no entries have expired.
    *
-   * @param isUrgent whether a partition waits for the memory; a few records then suffice to show
-   *     that an entry has expired
+   * @param isUrgent whether a partition is blocked waiting for memory, in which case fewer records
+   *     are required to establish that an entry has expired
    */
   public StateSnapshot withoutExpired(long bytes, boolean isUrgent) {
     return isUrgent ? expiry.freeForRecord(this, bytes, -1) : expiry.free(this, bytes);
   }
 
-  /** By how many bytes the store is too large; not positive if it fits. */
+  /** The number of bytes over the limit; zero or negative if the store fits. */
   long excess() {
     return totals.bytes - limits.storeBytes;
   }
 
-  /** The most bytes that a key and its value may have together. */
+  /** The maximum combined size of a key and its value, in bytes. */
   int maxEntryBytes() {
     return limits.recordBytes - RECORD_OVERHEAD;
   }

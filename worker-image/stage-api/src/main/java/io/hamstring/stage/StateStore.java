@@ -5,13 +5,14 @@ import java.time.Duration;
 import java.util.function.BiConsumer;
 
 /**
- * The keys and values that a stage keeps for one input partition. Changes are committed together
- * with the outputs and offsets, and are undone if the batch fails. So the results are the same with
- * and without a crash, except for records that are reported as too late: those that are older than
- * an expired entry that the store has already removed.
+ * A stage's key-value store for one input partition. Changes are committed atomically with the
+ * outputs and offsets, and are rolled back if the batch fails. A crash therefore does not affect
+ * the results, except for records that are reported as too late because they are older than an
+ * expired entry that has already been removed.
  *
- * <p>Arrays are copied, and texts are UTF-8. A store is valid only during the call that received
- * it; a later change is an error, like a late send to a {@link RecordOutput}. Not thread-safe.
+ * <p>Arrays are copied, and strings are encoded as UTF-8. A store is valid only during the call
+ * that received it. Modifying it later is an error, like a late send to a {@link RecordOutput}. Not
+ * thread-safe.
  */
 public final class StateStore {
 
@@ -28,14 +29,17 @@ public final class StateStore {
     this.content = content;
   }
 
-  /** The value of a key, or null if it has none or has expired at the current record's time. */
+  /**
+   * Returns the value for a key, or null if the key is absent or has expired as of the current
+   * record's timestamp.
+   */
   public byte[] get(byte[] key) {
     return getFor(current, key);
   }
 
   /**
-   * The value of a key at the time of a later record, which does not become the current one. It is
-   * for a stage that reads the values for several records before it changes them.
+   * Returns the value for a key as of a later record's timestamp, without advancing to that record.
+   * Use this method to read the values for several records before updating them.
    */
   public byte[] getFor(InputRecord record, byte[] key) {
     var stored = storedKey(key);
@@ -51,16 +55,16 @@ public final class StateStore {
     return getText(utf8(key));
   }
 
-  /** The value of a key as a text, or null. */
+  /** Returns the value for a key as a string, or null if the key is absent or has expired. */
   public String getText(byte[] key) {
     var value = get(key);
     return value == null ? null : new String(value, StandardCharsets.UTF_8);
   }
 
   /**
-   * Sets the value of a key. A null value deletes the key.
+   * Sets the value for a key. A null value deletes the key.
    *
-   * @throws StateValueTooLargeException if key and value do not fit into one Kafka record
+   * @throws StateValueTooLargeException if the key and value do not fit in one Kafka record
    */
   public void put(byte[] key, byte[] value) {
     if (value == null) {
@@ -75,10 +79,10 @@ public final class StateStore {
   }
 
   /**
-   * Sets a value that expires {@code timeToLive} after the timestamp of the current record. A
-   * record that is older than the one that gave the key its time to live does not shorten it.
+   * Sets a value that expires {@code timeToLive} after the current record's timestamp. A record
+   * older than the record that set the key's TTL cannot shorten that TTL.
    *
-   * @throws StateValueTooLargeException if key and value do not fit into one Kafka record
+   * @throws StateValueTooLargeException if the key and value do not fit in one Kafka record
    */
   public void put(byte[] key, byte[] value, Duration timeToLive) {
     if (timeToLive.isNegative() || timeToLive.isZero()) {
@@ -121,12 +125,12 @@ public final class StateStore {
     put(utf8(key), value, timeToLive);
   }
 
-  /** Sets a value that is a text; see {@link #put(byte[], byte[])}. */
+  /** Sets a string value; see {@link #put(byte[], byte[])}. */
   public void putText(byte[] key, String value) {
     put(key, utf8(value));
   }
 
-  /** Sets a value that is a text and expires; see {@link #put(byte[], byte[], Duration)}. */
+  /** Sets a string value with a TTL; see {@link #put(byte[], byte[], Duration)}. */
   public void putText(byte[] key, String value, Duration timeToLive) {
     put(key, utf8(value), timeToLive);
   }
@@ -150,7 +154,7 @@ public final class StateStore {
     delete(utf8(key));
   }
 
-  /** Deletes a key that is still of use, to stay below a size. A metric counts these keys. */
+  /** Deletes a live key to limit the store's size, and counts the eviction in a metric. */
   public void evict(byte[] key) {
     var rest = content.without(StateEntry.keyOfStage(key));
     if (call.accepts(StageCall.CHANGE_STATE)) {
@@ -158,14 +162,14 @@ public final class StateStore {
     }
   }
 
-  /** Counts events that arrived later than the stage allows. A metric shows their number. */
+  /** Adds to the metric for events that arrived later than the stage allows. */
   public void countLate(int events) {
     content = events == 0 ? content : content.withLate(events);
   }
 
   /**
-   * Visits the keys that begin with {@code prefix} and their values, in the order of the keys'
-   * bytes. The visitor may change the store; the visit does not see these changes.
+   * Visits the entries whose keys start with {@code prefix}, in byte order. The visitor can modify
+   * the store, but the modifications are not visible to the iteration.
    */
   public void forEach(byte[] prefix, BiConsumer<byte[], byte[]> visitor) {
     var first = StateEntry.keyOfStage(prefix);
@@ -183,22 +187,22 @@ public final class StateStore {
   }
 
   /**
-   * The number of keys, including expired ones that are not removed yet. When they are removed
-   * depends on the worker, so results must not depend on this number if values expire.
+   * Returns the number of keys, including expired keys that have not been removed yet. Removal
+   * timing varies between workers, so results must not depend on this number if values expire.
    */
   public int size() {
     return content.totals().entries();
   }
 
-  /** The memory that the store needs. It counts the same keys as {@link #size}. */
+  /** Returns the store's memory usage in bytes, covering the same keys as {@link #size}. */
   public long bytes() {
     return content.totals().bytes();
   }
 
   /**
-   * Makes {@code record} the current record, whose timestamp decides about expiry. A {@link
-   * StatefulStageProcessor} with expiring values calls it before each record. For a {@link
-   * StatefulRecordProcessor}, the worker does.
+   * Makes {@code record} the current record, whose timestamp determines expiry. A {@link
+   * StatefulStageProcessor} that uses TTLs must call this method before each record. For a {@link
+   * StatefulRecordProcessor}, the worker calls it automatically.
    */
   public void advanceTo(InputRecord record) {
     if (record != current) {
@@ -216,13 +220,13 @@ public final class StateStore {
     }
   }
 
-  /** The present content. */
+  /** Returns an immutable snapshot of the current contents. */
   public StateSnapshot snapshot() {
     requireRoom();
     return content;
   }
 
-  /** Undoes all changes since {@code earlier} was taken, for example those of a rejected record. */
+  /** Rolls back all changes made since {@code earlier}, for example after rejecting a record. */
   public void rollBackTo(StateSnapshot earlier) {
     content = earlier;
   }
@@ -268,12 +272,12 @@ public final class StateStore {
     }
   }
 
-  /** A store that is too large already may stay as large as it is. */
+  /** A store that already exceeds the limit is allowed to keep its current size. */
   private long lackingBytes(StateSnapshot changed) {
     return Math.min(changed.excess(), changed.totals().bytes() - bytes());
   }
 
-  /** Another program may have written an entry of a changelog that a person decided to keep. */
+  /** A changelog that a user chose to keep can contain entries written by another application. */
   private static boolean isVisible(StateEntry entry, InputRecord record) {
     return entry.hasKnownFormat()
         && (record == null || !entry.expires() || entry.expiresAt() > record.timestamp());

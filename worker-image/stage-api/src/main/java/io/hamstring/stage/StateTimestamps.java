@@ -2,15 +2,12 @@ package io.hamstring.stage;
 
 import java.util.Arrays;
 
-/**
- * The timestamps of a partition's latest records, from the newest to the oldest record. It never
- * changes.
- */
+/** An immutable list of the timestamps of a partition's latest records, newest record first. */
 record StateTimestamps(long latest, StateTimestamps earlier, int count) {
 
   static final StateTimestamps NONE = new StateTimestamps(-1, null, 0);
 
-  /** The fewest records whose median is right although two clocks are wrong. */
+  /** The smallest sample whose median tolerates two incorrect timestamps. */
   static final int FEW = 5;
 
   StateTimestamps plus(long timestamp) {

@@ -3,8 +3,8 @@ package io.hamstring.stage;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * A key and its value do not fit into one record of the changelog. The store is unchanged. If the
- * stage does not catch this exception, the current record fails.
+ * Signals that a key and its value do not fit in one changelog record. The store is unchanged. If
+ * the stage does not catch this exception, the current record fails.
  */
 public final class StateValueTooLargeException extends IllegalArgumentException {
 

@@ -1,12 +1,13 @@
 package io.hamstring.stage;
 
 /**
- * A {@link StageProcessor} with a {@link StateStore} per input partition. Its results must not
- * depend on where batches begin and end, because that can differ after a failure.
+ * A {@link StageProcessor} with a {@link StateStore} per input partition. Results must not depend
+ * on batch boundaries, which can change after a failure.
  *
- * <p>With a {@link #lookBack()}, the worker fills a store that it cannot restore from that many
- * earlier records, and continues if it may not use the changelog topic. Without one, the partition
- * waits for the topic.
+ * <p>If the stage defines a {@link #lookBack()} and a store cannot be restored, the worker rebuilds
+ * the store from that many earlier records. The worker also continues if it is not authorized to
+ * use the changelog topic. Without a look-back, the partition is blocked until the topic is
+ * accessible.
  */
 @FunctionalInterface
 public interface StatefulStageProcessor extends StageProcessor<StateSnapshot> {
@@ -16,7 +17,7 @@ public interface StatefulStageProcessor extends StageProcessor<StateSnapshot> {
     return new StatefulRecordAdapter(processor);
   }
 
-  /** Processes a batch. If it throws, its changes of the store are undone. */
+  /** Processes a batch. If this method throws an exception, its state changes are rolled back. */
   Result<Void> process(Batch batch, StateStore store) throws Exception;
 
   @Override

@@ -4,16 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/**
- * The headers of W3C Trace Context and Baggage, which connect the stages of a record in a trace.
- */
+/** The W3C Trace Context and Baggage headers, which propagate a record's trace across stages. */
 public final class TraceHeaders {
 
   private static final Set<String> NAMES = Set.of("traceparent", "tracestate", "baggage");
 
   private TraceHeaders() {}
 
-  /** Returns the headers of an output, with those trace headers of its source that it lacks. */
+  /** Returns the output headers, with any missing trace headers copied from the source record. */
   public static List<RecordHeader> passOn(InputRecord source, List<RecordHeader> headers) {
     return addMissing(source.headers(), headers);
   }

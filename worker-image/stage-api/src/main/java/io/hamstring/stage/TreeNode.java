@@ -5,17 +5,17 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 
 /**
- * A node of an {@link ImmutableTree}. Its slots hold the elements of a leaf, or else its children.
- * It never changes, and may have any size; the tree keeps the sizes within their limits.
+ * An immutable node of an {@link ImmutableTree}. The slots hold elements in a leaf, and children
+ * otherwise. Size limits are enforced by the tree, not by the node.
  */
 final class TreeNode<E> {
 
   private final Object[] slots;
 
-  /** What the keys of all slots' first elements begin with. */
+  /** The common key prefix of the first elements of all slots. */
   private final byte[] prefix;
 
-  /** The rank of each slot's first element, which leaves out the prefix. */
+  /** The rank of each slot's first element, excluding the prefix. */
   private final long[] ranks;
 
   private final int height;
@@ -98,16 +98,16 @@ final class TreeNode<E> {
   }
 
   /**
-   * Whether two leaves are known to have the same places, because only {@link #withElement} has led
-   * from one to the other.
+   * Whether two leaves are known to have the same sort keys, because one was derived from the other
+   * using only {@link #withElement}.
    */
   boolean hasPlacesOf(TreeNode<E> other) {
     return ranks == other.ranks;
   }
 
   /**
-   * The slot whose first element has the place of {@code probe}. If there is none, the complement
-   * of the index that such a slot would get.
+   * The index of the slot whose first element compares equal to {@code probe}, or the complement of
+   * the insertion point if there is none.
    */
   int search(E probe, TreeOrder<E> order) {
     int outside = order.compareToPrefix(probe, prefix);
@@ -146,7 +146,7 @@ final class TreeNode<E> {
     return weight;
   }
 
-  /** A leaf with another element that has the same place. */
+  /** A copy of this leaf with one element replaced by an element that compares equal. */
   TreeNode<E> withElement(int index, E element) {
     return new TreeNode<>(this, index, element, ranks);
   }
@@ -169,7 +169,7 @@ final class TreeNode<E> {
     return replaced(size(), size(), neighbour, order);
   }
 
-  /** A copy in which the slots of {@code other} stand for those in a range. */
+  /** A copy with a range of slots replaced by the slots of {@code other}. */
   TreeNode<E> replaced(int from, int to, TreeNode<E> other, TreeOrder<E> order) {
     return replaced(from, to, other.slots, order);
   }

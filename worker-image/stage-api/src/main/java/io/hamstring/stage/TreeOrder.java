@@ -23,7 +23,7 @@ record TreeOrder<E>(Comparator<E> comparator, Function<E, byte[]> key, Rank<E> r
   interface Rank<E> {
 
     /**
-     * @param skipped how many first bytes of their keys all elements of the node have in common
+     * @param skipped the length of the key prefix shared by all elements of the node
      */
     long of(E element, int skipped);
   }
@@ -40,7 +40,7 @@ record TreeOrder<E>(Comparator<E> comparator, Function<E, byte[]> key, Rank<E> r
         (element, skipped) -> eightBytes(key.apply(element), skipped));
   }
 
-  /** As a signed number that has the order of the bytes. */
+  /** Encodes eight bytes as a signed number that preserves their order. */
   private static long eightBytes(byte[] key, int from) {
     long bytes = 0;
     for (int i = from; i < from + Long.BYTES; i++) {
@@ -70,9 +70,7 @@ record TreeOrder<E>(Comparator<E> comparator, Function<E, byte[]> key, Rank<E> r
     return common;
   }
 
-  /**
-   * Zero if the element's key begins with the prefix; otherwise on which side of such keys it is.
-   */
+  /** Zero if the element's key starts with the prefix; otherwise, the sign gives their order. */
   int compareToPrefix(E element, byte[] prefix) {
     if (prefix.length == 0) {
       return 0;

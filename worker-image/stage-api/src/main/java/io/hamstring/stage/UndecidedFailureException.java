@@ -1,9 +1,9 @@
 package io.hamstring.stage;
 
 /**
- * The call has failed, and the stage cannot tell whether a record or a service is the cause. The
- * worker finds the first record that fails on its own, commits those before it, and reports it. It
- * keeps trying that record and never gives it up, but a user can skip it.
+ * Signals a failure that the stage cannot attribute to either a record or a service. The worker
+ * isolates the first failing record, commits the preceding records, and reports the failure. The
+ * record is retried indefinitely and never dead-lettered, but a user can skip it.
  */
 public final class UndecidedFailureException extends RuntimeException {
 
@@ -14,8 +14,8 @@ public final class UndecidedFailureException extends RuntimeException {
   /**
    * Creates the exception.
    *
-   * @param reason what has happened and what a user can do; the status shows it
-   * @param cause may be null
+   * @param reason the failure and the recommended action, shown in the pipeline status
+   * @param cause the underlying exception, or null
    */
   public UndecidedFailureException(String reason, Throwable cause) {
     this(reason, cause, false);
@@ -27,15 +27,15 @@ public final class UndecidedFailureException extends RuntimeException {
   }
 
   /**
-   * A process that all partitions need, such as a sidecar, has ended during the call. Each attempt
-   * may end it again, so the worker passes the records one by one, while no other call runs, and
-   * tries the record that it finds only rarely.
+   * Creates an exception for a shared process, such as a sidecar, that exited during the call. Each
+   * retry might crash the process again, so the worker processes the records one at a time with no
+   * concurrent calls, and retries the offending record infrequently.
    */
   public static UndecidedFailureException ofCrash(String reason, Throwable cause) {
     return new UndecidedFailureException(reason, cause, true);
   }
 
-  /** Whether it was created by {@link #ofCrash}. */
+  /** Whether this exception was created by {@link #ofCrash}. */
   public boolean isCrash() {
     return isCrash;
   }
