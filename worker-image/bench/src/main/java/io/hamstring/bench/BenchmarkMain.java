@@ -42,6 +42,7 @@ import picocli.CommandLine.Spec;
     subcommands = {
       StateTakeoverMain.class,
       RestoreMain.class,
+      LargeStateMain.class,
       SqlMain.class,
       ListenerMain.class,
       AvroMain.class,

@@ -75,6 +75,12 @@ public final class OtherBuild {
 
   /** Like {@link PythonSidecar}, with the worker and the {@code sidecar.py} of this checkout. */
   public Candidate sidecar(PythonSidecar.Stage stage) throws IOException {
+    return new PythonSidecar(
+        NAME, stage, checkout, WorkerJvm.DEFAULT_POD.withClassPath(workerClassPath()));
+  }
+
+  /** The class path of this checkout's worker. */
+  public String workerClassPath() throws IOException {
     var built = checkout.resolve("worker-image/worker/target");
     var libraries = built.resolve("worker-classpath.txt");
     if (!Files.exists(libraries)) {
@@ -82,9 +88,7 @@ public final class OtherBuild {
           "--baseline: there is no %s; run ./mvnw -pl worker-image/worker -am process-test-classes in %s"
               .formatted(libraries, checkout));
     }
-    var classPath =
-        built.resolve("classes") + File.pathSeparator + Files.readString(libraries).strip();
-    return new PythonSidecar(NAME, stage, checkout, WorkerJvm.DEFAULT_POD.withClassPath(classPath));
+    return built.resolve("classes") + File.pathSeparator + Files.readString(libraries).strip();
   }
 
   private Candidate create(String method, List<Class<?>> types, Object... arguments) {

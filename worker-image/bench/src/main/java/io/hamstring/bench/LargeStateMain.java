@@ -1,0 +1,93 @@
+package io.hamstring.bench;
+
+import io.hamstring.bench.candidate.OtherBuild;
+import io.hamstring.bench.state.LargeStateRuns;
+import io.hamstring.bench.state.LargeStateRuns.Build;
+import io.hamstring.bench.support.BenchBroker;
+import io.hamstring.bench.support.WorkerJvm;
+import io.hamstring.broker.BrokerOptions;
+import java.io.File;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** The command line of {@link LargeStateRuns}. */
+@Command(
+    name = "deduplicate",
+    description = "Measures a stateful stage with millions of keys. Requires 5 GiB of memory.",
+    showDefaultValues = true,
+    mixinStandardHelpOptions = true)
+final class LargeStateMain implements Callable<Integer> {
+
+  private enum Part {
+    RESTORE,
+    REWIND,
+    MEMORY,
+    CAPACITY
+  }
+
+  @Option(names = "--parts", split = ",", description = "Measurements to run.")
+  private List<Part> parts = List.of(Part.values());
+
+  @Option(names = "--keys", description = "Number of keys.")
+  private int keys = 3_200_000;
+
+  @Option(names = "--rounds", description = "Number of restores per build.")
+  private int rounds = 3;
+
+  @Option(
+      names = "--baseline",
+      paramLabel = "DIRECTORY",
+      description = "Another compiled checkout to compare with.")
+  private Path baseline;
+
+  @Spec private CommandSpec command;
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    if (keys < 10 || keys > LargeStateRuns.MAX_KEYS) {
+      throw new ParameterException(
+          command.commandLine(), "--keys must be between 10 and " + LargeStateRuns.MAX_KEYS);
+    }
+    var builds = builds();
+    var folder = Files.createTempDirectory("hamstring-deduplicate");
+    // Compaction would change the changelog between the builds' turns.
+    var options =
+        BrokerOptions.forTests(folder.resolve("broker")).with("log.cleaner.backoff.ms", "86400000");
+    try (var kafka = BenchBroker.start(options)) {
+      var runs = new LargeStateRuns(kafka, folder, builds, keys);
+      for (var part : parts) {
+        switch (part) {
+          case RESTORE -> runs.restore(rounds);
+          case REWIND -> runs.rewind();
+          case MEMORY -> runs.memory();
+          case CAPACITY -> runs.capacity();
+        }
+      }
+    } finally {
+      BenchmarkMain.deleteAll(folder);
+    }
+    return 0;
+  }
+
+  private List<Build> builds() throws IOException {
+    var current = new Build("current", WorkerJvm.DEFAULT_POD.classPath());
+    if (baseline == null) {
+      return List.of(current);
+    }
+    var location = getClass().getProtectionDomain().getCodeSource().getLocation();
+    var classPath =
+        new OtherBuild(baseline).workerClassPath()
+            + File.pathSeparator
+            + Path.of(URI.create(location.toString()));
+    return List.of(current, new Build(OtherBuild.NAME, classPath));
+  }
+}
