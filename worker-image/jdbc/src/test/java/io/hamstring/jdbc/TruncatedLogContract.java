@@ -62,8 +62,8 @@ abstract class TruncatedLogContract extends JdbcSinkContract {
         .toList();
   }
 
-  private static String statementOfManual(int index) throws IOException {
-    var manual = Files.readString(Path.of("../../operator/docs/backup.md"));
+  private static String statementOfManual(String page, int index) throws IOException {
+    var manual = Files.readString(Path.of("../../operator/docs", page));
     return Pattern.compile("```sql\n(.*?);\n *```", Pattern.DOTALL)
         .matcher(manual)
         .results()
@@ -74,11 +74,11 @@ abstract class TruncatedLogContract extends JdbcSinkContract {
   }
 
   private void resetToStoredEnds() throws IOException, SQLException {
-    database.execute(statementOfManual(0));
+    database.execute(statementOfManual("backup.md", 0));
   }
 
   private void resetToThree() throws IOException, SQLException {
-    database.execute(statementOfManual(1).replace("420", "3").replace("840", "6"));
+    database.execute(statementOfManual("backup.md", 1).replace("420", "3").replace("840", "6"));
   }
 
   @Test
@@ -195,8 +195,7 @@ abstract class TruncatedLogContract extends JdbcSinkContract {
     compare(sink, position(3, 3), 3);
     assertWaits(sink, batch(position(3, 3), range(3, 8)), AHEAD);
 
-    database.execute(
-        "DELETE FROM hamstring_rejections WHERE group_id = 'balances' AND topic_id LIKE '%:gone'");
+    database.execute(statementOfManual("upgrade.md", 0));
 
     assertThat(compare(sink, position(3, 3), 8)).isEmpty();
     deliver(sink, batch(position(3, 3), range(3, 8)));
