@@ -1,6 +1,5 @@
 package io.hamstring.operator.resources;
 
-import io.hamstring.operator.spec.SpecProblem;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -8,6 +7,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.spec.ReservedPodNames;
+import io.hamstring.operator.spec.SpecProblem;
 import io.hamstring.operator.spec.SpecResolution;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,5 @@
 package io.hamstring.operator.resources;
 
-import io.hamstring.contract.report.ReportClassifier;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
@@ -10,6 +9,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.hamstring.contract.names.WorkerPodConstants;
+import io.hamstring.contract.report.ReportClassifier;
 import io.hamstring.operator.spec.ReservedPodNames;
 import io.hamstring.operator.telemetry.ContainerEnd;
 import io.hamstring.operator.telemetry.StagePodLabels;
@@ -292,10 +292,10 @@ final class WorkerPodReader {
 
   private static String remedyFor(String invalidSetting) {
     return switch (ReportClassifier.startFailure(invalidSetting)) {
-case MISSING_LIBRARY -> "; add the stage's libraries to the worker's image";
-case MISSING_CLASS -> "; correct the name, or add the class to the worker's image";
-case INVALID_SETTING -> StartProblem.FIX_SPEC;
-};
+      case MISSING_LIBRARY -> "; add the stage's libraries to the worker's image";
+      case MISSING_CLASS -> "; correct the name, or add the class to the worker's image";
+      case INVALID_SETTING -> StartProblem.FIX_SPEC;
+    };
   }
 
   private static Optional<String> unscheduled(Pod pod) {
