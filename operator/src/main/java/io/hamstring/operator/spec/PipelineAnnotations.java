@@ -1,10 +1,10 @@
 package io.hamstring.operator.spec;
 
-import io.hamstring.contract.names.Incarnation.GroupInstanceId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -58,12 +58,13 @@ public record PipelineAnnotations(Map<String, String> annotations) {
   /** Reads the annotations, which may be null. */
   public static PipelineAnnotations of(Map<String, String> annotations) {
     var asked = new TreeMap<String, String>();
-    for (var key :
-        List.of(
-            PAUSE, RESTART, DROP_RECORDS, STOP_FIRST, REMOVE_MEMBERS, NEW_GROUP, TRUST_VERSION)) {
-      if (annotations != null && annotations.get(key) != null) {
-        asked.put(key, annotations.get(key).strip());
-      }
+    if (annotations != null) {
+      annotations.forEach(
+          (key, value) -> {
+            if (key.startsWith("hamstring.io/") && value != null) {
+              asked.put(key, value.strip());
+            }
+          });
     }
     return new PipelineAnnotations(asked);
   }
@@ -87,7 +88,7 @@ public record PipelineAnnotations(Map<String, String> annotations) {
     return entries(TRUST_VERSION).contains(version);
   }
 
-  private List<String> entries(String annotation) {
+  List<String> entries(String annotation) {
     return List.of(annotations.getOrDefault(annotation, "").split("\\s*,\\s*"));
   }
 
@@ -103,35 +104,24 @@ public record PipelineAnnotations(Map<String, String> annotations) {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
+  /** Warnings about unknown keys and malformed values. The pipeline is empty if it is invalid. */
+  public List<SpecProblem> warnings(Optional<Pipeline> pipeline) {
+    return new AnnotationValidator(this, pipeline).warnings();
+  }
+
   /** Applies requested removals and restarts to the pipeline. Invalid values become warnings. */
   SpecResolution applyTo(SpecResolution specResolution) {
     var warnings = new ArrayList<>(specResolution.specWarnings());
-    var pause = annotations.getOrDefault(PAUSE, "false");
-    if (!isPaused() && !"false".equalsIgnoreCase(pause)) {
-      warnings.add(SpecProblem.at("annotation " + PAUSE, "is '" + pause + "', not 'true'"));
-    }
-    for (var member : membersToRemove()) {
-      if (GroupInstanceId.of(member).isEmpty()) {
-        warnings.add(
-            SpecProblem.at(
-                "annotation " + REMOVE_MEMBERS,
-                "'%s' is not the group.instance.id of a worker".formatted(member),
-                "copy it from the condition GhostMember"));
-      }
-    }
+    warnings.addAll(warnings(specResolution.pipeline()));
     if (specResolution.pipeline().isEmpty()) {
       return SpecResolution.invalid(specResolution.specProblems(), warnings);
     }
     var tokens = tokens();
     var stages = new ArrayList<PipelineStage>();
     for (var stage : specResolution.pipeline().get().stages()) {
-      var token = tokens.remove(stage.name());
+      var token = tokens.get(stage.name());
       stages.add(token == null ? stage : restarted(stage, token));
     }
-    tokens.forEach(
-        (stage, token) ->
-            warnings.add(
-                SpecProblem.at("annotation " + RESTART, "there is no stage '" + stage + "'")));
     return SpecResolution.of(
         specResolution.pipeline().get().with(stages).removing(membersToRemove()), warnings);
   }

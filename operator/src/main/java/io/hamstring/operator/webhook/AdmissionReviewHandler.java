@@ -5,9 +5,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.operator.spec.ExclusiveResources;
 import io.hamstring.operator.spec.Mappers;
+import io.hamstring.operator.spec.PipelineAnnotations;
 import io.hamstring.operator.spec.PipelinePolicy;
+import io.hamstring.operator.spec.SpecProblem;
 import io.hamstring.operator.spec.SpecResolution;
 import io.hamstring.operator.spec.SpecResolver;
+import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -63,6 +66,8 @@ public final class AdmissionReviewHandler {
         if (!now.isMarkedForDeletion() && !specOf(before).equals(specOf(now))) {
           // An existing conflict must not block a change that resolves it.
           validate(now, claimsIn(SpecResolver.resolve(before)), response);
+        } else if (!annotationsOf(before).equals(annotationsOf(now))) {
+          warn(annotationsOf(now).warnings(SpecResolver.resolve(now).pipeline()), response);
         }
       }
       default -> {}
@@ -111,7 +116,16 @@ public final class AdmissionReviewHandler {
           .put("reason", "Invalid")
           .put("message", rejection);
     }
-    for (var warning : specResolution.warnings()) {
+    warn(specResolution.specWarnings(), response);
+  }
+
+  private static PipelineAnnotations annotationsOf(HamstringPipeline pipeline) {
+    return PipelineAnnotations.of(pipeline.getMetadata().getAnnotations());
+  }
+
+  private static void warn(List<SpecProblem> warnings, ObjectNode response) {
+    for (var problem : warnings) {
+      var warning = problem.message();
       response
           .withArray("warnings")
           .add(

@@ -93,6 +93,18 @@ class AdmissionReviewHandlerTest {
   }
 
   @Test
+  void malformedAnnotationIsAWarningEvenIfTheSpecIsUnchangedAndInvalid() {
+    var before = pipeline("dns", TestSpecs.GOOD.replace("[detect]", "[detekt]"));
+    var after = before.deepCopy();
+    after.withObject("/metadata/annotations").put("hamstring.io/trust-version", "*");
+
+    var response = review("UPDATE", before, after);
+
+    assertThat(response.get("allowed").asBoolean()).isTrue();
+    assertThat(response.at("/warnings/0").asText()).contains("'*' is not a version");
+  }
+
+  @Test
   void pipelineWithAConflictIsRejected() {
     store(pipeline("older", TestSpecs.GOOD));
 
