@@ -43,6 +43,9 @@ spec:
     - jsonPath: .status.summary.problems
       name: Problems
       type: string
+    - jsonPath: .status.summary.rollout
+      name: Rollout
+      type: string
     name: v1alpha1
     schema:
       openAPIV3Schema:
@@ -2076,6 +2079,9 @@ spec:
               observedGeneration:
                 description: "Generation of the spec that the operator applied last, or -1 if it has applied none."
                 type: integer
+              operatorVersion:
+                description: Version of the operator that wrote this status. Missing before 0.5.0.
+                type: string
               replays:
                 description: "The requests of spec.replays, and the latest earlier ones; the oldest first."
                 items:
@@ -2299,6 +2305,9 @@ spec:
                     type: string
                   problems:
                     description: "The stages that have a problem, with the conditions that describe it, such as 'alerter: ProcessorUnavailable'."
+                    type: string
+                  rollout:
+                    description: "Rollout state of all stages: Queued, RollingOut, Untested, Proven, Failed, RolledBack, Blocked or Paused."
                     type: string
                   stages:
                     description: "Deprecated: use status.stages."

@@ -57,7 +57,8 @@ final class GeneratedCrd {
           "volumeMounts");
 
   private static final List<String> COLUMNS =
-      List.of("Ready", "Healthy", "Workers", "Standby", "Lag", "Lag-Age", "Age", "Problems");
+      List.of(
+          "Ready", "Healthy", "Workers", "Standby", "Lag", "Lag-Age", "Age", "Problems", "Rollout");
 
   private static final ObjectMapper YAML =
       new ObjectMapper(

@@ -40,6 +40,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @AdditionalPrinterColumn(name = "Lag-Age", jsonPath = ".status.summary.lagAge")
 @AdditionalPrinterColumn(name = "Age", jsonPath = ".metadata.creationTimestamp", type = DATE)
 @AdditionalPrinterColumn(name = "Problems", jsonPath = ".status.summary.problems")
+@AdditionalPrinterColumn(name = "Rollout", jsonPath = ".status.summary.rollout")
 @JsonIgnoreProperties(ignoreUnknown = true)
 public class HamstringPipeline
     extends CustomResource<HamstringPipelineSpec, HamstringPipelineStatus> implements Namespaced {

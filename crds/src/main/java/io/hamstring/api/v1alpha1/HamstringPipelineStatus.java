@@ -11,6 +11,9 @@ public class HamstringPipelineStatus extends ApiObject {
       "Generation of the spec that the operator applied last, or -1 if it has applied none.")
   public Long observedGeneration;
 
+  @JsonPropertyDescription("Version of the operator that wrote this status. Missing before 0.5.0.")
+  public String operatorVersion;
+
   @JsonPropertyDescription("The state of the pipeline in one line, for kubectl get.")
   public PipelineStatusSummary summary;
 
@@ -52,6 +55,10 @@ public class HamstringPipelineStatus extends ApiObject {
         "The stages that have a problem, with the conditions that describe it, such as "
             + "'alerter: ProcessorUnavailable'.")
     public String problems;
+
+    @JsonPropertyDescription(
+        "Rollout state of all stages: Queued, RollingOut, Untested, Proven, Failed, RolledBack, Blocked or Paused.")
+    public String rollout;
 
     @Deprecated
     @JsonPropertyDescription("Deprecated: use status.stages.")

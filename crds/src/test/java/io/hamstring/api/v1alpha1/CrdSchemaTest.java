@@ -41,7 +41,15 @@ class CrdSchemaTest {
     assertThat(version.get("additionalPrinterColumns"))
         .extracting(column -> column.get("name").asText())
         .containsExactly(
-            "Ready", "Healthy", "Workers", "Standby", "Lag", "Lag-Age", "Age", "Problems");
+            "Ready",
+            "Healthy",
+            "Workers",
+            "Standby",
+            "Lag",
+            "Lag-Age",
+            "Age",
+            "Problems",
+            "Rollout");
   }
 
   @Test

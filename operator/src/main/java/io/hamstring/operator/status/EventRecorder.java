@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.api.v1alpha1.HamstringPipelineStatus;
 import io.hamstring.api.v1alpha1.PipelineCondition;
+import io.hamstring.api.v1alpha1.StageStatus;
 import io.hamstring.contract.PrintableText;
 import io.hamstring.operator.fencing.AdminCallResult;
 import io.hamstring.operator.fencing.FencingTask;
@@ -17,6 +18,7 @@ import io.hamstring.operator.kafka.PartitionIncrease;
 import io.hamstring.operator.replay.Replay;
 import io.hamstring.operator.resources.ResourceApplier;
 import io.hamstring.operator.spec.PipelineAnnotations;
+import io.hamstring.operator.stage.VersionState;
 import io.hamstring.operator.symptom.ConditionStatus;
 import io.hamstring.operator.symptom.SymptomType;
 import io.hamstring.operator.telemetry.Runbook;
@@ -24,6 +26,7 @@ import java.net.HttpURLConnection;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -63,7 +66,7 @@ public record EventRecorder(KubernetesClient client, Clock clock) {
         record(
             pipeline,
             condition.type + condition.status + condition.reason + condition.lastTransitionTime,
-            isBad(condition) || isStalledBy(condition, fresh) ? "Warning" : "Normal",
+            isWarning(condition, fresh) ? "Warning" : "Normal",
             condition.reason,
             condition.type + " is " + condition.status + ": " + condition.message);
       }
@@ -130,6 +133,22 @@ public record EventRecorder(KubernetesClient client, Clock clock) {
         && (SymptomType.ofId(is.type).isEmpty() || isBad(is) || isBad(was));
   }
 
+  private static boolean isWarning(PipelineCondition condition, HamstringPipelineStatus status) {
+    return isBad(condition) && !isWaitingForRollout(condition, status)
+        || isStalledBy(condition, status);
+  }
+
+  /** Workers that fail to start cause a separate warning from the WorkersNotReady condition. */
+  private static boolean isWaitingForRollout(
+      PipelineCondition condition, HamstringPipelineStatus status) {
+    var conditions = new StatusConditions(status);
+    var workersNotReady = SymptomType.WORKERS_NOT_READY.id();
+    return condition.type.equals("Ready")
+        && List.of("RolloutInProgress", workersNotReady).contains(condition.reason)
+        && conditions.isTrue("Progressing")
+        && (condition.reason.equals("RolloutInProgress") || !conditions.isTrue(workersNotReady));
+  }
+
   /** {@code Stalled} has no Events of its own; it repeats the reason of {@code Progressing}. */
   private static boolean isStalledBy(PipelineCondition cause, HamstringPipelineStatus status) {
     return status.conditions.stream()
@@ -144,6 +163,32 @@ public record EventRecorder(KubernetesClient client, Clock clock) {
     var isSymptom = SymptomType.ofId(condition.type).isPresent();
     var bad = isSymptom ? ConditionStatus.TRUE : ConditionStatus.FALSE;
     return condition.status.equals(bad.text()) && !condition.type.equals("Progressing");
+  }
+
+  /**
+   * Records each stage whose version has become proven.
+   *
+   * @param stored the previous status, or null
+   */
+  void versionsProven(
+      HamstringPipeline pipeline, HamstringPipelineStatus stored, HamstringPipelineStatus fresh) {
+    if (stored == null || stored.stages == null || fresh.stages == null) {
+      return;
+    }
+    for (var stage : fresh.stages) {
+      if (stored.stages.stream().anyMatch(before -> hasBecomeProven(before, stage))) {
+        var message = "stage %s: version %s is proven".formatted(stage.name, stage.version);
+        record(pipeline, message + fresh.observedGeneration, "Normal", "VersionProven", message);
+      }
+    }
+  }
+
+  private static boolean hasBecomeProven(StageStatus before, StageStatus after) {
+    var proven = VersionState.PROVEN.id();
+    return after.name.equals(before.name)
+        && proven.equals(after.versionState)
+        && before.versionState != null
+        && !(proven.equals(before.versionState) && Objects.equals(before.version, after.version));
   }
 
   public void partitionsAdded(HamstringPipeline pipeline, PartitionIncrease topic) {

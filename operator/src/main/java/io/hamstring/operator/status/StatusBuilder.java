@@ -47,6 +47,7 @@ public record StatusBuilder(TelemetryStore telemetryStore) {
   HamstringPipelineStatus build(PipelineState state, Instant now) {
     var status = new HamstringPipelineStatus();
     status.observedGeneration = state.observedGeneration();
+    status.operatorVersion = BuildInfo.CURRENT.version();
     status.conditions =
         state.conditions().conditions().entrySet().stream()
             .map(entry -> condition(entry.getKey(), entry.getValue(), state.observedGeneration()))
@@ -63,6 +64,7 @@ public record StatusBuilder(TelemetryStore telemetryStore) {
     }
     status.summary =
         summary(state.conditions(), Optional.ofNullable(status.stages).orElse(List.of()));
+    status.summary.rollout = RolloutSummary.of(status).map(RolloutSummary::id).orElse(null);
     DeprecatedStatusFields.addTo(
         status,
         state.conditions().activeSymptoms().values().stream()

@@ -147,6 +147,7 @@ public final class StatusUpdater implements AutoCloseable {
       eventRecorder.statusRejected(resource, ApiErrors.messageOf(refused));
     }
     eventRecorder.conditionsChanged(resource, before.status(), fresh);
+    eventRecorder.versionsProven(resource, before.status(), fresh);
     owner.onStatusWritten(new WrittenStatus(fresh, now, WrittenStatus.versionOf(stored)));
     if (stored.getStatus() != null) {
       owner.onReplaysStored(ReplayStatuses.in(stored.getStatus()));

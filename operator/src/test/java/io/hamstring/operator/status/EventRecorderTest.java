@@ -21,6 +21,8 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** All changes of a condition happen within one second. */
 class EventRecorderTest {
@@ -96,6 +98,45 @@ class EventRecorderTest {
         .hasSize(1024)
         .contains("a ... a")
         .endsWith("a waits");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "WorkersNotReady, True, Normal",
+    "RolloutInProgress, True, Normal",
+    "WorkersNotReady, False, Warning",
+    "KafkaUnreachable, True, Warning",
+    "SpecInvalid, False, Warning"
+  })
+  void notReadyIsAWarningUnlessARolloutExplainsIt(String reason, String progress, String type) {
+    var ready = progressing("False", reason).conditions.get(0);
+    ready.type = "Ready";
+    var fresh = progressing(progress, "Any");
+    fresh.conditions = List.of(ready, fresh.conditions.get(0));
+    stored = null;
+
+    change(fresh);
+
+    assertThat(client.v1().events().inNamespace("security").list().getItems())
+        .extracting(Event::getType)
+        .containsExactly(type);
+  }
+
+  @Test
+  void onlyANewlyProvenVersionHasAnEvent() {
+    for (var step :
+        List.of("a Proven", "a Proven", "b Failed", "c OnTrial", "c Proven", "d Proven")) {
+      var fresh = blocked("work");
+      fresh.stages.get(0).version = step.split(" ")[0];
+      fresh.stages.get(0).versionState = step.split(" ")[1];
+      new EventRecorder(client, Clock.systemUTC()).versionsProven(pipeline, stored, fresh);
+      stored = fresh;
+    }
+
+    assertThat(client.v1().events().inNamespace("security").list().getItems())
+        .extracting(Event::getMessage)
+        .containsExactlyInAnyOrder(
+            "stage work: version c is proven", "stage work: version d is proven");
   }
 
   private static HamstringPipelineStatus blocked(String... stages) {
