@@ -104,17 +104,21 @@ public final class ClusterOptions {
   /** The pipeline with this name, or without a name all pipelines of the namespace; never none. */
   public List<HamstringPipeline> pipelines(KubernetesClient client, String name)
       throws IOException {
-    var inNamespace = client.resources(HamstringPipeline.class).inNamespace(namespace);
-    var pipelines =
-        name == null || name.isEmpty()
-            ? inNamespace.list().getItems()
-            : Stream.ofNullable(inNamespace.withName(name).get()).toList();
+    var pipelines = find(client, name);
     if (pipelines.isEmpty()) {
       throw new IOException(
           "namespace %s has no pipeline%s%s"
               .formatted(namespace, name == null ? "" : " '" + name + "'", suggestions(client)));
     }
     return pipelines;
+  }
+
+  /** Like {@link #pipelines}, but the result may be empty. */
+  public List<HamstringPipeline> find(KubernetesClient client, String name) {
+    var inNamespace = client.resources(HamstringPipeline.class).inNamespace(namespace);
+    return name == null || name.isEmpty()
+        ? inNamespace.list().getItems()
+        : Stream.ofNullable(inNamespace.withName(name).get()).toList();
   }
 
   /** Names the pipelines that exist, if the user may list them. */

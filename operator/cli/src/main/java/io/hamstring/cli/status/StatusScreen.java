@@ -37,17 +37,21 @@ record StatusScreen(HamstringPipeline pipeline, Map<String, DeployedStage> deplo
       Set.of("Ready", "Healthy", "Progressing", "Stalled", "SpecValid");
 
   /** A row for each pipeline. */
-  static List<String> overview(List<StatusScreen> screens) {
-    var rows = new ArrayList<>(List.of(List.of("PIPELINE", "STATE", "PROBLEMS")));
+  static List<String> overview(List<StatusScreen> screens, boolean showsNamespace) {
+    var rows =
+        new ArrayList<>(List.of(List.of("NAMESPACE", "PIPELINE", "STATE", "PROBLEMS", "ROLLOUT")));
     for (var screen : screens) {
       var problems = screen.problems().stream().map(StatusScreen::title).toList();
       rows.add(
           List.of(
+              screen.pipeline.getMetadata().getNamespace(),
               screen.pipeline.getMetadata().getName(),
               screen.state(),
-              String.join(", ", problems)));
+              String.join(", ", problems),
+              RolloutProgress.of(screen.pipeline).state()));
     }
-    return table(rows);
+    return table(
+        rows.stream().map(row -> row.subList(showsNamespace ? 0 : 1, row.size())).toList());
   }
 
   /**
@@ -63,8 +67,7 @@ record StatusScreen(HamstringPipeline pipeline, Map<String, DeployedStage> deplo
             .formatted(metadata.getName(), metadata.getNamespace(), state()));
     if (listOf(status().conditions).isEmpty()) {
       lines.add("No operator has reported on it. Check that one runs and watches this namespace.");
-    } else if (requireNonNullElse(status().observedGeneration, 0L)
-        < requireNonNullElse(metadata.getGeneration(), 0L)) {
+    } else if (!RolloutProgress.isObserved(pipeline)) {
       lines.add("The operator has not applied the latest edit, so this describes an earlier spec.");
     }
     if (!contradictions().isEmpty()) {

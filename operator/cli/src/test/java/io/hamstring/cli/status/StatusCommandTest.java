@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.cli.apiserver.LocalApiServer;
 import io.hamstring.cli.cluster.ClusterOptions;
 import io.hamstring.cli.validation.PipelineChecker;
@@ -14,6 +17,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -73,8 +77,39 @@ class StatusCommandTest {
   void listsSeveralPipelines() throws IOException {
     createPipelines("pay", "ship");
 
-    assertThat(status(0, "-n", "shop")).containsPattern("pay +ready and healthy\nship +ready");
+    assertThat(status(0, "-n", "shop"))
+        .containsPattern("pay +ready and healthy +Unknown\nship +ready");
     assertThat(status(0, "-n", "shop", "ship")).startsWith("Pipeline ship");
+  }
+
+  @Test
+  void listsAllNamespaces() throws IOException {
+    createPipelines("pay");
+
+    assertThat(status(0, "-A")).containsPattern("NAMESPACE +PIPELINE .* ROLLOUT\nshop +pay +ready");
+  }
+
+  @Test
+  void waitsUntilTheTimeoutForAnUnobservedEdit() throws IOException {
+    createPipelines("pay");
+    client
+        .resources(HamstringPipeline.class)
+        .inNamespace("shop")
+        .withName("pay")
+        .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"suspend\": true}}");
+
+    assertThat(status(5, "-A", "--wait", "--timeout=1s"))
+        .contains("Timed out after 1s", "shop/pay: Pending");
+    assertThat(status(5, "-n", "shop", "pay", "--wait", "--timeout=0s")).contains("Pending");
+  }
+
+  @Test
+  void rejectsInvalidOptions() {
+    assertThat(status(2, "-A", "pay")).contains("cannot be combined");
+    assertThat(status(2, "--timeout=1s")).contains("requires --wait");
+    for (var timeout : List.of("", "5", "-1s", "99999999999999999999h")) {
+      assertThat(status(2, "--wait", "--timeout=" + timeout)).contains("must be a duration");
+    }
   }
 
   @Test

@@ -1,0 +1,130 @@
+package io.hamstring.cli.status;
+
+import static java.util.Objects.requireNonNullElse;
+
+import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.operator.stage.VersionState;
+import io.hamstring.operator.status.RolloutSummary;
+import io.hamstring.operator.status.StatusConditions;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The progress of a pipeline's latest spec.
+ *
+ * @param outcome the result if the wait ended now
+ * @param isFinal whether there is no reason to keep waiting
+ * @param state a word for the progress, such as {@code RollingOut}
+ */
+record RolloutProgress(Outcome outcome, boolean isFinal, String state, String detail) {
+
+  /** The results of a wait, from best to worst. */
+  enum Outcome {
+    PROVEN(0),
+    UNTESTED(3),
+    UNFINISHED(5),
+    UNKNOWN(1),
+    FAILED(4);
+
+    private final int exitCode;
+
+    Outcome(int exitCode) {
+      this.exitCode = exitCode;
+    }
+
+    int exitCode() {
+      return exitCode;
+    }
+  }
+
+  static RolloutProgress of(HamstringPipeline pipeline) {
+    var conditions = new StatusConditions(pipeline.getStatus());
+    var summary = RolloutSummary.of(pipeline.getStatus()).orElse(null);
+    if (summary != RolloutSummary.PAUSED && !isObserved(pipeline)) {
+      return unfinished(
+          "Pending",
+          "the operator has not observed the latest spec; if this persists, check that the operator is running and watches this namespace");
+    }
+    var message = conditions.message("Progressing");
+    if (summary == null) {
+      return conditions.isTrue("Ready") && pipeline.getStatus().operatorVersion == null
+          ? new RolloutProgress(
+              Outcome.UNKNOWN,
+              true,
+              "Unknown",
+              "the status contains no versionState; upgrade the operator and the CRD")
+          : unfinished("Pending", message);
+    }
+    var state = summary.id();
+    return switch (summary) {
+      case PAUSED -> new RolloutProgress(Outcome.UNFINISHED, true, state, message);
+      // A missing Secret does not stall the pipeline during its grace period.
+      case BLOCKED ->
+          conditions.isTrue("Stalled")
+              ? new RolloutProgress(Outcome.FAILED, true, state, message)
+              : unfinished(state, message);
+      case FAILED, ROLLED_BACK ->
+          new RolloutProgress(
+              Outcome.FAILED,
+              true,
+              state,
+              conditions.isTrue("Stalled") ? message : describeUnproven(pipeline));
+      case QUEUED, ROLLING_OUT -> unfinished(state, message);
+      case UNTESTED, PROVEN ->
+          conditions.isTrue("Ready")
+              ? deployed(pipeline, summary)
+              : unfinished("NotReady", conditions.message("Ready"));
+    };
+  }
+
+  /** Whether the status describes the latest spec. */
+  static boolean isObserved(HamstringPipeline pipeline) {
+    return pipeline.getStatus() != null
+        && requireNonNullElse(pipeline.getStatus().observedGeneration, -1L)
+            >= requireNonNullElse(pipeline.getMetadata().getGeneration(), 0L);
+  }
+
+  private static RolloutProgress unfinished(String state, String detail) {
+    return new RolloutProgress(Outcome.UNFINISHED, false, state, detail);
+  }
+
+  /** Records can wake a sleeping stage, but only the user can resume a suspended stage. */
+  private static RolloutProgress deployed(HamstringPipeline pipeline, RolloutSummary summary) {
+    if (summary == RolloutSummary.PROVEN) {
+      return new RolloutProgress(Outcome.PROVEN, true, summary.id(), "the rollout is complete");
+    }
+    var isSuspended =
+        unprovenStages(pipeline).stream().allMatch(name -> isSuspended(pipeline, name));
+    return new RolloutProgress(
+        Outcome.UNTESTED,
+        isSuspended,
+        summary.id(),
+        describeUnproven(pipeline)
+            + (isSuspended
+                ? "; a suspended stage is tested when you resume it"
+                : "; the trial requires input records"));
+  }
+
+  private static String describeUnproven(HamstringPipeline pipeline) {
+    return "unproven stages: " + String.join(", ", unprovenStages(pipeline));
+  }
+
+  private static List<String> unprovenStages(HamstringPipeline pipeline) {
+    return Stream.ofNullable(pipeline.getStatus().stages)
+        .flatMap(List::stream)
+        .filter(stage -> stage.versionState != null)
+        .filter(stage -> !stage.versionState.equals(VersionState.PROVEN.id()))
+        .map(stage -> stage.name)
+        .toList();
+  }
+
+  private static boolean isSuspended(HamstringPipeline pipeline, String name) {
+    var spec = pipeline.getSpec().toJson();
+    for (var stage : spec.path("stages")) {
+      if (stage.path("name").asText().equals(name) && stage.path("suspend").asBoolean()) {
+        return true;
+      }
+    }
+    return spec.path("suspend").asBoolean();
+  }
+}

@@ -1,0 +1,135 @@
+package io.hamstring.cli.status;
+
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.cli.status.RolloutProgress.Outcome;
+import io.hamstring.contract.DurationFormat;
+import io.hamstring.contract.PrintableText;
+import io.hamstring.operator.resources.ApiErrors;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** Polls pipelines until the outcome of their rollouts is known, and prints each state change. */
+final class RolloutWaiter {
+
+  /**
+   * The minimum wait. An annotation does not increment the generation, so the status looks current
+   * while it still describes the previous version.
+   */
+  private static final Duration REACTION_TIME = Duration.ofSeconds(5);
+
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+  /** Limits the load on the API server, because each poll reads all pipelines. */
+  private static final int PIPELINES_PER_INTERVAL = 50;
+
+  private final PrintStream out;
+  private final Supplier<List<HamstringPipeline>> reader;
+  private final Timer timer;
+  private final Map<String, String> printedStates = new HashMap<>();
+
+  /** The passage of time during a wait. */
+  @FunctionalInterface
+  interface Timer {
+
+    /** Sleeps, and returns the time since the start of the wait. */
+    Duration sleep(Duration duration) throws InterruptedException;
+
+    static Timer start() {
+      long start = System.nanoTime();
+      return duration -> {
+        Thread.sleep(duration.toMillis());
+        return Duration.ofNanos(System.nanoTime() - start);
+      };
+    }
+  }
+
+  RolloutWaiter(PrintStream out, Supplier<List<HamstringPipeline>> reader, Timer timer) {
+    this.out = out;
+    this.reader = reader;
+    this.timer = timer;
+  }
+
+  /**
+   * Returns the worst outcome. The first failure ends the wait.
+   *
+   * @throws IOException if all of the pipelines were deleted
+   */
+  Outcome await(List<HamstringPipeline> initial, Duration timeout)
+      throws IOException, InterruptedException {
+    var pipelines = initial;
+    var interval = POLL_INTERVAL.multipliedBy(1 + initial.size() / PIPELINES_PER_INTERVAL);
+    var elapsed = Duration.ZERO;
+    var readAt = Duration.ZERO;
+    while (true) {
+      var progress = new TreeMap<String, RolloutProgress>();
+      pipelines.forEach(pipeline -> progress.put(nameOf(pipeline), RolloutProgress.of(pipeline)));
+      var worst =
+          progress.values().stream()
+              .map(RolloutProgress::outcome)
+              .max(Comparator.naturalOrder())
+              .orElseThrow(() -> new IOException("no pipeline is left to wait for"));
+      var isKnown =
+          worst == Outcome.FAILED || progress.values().stream().allMatch(RolloutProgress::isFinal);
+      var isTimedOut = elapsed.compareTo(timeout) >= 0;
+      if (isTimedOut && !isKnown) {
+        out.println("Timed out after " + DurationFormat.format(timeout) + ".");
+        printedStates.clear();
+      }
+      if (isTimedOut || readAt.compareTo(REACTION_TIME) >= 0) {
+        progress.forEach(this::printChange);
+        if (isKnown || isTimedOut) {
+          return worst;
+        }
+      }
+      elapsed = timer.sleep(interval);
+      try {
+        pipelines = refresh(pipelines);
+        readAt = elapsed;
+      } catch (KubernetesClientException failure) {
+        var isTransient = failure.getCode() <= 0 || ApiErrors.isTransient(failure);
+        if (!isTransient || elapsed.compareTo(timeout) >= 0) {
+          throw failure;
+        }
+      }
+    }
+  }
+
+  /** Matches by UID, because a recreated pipeline says nothing about the awaited change. */
+  private List<HamstringPipeline> refresh(List<HamstringPipeline> pipelines) {
+    var current =
+        reader.get().stream()
+            .filter(pipeline -> !pipeline.isMarkedForDeletion())
+            .collect(Collectors.toMap(RolloutWaiter::uidOf, pipeline -> pipeline));
+    pipelines.stream()
+        .filter(pipeline -> !current.containsKey(uidOf(pipeline)))
+        .forEach(pipeline -> out.println(nameOf(pipeline) + ": Deleted"));
+    return pipelines.stream()
+        .map(RolloutWaiter::uidOf)
+        .filter(current::containsKey)
+        .map(current::get)
+        .toList();
+  }
+
+  private void printChange(String pipeline, RolloutProgress progress) {
+    if (!progress.state().equals(printedStates.put(pipeline, progress.state()))) {
+      out.println(PrintableText.of(pipeline + ": " + progress.state() + ": " + progress.detail()));
+    }
+  }
+
+  private static String uidOf(HamstringPipeline pipeline) {
+    return pipeline.getMetadata().getUid();
+  }
+
+  private static String nameOf(HamstringPipeline pipeline) {
+    return pipeline.getMetadata().getNamespace() + "/" + pipeline.getMetadata().getName();
+  }
+}
