@@ -124,6 +124,7 @@ class SafeRolloutTest {
       assertThat(api.full(name, "Progressing").message)
           .contains(stage + "-new fails: HTTP 500", "old workers continue", "revert or fix");
       assertThat(versionInStatus()).isEqualTo(template() + " Failed");
+      assertThat(api.pipeline(name).getStatus().summary.rollout).isEqualTo("Failed");
       assertThat(accepted()).isEqualTo(old);
       eventually(
           () ->
@@ -137,6 +138,8 @@ class SafeRolloutTest {
       eventually(() -> assertThat(accepted()).isEqualTo(template()).isNotEqualTo(old));
       eventually(() -> assertThat(versionInStatus()).isEqualTo(template() + " Proven"));
       eventually(() -> assertThat(api.condition(name, "Stalled")).startsWith("False"));
+      var proof = "stage a: version " + template() + " is proven";
+      eventually(() -> assertThat(api.events(name)).extracting(Event::getMessage).contains(proof));
     }
   }
 

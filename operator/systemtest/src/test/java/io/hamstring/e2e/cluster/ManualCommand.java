@@ -68,8 +68,12 @@ final class ManualCommand {
   }
 
   String awaitSuccess() {
+    return awaitExit(0);
+  }
+
+  String awaitExit(int code) {
     var output = awaitEnd();
-    assertThat(process.exitValue()).as(output).isZero();
+    assertThat(process.exitValue()).as(output).isEqualTo(code);
     return output;
   }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import java.io.IOException;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -21,6 +22,11 @@ class RolloutsTest {
 
   /** It includes the start of a JVM after the only old worker was killed. */
   private static final int LONGEST_WAIT = 45;
+
+  @BeforeAll
+  static void installCommand() {
+    ManualCommand.installPackage(CLUSTER);
+  }
 
   private enum BadChange {
     IMAGE(
@@ -142,10 +148,8 @@ class RolloutsTest {
     awaitAllPods(pipeline, 60);
 
     assertThat(pipeline.podNames()).doesNotContainAnyElementsOf(old);
-    var waitForProof = ManualCommand.find("rollouts.md", "versionState", pipeline);
-    assertThat(ManualCommand.start(CLUSTER, waitForProof).awaitSuccess().lines())
-        .filteredOn(line -> line.endsWith("condition met"))
-        .hasSize(3);
+    var waitForProof = ManualCommand.find("rollouts.md", "--wait", pipeline);
+    assertThat(ManualCommand.start(CLUSTER, waitForProof).awaitSuccess()).contains(": Proven: ");
     pipeline.traffic().assertUndisturbed(began, LONGEST_WAIT);
   }
 

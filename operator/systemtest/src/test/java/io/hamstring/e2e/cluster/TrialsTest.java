@@ -5,6 +5,10 @@ import static io.hamstring.e2e.cluster.Waits.within;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
+import io.fabric8.kubernetes.api.model.Event;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -21,6 +25,18 @@ class TrialsTest {
 
   /** It includes the time in which the operator notices a failure and the proven version starts. */
   private static final int LONGEST_WAIT = 90;
+
+  @BeforeAll
+  static void installCommand() {
+    ManualCommand.installPackage(CLUSTER);
+  }
+
+  private static void assertRollout(TestPipeline pipeline, String column, int exitCode)
+      throws IOException {
+    var command = "hamstring status %s --wait --timeout 10s".formatted(pipeline.name());
+    ManualCommand.start(CLUSTER, command).awaitExit(exitCode);
+    assertThat(pipeline.kubectl("get")).contains("ROLLOUT").containsPattern(" (" + column + ")$");
+  }
 
   private static Manifest manifest(String name, String fields) {
     return Manifest.withLogin(name, 6).withDeadLetters().withStage(fields);
@@ -77,16 +93,23 @@ class TrialsTest {
 
   @Test
   @ResourceLock("third turn")
-  void theProvenVersionReturnsIfTheFirstRecordsComeAfterTheRollout() {
+  void theProvenVersionReturnsIfTheFirstRecordsComeAfterTheRollout() throws IOException {
     var pipeline = CLUSTER.start(manifest("late", "replicas: 1"));
+    assertRollout(pipeline, "Proven", 0);
     pipeline.traffic().drain();
     pipeline.apply(pipeline.first().broken());
     pipeline.awaitSettled(180);
+    assertRollout(pipeline, "Untested", 3);
+    assertThat(pipeline.events("VersionProven")).hasSize(1);
+    for (var reason : List.of("WorkersNotReady", "RolloutInProgress")) {
+      assertThat(pipeline.events(reason)).extracting(Event::getType).containsOnly("Normal");
+    }
 
     pipeline.traffic().resume();
 
     pipeline.awaitFailedRollout();
     pipeline.awaitMessage("Stalled", "has brought the last proven version back", 30);
+    assertRollout(pipeline, "RolledBack|Failed", 4);
     assertKeepsWorking(pipeline);
   }
 
