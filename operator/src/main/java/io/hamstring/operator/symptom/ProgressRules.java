@@ -348,7 +348,9 @@ final class ProgressRules {
   private static String causeOfStall(StageEvidence evidence, Partition partition) {
     var wait = evidence.waits().get(partition);
     if (wait != null && WaitKind.of(wait) == WaitKind.LEADER) {
-      return "The leader of the partition does not answer; check the brokers";
+      return wait.detail() == null
+          ? "The leader of the partition does not answer; check the brokers"
+          : "The partition is blocked: " + wait.detail();
     }
     var owners =
         evidence.freshReports().stream()
