@@ -26,17 +26,24 @@ final class PlantedTruncation {
   private final SimulatedKafka kafka;
   private final Partition partition;
   private final SimulatedChangelog log;
-  private final long formerEnd;
-  private boolean isDamaged = true;
+  private long formerEnd;
+  private boolean isDamaged;
+  private boolean wasRewritten;
+  private boolean isRepeated;
 
   PlantedTruncation(StageSimulation simulation, Partition partition) {
     this.simulation = simulation;
     this.kafka = simulation.kafka;
     this.partition = partition;
-    var changelog = PlantedMismatch.changelogOf(partition);
-    this.log = kafka.changelogPartition(changelog);
-    this.formerEnd = log.end();
-    kafka.truncateChangelog(changelog, kafka.random().nextLong(formerEnd / 2 + 1));
+    this.log = kafka.changelogPartition(PlantedMismatch.changelogOf(partition));
+    truncate(kafka.random().nextLong(log.end() / 2 + 1));
+  }
+
+  private void truncate(long offset) {
+    isDamaged = true;
+    wasRewritten = false;
+    formerEnd = log.end();
+    kafka.truncateChangelog(PlantedMismatch.changelogOf(partition), offset);
   }
 
   /** Discards the state if a worker asks for a decision, and returns whether it has. */
@@ -53,6 +60,11 @@ final class PlantedTruncation {
     } else if (isDamaged && owners().anyMatch(this::hasWrittenItsStore)) {
       simulation.paths.count(Path.TRUNCATED_CHANGELOG_WRITTEN_AGAIN);
       isDamaged = false;
+      wasRewritten = !isRepeated;
+    } else if (wasRewritten && !simulation.hasFaults() && kafka.lag() == 0) {
+      // All outputs are checked, so repeat it while no worker has the store.
+      isRepeated = true;
+      simulation.stage.restartAround(() -> truncate(0));
     }
     return isInDoubt;
   }
