@@ -94,7 +94,8 @@ public final class ConvertConfigCommand {
     int shown = verbose || decisions.size() <= MAX_LINES ? decisions.size() : MAX_LINES - 1;
     decisions.subList(0, shown).forEach(decision -> err.println("- " + PrintableText.of(decision)));
     if (shown < decisions.size()) {
-      err.println("- " + (decisions.size() - shown) + " more decisions: use " + VERBOSE + ".");
+      err.println(
+          "- " + (decisions.size() - shown) + " more items to review: use " + VERBOSE + ".");
     }
     if (verbose) {
       conversionResult.details().forEach(detail -> err.println(PrintableText.of(detail)));

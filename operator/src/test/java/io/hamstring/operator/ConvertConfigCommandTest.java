@@ -42,12 +42,12 @@ class ConvertConfigCommandTest {
 
     assertThat(run("convert", file)).isZero();
     assertThat(TestSpecs.tree(out.toString(UTF_8)).at("/spec/stages")).hasSize(8);
-    assertThat(lines()).hasSize(10).last().isEqualTo("- 2 more decisions: use --verbose.");
+    assertThat(lines()).hasSize(10).last().isEqualTo("- 2 more items to review: use --verbose.");
 
     assertThat(run("convert", "--verbose", file)).isZero();
     assertThat(lines())
         .hasSizeGreaterThan(30)
-        .contains("pipeline.zeek: left out, it has no counterpart");
+        .contains("pipeline.zeek: ignored because it has no equivalent");
   }
 
   @Test
@@ -74,7 +74,7 @@ class ConvertConfigCommandTest {
         .startsWith(
             "- pipeline.log_filtering[0].collector_name: no collector is named frist_collector;"
                 + " the file has first_collector, tunnel_collector.",
-            "- Left out: first_filter, first_inspector, RF_detector. No records reach them. Correct"
+            "- Not converted: first_filter, first_inspector, RF_detector. These stages receive no records. Correct"
                 + " their inputs, and convert again.")
         .noneMatch(line -> line.contains("Python") && line.contains("first_"));
   }
@@ -92,7 +92,7 @@ class ConvertConfigCommandTest {
           {name: dga_filter             | {name: dga_collector          | 66 | two stages are named dga_collector
           DGADetector                   | DGADetecter                   | 0  | DGADetecter is unknown; did you mean DGADetector?
           check_dga_relevance           | check_dga_relevanse           | 0  | check_dga_relevanse is unknown; use
-          ' threshold:'                 | ' treshold:'                  | 0  | [0].treshold: is left out; did you mean threshold?
+          ' threshold:'                 | ' treshold:'                  | 0  | [0].treshold: ignored; did you mean threshold?
           batch_size                    | batch_szie                    | 0  | did you mean batch_size?
           """)
   void eachKindOfMistypedNameIsReported(String right, String wrong, int code, String message)

@@ -34,8 +34,8 @@ import picocli.CommandLine.Parameters;
     name = "hamstring",
     mixinStandardHelpOptions = true,
     versionProvider = HamstringMain.Version.class,
-    description = "Creates, runs, inspects and repairs Hamstring pipelines.",
-    footer = "Each command has --help.")
+    description = "Create, run, inspect and repair Hamstring pipelines.",
+    footer = "Run 'hamstring COMMAND --help' for details on a command.")
 public final class HamstringMain implements Callable<Integer> {
 
   private final InputStream in;
@@ -74,7 +74,7 @@ public final class HamstringMain implements Callable<Integer> {
     run.getCommandSpec()
         .addOption(OptionSpec.builder("-h", "--help").usageHelp(true).build())
         .usageMessage()
-        .header("Runs a pipeline with a real Kafka broker, the operator and workers.")
+        .header("Run a pipeline locally with a Kafka broker, the operator and workers.")
         .sectionKeys(List.of(UsageMessageSpec.SECTION_KEY_DESCRIPTION));
     run.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_DESCRIPTION, help -> runHelp());
     return run;
@@ -97,8 +97,9 @@ public final class HamstringMain implements Callable<Integer> {
   }
 
   @Command(
-      header = "Converts a configuration of HAMSTRING into a pipeline.",
-      description = "Prints the pipeline, and to the standard error what you have to decide.",
+      header = "Convert a HAMSTRING configuration to a pipeline.",
+      description =
+          "Print the pipeline to stdout, and any settings that require manual review to stderr.",
       exitCodeListHeading = "%nExit codes:%n",
       exitCodeList = {
         "0:the pipeline was printed",
@@ -107,26 +108,26 @@ public final class HamstringMain implements Callable<Integer> {
         "66:the file is unreadable or cannot be converted"
       })
   int convert(
-      @Parameters(paramLabel = "FILE", description = "config.yaml; - is the standard input.")
+      @Parameters(paramLabel = "FILE", description = "Path to config.yaml, or - for stdin.")
           String file,
       @Parameters(
               paramLabel = "NAME",
               arity = "0..1",
               defaultValue = "hamstring",
-              description = "The pipeline's name. Default: hamstring.")
+              description = "Pipeline name. Default: hamstring.")
           String name,
       @Parameters(
               paramLabel = "NAMESPACE",
               arity = "0..1",
               defaultValue = "default",
-              description = "The pipeline's namespace. Default: default.")
+              description = "Pipeline namespace. Default: default.")
           String namespace,
-      @Option(names = "--verbose", description = "Also lists the settings without a counterpart.")
+      @Option(names = "--verbose", description = "Also list settings that have no equivalent.")
           boolean verbose,
       @Option(
               names = {"-h", "--help"},
               usageHelp = true,
-              description = "Shows this help.")
+              description = "Show this help message.")
           boolean help) {
     var arguments = new ArrayList<>(List.of("convert", file, name, namespace));
     if (verbose) {

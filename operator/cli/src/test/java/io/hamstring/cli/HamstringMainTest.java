@@ -3,6 +3,7 @@ package io.hamstring.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.operator.spec.ReplayRequest;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -98,7 +99,7 @@ class HamstringMainTest {
           """
           onPoison: {deadLetterTopic: x, maxConsecutive:100} | spec.stages[0].onPoison.maxConsecutive:100: is ignored, because no space follows its colon; write maxConsecutive: 100
           onPoison: {deadLetterTopic: x, maxConsecutive 100} | is unknown and has no value, so it is ignored; did you mean maxConsecutive?
-          onPoison: {deadLetterTopic: x, y2}                 | the fields here are
+          onPoison: {deadLetterTopic: x, y2}                 | valid fields are
           replica:                                           | spec.stages[0].replica: is unknown and has no value, so it is ignored; did you mean replicas?
           batch: {timeout:1.5s}                              | write timeout: 1.5s
           config: {limits: [{max.rate:0.5}]}                 | write max.rate: 0.5
@@ -144,17 +145,17 @@ class HamstringMainTest {
       textBlock =
           """
           '      name: a/      type: custom'                                | dash
-          '    - name: a/      type: custom/      name: b'                  | line 11: spec.stages[0].name is also set in line 9; if the next item of a list begins here, add its dash
+          '    - name: a/      type: custom/      name: b'                  | line 11: spec.stages[0].name is also set in line 9; add a dash if a new list item starts here
           '    - name: a/      type: custom/    name: b/    type: custom'   | line 11: a dash is missing
           '    - name: a/      type: custom/    name: b/      type: custom' | line 11: a dash is missing
-          '      name: a/      type: custom/    - name: b'                  | line 11: an earlier item of this list lacks its dash
-          '    name: a/    type: custom/    - name: b'                      | line 11: an earlier item of this list lacks its dash
+          '      name: a/      type: custom/    - name: b'                  | line 11: an earlier item in this list is missing its dash
+          '    name: a/    type: custom/    - name: b'                      | line 11: an earlier item in this list is missing its dash
           '    - name: a/    -name: b/      type: custom'                   | line 10: put a space after the dash
           '    - name: a/      replicas:1/      type: custom'               | line 10: put a space after the colon
           '    - name: a/      replicas:1'                                  | line 10: put a space after the colon
           '    - name:a/      # comment/      type: custom'                 | line 9: put a space after the colon
           '    - name: a/      batch:/        size:5'                       | must be of type object; put a space after the colon
-          '    - name: a/      inputs:/        topics:/        - x/          y' | write "x-y" if this is one item, and otherwise begin each with a dash
+          '    - name: a/      inputs:/        topics:/        - x/          y' | write "x-y" for a single item, or start each item with a dash
           '    - name: a/      inputs:/        topics:/        - x/        -y/        - z' | line 13: put a space after the dash
           """)
   void aForgottenDashOrSpaceIsNamed(String stages, String message) {
@@ -201,7 +202,7 @@ class HamstringMainTest {
     assertThat(result.out().lines())
         .satisfiesExactly(
             line -> assertThat(line).isEqualTo("absent.yaml is not a readable file"),
-            line -> assertThat(line).contains("is a folder"),
+            line -> assertThat(line).contains("is a directory"),
             line -> assertThat(line).isEqualTo(file + ": the pipeline orders is valid"),
             line -> assertThat(line).startsWith(file + ":29: spec.stages[0].type:"));
     assertThat(result.code()).isEqualTo(1);
@@ -211,7 +212,7 @@ class HamstringMainTest {
   void inputWithoutAPipelineFails() {
     assertThat(Stream.of("", "kind: Namespace", "a text"))
         .map(text -> hamstring(text, "validate", "-"))
-        .containsOnly(new Result(1, "no object has the kind HamstringPipeline in -\n", ""));
+        .containsOnly(new Result(1, "no HamstringPipeline found in -\n", ""));
   }
 
   @Test
@@ -306,6 +307,15 @@ class HamstringMainTest {
     assertThat(converted.code()).as(converted.err()).isZero();
     assertThat(hamstring(converted.out(), "validate", "-").out())
         .endsWith("the pipeline dns is valid\n");
+  }
+
+  @Test
+  void replayHelpExplainsEveryAction() {
+    var help = hamstring("", "replay", "--help").out();
+
+    assertThat(ReplayRequest.Action.values())
+        .allSatisfy(
+            action -> assertThat(help).containsPattern("(?m)^  " + action.id() + " +[A-Z]"));
   }
 
   @Test

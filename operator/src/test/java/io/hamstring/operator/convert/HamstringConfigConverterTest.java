@@ -144,7 +144,7 @@ class HamstringConfigConverterTest {
             "environment.kafka_brokers[1].node_ip");
     assertThat(converted.decisions())
         .anyMatch(line -> line.matches("environment.kafka_topics: .* 8 partitions.*"))
-        .anyMatch(line -> line.startsWith("Left out: attributor, orphan. They need Python."));
+        .anyMatch(line -> line.startsWith("Not converted: attributor, orphan (Python required)."));
   }
 
   @Test
@@ -175,8 +175,8 @@ class HamstringConfigConverterTest {
     assertThat(converted.decisions())
         .hasSizeLessThanOrEqualTo(10)
         .allMatch(line -> line.length() < 300)
-        .anyMatch(line -> line.startsWith("dga-inspector: it forwards all batches"))
-        .anyMatch(line -> line.startsWith("generic: it writes alerts only to the topic"));
+        .anyMatch(line -> line.startsWith("dga-inspector: forwards all batches"))
+        .anyMatch(line -> line.startsWith("generic: writes alerts only to the topic"));
   }
 
   @Test
@@ -210,7 +210,7 @@ class HamstringConfigConverterTest {
     assertThat(converted.resource().at("/spec/stages/2/config").toString())
         .isEqualTo("{\"relevanceMethod\":\"no_relevance_check\"}");
     assertThat(converted.decisions())
-        .anyMatch(line -> line.startsWith("dga-filter: it forwards all lines"));
+        .anyMatch(line -> line.startsWith("dga-filter: forwards all lines"));
   }
 
   @Test

@@ -63,7 +63,8 @@ final class MetadataRules {
     return SpecProblem.at(
         "metadata." + field,
         "is " + metadata.get(field),
-        "use a text of at most 63 lower-case letters, digits and '-', with a letter or digit at each end"
+        "use a string of at most 63 lower-case letters, digits and '-', with a letter or digit"
+            + " at each end"
             + TextForm.NAME.suggestion(metadata.get(field).asText(), "(?=.{1,63}$)" + DNS_LABEL));
   }
 

@@ -71,7 +71,7 @@ record ObjectSelector(String type, String namespace, Predicate<JsonNode> filter)
   private static Predicate<JsonNode> fieldRequirement(String text) {
     var equation = EQUATION.matcher(text);
     if (!equation.matches()) {
-      throw ApiException.badRequest("'" + text + "' is no field selector");
+      throw ApiException.badRequest("'" + text + "' is not a valid field selector");
     }
     var pointer = "/" + equation.group(1).replace('.', '/');
     var isEqual = !equation.group(2).equals("!=");

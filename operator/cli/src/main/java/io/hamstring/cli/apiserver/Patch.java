@@ -38,8 +38,7 @@ final class Patch {
       case MERGE -> merge(live, (ObjectNode) patch, false);
       case STRATEGIC -> merge(live, (ObjectNode) patch, true);
       default ->
-          throw new ApiException(
-              415, "UnsupportedMediaType", "unknown type of patch: " + mediaType);
+          throw new ApiException(415, "UnsupportedMediaType", "unknown patch type: " + mediaType);
     };
   }
 

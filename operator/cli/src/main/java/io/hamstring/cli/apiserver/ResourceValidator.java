@@ -118,8 +118,8 @@ public final class ResourceValidator {
     }
     var fields = String.join(", ", known);
     return elsewhere
-        .map(path -> "did you mean " + path + "? The fields here are " + fields)
-        .orElse("the fields here are " + fields);
+        .map(path -> "did you mean " + path + "? Valid fields are " + fields)
+        .orElse("valid fields are " + fields);
   }
 
   private static Optional<String> only(Stream<String> candidates) {
@@ -156,9 +156,7 @@ public final class ResourceValidator {
       // YAML joins a line without its dash to the item before it.
       boolean mayLackDash = error.field().endsWith("]") && value.asText().strip().contains(" ");
       return TextForm.of(pattern).map(form -> form.explain(value, pattern)).orElse(message)
-          + (mayLackDash
-              ? " if this is one item, and otherwise begin each with a dash and a space"
-              : "");
+          + (mayLackDash ? " for a single item, or start each item with a dash and a space" : "");
     }
 
     if (error.kind() == FieldError.Kind.NOT_STRING) {

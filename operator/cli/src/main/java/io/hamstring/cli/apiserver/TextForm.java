@@ -10,25 +10,26 @@ import java.util.stream.Stream;
 
 /** Says in words what a pattern of the CRD asks for, and corrects the usual mistakes. */
 enum TextForm {
-  GROUP("a b", "a text without spaces at its ends", String::strip),
+  GROUP("a b", "a string without leading or trailing spaces", String::strip),
   ADDRESSES(
       "a:1,b:2",
-      "HOST:PORT, or several with commas between them, without a protocol, which follows from spec.kafka.tls and authentication",
+      "a comma-separated list of HOST:PORT, without a protocol, which is derived from"
+          + " spec.kafka.tls and authentication",
       TextForm::addresses),
   URL(
       "https://a",
-      "a URL that begins with http:// or https://, without a user, a password or a query",
+      "a URL that begins with http:// or https://, without credentials or a query string",
       text -> text.contains("://") ? text.strip() : "https://" + text.strip()),
-  PATH("/a", "an absolute path without spaces and commas", String::strip),
-  LABEL_KEY("a.b/C", "the key of a label, such as topology.kubernetes.io/zone", String::strip),
-  CLASS("a.B$C", "the name of a class with its package", TextForm::className),
+  PATH("/a", "an absolute path without spaces or commas", String::strip),
+  LABEL_KEY("a.b/C", "a label key, such as topology.kubernetes.io/zone", String::strip),
+  CLASS("a.B$C", "a fully qualified class name", TextForm::className),
   TOPIC(
       "A_b.c-d",
       "letters, digits, '.', '_' and '-'",
       text -> text.strip().replaceAll("[\\s/:]+", "-")),
   IDENTIFIER(
       "A_b",
-      "letters, digits and '_', and no digit at the start",
+      "letters, digits and '_', with no leading digit",
       text -> text.strip().replaceAll("[\\s.-]+", "_")),
   OBJECT_NAME(
       "a.b-c",
@@ -61,7 +62,7 @@ enum TextForm {
 
   /** Why a text does not match the pattern of this form. */
   String explain(JsonNode text, String pattern) {
-    return "is " + text + ", but needs " + description + suggestion(text.asText(), pattern);
+    return "is " + text + ", but requires " + description + suggestion(text.asText(), pattern);
   }
 
   /** The end of a message with the corrected text; empty if that does not match either. */

@@ -192,7 +192,7 @@ public final class Audit {
       return JSON.readValue(record.value(), AuditRecord.class);
     } catch (IOException e) {
       throw new UncheckedIOException(
-          "a record of the audit topic cannot be read, at offset " + record.offset(), e);
+          "cannot read the audit topic record at offset " + record.offset(), e);
     }
   }
 

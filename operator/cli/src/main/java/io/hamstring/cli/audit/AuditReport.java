@@ -187,7 +187,7 @@ public record AuditReport(
     for (var stage : stages) {
       if (stage.type().equals("collector") && stage.out() > 0) {
         lines.add(
-            "  %s packs the lines into batches: each of its %d outputs is one batch"
+            "  %s groups the lines into batches: each of its %d outputs is one batch"
                 .formatted(stage.name(), stage.out()));
       }
       reasons(lines, stage.name() + " rejected", stage.rejected());
@@ -211,7 +211,7 @@ public record AuditReport(
               detection.precision(),
               detection.recall()));
       detection.missed().forEach(client -> lines.add("  not found: " + client));
-      detection.falseAlarms().forEach(client -> lines.add("  alerted, but not planted: " + client));
+      detection.falseAlarms().forEach(client -> lines.add("  false positive: " + client));
     }
     if (sink != null) {
       lines.add(

@@ -35,22 +35,26 @@ public final class ClusterOptions {
   @Option(
       names = {"-n", "--namespace"},
       paramLabel = "NAMESPACE",
-      description = "Default: the context's namespace.")
+      description = "Pipeline namespace. Default: the context's namespace.")
   private String namespace;
 
   @Option(
       names = "--kubeconfig",
       paramLabel = "FILE",
-      description = "Default: the files in KUBECONFIG, or ~/.kube/config.")
+      description =
+          "Path to the kubeconfig file. Default: the files in KUBECONFIG, or ~/.kube/config.")
   private Path kubeconfig;
 
-  @Option(names = "--context", paramLabel = "NAME", description = "Default: the current context.")
+  @Option(
+      names = "--context",
+      paramLabel = "NAME",
+      description = "Kubeconfig context. Default: the current context.")
   private String context;
 
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,
-      description = "Shows this help.")
+      description = "Show this help message.")
   private boolean help;
 
   /** The work of a command. */
@@ -149,23 +153,27 @@ public final class ClusterOptions {
   /** The client's own messages contain the URL, which for a local run is a secret. */
   public String explain(KubernetesClientException failure) {
     if (Throwables.getRootCause(failure) instanceof FileSystemException unreadable) {
-      return "cannot read %s, which the kubeconfig names".formatted(unreadable.getFile());
+      return "cannot read %s, which is referenced in the kubeconfig"
+          .formatted(unreadable.getFile());
     }
     return switch (failure.getCode()) {
       case HttpURLConnection.HTTP_UNAUTHORIZED ->
-          "the API server rejects your credentials; log in to the cluster again";
+          "the API server rejected your credentials; log in to the cluster again";
       case HttpURLConnection.HTTP_FORBIDDEN ->
-          "you may not read hamstringpipelines in namespace %s; ask for get and list, or choose another namespace with -n"
+          ("you are not allowed to read hamstringpipelines in namespace %s; request the get and"
+                  + " list permissions, or choose another namespace with -n")
               .formatted(namespace);
       case HttpURLConnection.HTTP_NOT_FOUND ->
-          "this cluster does not know HamstringPipelines; install the operator, or choose another cluster with --context";
+          "the HamstringPipeline CRD is not installed in this cluster; install the operator, or"
+              + " choose another cluster with --context";
       default ->
           failure.getStatus() == null
-              ? "cannot reach the API server (%s); check the kubeconfig. That of a local run ends with the run"
+              ? ("cannot reach the API server (%s); check the kubeconfig. A local run's"
+                      + " kubeconfig is valid only until the run exits")
                   .formatted(
                       Objects.requireNonNullElse(
                           Throwables.getRootCause(failure).getMessage(), "no connection"))
-              : "the API server answers: " + failure.getStatus().getMessage();
+              : "the API server returned an error: " + failure.getStatus().getMessage();
     };
   }
 

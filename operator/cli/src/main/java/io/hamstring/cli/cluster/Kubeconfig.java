@@ -22,7 +22,7 @@ final class Kubeconfig {
   private static final String NO_SERVER = "http://none.invalid/";
 
   private static final String LOCAL_RUN =
-      "For a local run, copy the line 'status' that 'hamstring run' prints";
+      "For a local run, copy the 'status' line from the output of 'hamstring run'";
 
   private Kubeconfig() {}
 
@@ -53,7 +53,8 @@ final class Kubeconfig {
     var chosen = find(files.values(), context);
     if (context != null && chosen.isEmpty()) {
       throw new IOException(
-          "%s has no context '%s'; 'kubectl config get-contexts' lists them"
+          ("%s has no context '%s'; run 'kubectl config get-contexts' to list the available"
+                  + " contexts")
               .formatted(names, context));
     }
     if (chosen.isPresent() && chosen.get().getContext() != null) {
@@ -119,7 +120,8 @@ final class Kubeconfig {
     } catch (RuntimeException invalid) {
       // The parser's message can quote a token.
       throw new IOException(
-          file + " is not a readable kubeconfig; 'kubectl config view' names the mistake", invalid);
+          file + " is not a readable kubeconfig; run 'kubectl config view' to see the error",
+          invalid);
     }
   }
 }

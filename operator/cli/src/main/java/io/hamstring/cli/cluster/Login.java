@@ -63,7 +63,7 @@ record Login(Path folder, Redirect messages) {
     try {
       if (process.waitFor() != 0) {
         throw new IOException(
-            "the login plugin %s ended with exit code %d; log in to the cluster again"
+            "the credential plugin %s failed with exit code %d; log in to the cluster again"
                 .formatted(plugin.getCommand(), process.exitValue()));
       }
     } catch (InterruptedException e) {
@@ -77,7 +77,8 @@ record Login(Path folder, Redirect messages) {
         .orElseThrow(
             () ->
                 new IOException(
-                    "the login plugin %s printed no ExecCredential with a token or a certificate; check it with 'kubectl version'"
+                    ("the credential plugin %s returned no ExecCredential with a token or a"
+                            + " certificate; test the plugin with 'kubectl version'")
                         .formatted(plugin.getCommand())));
   }
 
@@ -108,7 +109,7 @@ record Login(Path folder, Redirect messages) {
       return process;
     } catch (IOException missing) {
       throw new IOException(
-          "cannot start the login plugin '%s'; %s"
+          "cannot start the credential plugin '%s'; %s"
               .formatted(program, Objects.toString(plugin.getInstallHint(), "install it")),
           missing);
     }

@@ -12,10 +12,10 @@ import picocli.CommandLine.Parameters;
 /** The arguments that name a stage. */
 public final class StageArguments {
 
-  @Parameters(index = "0", paramLabel = "PIPELINE", description = "The name of the pipeline.")
+  @Parameters(index = "0", paramLabel = "PIPELINE", description = "Pipeline name.")
   private String pipeline;
 
-  @Parameters(index = "1", paramLabel = "STAGE", description = "The name of one of its stages.")
+  @Parameters(index = "1", paramLabel = "STAGE", description = "Stage name.")
   private String stage;
 
   public String name() {
@@ -26,7 +26,7 @@ public final class StageArguments {
   public HamstringPipeline pipelineIn(ClusterOptions cluster, KubernetesClient client)
       throws IOException {
     if (pipeline.isEmpty()) {
-      throw new IOException("PIPELINE is empty; 'hamstring status' lists the pipelines");
+      throw new IOException("PIPELINE is empty; run 'hamstring status' to list the pipelines");
     }
     return cluster.pipelines(client, pipeline).get(0);
   }

@@ -25,12 +25,13 @@ import picocli.CommandLine.Option;
 /** The command {@code hamstring dead-letters}. */
 @Command(
     name = "dead-letters",
-    header = "Groups the dead letters of a stage by exception, or saves their records.",
+    header = "Summarize a stage's dead letters by exception, or export the records.",
     description =
-        "Reads the dead letters that 'hamstring replay --action deadLetters' would process. It joins no group and changes nothing.",
+        "Read the dead letters that 'hamstring replay --action deadLetters' would reprocess."
+            + " This command is read-only and does not join a consumer group.",
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:the topic was read, whether or not it has dead letters",
+      "0:the topic was read, even if it contains no dead letters",
       "1:the stage, Kafka or the topic was not found, or access was denied",
       "2:the command line is invalid"
     })
@@ -49,14 +50,16 @@ public final class DeadLettersCommand implements Callable<Integer> {
       paramLabel = "AGE|DATE|TIME",
       converter = SinceConverter.class,
       description =
-          "Only records that were given up since then, such as 30m, 2d, 2026-03-01 (in UTC) or 2026-03-01T12:00:00Z.")
+          "Include only records dead-lettered since this time, such as 30m, 2d, 2026-03-01 (UTC)"
+              + " or 2026-03-01T12:00:00Z.")
   private Instant since;
 
   @Option(
       names = {"-o", "--output"},
       paramLabel = "text|json",
       description =
-          "json prints each original record, for 'hamstring run --input-format records'. Default: text.")
+          "Output format. Use json to export the original records for 'hamstring run"
+              + " --input-format records'. Default: text.")
   private Format format = Format.TEXT;
 
   private enum Format {
@@ -77,7 +80,8 @@ public final class DeadLettersCommand implements Callable<Integer> {
           var settings = stage.settingsIn(resource);
           if (settings.stage().onPoison().deadLetterTopic() == null) {
             throw new IOException(
-                "stage %s has no onPoison.deadLetterTopic; 'hamstring status' names a record that blocks it"
+                ("stage %s has no onPoison.deadLetterTopic; run 'hamstring status' to see any"
+                        + " blocking record")
                     .formatted(stage.name()));
           }
           var processed =
@@ -96,7 +100,8 @@ public final class DeadLettersCommand implements Callable<Integer> {
             .orElseThrow(
                 () ->
                     new IOException(
-                        "there is no topic %s; check that --bootstrap-server names the pipeline's Kafka"
+                        ("topic %s does not exist; check that --bootstrap-server points to the"
+                                + " pipeline's Kafka cluster")
                             .formatted(name)));
     var starts = startsOfReplay(topic, reader.offsetsOf(settings.stage().group()), processed);
     var groups = new ExceptionGroups();
@@ -118,10 +123,10 @@ public final class DeadLettersCommand implements Callable<Integer> {
         "Dead letters of stage %s in %s%s: %d"
             .formatted(stage.name(), name, since == null ? "" : " since " + since, total));
     if (withoutBody > 0) {
-      summary.accept("Without a body, so neither exported nor replayed: " + withoutBody);
+      summary.accept("Without a body (cannot be exported or replayed): " + withoutBody);
     }
     if (starts.values().stream().anyMatch(start -> start > 0)) {
-      summary.accept("Dead letters that a replay has processed are left out.");
+      summary.accept("Dead letters that have already been replayed are excluded.");
     }
   }
 

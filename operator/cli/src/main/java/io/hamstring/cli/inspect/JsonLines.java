@@ -25,7 +25,7 @@ final class JsonLines {
                 .collect(Collectors.joining()));
     if (out.checkError()) {
       throw new IOException(
-          "the output is incomplete, because its pipe is closed or its disk is full");
+          "the output is incomplete because the pipe was closed or the disk is full");
     }
     count++;
   }

@@ -35,13 +35,14 @@ final class KafkaOptions {
       names = "--bootstrap-server",
       paramLabel = "HOST:PORT",
       description =
-          "A listener that this machine can reach. Default: bootstrap.servers of --command-config, or without that file the pipeline's address.")
+          "Kafka listener that is reachable from this machine. Default: bootstrap.servers from"
+              + " --command-config if given, otherwise the pipeline's address.")
   private String bootstrapServer;
 
   @Option(
       names = "--command-config",
       paramLabel = "FILE",
-      description = "Properties of a Kafka client, for TLS and your login.")
+      description = "Kafka client properties file for TLS and authentication.")
   private Path commandConfig;
 
   /** What a command does with Kafka. */
@@ -77,7 +78,8 @@ final class KafkaOptions {
     var address = bootstrapServer == null ? properties.get("bootstrap.servers") : bootstrapServer;
     if (address == null) {
       throw new IOException(
-          "%s has no bootstrap.servers; add them, or --bootstrap-server. The pipeline uses %s"
+          ("%s has no bootstrap.servers; add the property, or pass --bootstrap-server. The"
+                  + " pipeline uses %s")
               .formatted(commandConfig, settings.kafka().bootstrapServers()));
     }
     properties.keySet().removeIf(name -> name.startsWith("group."));
@@ -114,7 +116,7 @@ final class KafkaOptions {
       properties.load(in);
     } catch (IOException | IllegalArgumentException unreadable) {
       throw new IOException(
-          "--command-config: %s is not a readable file of properties".formatted(commandConfig),
+          "--command-config: %s is not a readable properties file".formatted(commandConfig),
           unreadable);
     }
     var byName = new HashMap<String, String>();
@@ -125,7 +127,8 @@ final class KafkaOptions {
     // TLS.
     if (byName.keySet().stream().anyMatch(name -> !name.matches("\\p{Print}*"))) {
       throw new IOException(
-          "--command-config: %s has a name that is not ASCII; save it as plain text without a byte order mark"
+          ("--command-config: %s contains a non-ASCII property name; save the file as plain text"
+                  + " without a byte order mark")
               .formatted(commandConfig));
     }
     return byName;
@@ -133,21 +136,23 @@ final class KafkaOptions {
 
   private static String explain(KafkaException failure, KafkaConnection kafka) {
     if (failure instanceof TimeoutException) {
-      return ("Kafka at %s does not answer; pass --bootstrap-server with a listener whose advertised"
-              + " addresses this machine can reach, and --command-config if it needs TLS or a login."
-              + " If both are right, the login or DNS may be slow: set default.api.timeout.ms=30000 in that file")
+      return ("Kafka at %s is not responding; pass --bootstrap-server with a listener whose"
+              + " advertised addresses are reachable from this machine, and --command-config if"
+              + " TLS or authentication is required. If both are correct, authentication or DNS"
+              + " may be slow: set default.api.timeout.ms=30000 in the properties file")
           .formatted(kafka);
     }
     if (failure instanceof TopicAuthorizationException denied) {
-      return "your Kafka user may not read %s; ask for the permission Read on that topic"
+      return ("your Kafka user is not authorized to read %s; request the Read permission on the"
+              + " topic")
           .formatted(String.join(", ", denied.unauthorizedTopics()));
     }
     if (failure instanceof OffsetOutOfRangeException) {
-      return "Kafka has deleted records before they were read; run the command again";
+      return "Kafka deleted records before they could be read; run the command again";
     }
     var cause = Throwables.getRootCause(failure);
     if (failure instanceof AuthenticationException) {
-      return "the login to Kafka at %s has failed (%s); check --command-config"
+      return "authentication to Kafka at %s failed (%s); check --command-config"
           .formatted(kafka, cause.getMessage());
     }
     // The parser's message can quote a part of the password.

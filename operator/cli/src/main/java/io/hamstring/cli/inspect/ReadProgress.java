@@ -43,7 +43,8 @@ final class ReadProgress {
       movedAt = now;
     } else if (now - movedAt > MAX_STALL.toNanos()) {
       throw new IOException(
-          "Kafka has sent nothing for %s, so the output is incomplete; check the brokers, and run the command again"
+          ("no data received from Kafka for %s, so the output is incomplete; check the brokers,"
+                  + " and run the command again")
               .formatted(DurationFormat.format(MAX_STALL)));
     }
     if (now - reportedAt >= INTERVAL.toNanos()) {

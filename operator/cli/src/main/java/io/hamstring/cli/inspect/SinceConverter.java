@@ -24,7 +24,8 @@ final class SinceConverter implements ITypeConverter<Instant> {
       return Instant.ofEpochMilli(Math.max(0, parse(text).toEpochMilli()));
     } catch (DateTimeParseException | IllegalArgumentException | ArithmeticException invalid) {
       throw new TypeConversionException(
-          "write an age such as 30m, 48h or 2d, a date such as 2026-03-01, or a time such as 2026-03-01T12:00:00Z");
+          "specify an age such as 30m, 48h or 2d, a date such as 2026-03-01, or a time such as"
+              + " 2026-03-01T12:00:00Z");
     }
   }
 

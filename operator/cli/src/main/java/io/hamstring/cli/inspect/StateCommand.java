@@ -19,12 +19,13 @@ import picocli.CommandLine.Option;
 /** The command {@code hamstring state}. */
 @Command(
     name = "state",
-    header = "Prints the committed state of a stage.",
+    header = "Print the committed state of a stage.",
     description =
-        "Prints a line of JSON for each key, with its value, its expiry and its input partition. It joins no group and changes nothing.",
+        "Print one JSON line per key, with the value, expiry time and input partition. This"
+            + " command is read-only and does not join a consumer group.",
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:the state was read, whether or not it has the key",
+      "0:the state was read, even if the key was not found",
       "1:the stage, Kafka or the topic was not found, or access was denied",
       "2:the command line is invalid"
     })
@@ -39,7 +40,9 @@ public final class StateCommand implements Callable<Integer> {
   @Option(
       names = "--key",
       paramLabel = "TEXT",
-      description = "Only this key: its text, or what the command prints as key or keyBase64.")
+      description =
+          "Print only this key, given as text or as the key or keyBase64 value from this"
+              + " command's output.")
   private String key;
 
   public StateCommand(PrintStream out, ClusterOptions cluster) {
@@ -56,7 +59,8 @@ public final class StateCommand implements Callable<Integer> {
             kafka.read(settings, cluster, reader -> show(reader, settings.stage()));
           } catch (OutOfMemoryError full) {
             throw new IOException(
-                "the state of a partition is too large for this command; choose an entry with --key",
+                "a partition's state is too large for this command; select a single entry with"
+                    + " --key",
                 full);
           }
           if (json.count() == 0) {
@@ -78,7 +82,8 @@ public final class StateCommand implements Callable<Integer> {
     }
     if (rangesByInput.isEmpty()) {
       throw new IOException(
-          "stage %s has stored no state, or --bootstrap-server names another Kafka"
+          ("stage %s has stored no state, or --bootstrap-server points to a different Kafka"
+                  + " cluster")
               .formatted(stage.name()));
     }
     Predicate<byte[]> isWanted = key == null ? any -> true : new WantedKey(key);

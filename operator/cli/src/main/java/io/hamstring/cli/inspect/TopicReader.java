@@ -162,9 +162,10 @@ final class TopicReader implements AutoCloseable {
 
   private void noteOpenTransaction(String topic, List<TopicPartition> partitions, long records) {
     notes.accept(
-        ("an open transaction hides up to %d records in partition%s %s of %s, so the output can be"
-                + " incomplete; run the command again when it has ended. If it stays open,"
-                + " 'kafka-transactions.sh describe-producers' shows its producer")
+        ("an open transaction hides up to %d records in partition%s %s of %s, so the output"
+                + " may be incomplete; run the command again after the transaction completes. If"
+                + " it stays open, identify the producer with 'kafka-transactions.sh"
+                + " describe-producers'")
             .formatted(
                 records,
                 partitions.size() == 1 ? "" : "s",

@@ -205,9 +205,9 @@ final class ContainerRuntime {
     if (container.getCommand().isEmpty()) {
       if (!name().equals(WorkerPodConstants.CONTAINER)) {
         throw new MissingConfigException(
-            "the image "
+            "a local run cannot pull the image "
                 + container.getImage()
-                + " is not pulled here; set the container's command");
+                + "; set the container's command");
       }
       command.addAll(workerCommand(variables));
     }

@@ -74,13 +74,14 @@ record ImageFiles(Path folder, PodFolder pod, Container container) {
     if (copies.isEmpty()) {
       if (word.startsWith("/") && isOfImage(word) && container.getCommand().contains(word)) {
         throw new MissingConfigException(
-            "its command needs the file %s of its image; put a copy beside the pipeline file, or correct the name. No file of that name is in or below %s"
+            ("the command requires the file %s from the image; copy the file next to the pipeline"
+                    + " file, or correct the name. No file with that name was found under %s")
                 .formatted(word, folder));
       }
       return toLocalPaths(word);
     }
     if (copies.size() > 1) {
-      throw unclear("%s can be %s or %s".formatted(word, copies.get(0), copies.get(1)));
+      throw unclear("%s matches both %s and %s".formatted(word, copies.get(0), copies.get(1)));
     }
     if (exactCopy(inImage(word)).isEmpty()) {
       sidecars
@@ -96,14 +97,14 @@ record ImageFiles(Path folder, PodFolder pod, Container container) {
   private void requireNoOtherPath(Path path, Path copy) {
     for (var word : words()) {
       if (copiesOf(word).equals(List.of(copy)) && !inImage(word).equals(path)) {
-        throw unclear("%s and %s would both be %s".formatted(path, inImage(word), copy));
+        throw unclear("%s and %s both map to %s".formatted(path, inImage(word), copy));
       }
     }
   }
 
   private MissingConfigException unclear(String problem) {
     return new MissingConfigException(
-        "%s; give each script the same path below /app in the command as it has below %s"
+        "%s; make each script's path under /app in the command match its path under %s"
             .formatted(problem, folder));
   }
 

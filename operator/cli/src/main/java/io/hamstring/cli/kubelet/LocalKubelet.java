@@ -113,7 +113,7 @@ public final class LocalKubelet implements AutoCloseable, ContainerLogSource {
     var containers = containers(namespace, pod);
     if (containers.isEmpty()) {
       throw new IllegalArgumentException(
-          "pod " + pod + " in namespace " + namespace + " does not run on this machine");
+          "pod " + pod + " in namespace " + namespace + " is not running on this machine");
     }
     containers.forEach(container -> container.process().ifPresent(signal));
   }
@@ -202,10 +202,10 @@ public final class LocalKubelet implements AutoCloseable, ContainerLogSource {
     } catch (KubernetesClientException failed) {
       // Another client changed or deleted the object, or the API server is not reachable.
       apiChanged = true;
-      LOG.debug("a request to the API server failed and is retried", failed);
+      LOG.debug("an API server request failed and will be retried", failed);
     } catch (RuntimeException failed) {
       apiChanged = true;
-      LOG.error("reconciling the pods failed and is retried", failed);
+      LOG.error("pod reconciliation failed and will be retried", failed);
     }
   }
 

@@ -184,7 +184,7 @@ final class PodFolder {
         Files.deleteIfExists(file);
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot delete the folder of a deleted pod: " + root, e);
+      throw new UncheckedIOException("cannot delete the directory of a deleted pod: " + root, e);
     }
   }
 }

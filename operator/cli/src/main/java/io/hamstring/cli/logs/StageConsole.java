@@ -45,7 +45,7 @@ final class StageConsole {
     if (lines <= MAX_LINES) {
       print(text);
     } else if (lines == MAX_LINES + 1) {
-      out.accept("stage " + stage + " prints more; see " + log);
+      out.accept("stage " + stage + " has more output; see " + log);
     }
   }
 

@@ -23,9 +23,10 @@ record WorkerLogParser(StageConsole console, Path log) implements Consumer<Strin
       Pattern.compile(
           "java\\.lang\\.(NoSuchMethod|NoSuchField|AbstractMethod|IncompatibleClassChange|Verify)Error");
   private static final String CLASH_REMEDY =
-      "Two versions of a library seem to clash. If the worker has that library, its version wins."
-          + " Update your dependency that calls it, or relocate the library with"
-          + " maven-shade-plugin; see operator/docs/deploy-stage.md#a-clash-of-libraries";
+      "Possible library version conflict. If the worker includes the library, the worker's"
+          + " version takes precedence. Update the dependency that calls the library, or relocate"
+          + " the library with maven-shade-plugin; see"
+          + " operator/docs/deploy-stage.md#a-clash-of-libraries";
   private static final int MAX_FRAMES = 10;
   private static final int MAX_CAUSES = 5;
 

@@ -25,15 +25,15 @@ import picocli.CommandLine.Parameters;
 /** The command {@code hamstring new}. */
 @Command(
     name = "new",
-    header = "Writes a small project with a stage of your own, which runs at once.",
+    header = "Create a ready-to-run project with a custom stage.",
     description =
-        "The project has a stage, its test, pipeline.yaml, example input and a README. It never"
-            + " replaces a file.",
+        "The project contains a stage, a test, pipeline.yaml, sample input and a README."
+            + " Existing files are never overwritten.",
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:the project is written",
-      "1:the project cannot be written; nothing has changed",
-      "2:the command line is invalid, or the folder is not empty"
+      "0:the project was created",
+      "1:the project could not be created; nothing was changed",
+      "2:the command line is invalid, or the directory is not empty"
     })
 public final class NewCommand implements Callable<Integer> {
 
@@ -49,27 +49,27 @@ public final class NewCommand implements Callable<Integer> {
   private final Supplier<Installation> installation;
   private final PrintStream out;
 
-  @Parameters(paramLabel = "DIR", description = "A new or empty folder.")
+  @Parameters(paramLabel = "DIR", description = "A new or empty directory.")
   private Path folder;
 
   @Option(
       names = "--language",
       paramLabel = "java|python",
       description =
-          "With java, a Maven project that needs only a JDK. With python, a sidecar that needs only"
-              + " the standard library. Default: java.")
+          "Project language: java creates a Maven project that requires only a JDK, and python"
+              + " creates a sidecar that requires only the standard library. Default: java.")
   private Language language = Language.JAVA;
 
   @Option(
       names = "--name",
       paramLabel = "NAME",
-      description = "The pipeline's name. Default: made from the name of the folder.")
+      description = "Pipeline name. Default: derived from the directory name.")
   private String givenName;
 
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,
-      description = "Shows this help.")
+      description = "Show this help message.")
   private boolean help;
 
   public NewCommand(Supplier<Installation> installation, PrintStream out) {
@@ -80,7 +80,7 @@ public final class NewCommand implements Callable<Integer> {
   @Override
   public Integer call() throws RunFailedException {
     if (folder.toString().isEmpty()) {
-      throw mistake("DIR is empty; name a folder, or use . for the current one");
+      throw mistake("DIR is empty; specify a directory, or use . for the current directory");
     }
     var project = folder.toAbsolutePath().normalize();
     var name = name(project);
@@ -90,7 +90,7 @@ public final class NewCommand implements Callable<Integer> {
     } catch (IOException failure) {
       throw new RunFailedException("cannot write the project to " + folder + ": " + why(failure));
     }
-    out.printf("Wrote the pipeline %s. Its README.md explains these next steps:%n%n", name);
+    out.printf("Created the pipeline %s. Next steps (see README.md for details):%n%n", name);
     out.printf("  cd %s%n", forShell(folder));
     out.printf(
         switch (language) {
@@ -119,7 +119,7 @@ public final class NewCommand implements Callable<Integer> {
             .replaceAll("^-|-$", "");
     if (!NAME.matcher(name).matches()) {
       throw mistake(
-          "'%s' gives no name for the pipeline; add --name with %s".formatted(last, NAME_RULE));
+          "cannot derive a pipeline name from '%s'; add --name with %s".formatted(last, NAME_RULE));
     }
     return name;
   }
@@ -129,17 +129,17 @@ public final class NewCommand implements Callable<Integer> {
     // The first separates the entries of a class path, and Maven decodes the second in a file URL.
     if (language == Language.JAVA && project.toString().matches("(?s).*[:%].*")) {
       throw mistake(
-          "Maven cannot build in %s; choose a folder without ':' and '%%' in its path"
+          "Maven cannot build in %s; choose a directory without ':' or '%%' in its path"
               .formatted(project));
     }
     if (Files.isDirectory(project)) {
       try (var entries = Files.list(project)) {
         if (entries.anyMatch(entry -> !entry.endsWith(".git"))) {
-          throw mistake(folder + " is not empty; choose a new or empty folder");
+          throw mistake(folder + " is not empty; choose a new or empty directory");
         }
       }
     } else if (Files.exists(project, LinkOption.NOFOLLOW_LINKS)) {
-      throw mistake(folder + " exists and is not a folder; choose another name");
+      throw mistake(folder + " exists and is not a directory; choose another name");
     }
   }
 
@@ -157,10 +157,10 @@ public final class NewCommand implements Callable<Integer> {
   /** The messages of these two exceptions are only a path. */
   private static String why(IOException failure) {
     if (failure instanceof AccessDeniedException) {
-      return "this user has no access to " + failure.getMessage();
+      return "permission denied for " + failure.getMessage();
     }
     return failure instanceof FileAlreadyExistsException
-        ? "the file " + failure.getMessage() + " is in the way"
+        ? "the file " + failure.getMessage() + " already exists"
         : failure.getMessage();
   }
 

@@ -30,15 +30,35 @@ import picocli.CommandLine.Option;
 /** The command {@code hamstring replay}. */
 @Command(
     name = "replay",
-    header = "Processes records or dead letters again, or unblocks a partition.",
+    header = "Reprocess records or dead letters, or unblock a partition.",
     description =
-        "Shows the operator's dry run, asks you, adds the request to spec.replays, and follows it. Requests of other stages stay.",
+        "Perform a dry run, prompt for confirmation, add the request to spec.replays, and track"
+            + " its progress. Requests for other stages are not affected.",
+    footerHeading = "%nActions:%n",
+    footer = {
+      "  deadLetters    Reprocess the stage's dead letters. They are processed after",
+      "                 newer records, so they can overwrite newer results.",
+      "  skip           Skip the blocking record at --topic, --partition and --offset.",
+      "                 The record produces no output and no dead letter.",
+      "  fromBeginning  Rewind to the earliest retained records.",
+      "  fromTime       Rewind to the first offset at or after --time.",
+      "  fromOffsets    Move the listed partitions to --offset, or retry a blocking",
+      "                 record by giving its offset.",
+      "  keepState      Resume partitions that are blocked by mismatched or unproven",
+      "                 state, keeping that state. Updates can be repeated or missing.",
+      "  discardState   Resume those partitions with an empty state. Cannot be undone.",
+      "  fromDatabase   Resume a sql stage from the offsets in its restored database,",
+      "                 without applying any record twice.",
+      "",
+      "fromBeginning, fromTime and fromOffsets clear the state of each partition whose",
+      "offset changes, and reprocessed records produce duplicate outputs."
+    },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:the request has completed, now or earlier, had nothing to do, or was printed",
-      "1:the request was refused or declined, has failed, or has vanished",
+      "0:the request completed (now or earlier), had nothing to do, or was printed",
+      "1:the request was rejected, declined or removed, or it failed",
       "2:the command line is invalid",
-      "3:the request has not ended within --timeout, and remains"
+      "3:the request did not finish within --timeout and is still active"
     })
 public final class ReplayCommand implements Callable<Integer> {
 
@@ -56,18 +76,22 @@ public final class ReplayCommand implements Callable<Integer> {
 
   @Option(
       names = {"-y", "--yes"},
-      description = "Does not ask. Needs --id.")
+      description = "Skip the confirmation prompt. Requires --id.")
   private boolean isConfirmed;
 
   @Option(
       names = "--print",
-      description = "Only prints the request as YAML, for a pipeline in Git. Needs no cluster.")
+      description =
+          "Print the request as YAML without submitting it, for GitOps. Does not require a"
+              + " cluster.")
   private boolean onlyPrints;
 
   @Option(
       names = "--timeout",
       paramLabel = "DURATION",
-      description = "How long to wait for the dry run, and then for the request. Default: 10m.")
+      description =
+          "Maximum time to wait, applied separately to the dry run and the request. Default:"
+              + " 10m.")
   private String timeout = "10m";
 
   /** The wait between two reads of the status. */
@@ -92,7 +116,7 @@ public final class ReplayCommand implements Callable<Integer> {
     var request = options.request(stage.name());
     if (isConfirmed && !options.hasId()) {
       throw options.invalid(
-          "--yes needs --id, so that a repeated command does not run the request twice");
+          "--yes requires --id, so that repeating the command does not run the request twice");
     }
     if (!timeout.matches(DurationFormat.PATTERN)) {
       throw options.invalid("--timeout must be a duration such as 90s or 1h30m");
@@ -138,7 +162,7 @@ public final class ReplayCommand implements Callable<Integer> {
       client.update(current -> checkedEntry(current, dryRun));
       var planned = awaitDryRun(client, dryRun);
       if (hasNoDeadLetters(planned.statusOf(dryRun.id()).orElseThrow())) {
-        say("No dead letter remains, so nothing was requested.");
+        say("There are no dead letters to replay, so no request was submitted.");
         return ExitCode.OK;
       }
       preview(planned, dryRun);
@@ -153,10 +177,13 @@ public final class ReplayCommand implements Callable<Integer> {
           });
       withdrawal.cancel();
     }
-    say("Requested as %s. It continues if you end this command.".formatted(request.id()));
+    say(
+        "Submitted request %s. Interrupting this command does not cancel the request."
+            .formatted(request.id()));
     if (follow(client, request).isEmpty()) {
       cluster.note(
-          "request %s has not ended after %s. It remains in spec.replays, so do not repeat it; 'hamstring status' shows its phase"
+          ("request %s did not finish within %s. It remains in spec.replays, so do not resubmit"
+                  + " it; track it with 'hamstring status'")
               .formatted(request.id(), timeout));
       return TIMED_OUT;
     }
@@ -166,14 +193,15 @@ public final class ReplayCommand implements Callable<Integer> {
   private int repeat(Replay earlier, ReplayRequest request) throws IOException {
     if (!earlier.hasContentOf(request)) {
       throw new IOException(
-          "another request has had the ID %s; choose a new --id".formatted(request.id()));
+          "the ID %s was already used by a different request; choose a new --id"
+              .formatted(request.id()));
     }
     if (!earlier.hasCompleted()) {
       throw new IOException(
-          "request %s has failed before, and an ID runs once: %s"
+          "request %s already failed, and each ID runs only once: %s"
               .formatted(request.id(), earlier.message()));
     }
-    say("Request %s has completed before, so nothing was done.".formatted(request.id()));
+    say("Request %s has already completed, so nothing was done.".formatted(request.id()));
     return ExitCode.OK;
   }
 
@@ -182,12 +210,13 @@ public final class ReplayCommand implements Callable<Integer> {
     var unfinished = current.unfinished();
     if (unfinished.isPresent()) {
       throw new IOException(
-          "stage %s has the unfinished request %s; wait until 'hamstring status' shows its end, or remove it from spec.replays to cancel it"
+          ("stage %s has the unfinished request %s; wait until 'hamstring status' shows that it"
+                  + " has finished, or remove it from spec.replays to cancel it")
               .formatted(request.stage(), unfinished.get()));
     }
     var problems = current.problemsWith(request);
     if (!problems.isEmpty()) {
-      throw new IOException("nothing was requested: " + String.join(". ", problems));
+      throw new IOException("no request was submitted: " + String.join(". ", problems));
     }
     return StageRequests.entryOf(request);
   }
@@ -200,7 +229,8 @@ public final class ReplayCommand implements Callable<Integer> {
             .orElseThrow(
                 () ->
                     new IOException(
-                        "the dry run has not ended after %s, so nothing was requested; check 'hamstring status', and that the operator runs"
+                        ("the dry run did not finish within %s, so no request was submitted;"
+                                + " check 'hamstring status', and verify that the operator is running")
                             .formatted(timeout)));
     var effect = current.statusOf(dryRun.id()).orElseThrow().message();
     if (effect.startsWith(Replay.WOULD_FAIL)) {
@@ -225,9 +255,10 @@ public final class ReplayCommand implements Callable<Integer> {
             .formatted(stage.name(), metadata.getName(), metadata.getNamespace(), effect));
     if (dryRun.action() == ReplayRequest.Action.DEAD_LETTERS) {
       say(
-          "That number includes transaction markers and other stages' records; 'hamstring dead-letters' counts exactly.");
+          "This count includes transaction markers and other stages' records; run 'hamstring"
+              + " dead-letters' for the exact count.");
     }
-    say("The stage's workers restart for this.");
+    say("The stage's workers will be restarted.");
     RequestWarnings.of(dryRun, current, settings.stage().inputs())
         .forEach(warning -> say("Warning: " + warning + "."));
   }
@@ -242,10 +273,11 @@ public final class ReplayCommand implements Callable<Integer> {
     out.println();
     if (answer == null) {
       throw new IOException(
-          "there is no answer, so nothing was requested; in a script, add --yes and --id");
+          "no confirmation was received, so no request was submitted; in a script, add --yes and"
+              + " --id");
     }
     if (!answer.strip().matches("(?i)y|yes")) {
-      throw new IOException("nothing was requested");
+      throw new IOException("no request was submitted");
     }
   }
 
@@ -266,7 +298,7 @@ public final class ReplayCommand implements Callable<Integer> {
             return isRemembered ? before.entry() : JsonNodeFactory.instance.missingNode();
           });
     } catch (IOException | KubernetesClientException failure) {
-      cluster.note("cannot remove the dry run from spec.replays; it has no effect there");
+      cluster.note("cannot remove the dry run from spec.replays; the leftover entry has no effect");
     }
   }
 
@@ -284,7 +316,7 @@ public final class ReplayCommand implements Callable<Integer> {
           return Optional.of(current);
         }
       } catch (KubernetesClientException outage) {
-        progress("Trying again: " + cluster.explain(outage));
+        progress("Retrying: " + cluster.explain(outage));
       }
     } while (System.nanoTime() - end < 0);
     return Optional.empty();
@@ -300,7 +332,7 @@ public final class ReplayCommand implements Callable<Integer> {
     if (phase == Replay.Phase.FAILED) {
       var reason = status.orElseThrow().message();
       throw current.asksFor(request)
-          ? new IOException("the request has failed: " + reason)
+          ? new IOException("the request failed: " + reason)
           : vanished(" (" + reason + ")");
     }
     if (phase == Replay.Phase.DRY_RUN) {
@@ -316,7 +348,9 @@ public final class ReplayCommand implements Callable<Integer> {
 
   private static IOException vanished(String detail) {
     return new IOException(
-        "the request has vanished from spec.replays%s, and was not submitted again; 'hamstring status' shows what has run. If Git manages the pipeline, commit the output of --print"
+        ("the request was removed from spec.replays%s and was not resubmitted; run 'hamstring"
+                + " status' to see which requests ran. If the pipeline is managed with GitOps, commit"
+                + " the output of --print")
             .formatted(detail));
   }
 

@@ -42,7 +42,7 @@ record RequestClient(Resource<HamstringPipeline> pipeline, String stage) {
       }
     }
     throw new IOException(
-        "the pipeline keeps changing, so spec.replays was not updated; try again");
+        "cannot update spec.replays because the pipeline keeps changing; try again");
   }
 
   private boolean patch(StageRequests current, JsonNode entry) throws IOException {
@@ -64,12 +64,14 @@ record RequestClient(Resource<HamstringPipeline> pipeline, String stage) {
       // The client's own messages contain the URL, which for a local run is a secret.
       throw new IOException(
           failure.getStatus() == null || failure.getCode() >= HttpURLConnection.HTTP_INTERNAL_ERROR
-              ? "the API server has not confirmed the change%s; look at 'hamstring status' before you try again"
+              ? ("the API server did not confirm the change%s; check 'hamstring status' before"
+                      + " retrying")
                   .formatted(
                       failure.getStatus() == null
                           ? ""
                           : " (" + failure.getStatus().getMessage() + ")")
-              : "the API server refuses the change (%s); if you may not patch the pipeline, use --print"
+              : ("the API server rejected the change (%s); if you are not allowed to patch the"
+                      + " pipeline, use --print")
                   .formatted(failure.getStatus().getMessage()),
           failure);
     }

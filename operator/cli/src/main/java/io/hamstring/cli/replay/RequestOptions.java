@@ -29,35 +29,40 @@ final class RequestOptions {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command;
 
-  @Option(names = "--action", required = true, paramLabel = "ACTION", description = ACTIONS + ".")
+  @Option(
+      names = "--action",
+      required = true,
+      paramLabel = "ACTION",
+      description = "One of the actions listed below.")
   private String actionName;
 
   @Option(
       names = "--time",
       paramLabel = "TIME",
-      description = "For fromTime, such as 2026-03-01T00:00:00Z.")
+      description = "Timestamp for fromTime, such as 2026-03-01T00:00:00Z.")
   private String time;
 
   @Option(
       names = "--topic",
       paramLabel = "TOPIC",
       description =
-          "For skip and fromOffsets: an input topic. Repeat --topic, --partition and --offset for each partition.")
+          "Input topic for skip and fromOffsets. Repeat --topic, --partition and --offset for"
+              + " each partition.")
   private List<String> topics = new ArrayList<>();
 
-  @Option(names = "--partition", paramLabel = "N", description = "A partition of that topic.")
+  @Option(names = "--partition", paramLabel = "N", description = "Partition of the input topic.")
   private List<Integer> partitions = new ArrayList<>();
 
   @Option(
       names = "--offset",
       paramLabel = "N",
-      description = "The record to skip, or the next one to process.")
+      description = "Offset of the record to skip, or of the next record to process.")
   private List<Long> offsets = new ArrayList<>();
 
   @Option(
       names = "--id",
       paramLabel = "ID",
-      description = "Names the request. Each ID runs once. Default: a new one.")
+      description = "Request ID. Each ID runs only once. Default: a generated ID.")
   private String id;
 
   boolean hasId() {
@@ -68,7 +73,7 @@ final class RequestOptions {
   ReplayRequest request(String stage) {
     var action = Action.ofId(actionName).orElseThrow(() -> invalid("--action must be " + ACTIONS));
     if (id != null && !id.matches("[A-Za-z0-9._-]{1,63}")) {
-      throw invalid("--id must have 1 to 63 letters, digits, '.', '_' or '-'");
+      throw invalid("--id must consist of 1 to 63 letters, digits, '.', '_' or '-'");
     }
     return new ReplayRequest(
         stage,
@@ -103,14 +108,14 @@ final class RequestOptions {
   private Instant time(Action action) {
     if (action != Action.FROM_TIME) {
       if (time != null) {
-        throw invalid("--time is only for the action fromTime");
+        throw invalid("--time is only valid with the fromTime action");
       }
       return null;
     }
     try {
       return OffsetDateTime.parse(Objects.requireNonNullElse(time, "")).toInstant();
     } catch (DateTimeParseException unreadable) {
-      throw invalid("fromTime needs --time with a zone, such as 2026-03-01T00:00:00Z");
+      throw invalid("fromTime requires --time with a time zone, such as 2026-03-01T00:00:00Z");
     }
   }
 
@@ -118,13 +123,13 @@ final class RequestOptions {
     if (action != Action.SKIP && action != Action.FROM_OFFSETS) {
       if (topics.size() + partitions.size() + offsets.size() > 0) {
         throw invalid(
-            "--topic, --partition and --offset are only for the actions skip and fromOffsets");
+            "--topic, --partition and --offset are only valid with the skip and fromOffsets"
+                + " actions");
       }
     } else if (topics.isEmpty()
         || topics.size() != partitions.size()
         || topics.size() != offsets.size()) {
-      throw invalid(
-          action.id() + " needs --topic, --partition and --offset, all three for each partition");
+      throw invalid(action.id() + " requires --topic, --partition and --offset for each partition");
     }
     if (Stream.concat(partitions.stream(), offsets.stream())
         .anyMatch(number -> number.longValue() < 0)) {

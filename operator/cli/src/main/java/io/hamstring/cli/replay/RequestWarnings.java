@@ -29,13 +29,16 @@ final class RequestWarnings {
   /** Only the operator's message says it. A state that is filled again is not lost. */
   private static Optional<String> lostState(String effect) {
     return Optional.of(
-            "the stage loses any state of the partitions that move, such as its totals, and you cannot bring it back; only the records from the new offsets on fill it again")
+            "the stage permanently loses any state in the affected partitions, such as running"
+                + " totals; the state is rebuilt only from records at or after the new offsets")
         .filter(warning -> effect.contains(" is cleared") && !effect.contains(", and filled"));
   }
 
   private static Optional<String> severalInputs(ReplayRequest request, List<String> inputs) {
     return Optional.of(
-            "the stage has several inputs, but its code gets the dead-letter topic as each record's topic; if it tells the inputs apart, it must use firstTopic(), or first_topic in Python")
+            "the stage has several inputs, but replayed records report the dead-letter topic as"
+                + " their topic; code that distinguishes between inputs must use firstTopic(), or"
+                + " first_topic in Python")
         .filter(
             warning -> request.action() == ReplayRequest.Action.DEAD_LETTERS && inputs.size() > 1);
   }
@@ -44,13 +47,16 @@ final class RequestWarnings {
     return Optional.ofNullable(
         switch (request.action()) {
           case DEAD_LETTERS ->
-              "a dead letter comes after the later records of its key, so it overwrites newer upserts and deletes";
-          case SKIP -> "a skipped record gets no result and no dead letter";
+              "a replayed dead letter is processed after newer records with the same key, so it"
+                  + " overwrites newer upserts and deletes";
+          case SKIP -> "a skipped record produces no output and no dead letter";
           case FROM_BEGINNING, FROM_TIME, FROM_OFFSETS ->
-              "each record that has a result already gets a second one, which later stages process too";
+              "records that were already processed produce duplicate outputs, which downstream"
+                  + " stages also process";
           case KEEP_STATE ->
-              "if the offsets were moved back, the repeated records change the state a second time";
-          case DISCARD_STATE -> "you cannot bring the state back";
+              "if the offsets were rewound, the reprocessed records update the state a second"
+                  + " time";
+          case DISCARD_STATE -> "discarded state cannot be recovered";
           case FROM_DATABASE -> null;
         });
   }
@@ -79,7 +85,8 @@ final class RequestWarnings {
               .reduce((earlier, later) -> later)
               .map(
                   replay ->
-                      "the same request has completed at %s as %s; this would rewind the stage again"
+                      ("the same request already completed at %s as %s; this would rewind the"
+                              + " stage again")
                           .formatted(replay.since(), replay.id()));
       default -> Optional.empty();
     };

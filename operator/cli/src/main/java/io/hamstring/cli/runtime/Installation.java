@@ -143,7 +143,7 @@ public sealed interface Installation {
       var user = variables.getOrDefault("HOME", System.getProperty("user.home"));
       var parent = cache.isEmpty() ? Path.of(user, ".cache") : Path.of(cache);
       var folder = parent.toAbsolutePath().resolve("hamstring").resolve(name);
-      var remedy = "cannot write to %s; set %s to a folder that this user can write";
+      var remedy = "cannot write to %s; set %s to a writable directory";
       try {
         Files.createDirectories(folder);
       } catch (IOException e) {

@@ -33,7 +33,8 @@ final class LocalKafkaSecurity {
       for (var mechanism : Mechanism.values()) {
         if (mechanism.id().equals(type) && mechanism.isSasl() && !mechanism.usesPassword()) {
           throw new IOException(
-              "%s uses %s, which the local run does not support. Remove %s to run it here"
+              ("%s uses %s, which the local run does not support. Remove %s to run the pipeline"
+                      + " locally")
                   .formatted(file, type, field));
         }
       }
@@ -55,7 +56,8 @@ final class LocalKafkaSecurity {
       if (user != null) {
         if (!user.matches("[\\w.-]+")) {
           throw new IOException(
-              "the local run supports only user names of letters, digits, '_', '.' and '-', not "
+              "the local run supports only usernames consisting of letters, digits, '_', '.' and"
+                  + " '-', not "
                   + user);
         }
         users.put(user, PASSWORD);

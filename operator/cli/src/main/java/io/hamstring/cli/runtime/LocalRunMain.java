@@ -42,7 +42,7 @@ import picocli.CommandLine.Mixin;
 public final class LocalRunMain implements Callable<Integer> {
 
   private static final String NOT_STARTED =
-      "the run has not started, and has changed nothing in Kafka";
+      "the run was not started, and nothing was changed in Kafka";
 
   private final PrintStream out;
   private final ProgressDisplay progressDisplay;
@@ -124,7 +124,7 @@ public final class LocalRunMain implements Callable<Integer> {
       if (options.kafka == null && !file.object().at("/spec/replays").isEmpty()) {
         file.object().withObject("/spec").remove("replays");
         out.println(
-            "replays     left out, because the run's broker starts empty; they run with --kafka");
+            "replays     ignored because the local broker starts empty; use --kafka to run them");
       }
       return file;
     } catch (IOException | RunFailedException invalid) {
@@ -173,7 +173,7 @@ public final class LocalRunMain implements Callable<Integer> {
   private void inspect(UserKafka kafka, RunInput input)
       throws RunFailedException, IOException, InterruptedException {
     progressDisplay.print(
-        "kafka       " + options.kafka + "; topics and offsets stay after the run");
+        "kafka       " + options.kafka + "; topics and offsets are retained after the run");
     var objections =
         kafka.inspect(
             Installation.current().writableFolder("offsets"),
@@ -189,7 +189,7 @@ public final class LocalRunMain implements Callable<Integer> {
     }
     objections.advice().forEach(advice -> progressDisplay.print("            " + advice));
     if (!objections.groupsToConfirm().isEmpty()
-        && !Terminal.current().map(user -> user.confirms("Write there anyway?")).orElse(true)) {
+        && !Terminal.current().map(user -> user.confirms("Continue anyway?")).orElse(true)) {
       throw new RunFailedException(ExitStatus.USAGE, NOT_STARTED);
     }
   }
@@ -282,7 +282,7 @@ public final class LocalRunMain implements Callable<Integer> {
     var archives = ClassArchives.current();
     pids.keySet().removeIf(name -> !archives.isMissing(name));
     if (!pids.isEmpty()) {
-      progressDisplay.print("saving the loaded classes, so that the next runs start faster …");
+      progressDisplay.print("caching loaded classes to speed up future runs …");
       cluster.stopOperator();
       // Each JVM announces its dump on its standard output, also this one.
       var terminal = System.out;
@@ -335,13 +335,13 @@ public final class LocalRunMain implements Callable<Integer> {
     if (total == 0) {
       return "reading "
           + String.join(", ", settings.inputTopics())
-          + (options.once ? "" : "; Ctrl-C ends the run");
+          + (options.once ? "" : "; press Ctrl-C to stop");
     }
     return "feeding %s into %s%s"
         .formatted(
             total == Long.MAX_VALUE ? "records" : total + " records",
             options.generatesTraffic() ? settings.inputTopic() : String.join(", ", input.topics()),
-            options.once ? "" : " at a low rate; Ctrl-C ends the run");
+            options.once ? "" : " at a low rate; press Ctrl-C to stop");
   }
 
   private Stream<ProducerRecord<byte[], byte[]>> generated(PipelineSettings settings) {

@@ -107,7 +107,7 @@ public record PipelineFile(Path path, YamlDocument document, List<ConfigObject> 
         PipelineSettings.of(pipeline).stages(),
         file -> {
           var entry = references.get(file);
-          var remedy = "add %s with the key '%s' to the pipeline's file";
+          var remedy = "add %s with the key '%s' to the pipeline file";
           return entries
               .text(entry.source(), entry.key())
               .orElseThrow(() -> new IOException(remedy.formatted(entry.source(), entry.key())));
@@ -236,7 +236,7 @@ public record PipelineFile(Path path, YamlDocument document, List<ConfigObject> 
 
   private PipelineFile validated() throws IOException {
     if (name().isEmpty() || !object().path("spec").isObject()) {
-      throw new IOException(path + " needs metadata.name and spec");
+      throw new IOException(path + " requires metadata.name and spec");
     }
     LocalKafkaSecurity.requireSupportedLogins(path, object());
     return this;

@@ -157,7 +157,8 @@ final class PipelineRun implements AutoCloseable {
     }
     if (options.once && replays.haveMovedRecords()) {
       progressDisplay.print(
-          "the audit of a stage leaves out the records of its request; --output has their results");
+          "the audit excludes the records of a stage's replay request; use --output to see their"
+              + " results");
     }
     return settings;
   }
@@ -171,7 +172,10 @@ final class PipelineRun implements AutoCloseable {
     followLogsAndRequests();
     report(diagnosis.ofStart(cluster.age()));
     failIfTimedOut(
-        () -> replays.haveEnded() ? "the workers are not ready" : "a request has not ended");
+        () ->
+            replays.haveEnded()
+                ? "the workers are not ready"
+                : "a replay request has not finished");
     progressDisplay.showStart(
         cluster.age(), "workers " + pipelineMonitor.workers(), pipelineMonitor.conditions());
   }
@@ -378,7 +382,7 @@ final class PipelineRun implements AutoCloseable {
                 takeovers.killed(pod.stage(), pod.name());
                 progressDisplay.print("killed " + pod.name());
               } catch (IllegalArgumentException gone) {
-                progressDisplay.print(pod.name() + " ended before it was killed");
+                progressDisplay.print(pod.name() + " exited before it could be killed");
               }
             });
   }
@@ -412,7 +416,7 @@ final class PipelineRun implements AutoCloseable {
   /** On the user's Kafka, this process outlives a signal until the workers have stopped. */
   private void endIfInterrupted() {
     if (cluster.isShuttingDown()) {
-      throw new CancellationException("a signal has ended the run");
+      throw new CancellationException("the run was interrupted by a signal");
     }
   }
 
@@ -420,7 +424,7 @@ final class PipelineRun implements AutoCloseable {
     if (userKafka == null && !cluster.broker().isRunning() && !cluster.isShuttingDown()) {
       throw new RunFailedException(
           RunFolder.explain(
-              "the broker process has ended unexpectedly; see " + cluster.broker().log(),
+              "the broker process exited unexpectedly; see " + cluster.broker().log(),
               cluster.folder()));
     }
   }
@@ -440,7 +444,7 @@ final class PipelineRun implements AutoCloseable {
     if (options.once && cluster.age().compareTo(options.timeout) > 0) {
       throw new RunFailedException(
           ExitStatus.TIMED_OUT,
-          "the run is not complete after %d s: %s%s"
+          "the run did not complete within %d s: %s%s"
               .formatted(options.timeout.toSeconds(), remaining.get(), diagnosis.causes()));
     }
   }
@@ -451,8 +455,8 @@ final class PipelineRun implements AutoCloseable {
     if (options.once && failedPolls > MAX_FAILED_POLLS) {
       throw new RunFailedException(
           userKafka == null
-              ? "the broker does not answer; see " + cluster.broker().log()
-              : "Kafka at " + options.kafka + " does not answer");
+              ? "the broker is not responding; see " + cluster.broker().log()
+              : "Kafka at " + options.kafka + " is not responding");
     }
   }
 

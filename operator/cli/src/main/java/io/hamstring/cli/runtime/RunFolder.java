@@ -25,12 +25,12 @@ public record RunFolder(Path path) implements AutoCloseable {
   /** What to do about frequent causes of failures, by a part of their message. */
   private static final Map<String, String> REMEDIES =
       Map.of(
-          "No space left on device", "the disk with %s is full; delete files and start again",
-          "Address already in use",
-              "another program took a port of the broker meanwhile; start again",
-          "Cannot allocate memory", "this machine has too little free memory; end other programs",
+          "No space left on device", "the disk containing %s is full; free up space and try again",
+          "Address already in use", "another process is using one of the broker's ports; try again",
+          "Cannot allocate memory",
+              "this machine has insufficient free memory; stop other processes",
           "unable to create native thread",
-              "this user may not start more threads; end other programs");
+              "the thread limit for this user has been reached; stop other processes");
 
   /**
    * Creates a folder that is named after the time and the process id, and writes the log of this
@@ -54,7 +54,7 @@ public record RunFolder(Path path) implements AutoCloseable {
     long free = Files.getFileStore(path).getUsableSpace();
     if (free < MIN_FREE_BYTES) {
       throw new IOException(
-          "only %d MB are free on the disk with %s; the run needs %d MB"
+          "only %d MB are free on the disk containing %s; the run requires %d MB"
               .formatted(free >> 20, path, MIN_FREE_BYTES >> 20));
     }
   }
@@ -65,7 +65,7 @@ public record RunFolder(Path path) implements AutoCloseable {
       var classes = Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
       return classes.getParent().getParent();
     } catch (URISyntaxException e) {
-      throw new IllegalStateException("cannot find the folder of the local run's classes", e);
+      throw new IllegalStateException("cannot find the class directory of the local run", e);
     }
   }
 

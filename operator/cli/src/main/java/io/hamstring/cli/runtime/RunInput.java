@@ -49,28 +49,32 @@ final class RunInput {
       if (format == InputFormat.LINES && beginsWithRecord(checked.file())) {
         notes.add(
             checked.file().path()
-                + " seems to have records with keys and values, but each whole line becomes a value without a"
-                + " key; add --input-format records");
+                + " appears to contain records with keys and values, but each line will be sent as"
+                + " a value without a key; add --input-format records");
       }
     }
     topics.stream()
         .filter(topic -> !files.isEmpty() && !filesByTopic.containsKey(topic))
         .forEach(
-            topic -> notes.add("no file for %1$s; --input %1$s=FILE adds one".formatted(topic)));
+            topic ->
+                notes.add("no file for %1$s; add one with --input %1$s=FILE".formatted(topic)));
   }
 
   private static String topicOf(InputFile file, List<String> topics, int files) throws IOException {
     if (topics.isEmpty()) {
-      throw new IOException("--input: each input of the pipeline is written by one of its stages");
+      throw new IOException(
+          "--input: the pipeline has no external input topic, because every input is written by"
+              + " one of its stages");
     }
     var choice = "the pipeline's input topics are " + String.join(", ", topics);
     if (file.topic() == null && files > 1 && topics.size() > 1) {
       throw new IOException(
-          "--input %1$s needs a topic, as in --input TOPIC=%1$s; %2$s"
+          "--input %1$s requires a topic, as in --input TOPIC=%1$s; %2$s"
               .formatted(file.path(), choice));
     }
     if (file.topic() != null && !topics.contains(file.topic())) {
-      throw new IOException("--input names the topic '%s', but %s".formatted(file.topic(), choice));
+      throw new IOException(
+          "--input specifies the topic '%s', but %s".formatted(file.topic(), choice));
     }
     return file.topic() == null ? topics.get(0) : file.topic();
   }

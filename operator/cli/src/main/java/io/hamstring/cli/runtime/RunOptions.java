@@ -110,13 +110,13 @@ public final class RunOptions {
     validateKafka(file);
     if (needsClickHouse(file) && ClickHouseServer.program().isEmpty()) {
       throw usage(
-          "the run needs clickhouse-server; on Debian, install the package clickhouse-server");
+          "the run requires clickhouse-server; on Debian, install the clickhouse-server package");
     }
     var stages = needsClickHouse(file) ? file.stagesWithMonitoring() : file.stages();
     for (var killRequest : kills) {
       if (!stages.contains(killRequest.stage())) {
         throw usage(
-            "--kill names the stage '%s', but %s has the stages %s"
+            "--kill specifies the stage '%s', but %s has the stages %s"
                 .formatted(killRequest.stage(), pipeline, String.join(", ", stages)));
       }
     }
@@ -124,7 +124,7 @@ public final class RunOptions {
       throw usage("--records must be at least 1, was " + records);
     }
     if (report != null && Files.isDirectory(report)) {
-      throw usage("--report must be a file, but is a folder: " + report);
+      throw usage("--report must be a file, but is a directory: " + report);
     }
     for (var path : classPath) {
       // Java replaces the name * by all jars of the folder.
@@ -133,10 +133,10 @@ public final class RunOptions {
       }
     }
     if (alerts != null && !Files.isWritable(existing(alerts))) {
-      throw usage("--alerts: this user cannot write " + alerts);
+      throw usage("--alerts: cannot write to " + alerts);
     }
     if (inputs.isEmpty() && inputFormat != InputFormat.LINES) {
-      throw usage("--input-format needs --input");
+      throw usage("--input-format requires --input");
     }
     validateDatabase(file);
     checkInputs(file);
@@ -150,29 +150,31 @@ public final class RunOptions {
   private void validateKafka(PipelineFile file) throws RunFailedException {
     if (kafka == null) {
       if (!confirmedGroups.isEmpty()) {
-        throw usage("--confirm-group needs --kafka");
+        throw usage("--confirm-group requires --kafka");
       }
     } else if (!kafka.matches(ADDRESS + "(," + ADDRESS + ")*")) {
       throw usage("--kafka must be HOST:PORT, such as localhost:9092, but is '" + kafka + "'");
     } else if (needsClickHouse(file)) {
       throw usage(
-          "--kafka does not work with --clickhouse or spec.monitoring.clickhouse, because other"
-              + " pipelines may use the same monitoring topics; remove it for this run");
+          "--kafka cannot be used with --clickhouse or spec.monitoring.clickhouse, because other"
+              + " pipelines may use the same monitoring topics; disable ClickHouse for this run");
     } else if (records != null && inputs.isEmpty()) {
-      throw usage("--records needs --input here: with --kafka, the run generates no traffic");
+      throw usage(
+          "--records requires --input when used with --kafka, because no traffic is generated");
     }
   }
 
   private void validateDatabase(PipelineFile file) throws RunFailedException {
     if (postgres == null) {
       if (LocalDatabase.isNeededBy(file.object())) {
-        throw usage("a stage of type sql needs --postgres with a file that creates its tables");
+        throw usage("a stage of type sql requires --postgres with a file that creates its tables");
       }
     } else if (!Files.isRegularFile(postgres)) {
       throw usage("--postgres must be a file with SQL statements: " + postgres);
     } else if (PostgresServer.programs().isEmpty()) {
       throw usage(
-          "--postgres needs PostgreSQL; add the folder with initdb and postgres to PATH, or on Debian, install the package postgresql");
+          "--postgres requires PostgreSQL; add the directory containing initdb and postgres to"
+              + " PATH, or on Debian, install the postgresql package");
     }
   }
 
@@ -183,7 +185,8 @@ public final class RunOptions {
     for (var result : Arrays.asList(alerts, report)) {
       for (var file : read) {
         if (isSame(result, file)) {
-          throw usage("the run reads " + result + "; name another file for --alerts and --report");
+          throw usage(
+              "the run reads " + result + "; specify a different file for --alerts and --report");
         }
       }
     }
@@ -191,17 +194,19 @@ public final class RunOptions {
       return;
     }
     if (Files.isRegularFile(output) || !Files.isWritable(Files.createDirectories(output))) {
-      throw usage("--output must be a folder that this user can write: " + output);
+      throw usage("--output must be a writable directory: " + output);
     }
     for (var input : inputs) {
       var folder = input.path().toRealPath().getParent();
       if (isSame(output, folder) || isSame(output.resolve(StateFiles.FOLDER), folder)) {
-        throw usage("--output could replace the input file; name another folder than " + output);
+        throw usage(
+            "--output could overwrite the input file; specify a directory other than " + output);
       }
     }
     if (Files.isRegularFile(output.resolve(StateFiles.FOLDER))) {
       throw usage(
-          "--output needs a folder 'state', but %s has a file of that name".formatted(output));
+          "--output requires a 'state' subdirectory, but %s contains a file with that name"
+              .formatted(output));
     }
   }
 
@@ -258,11 +263,12 @@ public final class RunOptions {
             && file.stages().size() > 1
             && file.object().at("/spec/kafka/topics/partitions").asInt() != 1;
     return Optional.of(
-            "%s; to keep the whole order in all stages, set spec.kafka.topics.partitions: 1"
+            "%s; to preserve total ordering in all stages, set spec.kafka.topics.partitions: 1"
                 .formatted(
                     inputFormat == InputFormat.LINES
-                        ? "the first stage gets the lines in order, but its outputs keep it only within a key"
-                        : "records keep their order only within a key"))
+                        ? "the first stage receives the lines in order, but its outputs are"
+                            + " ordered only per key"
+                        : "records are ordered only per key"))
         .filter(note -> mayReorder);
   }
 

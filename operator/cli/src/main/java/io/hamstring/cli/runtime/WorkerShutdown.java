@@ -45,7 +45,7 @@ final class WorkerShutdown {
     while (!cluster.kubelet().pods().isEmpty()) {
       if (System.nanoTime() - deadline > 0) {
         throw new IOException(
-            "the workers have not stopped after %d s, and are killed"
+            "the workers did not stop within %d s and will be killed"
                 .formatted(TIMEOUT.toSeconds()));
       }
       Thread.sleep(POLL_INTERVAL.toMillis());

@@ -24,10 +24,11 @@ import picocli.CommandLine.Spec;
 /** The command {@code hamstring status}. */
 @Command(
     name = "status",
-    header = "Shows the stages and problems of a pipeline, on a cluster or in a local run.",
+    header = "Show a pipeline's stages and problems, in a cluster or a local run.",
     description =
-        "Prints workers, lag, versions and replays, and each problem with its remedy. It changes"
-            + " nothing. For a local run, copy the line 'status' that 'hamstring run' prints.",
+        "Print workers, lag, versions, replays, and each problem with its recommended action."
+            + " This command is read-only. For a local run, copy the 'status' line from the"
+            + " output of 'hamstring run'.",
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:the status was shown, whether or not the pipeline is healthy; with --wait, all versions are proven",
@@ -50,12 +51,14 @@ public final class StatusCommand implements Callable<Integer> {
   @Parameters(
       arity = "0..1",
       paramLabel = "NAME",
-      description = "Default: the only pipeline of the namespace, or a list if there are several.")
+      description =
+          "Pipeline name. If omitted, show the only pipeline in the namespace, or a list if"
+              + " there are several.")
   private String name;
 
   @Option(
       names = {"-A", "--all-namespaces"},
-      description = "Select the pipelines of all namespaces.")
+      description = "Select pipelines in all namespaces.")
   private boolean allNamespaces;
 
   @Option(
@@ -146,8 +149,9 @@ public final class StatusCommand implements Callable<Integer> {
       out.println();
       out.println(
           allNamespaces
-              ? "Replace -A with '-n NAMESPACE NAME' to see the stages and remedies of a pipeline."
-              : "Add the name of a pipeline to see its stages and the remedies.");
+              ? "Replace -A with '-n NAMESPACE NAME' to see a pipeline's stages and"
+                  + " recommended actions."
+              : "Specify a pipeline name to see its stages and recommended actions.");
       return;
     }
     screens.get(0).lines(deployment -> StageVersion.read(client, deployment)).forEach(out::println);

@@ -66,14 +66,19 @@ record StatusScreen(HamstringPipeline pipeline, Map<String, DeployedStage> deplo
         "Pipeline %s in namespace %s: %s"
             .formatted(metadata.getName(), metadata.getNamespace(), state()));
     if (listOf(status().conditions).isEmpty()) {
-      lines.add("No operator has reported on it. Check that one runs and watches this namespace.");
+      lines.add(
+          "No operator has reported a status. Check that the operator is running and watches"
+              + " this namespace.");
     } else if (!RolloutProgress.isObserved(pipeline)) {
-      lines.add("The operator has not applied the latest edit, so this describes an earlier spec.");
+      lines.add(
+          "The operator has not applied the latest edit, so this status describes an earlier"
+              + " spec.");
     }
     if (!contradictions().isEmpty()) {
       lines.addAll(contradictions());
       lines.add(
-          "If this lasts and no rollout runs, the status is outdated. Check that the operator runs.");
+          "If this persists outside a rollout, the status is outdated. Check that the operator"
+              + " is running.");
     }
     addSection(lines, null, stages(versions));
     addSection(
@@ -109,7 +114,7 @@ record StatusScreen(HamstringPipeline pipeline, Map<String, DeployedStage> deplo
                 contradictionOf(stage).stream()
                     .map(
                         deployment ->
-                            "Stage %s has %s workers ready, but the status says %s."
+                            "Stage %s has %s workers ready, but the status reports %s."
                                 .formatted(stage.name, deployment.workers(), workers(stage))))
         .toList();
   }

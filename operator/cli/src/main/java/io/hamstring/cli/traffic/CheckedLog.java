@@ -43,7 +43,9 @@ public record CheckedLog(long lines, List<String> notes, boolean isDnsLog) {
                   .map(text -> ": " + text + "; write one record per line")
                   .or(() -> file.unreadEnd().map(text -> ": " + text))
                   .orElse(
-                      file.isCut() ? " is cut before its first line; copy it again" : " is empty"));
+                      file.isCut()
+                          ? " is truncated before its first line; copy it again"
+                          : " is empty"));
     }
     var problem = diagnosis.problem();
     if (problem.isPresent()) {

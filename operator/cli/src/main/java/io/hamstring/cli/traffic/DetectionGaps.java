@@ -77,7 +77,8 @@ final class DetectionGaps {
     for (var unknown : unknownByField.values()) {
       if (isNoticeable(unknown.count, lines)) {
         notes.add(
-            "%d of %d checked lines cannot be judged, such as line %d with the %s \"%s\"; convert such values to a usual spelling"
+            ("%d of %d checked lines cannot be evaluated, such as line %d with the %s \"%s\";"
+                    + " convert these values to a standard notation")
                 .formatted(
                     unknown.count,
                     lines,
@@ -88,7 +89,9 @@ final class DetectionGaps {
     }
     if (unprinted > 0) {
       notes.add(
-          "dnsmasq did not print the names of %d queries, first of the client %s; tunnels such as iodine use such names, but cannot be found without them; check that client, or capture its queries with Zeek"
+          ("dnsmasq did not log the names of %d queries, the first from client %s; tunnels such"
+                  + " as iodine use these names and cannot be detected without them; check that"
+                  + " client, or capture its queries with Zeek")
               .formatted(unprinted, firstUnprintedClient));
     }
     outcomesBySource.forEach(
@@ -99,7 +102,8 @@ final class DetectionGaps {
               && lines >= MIN_LINES
               && !outcomes.contains(Outcome.OTHER)) {
             notes.add(
-                "the log of Windows has no failed query, so generated domain names cannot be found in it, only tunnels; send the event 258 too");
+                "the Windows log contains no failed queries, so only tunnels can be detected,"
+                    + " not generated domain names; also export event 258");
           }
         });
     if (lines >= MIN_LINES && withoutCode == lines) {
@@ -109,8 +113,8 @@ final class DetectionGaps {
     }
     if (lines >= MIN_LINES && withoutType == lines) {
       notes.add(
-          "no line has a record type, so tunnels with short names cannot be found; add record_type,"
-              + " or check config.fields.recordType");
+          "no line has a record type, so tunnels with short names cannot be detected; add"
+              + " record_type, or check config.fields.recordType");
     }
     return notes;
   }

@@ -52,17 +52,18 @@ final class DnsLogDiagnosis {
 
   private static final String FORMATS =
       "use Zeek's dns.log, Suricata's eve.json, or JSON lines with the fields ts, src_ip and"
-          + " domain_name. ECS, Route 53 Resolver, CoreDNS, Unbound, dnsmasq and BIND are read too, and"
-          + " config.fields of logserver and collector names the fields of other JSON";
+          + " domain_name. ECS, Route 53 Resolver, CoreDNS, Unbound, dnsmasq and BIND are also"
+          + " supported. For other JSON, map the fields with config.fields on the logserver and"
+          + " collector";
 
   /** By the name of the program in the reason why a line is ignored. */
   private static final Map<String, String> WITHOUT_RESPONSES =
       Map.of(
           "DNS event of Suricata", "enable dns in the eve-log section of suricata.yaml",
           "query of Suricata", "set 'responses: yes' for dns in the eve-log of suricata.yaml",
-          "CoreDNS", "add the plugin log to the Corefile",
+          "CoreDNS", "add the log plugin to the Corefile",
           "Unbound", "set 'log-replies: yes' in unbound.conf",
-          "dnsmasq", "set log-queries=extra for dnsmasq, or switch on the query log of Pi-hole",
+          "dnsmasq", "set log-queries=extra for dnsmasq, or enable the Pi-hole query log",
           "BIND", "set 'querylog yes;' and 'responselog yes;' in named.conf",
           "without a client", "log the messages between the clients and the resolver",
           "ECS", "export the events that have dns.response_code");
@@ -196,7 +197,10 @@ final class DnsLogDiagnosis {
     }
     if (DetectionGaps.isNoticeable(withoutTime.count, checked)) {
       notes.add(
-          "%d of %d checked lines have no time that can be read, such as %s; their queries seem to happen during this run, which can cause false alerts; write times in ISO 8601 or with English months, for example with print-time in BIND or kubectl logs --timestamps"
+          ("%d of %d checked lines have no readable timestamp, such as %s; these queries are"
+                  + " assigned the current time, which can cause false alerts; log timestamps in ISO"
+                  + " 8601 or with English month names, for example with print-time in BIND or"
+                  + " kubectl logs --timestamps")
               .formatted(withoutTime.count, checked, withoutTime.example));
     }
     notes.addAll(gaps.notes());
@@ -209,10 +213,10 @@ final class DnsLogDiagnosis {
       return "is a JSON array; write one object per line, for example with jq -c '.[]'";
     }
     if (SEARCH_RESULT.matcher(text).lookingAt()) {
-      return "is a search result of Elasticsearch; write one hit per line with jq -c '.hits.hits[]'";
+      return "is an Elasticsearch search result; write one hit per line with jq -c '.hits.hits[]'";
     }
     if (text.strip().equals("{")) {
-      return "has JSON objects of several lines; write one per line, for example with jq -c .";
+      return "contains multi-line JSON objects; write one per line, for example with jq -c .";
     }
     return text.strip().contains("\r")
         ? "has lines that end with CR alone; convert them with tr '\\r' '\\n'"
@@ -230,8 +234,9 @@ final class DnsLogDiagnosis {
     var value = line.fields().path(field);
     var remedy =
         switch (field) {
-          case LogLine.TS -> "each line needs a time such as 2026-03-01T12:00:00Z or 1772366400";
-          case LogLine.SRC_IP -> "each line needs the IP address of the client";
+          case LogLine.TS ->
+              "each line requires a timestamp such as 2026-03-01T12:00:00Z or 1772366400";
+          case LogLine.SRC_IP -> "each line requires the client IP address";
           default -> "correct the log, or config.requiredLogInformation of the collector";
         };
     return new Refusal(
@@ -272,7 +277,8 @@ final class DnsLogDiagnosis {
     if (WINDOWS_DEBUG_LOG.matcher(text).find()) {
       return new Refusal(
           Progress.BROKEN,
-          "is the debug log of a Windows DNS server, which cannot be read; export the events 257 and 258 of its analytical log in ECS");
+          "is the debug log of a Windows DNS server, which is not supported; export events 257"
+              + " and 258 from the analytical log in ECS format");
     }
     if (text.length() < 10_000 && CSV_HEADER.matcher(text).matches()) {
       return new Refusal(
@@ -285,7 +291,9 @@ final class DnsLogDiagnosis {
     if (hasColumns && !text.contains("{") && !ZEEK_COLUMN.matcher(text).find()) {
       return new Refusal(
           Progress.NOTHING,
-          "is a CSV file or a table of an unknown format: line %d is '%s'; convert it to JSON lines, for example with mlr --icsv --implicit-csv-header --ojsonl cat, and name its fields in config.fields of logserver and collector"
+          ("is a CSV file or a table of an unknown format: line %d is '%s'; convert it to JSON"
+                  + " lines, for example with mlr --icsv --implicit-csv-header --ojsonl cat, and map"
+                  + " the fields with config.fields on the logserver and collector")
               .formatted(number, excerpt(text)));
     }
     if (hasColumns && !text.contains("{")) {

@@ -103,7 +103,7 @@ public final class LogFile {
     var next = nextLine();
     if (oversized > 0) {
       throw failure(
-          ": line %d is longer than %d bytes; write one record per line, or leave this one out"
+          ": line %d is longer than %d bytes; write one record per line, or remove this line"
               .formatted(firstOversized, maxLineBytes));
     }
     if (next.length == 0 && input.isCut()) {
@@ -122,7 +122,8 @@ public final class LogFile {
       long size = sizeOf(record);
       if (limit.isExceededBy(size)) {
         throw failure(
-            ": line %d: the record has %d bytes, which is too much for a request of %d; raise max.request.size in spec.kafka.producerConfig"
+            (": line %d: the record is %d bytes, which is too large for the request size limit of"
+                    + " %d; increase max.request.size in spec.kafka.producerConfig")
                 .formatted(number, size, limit.maxRequestBytes()));
       }
       return record;
@@ -189,7 +190,8 @@ public final class LogFile {
         .filter(count -> count > 0)
         .map(
             count ->
-                "the %d bytes after the gzip data are not read; save them with 'tail -c %1$d %s > rest.log', and use that file"
+                ("the %d bytes after the gzip data are ignored; extract them with 'tail -c %1$d"
+                        + " %s > rest.log', and use that file")
                     .formatted(count, path));
   }
 
@@ -199,18 +201,22 @@ public final class LogFile {
     oversizedLines().ifPresent(text -> notes.add("skipped: " + text));
     if (isCut()) {
       notes.add(
-          "the gzip data is cut after line %d; the whole lines are used, and later ones are missing"
+          ("the gzip data is truncated after line %d; complete lines are used, and the rest are"
+                  + " missing")
               .formatted(number));
     }
     unreadEnd().ifPresent(notes::add);
     if (firstOfOtherFile > 0) {
       notes.add(
-          "gzip data or UTF-16 begins in line %d, so queries can be missing from there on; unpack files and convert them to UTF-8 before you join them"
+          ("gzip data or UTF-16 begins in line %d, so subsequent queries may be missing;"
+                  + " decompress files and convert them to UTF-8 before concatenating them")
               .formatted(firstOfOtherFile));
     }
     if (replies.hasGuessed()) {
       notes.add(
-          "the replies of dnsmasq name no client, so the run guesses: a reply goes to the client that asked for the name last, and others that asked can be missed; set log-queries=extra");
+          "dnsmasq replies do not identify the client, so each reply is attributed to the last"
+              + " client that queried the name, and other clients may be missed; set"
+              + " log-queries=extra");
     }
     return notes;
   }
@@ -304,7 +310,8 @@ public final class LogFile {
     try {
       if (bytesSinceRecord > MAX_SKIPPED_BYTES) {
         throw failure(
-            " has an unknown format: up to line %d, 64 MiB have only empty or oversized lines; write one record per line"
+            (" has an unknown format: up to line %d, 64 MiB contain only empty or oversized"
+                    + " lines; write one record per line")
                 .formatted(number));
       }
       position = 0;
@@ -320,7 +327,8 @@ public final class LogFile {
 
   private UncheckedIOException damaged() {
     return failure(
-        " is damaged after line %d; copy it again, or save what is left with 'gzip -dc %s > plain.log'"
+        (" is damaged after line %d; copy it again, or recover the readable part with 'gzip -dc"
+                + " %s > plain.log'")
             .formatted(number, path));
   }
 

@@ -7,17 +7,15 @@ import java.util.stream.Stream;
 enum LogSource {
   DNSMASQ(
       "query\\[[\\w=-]+] |(?:reply|cached|cached-stale) \\S.* is ",
-      "the log of dnsmasq",
+      "the dnsmasq log",
       "set log-queries=extra"),
   BIND(
       ": (?:query|response): \\S+ \\w+ ",
-      "the log of BIND",
-      "set 'responselog yes;', and log the category responses"),
+      "the BIND log",
+      "set 'responselog yes;', and log the responses category"),
   WINDOWS(
-      "(?i)microsoft[-_](?:windows-)?dnsserver",
-      "the log of Windows",
-      "send the events 257 and 258"),
-  OTHER("", "the log", "log the responses too");
+      "(?i)microsoft[-_](?:windows-)?dnsserver", "the Windows log", "export events 257 and 258"),
+  OTHER("", "the log", "enable response logging");
 
   private final Pattern mark;
   private final String log;
@@ -38,7 +36,7 @@ enum LogSource {
 
   String noteOnMissingResponses() {
     return log
-        + " has no response codes, so generated domain names cannot be found in it, only tunnels; "
+        + " has no response codes, so only tunnels can be detected, not generated domain names; "
         + remedy;
   }
 }

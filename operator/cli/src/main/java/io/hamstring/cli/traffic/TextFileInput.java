@@ -114,7 +114,7 @@ record TextFileInput(InputStream bytes, Optional<GzipInput> gzip) {
       throw new IOException(path + " does not exist");
     }
     if (Files.isDirectory(path)) {
-      throw new IOException(path + " is a folder; choose a log file, plain or gzipped");
+      throw new IOException(path + " is a directory; choose a log file, plain or gzipped");
     }
     if (!Files.isRegularFile(path)) {
       throw new IOException(

@@ -141,7 +141,7 @@ final class KafkaInspector implements AutoCloseable {
     var request = new HashMap<TopicPartition, OffsetSpec>();
     partitions.forEach(partition -> request.put(partition, which));
     var offsets = new HashMap<TopicPartition, Long>();
-    await(admin.listOffsets(request).all(), "the offsets of the topics")
+    await(admin.listOffsets(request).all(), "the topic offsets")
         .forEach((partition, info) -> offsets.put(partition, info.offset()));
     return offsets;
   }
@@ -170,18 +170,20 @@ final class KafkaInspector implements AutoCloseable {
 
   private static String explain(Throwable failure, String what) {
     if (failure instanceof TimeoutException) {
-      return "does not answer a request for %s; check the address and port, that Kafka runs, that this machine can reach its"
+      return ("did not respond to a request for %s; check the address and port, that Kafka is"
+                  + " running, that this machine can reach its")
               .formatted(what)
-          + " advertised.listeners, and that spec.kafka.tls and spec.kafka.authentication fit this"
-          + " port";
+          + " advertised.listeners, and that spec.kafka.tls and spec.kafka.authentication match"
+          + " this listener";
     }
     if (failure instanceof AuthenticationException) {
-      return "refuses the connection (%s); check spec.kafka.tls, spec.kafka.authentication and their"
+      return ("rejected the connection (%s); check spec.kafka.tls, spec.kafka.authentication and"
+                  + " their")
               .formatted(failure.getMessage())
           + " Secrets";
     }
     return failure instanceof AuthorizationException
-        ? "denies access to %s; grant the pipeline's user Read on it".formatted(what)
+        ? "denied access to %s; grant the pipeline's user the Read permission on it".formatted(what)
         : "cannot describe %s: %s".formatted(what, failure.getMessage());
   }
 

@@ -46,8 +46,8 @@ record KafkaUsage(
                 .formatted(
                     changelog,
                     contents.hasRecords(changelog)
-                        ? "has state of stage " + stage.name()
-                        : "only if stage " + stage.name() + " keeps state"));
+                        ? "contains the state of stage " + stage.name()
+                        : "used only if stage " + stage.name() + " is stateful"));
       }
     }
     return lines.stream().map(PrintableText::of).toList();
@@ -59,11 +59,11 @@ record KafkaUsage(
       return otherUse.get() + (confirmedGroups.contains(stage.group()) ? "; confirmed" : "");
     }
     if (!group(stage).offsets().isEmpty()) {
-      return "continues where the last run ended";
+      return "resumes from the previous run";
     }
     return pipeline.kafka().offsetReset() == OffsetReset.LATEST
-        ? "new; skips the records that are already there"
-        : "new; begins with the oldest records";
+        ? "new; skips existing records"
+        : "new; starts from the earliest offset";
   }
 
   private String roles(RequiredTopic topic) {
@@ -97,7 +97,7 @@ record KafkaUsage(
       return "is empty" + growth;
     }
     return (fedTopics.contains(topic.name())
-            ? "already has records, and gets those of the file in addition"
+            ? "already has records, and the input file will be appended"
             : "has records")
         + growth;
   }
@@ -134,8 +134,9 @@ record KafkaUsage(
         .filter(contents::hasRecords)
         .map(
             topic ->
-                ("the topic %s already has records, and stage %s writes there with a new group."
-                        + " Its readers may get each result twice.")
+                ("the topic %s already has records, and stage %s would write to it with a"
+                        + " new consumer group. Consumers of the topic may receive each result"
+                        + " twice.")
                     .formatted(topic, stage.name()))
         .toList();
   }
@@ -145,7 +146,8 @@ record KafkaUsage(
     for (var stage : pipeline.stages()) {
       if (lacksItsDatabase(stage)) {
         refusals.add(
-            "the group %s has offsets, but the database of --postgres starts empty; give stage %s another group"
+            ("the group %s has offsets, but the --postgres database starts empty; configure a"
+                    + " different group for stage %s")
                 .formatted(stage.group(), stage.name()));
       } else if (!confirmedGroups.contains(stage.group())) {
         otherUse(stage).map(use -> refusal(stage, use)).ifPresent(refusals::add);
@@ -158,7 +160,7 @@ record KafkaUsage(
             "the topic %s does not exist; create it, or set spec.kafka.topics.create to true%s"
                 .formatted(
                     topic.name(),
-                    isAudit(topic) ? ", or name another topic in spec.audit.topic" : ""));
+                    isAudit(topic) ? ", or specify another topic in spec.audit.topic" : ""));
       }
     }
     return refusals.stream().map(PrintableText::of).toList();
@@ -173,8 +175,8 @@ record KafkaUsage(
             topic -> pipeline.stages().stream().anyMatch(one -> one.outputTopics().contains(topic)))
         .map(
             topic ->
-                ("the topic %s between stages has records of an earlier run or another pipeline,"
-                        + " which stage %s would take for those of this run.")
+                ("the intermediate topic %s contains records from an earlier run or another"
+                        + " pipeline, which stage %s would process as part of this run.")
                     .formatted(topic, stage.name()))
         .toList();
   }
@@ -182,8 +184,10 @@ record KafkaUsage(
   private String refusal(PipelineStage stage, String use) {
     var consequence =
         group(stage).members().isEmpty()
-            ? "Their owner would miss the records that this run processes."
-            : "This run would take records from them. Members of a killed run leave within a minute.";
+            ? "The application that owns these offsets would miss the records that this run"
+                + " processes."
+            : "This run would take records from these members. Members left by a killed run"
+                + " expire within a minute.";
     return "the group %s %s. %s".formatted(stage.group(), use, consequence);
   }
 
@@ -199,7 +203,7 @@ record KafkaUsage(
     }
     return group.offsets().isEmpty() || ownOffsets.contains(stage.group(), group.offsets())
         ? Optional.empty()
-        : Optional.of("has offsets that are not those of the last run on this machine");
+        : Optional.of("has offsets that do not match the last run on this machine");
   }
 
   private Group group(PipelineStage stage) {

@@ -19,11 +19,11 @@ public record Objections(
       return List.of();
     }
     return List.of(
-        "To try real records safely, save them to a file (kcat -C -e -J), and run with --input FILE"
-            + " --input-format records instead of --kafka.",
-        "To run beside another pipeline, change all of these: the pipeline's name,"
-            + " spec.kafka.topics.prefix, and in each stage outputs.topics,"
-            + " onPoison.deadLetterTopic and any group.",
+        "To test safely with real records, save them to a file (kcat -C -e -J), and run with"
+            + " --input FILE --input-format records instead of --kafka.",
+        "To run alongside another pipeline, change all of the following: the pipeline name,"
+            + " spec.kafka.topics.prefix, and each stage's outputs.topics,"
+            + " onPoison.deadLetterTopic and group, if set.",
         "If no other pipeline uses these groups and topics, confirm with --confirm-group "
             + PrintableText.of(String.join(" --confirm-group ", groupsToConfirm)));
   }

@@ -51,7 +51,8 @@ public final class UserKafka implements AutoCloseable {
     for (var file : credentials.files().entrySet()) {
       var key = file.getValue();
       var missing =
-          "%s refers to key '%s' of %s, which the pipeline's file does not have in namespace '%s'; add it there, after a line '---'"
+          ("%s refers to key '%s' of %s, which the pipeline file does not define in namespace"
+                  + " '%s'; add it to the file after a '---' separator")
               .formatted(key.field(), key.key(), key.source(), pipeline.namespace());
       contents.put(
           file.getKey(),

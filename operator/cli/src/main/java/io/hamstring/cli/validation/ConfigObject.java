@@ -98,7 +98,7 @@ public record ConfigObject(Kind kind, YamlDocument document) {
 
   private List<SpecProblem> entryProblems(String field, JsonNode entries) {
     if (!entries.isObject() && !entries.isNull()) {
-      return List.of(SpecProblem.at(field, "must have one 'key: value' in each line"));
+      return List.of(SpecProblem.at(field, "must be a map with one 'key: value' per line"));
     }
     var problems = new ArrayList<SpecProblem>();
     entries.forEachEntry(

@@ -77,7 +77,7 @@ final class ContainerResources {
             field ->
                 SpecProblem.at(
                     field.path,
-                    "is '%s', so Kubernetes refuses the pod".formatted(field.text()),
+                    "is '%s', so Kubernetes would reject the pod".formatted(field.text()),
                     "use a quantity such as 500m for CPU, or 512Mi for memory"))
         .forEach(warnings::add);
     requests.forEach(
@@ -87,7 +87,8 @@ final class ContainerResources {
             warnings.add(
                 SpecProblem.at(
                     request.path,
-                    "is %s, which is above the limit of %s in %s, so Kubernetes refuses the pod"
+                    ("is %s, which exceeds the limit of %s in %s, so Kubernetes would reject the"
+                            + " pod")
                         .formatted(request.text(), limit.text(), limit.path),
                     "lower the request, or raise the limit"));
           }

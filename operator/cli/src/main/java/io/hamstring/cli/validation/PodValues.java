@@ -48,8 +48,8 @@ final class PodValues {
             field ->
                 SpecProblem.at(
                     field.path,
-                    "is no text, so the variable gets \"%s\"".formatted(field.value),
-                    "write the value in quotes to keep its spelling"))
+                    "is not a string, so the variable is set to \"%s\"".formatted(field.value),
+                    "quote the value to preserve it exactly"))
         .toList();
   }
 

@@ -26,16 +26,16 @@ import picocli.CommandLine.Spec;
 /** The command {@code hamstring validate}. */
 @Command(
     name = "validate",
-    header = "Checks pipelines as the API server and the operator will, without a cluster.",
+    header = "Validate pipelines offline, using the API server and operator rules.",
     description = {
-      "Prints each problem with its file, line, field and remedy. Two pipelines must not use the"
-          + " same consumer group or inner topic. Secrets and ConfigMaps are checked if they are in"
-          + " the pipeline's file. Images and the classes of your own stages are not checked."
+      "Print each problem with its file, line, field and suggested fix. Pipelines must not share"
+          + " a consumer group or intermediate topic. Secrets and ConfigMaps are checked if they"
+          + " are in the pipeline file. Images and custom stage classes are not checked."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:all pipelines are valid",
-      "1:a pipeline is invalid, a file is unreadable, or no file has a pipeline",
+      "1:a pipeline is invalid, a file is unreadable, or no pipeline was found",
       "2:the command line is invalid"
     })
 public final class ValidateCommand implements Callable<Integer> {
@@ -50,24 +50,24 @@ public final class ValidateCommand implements Callable<Integer> {
   @Parameters(
       arity = "1..*",
       paramLabel = "FILE",
-      description = "YAML or JSON; - is the standard input. Objects of other kinds are ignored.")
+      description = "YAML or JSON files, or - for stdin. Objects of other kinds are ignored.")
   private List<String> files;
 
-  @Option(names = "--strict", description = "Also fails if there is a warning.")
+  @Option(names = "--strict", description = "Treat warnings as errors.")
   private boolean strict;
 
   @Option(
       names = "--values",
       paramLabel = "FILE",
       description =
-          "The values of the operator's chart. Their limits on pods and on the operator's logins"
-              + " are checked too.")
+          "Helm values file for the operator. Also check its restrictions on pods and operator"
+              + " authentication.")
   private String values;
 
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,
-      description = "Shows this help.")
+      description = "Show this help message.")
   private boolean help;
 
   private int pipelines;
@@ -91,7 +91,7 @@ public final class ValidateCommand implements Callable<Integer> {
       }
     }
     if (pipelines == 0 && !failed) {
-      fail("no object has the kind " + PipelineChecker.KIND + " in " + String.join(", ", files));
+      fail("no " + PipelineChecker.KIND + " found in " + String.join(", ", files));
     }
     return failed ? INVALID : ExitCode.OK;
   }
@@ -119,7 +119,9 @@ public final class ValidateCommand implements Callable<Integer> {
         fail(file + ":" + document.lineOf("kind") + ": kind: must be " + PipelineChecker.KIND);
       } else if (object.at("/pipeline/log_collection").isObject()) {
         out.println(
-            file + " is a configuration of HAMSTRING; 'hamstring convert' makes a pipeline of it");
+            file
+                + " is a HAMSTRING configuration; run 'hamstring convert' to convert it to a"
+                + " pipeline");
       }
       return;
     }
@@ -155,7 +157,7 @@ public final class ValidateCommand implements Callable<Integer> {
     var path = Path.of(file);
     if (Files.isDirectory(path)) {
       throw new IOException(
-          file + " is a folder; name its files, such as " + path.resolve("*.yaml"));
+          file + " is a directory; specify files, such as " + path.resolve("*.yaml"));
     }
     if (!Files.isReadable(path)) {
       throw new IOException(file + " is not a readable file");

@@ -8,11 +8,11 @@ public final class LocalRemedies {
   private static final Map<String, String> REPLACEMENTS =
       Map.of(
           "add the class to the worker's image",
-          "compile it and name the folder with --classpath",
+          "compile it and pass the directory with --classpath",
           "add the stage's libraries to the worker's image",
           "add the stage's libraries with --classpath 'DIR/*'",
           "create it or correct the name",
-          "add it to the pipeline's file, or correct the name",
+          "add it to the pipeline file, or correct the name",
           "; the operator notices the change",
           "",
           "; running workers continue with the last valid spec",

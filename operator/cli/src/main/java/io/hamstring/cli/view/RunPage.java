@@ -100,8 +100,8 @@ public final class RunPage {
           </head>
           <body>
           <h1>%1$s</h1>
-          <p>Each row is a partition. Colour and letter show which worker had it. A gap is a time in which no \
-          worker had the partition.</p>
+          <p>Each row is a partition. The colour and letter identify the assigned worker. A gap means that no \
+          worker owned the partition.</p>
           %3$s</body>
           </html>
           """

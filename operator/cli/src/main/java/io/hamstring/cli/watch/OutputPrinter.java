@@ -62,7 +62,7 @@ public final class OutputPrinter implements AutoCloseable {
     int hidden = lines.size() - MAX_PRINTED_ALERTS;
     if (hidden > 0) {
       lines.subList(0, hidden).clear();
-      lines.add("alert  " + hidden + " more alerts; --alerts writes all to a file");
+      lines.add("alert  " + hidden + " more alerts; use --alerts to write all alerts to a file");
     }
     return lines;
   }

@@ -80,7 +80,8 @@ public final class RegistryRecords implements AutoCloseable {
       return part.encode(json, schemas.byVersion(part.subjectOf(topic), "latest"));
     } catch (MismatchException mismatch) {
       var remedy =
-          "; give the %s as JSON that fits, or as %1$sBase64 with the magic byte and a schema ID"
+          ("; provide the %s as JSON that matches the schema, or as %1$sBase64 with the magic"
+                  + " byte and a schema ID")
               .formatted(part);
       throw new UncheckedIOException(new IOException(mismatch.getMessage() + remedy, mismatch));
     } catch (RegistryException failure) {

@@ -64,7 +64,8 @@ public record WorkerWaits(KubernetesClient client, String namespace) {
                                 && one.getLastState().getTerminated() != null)
                     .map(
                         one ->
-                            "stage %s cannot start: container %s keeps ending with exit code %d"
+                            ("stage %s cannot start: container %s keeps terminating with exit"
+                                    + " code %d")
                                 .formatted(
                                     stageOf(pod),
                                     one.getName(),
@@ -167,7 +168,7 @@ public record WorkerWaits(KubernetesClient client, String namespace) {
 
   private static String describe(Pod pod, JsonNode partition) {
     var detail = partition.at("/waiting/detail").asText("");
-    return "stage %s waits in %s-%s (%s)%s"
+    return "stage %s is blocked on %s-%s (%s)%s"
         .formatted(
             stageOf(pod),
             partition.path("topic").asText(),

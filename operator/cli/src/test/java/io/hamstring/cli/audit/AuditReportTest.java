@@ -61,7 +61,7 @@ class AuditReportTest {
             "  filter lost: in-0-8",
             "detection: precision=0.500 recall=0.500",
             "  not found: 10.0.0.2 (pairs)",
-            "  alerted, but not planted: 10.0.0.9");
+            "  false positive: 10.0.0.9");
   }
 
   @Test
@@ -98,7 +98,7 @@ class AuditReportTest {
         new AuditReport(20_000, 1, 0, 0, null, List.of(), null, null, List.of(collector), null);
 
     assertThat(report.details())
-        .contains("  dns packs the lines into batches: each of its 47 outputs is one batch");
+        .contains("  dns groups the lines into batches: each of its 47 outputs is one batch");
     assertThat(report(0, 0, 0).details()).noneMatch(line -> line.contains("batch"));
   }
 

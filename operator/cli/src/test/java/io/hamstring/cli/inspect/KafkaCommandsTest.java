@@ -151,7 +151,7 @@ class KafkaCommandsTest {
           count        1
         """,
             dead + ": 4\n",
-            "neither exported nor replayed: 1");
+            "(cannot be exported or replayed): 1");
     assertThat(exportedValues("--since 1970-01-01T00:00:21Z"))
         .containsExactly("order 30", "order 21");
     assertThat(exportedValues("--since 1h")).isEmpty();
@@ -170,12 +170,12 @@ class KafkaCommandsTest {
             new ProducerRecord<>("in", null, 8L, bytes(""), bytes(CONTROLS)),
             new ProducerRecord<byte[], byte[]>("in", null, 9L, bytes("deleted"), null));
     commit(originals.stream().map(original -> letterOf(original, 100, "KeyError")));
-    commit(with(letter(5, "TooLarge"), "body", "left out"));
+    commit(with(letter(5, "TooLarge"), "body", "are excluded"));
 
     var export = deadLetters("-o json " + login("reader"));
 
     assertThat(export.exitedWith(0))
-        .contains("neither exported nor replayed: 1")
+        .contains("(cannot be exported or replayed): 1")
         .doesNotContain("\u001b", "\u009b", "\u202e");
     assertThat(recordsIn(export))
         .usingRecursiveComparison()
@@ -398,11 +398,12 @@ class KafkaCommandsTest {
 
   @Test
   void eachObstacleHasItsRemedy() throws IOException {
-    assertThat(deadLetters(login("guest")).exitedWith(1)).contains("may not read " + dead);
+    assertThat(deadLetters(login("guest")).exitedWith(1))
+        .contains("is not authorized to read " + dead);
     assertThat(state(login("guest")).exitedWith(1))
-        .contains("may not read " + name + "-changelog-in");
+        .contains("is not authorized to read " + name + "-changelog-in");
     assertThat(deadLetters(login("nobody")).exitedWith(1))
-        .contains("the login to Kafka", "check --command-config");
+        .contains("authentication to Kafka", "check --command-config");
     assertThat(deadLetters("--command-config absent").exitedWith(1))
         .contains("absent is not a readable file");
     assertThat(deadLetters("--bootstrap-server 127.0.0.1").exitedWith(1))
@@ -433,7 +434,7 @@ class KafkaCommandsTest {
     try (var silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       for (var address : List.of("127.0.0.1:" + silent.getLocalPort(), broker.bootstrapServers())) {
         assertThat(deadLetters("--bootstrap-server " + address).exitedWith(1))
-            .contains(address + " does not answer", "--command-config");
+            .contains(address + " is not responding", "--command-config");
       }
     }
   }

@@ -73,7 +73,7 @@ class TokenLoginTest {
 
       var result = cluster.run(StateCommand::new, "shop parse --command-config " + file);
 
-      assertThat(result.exitedWith(1)).contains(kafka.getLocalPort() + " does not answer");
+      assertThat(result.exitedWith(1)).contains(kafka.getLocalPort() + " is not responding");
     }
   }
 

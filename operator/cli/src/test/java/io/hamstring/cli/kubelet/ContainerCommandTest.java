@@ -24,7 +24,7 @@ class ContainerCommandTest {
   void onlyAWorkerNeedsNoCommand() throws IOException {
     assertThat(command("{name: worker, image: any, args: [a]}")).containsExactly("java", "a");
     assertThatThrownBy(() -> command("{name: processor, image: odd-names}"))
-        .hasMessageContaining("odd-names is not pulled here; set the container's command");
+        .hasMessageContaining("cannot pull the image odd-names; set the container's command");
   }
 
   @Test

@@ -95,11 +95,11 @@ class ImageFilesTest {
       delimiter = '|',
       textBlock =
           """
-          d.py              | /app/other.py     | /app/other.py of its image; put a copy beside the pipeline file
-          node_modules/i.js | /app/i.js         | /app/i.js of its image; put a copy beside the pipeline file
-          a/d.py b/d.py     | /app/d.py         | /app/d.py can be ~/a/d.py or ~/b/d.py
-          clean/main.py     | /app/mask/main.py | /app/mask/main.py and /app/clean/main.py would both be ~/clean/main.py
-          main.py           | /app/mask/main.py | would both be ~/main.py
+          d.py              | /app/other.py     | /app/other.py from the image; copy the file next to the pipeline file
+          node_modules/i.js | /app/i.js         | /app/i.js from the image; copy the file next to the pipeline file
+          a/d.py b/d.py     | /app/d.py         | /app/d.py matches both ~/a/d.py and ~/b/d.py
+          clean/main.py     | /app/mask/main.py | /app/mask/main.py and /app/clean/main.py both map to ~/clean/main.py
+          main.py           | /app/mask/main.py | both map to ~/main.py
           """)
   void noFileIsGuessed(String files, String path, String message) throws IOException {
     create(files);

@@ -86,7 +86,7 @@ class StageLogsTest {
     append("processor-0.log", "\u001b[2J" + "x".repeat(3 << 20) + "\n" + "more\n".repeat(500));
     assertThat(shown)
         .hasSize(101)
-        .endsWith("stage a prints more; see " + folder.resolve("processor-0.log"));
+        .endsWith("stage a has more output; see " + folder.resolve("processor-0.log"));
     assertThat(shown.get(0)).doesNotContain("\u001b").hasSizeLessThan(600);
 
     for (int line = 0; line < 50; line++) {

@@ -96,7 +96,7 @@ class NewCommandTest {
           orders | --name=Orders   | --name is 'Orders'; use
           orders | --language=go   | one of [JAVA, PYTHON]
           a:b    | --language=java | without ':'
-          a%20b  | --language=java | without ':' and '%'
+          a%20b  | --language=java | without ':' or '%'
           """)
   void aMistakeWritesNothing(String folder, String option, String message) {
     assertThat(create(work + "/" + folder, option)).isEqualTo(2);
@@ -113,7 +113,7 @@ class NewCommandTest {
     assertThat(create(file.toString())).isEqualTo(2);
     assertThat(create(file + "/below")).isEqualTo(1);
 
-    assertThat(text()).contains("is not empty", "is not a folder", file + " is in the way");
+    assertThat(text()).contains("is not empty", "is not a directory", file + " already exists");
     assertThat(work.toFile().list()).containsExactly("pom.xml");
     assertThat(file).hasContent("mine");
   }

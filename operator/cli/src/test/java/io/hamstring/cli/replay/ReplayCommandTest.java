@@ -85,7 +85,7 @@ class ReplayCommandTest {
     var before = spec();
 
     assertThat(replay(1, answer, REWIND))
-        .contains("the same request has completed", "nothing was requested");
+        .contains("the same request already completed", "no request was submitted");
     operator.step();
 
     assertThat(spec()).isEqualTo(before);
@@ -115,7 +115,7 @@ class ReplayCommandTest {
 
   @Test
   void warnsOfLostStateOnlyIfAPartitionMoves() {
-    var warning = "Warning: the stage loses";
+    var warning = "Warning: the stage permanently loses";
 
     assertThat(replay(1, "n", "--action fromTime --time 1970-01-01T00:00:30Z")).contains(warning);
     assertThat(replay(1, "n", "--action fromTime --time 1970-01-01T00:00:42Z"))
@@ -173,7 +173,7 @@ class ReplayCommandTest {
     operator.deleteAllRecords();
 
     assertThat(replay(0, "", "--action deadLetters --yes --id none"))
-        .contains("No dead letter remains");
+        .contains("no dead letters to replay");
     assertThat(spec().has("replays")).isFalse();
     assertThat(operator.moves()).isEmpty();
   }
@@ -182,7 +182,7 @@ class ReplayCommandTest {
   void aRepeatedScriptRewindsOnce() {
     replay(0, "", REWIND + " --yes --id once");
 
-    assertThat(replay(0, "", REWIND + " --yes --id once")).contains("has completed before");
+    assertThat(replay(0, "", REWIND + " --yes --id once")).contains("has already completed");
     assertThat(replay(1, "", "--action deadLetters --yes --id once")).contains("choose a new --id");
     assertThat(operator.moves()).containsExactly(0L);
   }
@@ -217,7 +217,7 @@ class ReplayCommandTest {
         "status: {conditions: [{type: Progressing, status: 'False', reason: Paused, message: by you, lastTransitionTime: '2026-01-01T00:00:00Z'}]}");
 
     assertThat(replay(1, "y", REWIND + " --timeout 0s"))
-        .contains("Paused: by you", "nothing was requested");
+        .contains("Paused: by you", "no request was submitted");
     assertThat(spec().has("replays")).isFalse();
   }
 
@@ -274,8 +274,9 @@ class ReplayCommandTest {
     assertThat(spec().has("replays")).isFalse();
 
     atQuestion = operator::letStrangerJoin;
-    assertThat(replay(1, "y", REWIND + " --id a")).contains("has failed: the group has a stranger");
-    assertThat(replay(1, "y", REWIND + " --id a")).contains("has failed before");
+    assertThat(replay(1, "y", REWIND + " --id a"))
+        .contains("request failed: the group has a stranger");
+    assertThat(replay(1, "y", REWIND + " --id a")).contains("already failed");
   }
 
   @ParameterizedTest
@@ -283,14 +284,14 @@ class ReplayCommandTest {
       delimiter = '|',
       textBlock =
           """
-      fromBeginning --yes                       | 2 | --yes needs --id
-      fromBeginning --id a/b                    | 2 | --id must have
+      fromBeginning --yes                       | 2 | --yes requires --id
+      fromBeginning --id a/b                    | 2 | --id must consist of
       fromBeginning --timeout 5                 | 2 | --timeout must be
-      fromBeginning --partition 1               | 2 | are only for the actions
-      deadLetters --time 2026-03-01T00:00:00Z   | 2 | --time is only for
+      fromBeginning --partition 1               | 2 | are only valid with the skip and fromOffsets
+      deadLetters --time 2026-03-01T00:00:00Z   | 2 | --time is only valid with
       rewind                                    | 2 | --action must be
-      fromTime --time 2026-03-01                | 2 | needs --time with a zone
-      skip --topic in --partition 0             | 2 | skip needs --topic, --partition and --offset
+      fromTime --time 2026-03-01                | 2 | requires --time with a time zone
+      skip --topic in --partition 0             | 2 | skip requires --topic, --partition and --offset
       skip --topic in --partition 0 --offset -1 | 2 | at least 0
       skip --topic ni --partition 0 --offset 1  | 1 | the stage does not read ni
       fromDatabase                              | 1 | only for a stage of type sql

@@ -48,7 +48,7 @@ class DeadBrokerTest {
 
       assertThatThrownBy(run::awaitWorkers)
           .isInstanceOf(RunFailedException.class)
-          .hasMessageContaining("broker process has ended unexpectedly");
+          .hasMessageContaining("broker process exited unexpectedly");
     }
   }
 }

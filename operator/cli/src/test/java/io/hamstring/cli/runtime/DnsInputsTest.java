@@ -134,7 +134,7 @@ class DnsInputsTest {
   void theWholeLinesOfACutFileAreUsed() throws Exception {
     var path = MORE_INPUTS.resolve("cut.json.gz");
 
-    assertThat(notes(path)).singleElement().asString().contains("is cut after line 298");
+    assertThat(notes(path)).singleElement().asString().contains("is truncated after line 298");
     assertThat(clients(alerts(lines(path)))).containsExactly("10.9.8.7");
   }
 

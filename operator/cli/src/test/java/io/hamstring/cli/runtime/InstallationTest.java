@@ -32,7 +32,7 @@ class InstallationTest {
     var file = Files.createFile(folder.resolve("file"));
 
     assertThatThrownBy(() -> runs(Map.of("HOME", file.toString())))
-        .hasMessageContaining("; set XDG_CACHE_HOME to a folder");
+        .hasMessageContaining("; set XDG_CACHE_HOME to a writable directory");
   }
 
   @Test

@@ -53,7 +53,8 @@ class MovingGuideTest {
     assertThat(reportedClients(pipeline, LOG))
         .containsAll(tunnels)
         .isEqualTo(reportedClients(SAMPLE, LOG));
-    assertThat(notes.get(0)).contains("hide most DNS tunnels", "failed queries", "plain Zeek");
+    assertThat(notes.get(0))
+        .contains("filter out most DNS tunnels", "failed queries", "plain Zeek");
     assertThat(pipeline).content().contains("lookBackLines: 0").doesNotContain("keyBy", "#");
   }
 
@@ -81,7 +82,7 @@ class MovingGuideTest {
     assertThat(reportedClients(pipeline, LOG))
         .containsExactlyInAnyOrderElementsOf(
             reportedClients(SAMPLE, LOG).stream().filter(client -> !client.contains(":")).toList());
-    assertThat(notes.get(1)).contains("Your own rules", "dns_server_ip is 10.10.0.53");
+    assertThat(notes.get(1)).contains("Your custom rules", "dns_server_ip is 10.10.0.53");
   }
 
   @Test

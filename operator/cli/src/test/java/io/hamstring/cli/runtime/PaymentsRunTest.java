@@ -140,7 +140,7 @@ class PaymentsRunTest {
 
       assertSucceeded(second, 1);
       assertThat(second.text())
-          .contains("continues where the last run ended")
+          .contains("resumes from the previous run")
           .doesNotContain("warning     the topic");
       assertThat(state())
           .containsExactly(
@@ -175,11 +175,11 @@ class PaymentsRunTest {
     var options = new String[] {"--input=payment=" + large, "--input-format=records"};
 
     assertThat(run(options).text())
-        .contains("line 1: the record has 1048577 bytes", "raise max.request.size");
+        .contains("line 1: the record is 1048577 bytes", "increase max.request.size");
 
     var raised = "producerConfig: {max.request.size: '2000000'}\n    topics: {partitions";
     Files.writeString(pipeline, PIPELINE.replace("topics: {partitions", raised));
-    assertThat(run(options).text()).as("the next check").contains("names the topic 'payment'");
+    assertThat(run(options).text()).as("the next check").contains("specifies the topic 'payment'");
   }
 
   @Test

@@ -63,7 +63,7 @@ class PipelineFileTest {
     assertRejected(file("kind: ConfigMap\n"), "contains 0 objects of kind HamstringPipeline");
     assertRejected(file(PIPELINE + "---\n" + PIPELINE), "contains 2 objects");
     assertRejected(file("kind: [\n"), "is not valid YAML");
-    assertRejected(file("kind: HamstringPipeline\nspec: {}\n"), "needs metadata.name and spec");
+    assertRejected(file("kind: HamstringPipeline\nspec: {}\n"), "requires metadata.name and spec");
     assertRejected(Path.of("../../samples/shared-kafka-pipeline.yaml"), "uses oauthbearer");
     assertRejected(
         file(

@@ -50,9 +50,9 @@ class PipelineMistakesTest {
           type: custom   | ''                | :7: spec.stages[0].type: is missing; set it to one of
           50ms           | 50                | :12: spec.stages[0].batch.timeout: must be a duration with a unit; use a whole number and a unit from 0s to 1h
           batch:         | groupCommit:      | :12: spec.stages[0].groupCommit: is unknown; did you mean group or spec.batch.groupCommit?
-          '{timeout:'    | '{groupCommit:'   | is unknown; did you mean spec.batch.groupCommit? The fields here are size, timeout
+          '{timeout:'    | '{groupCommit:'   | is unknown; did you mean spec.batch.groupCommit? Valid fields are size, timeout
           '{timeout:'    | '{onPoison:'      | is unknown; did you mean spec.stages[].onPoison?
-          '{timeout:'    | '{name:'          | is unknown; the fields here are size, timeout
+          '{timeout:'    | '{name:'          | is unknown; valid fields are size, timeout
           50ms           | 5 seconds         | :12: spec.stages[0].batch.timeout: Invalid value: use a whole number and a unit
           ' "kafka:9092"' | kafka:9092       | :5: warning: spec.kafka.bootstrapServers:kafka:9092: is ignored, because no space follows its colon
           [checked]      | checked           | must be of type array; write a list
@@ -60,13 +60,13 @@ class PipelineMistakesTest {
           ' batch:'      | batch:            | line 12:
           type: custom   | name: again       | line 9: spec.stages[0].name is also set in line 8
           *topic         | *other            | line 16: found undefined alias other
-          *topic         | &self [*self]     | does an alias contain itself?
+          *topic         | &self [*self]     | check for a recursive alias
           example.Check  | example.Check.java  | :13: spec.stages[0].processor.className: is the name of a file; write org.example.Check
           example.Check  | example.Check.class | is the name of a file; write org.example.Check
           org.example.Check | src/main/java/org/example/Check.java | write "org.example.Check"
-          kafka:9092     | PLAINTEXT://a:1,SSL://b:2 | without a protocol, which follows from spec.kafka.tls and authentication; write "a:1,b:2"
+          kafka:9092     | PLAINTEXT://a:1,SSL://b:2 | without a protocol, which is derived from spec.kafka.tls and authentication; write "a:1,b:2"
           kafka:9092     | kafka             | write "kafka:9092"
-          name: second   | name: count_visits | :15: spec.stages[1].name: is "count_visits", but needs lower-case letters, digits and '-', with a letter or digit at each end; write "count-visits"
+          name: second   | name: count_visits | :15: spec.stages[1].name: is "count_visits", but requires lower-case letters, digits and '-', with a letter or digit at each end; write "count-visits"
           name: second   | name: countVisits | write "count-visits"
           name: orders   | name: My_Orders   | write "my-orders"
           [checked]      | [checked orders]  | write "checked-orders"
@@ -136,8 +136,8 @@ class PipelineMistakesTest {
         .asString()
         .contains(
             ":17: warning: spec.stages[1].template.env[0].value",
-            "gets \"" + passed + "\"",
-            "quotes");
+            "is set to \"" + passed + "\"",
+            "quote the value");
   }
 
   @Test

@@ -50,7 +50,7 @@ class PythonBugRunTest {
     assertThat(Files.readAllLines(folder.resolve("output/customer-totals.jsonl")))
         .allMatch(line -> line.contains("\"timestamp\":1234,"));
     assertThat(run.text())
-        .contains("replays     left out", "totals rejected: 2", "totals | got {'cents': 0,")
+        .contains("replays     ignored", "totals rejected: 2", "totals | got {'cents': 0,")
         .containsOnlyOnce("order_totals.py\", line 3, in process")
         .containsOnlyOnce("totals | KeyError: 'cents'")
         .doesNotContain("got {'cents': 2999,")

@@ -119,7 +119,8 @@ class RegistryRunTest {
     assertThat(code).isEqualTo(2);
     assertThat(printed.toString(UTF_8))
         .contains("orders.jsonl, record 2: the value does not fit", "field /number")
-        .contains("give the value as JSON that fits, or as valueBase64 with the magic byte")
+        .contains(
+            "provide the value as JSON that matches the schema, or as valueBase64 with the magic byte")
         .doesNotContain("starting");
   }
 

@@ -123,7 +123,7 @@ class ResolverLogsTest {
     assertThat(notes(INPUTS.resolve("dnsmasq-unprintable.log")))
         .singleElement()
         .asString()
-        .contains("dnsmasq did not print the names of 30 queries", "10.0.0.34")
+        .contains("dnsmasq did not log the names of 30 queries", "10.0.0.34")
         .doesNotContain("log-queries");
   }
 
@@ -177,7 +177,7 @@ class ResolverLogsTest {
     }
 
     assertThat(notes(path))
-        .noneMatch(note -> note.contains("rejected") || note.contains("no time"));
+        .noneMatch(note -> note.contains("rejected") || note.contains("no readable timestamp"));
     assertThat(findings(run("logserver", lines(path), 2_000), 2_000))
         .isEqualTo("dga-detector 10.9.4.66; domainator 10.9.4.77");
   }

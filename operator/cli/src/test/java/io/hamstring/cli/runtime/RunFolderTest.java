@@ -17,7 +17,7 @@ class RunFolderTest {
     Files.writeString(log, "ERROR java.io.IOException: No space left on device\nINFO stopping\n");
 
     assertThat(RunFolder.explain("the broker process has ended", folder))
-        .isEqualTo("the disk with " + folder + " is full; delete files and start again");
+        .isEqualTo("the disk containing " + folder + " is full; free up space and try again");
     assertThat(RunFolder.explain("something else", folder.resolve("other")))
         .isEqualTo("something else");
   }

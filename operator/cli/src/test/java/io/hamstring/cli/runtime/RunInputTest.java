@@ -38,7 +38,8 @@ class RunInputTest {
     var input = input(file(null, "1"));
 
     assertThat(input.topics()).containsExactly("payments");
-    assertThat(input.notes()).containsExactly("no file for refunds; --input refunds=FILE adds one");
+    assertThat(input.notes())
+        .containsExactly("no file for refunds; add one with --input refunds=FILE");
   }
 
   @Test
@@ -66,7 +67,7 @@ class RunInputTest {
   @Test
   void severalFilesNeedTheirTopics() {
     assertThatThrownBy(() -> input(file(null, "1"), file(null, "x")))
-        .hasMessageContaining("needs a topic")
+        .hasMessageContaining("requires a topic")
         .hasMessageContaining("payments, refunds");
   }
 

@@ -92,7 +92,7 @@ class RunOptionsTest {
 
     for (var result : List.of("--output=" + folder, "--alerts=" + input, "--report=" + input)) {
       assertThatThrownBy(options("--input=" + input, "--input-format=RECORDS", result)::validate)
-          .hasMessageContaining("name another");
+          .hasMessageMatching(".*specify a (different file|directory other than).*");
     }
   }
 

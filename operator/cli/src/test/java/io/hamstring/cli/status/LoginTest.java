@@ -91,8 +91,8 @@ class LoginTest {
     plugin("echo 'your session has expired' >&2; exit 3");
 
     assertThat(status(PLUGIN))
-        .contains("your session has expired", "login plugin", "exit code 3")
-        .doesNotContain("you may not read");
+        .contains("your session has expired", "credential plugin", "exit code 3")
+        .doesNotContain("you are not allowed to read");
     assertThat(logins).isEmpty();
   }
 
@@ -101,7 +101,7 @@ class LoginTest {
     assertThat(status(PLUGIN)).contains("cannot start", "ask the platform team");
     plugin("echo secret");
 
-    assertThat(status(PLUGIN)).contains("printed no ExecCredential").doesNotContain("secret");
+    assertThat(status(PLUGIN)).contains("returned no ExecCredential").doesNotContain("secret");
   }
 
   private void plugin(String script) throws IOException {

@@ -67,8 +67,8 @@ class StatusCommandTest {
     assertThat(status(0, "-n", "shop", "pay"))
         .startsWith("Pipeline pay in namespace shop: unknown")
         .contains(
-            "Stage a has 0/2 workers ready, but the status says 1/2.",
-            "Check that the operator runs")
+            "Stage a has 0/2 workers ready, but the status reports 1/2.",
+            "Check that the operator is running")
         .containsPattern("a +0/2 +7");
     assertThat(status(0, "-n", "shop")).containsPattern("pay +unknown.*\nship +unknown");
   }

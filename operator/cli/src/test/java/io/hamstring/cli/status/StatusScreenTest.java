@@ -70,7 +70,7 @@ class StatusScreenTest {
 
   @Test
   void aPipelineWithoutAnOperatorIsNotCalledHealthy() {
-    assertThat(screen(HEAD)).contains(": unknown", "No operator has reported on it");
+    assertThat(screen(HEAD)).contains(": unknown", "No operator has reported a status");
   }
 
   @Test

@@ -79,7 +79,7 @@ class CheckedLogTest {
     assertThat(CheckedLog.of(file, DEFAULT_COLLECTOR).notes())
         .singleElement()
         .asString()
-        .contains("have no time", "kubectl logs --timestamps");
+        .contains("have no readable timestamp", "kubectl logs --timestamps");
   }
 
   @ParameterizedTest
@@ -91,7 +91,7 @@ class CheckedLogTest {
           [↵{"ts":1,"src_ip":"::1","domain_name":"a.de"}↵]               | is a JSON array
           {↵"ts": 1↵}                                                    | jq -c .
           Title↵{"ts":"01/03/26","src_ip":"::1","domain_name":"a.de"}    | line 2 breaks the rule 'ts: Timestamp' with "01/03/26"
-          {"ts":1,"src_ip":"laptop","domain_name":"a.de"}                | needs the IP address of the client
+          {"ts":1,"src_ip":"laptop","domain_name":"a.de"}                | requires the client IP address
           {"ts":1,"src_ip":"::1","domain_na                              | line 1 breaks the rule 'value: incomplete JSON'
           {"at":1,"peer":"::1","q":"a.de"}                               | config.fields
           {"event_type":"flow","flow_id":1}↵{"event_type":"dns","dns":{"type":"query"}} | set 'responses: yes'
@@ -128,11 +128,11 @@ class CheckedLogTest {
       quoteCharacter = '~',
       textBlock =
           """
-          {"ts":1,"src_ip":"::1","domain_name":"a.de","record_type":1,"status_code":"Nope"} | 10 of 10 checked lines cannot be judged, such as line 1 with the status_code "Nope"
+          {"ts":1,"src_ip":"::1","domain_name":"a.de","record_type":1,"status_code":"Nope"} | 10 of 10 checked lines cannot be evaluated, such as line 1 with the status_code "Nope"
           {"ts":1,"src_ip":"::1","domain_name":"a,de","record_type":1,"status_code":3}      | with the domain_name "a,de"
           {"ts":1,"src_ip":"::1","domain_name":"a.de","record_type":1}                      | no line has a response code
           {"ts":1,"src_ip":"::1","domain_name":"a.de","status_code":3}                      | no line has a record type
-          01-Mar-2026 12:00:00.000 client ::1#1: query: a.de IN A +                         | generated domain names cannot be found
+          01-Mar-2026 12:00:00.000 client ::1#1: query: a.de IN A +                         | only tunnels can be detected, not generated domain names
           """)
   void aNoteSaysWhatCannotBeFound(String line, String note) throws IOException {
     var log = CheckedLog.of(file((line + "\n").repeat(10)), DEFAULT_COLLECTOR);
@@ -150,7 +150,10 @@ class CheckedLogTest {
       var log = CheckedLog.of(file, DEFAULT_COLLECTOR);
 
       assertThat(lines(file)).isEqualTo(queries.subList(0, (int) log.lines()));
-      assertThat(log.notes()).singleElement().asString().contains("cut after line " + log.lines());
+      assertThat(log.notes())
+          .singleElement()
+          .asString()
+          .contains("truncated after line " + log.lines());
     }
   }
 
@@ -164,7 +167,7 @@ class CheckedLogTest {
     assertThat(notes(file(Bytes.concat(member, member, rest))))
         .singleElement()
         .asString()
-        .contains("not read", "tail -c " + length + " ");
+        .contains("are ignored", "tail -c " + length + " ");
     assertRefused(file(Bytes.concat(gzip("", 1), rest)), "tail -c " + length + " ");
   }
 
@@ -210,7 +213,7 @@ class CheckedLogTest {
     assertThat(notes(file(DNSMASQ.replace("5 ::1/9 ", ""))))
         .singleElement()
         .asString()
-        .contains("guess", "log-queries=extra");
+        .contains("attributed to the last client", "log-queries=extra");
   }
 
   @Test
@@ -231,7 +234,7 @@ class CheckedLogTest {
     assertThat(notes(file(DNSMASQ + DNSMASQ.replace("Mar", "Dez"))))
         .singleElement()
         .asString()
-        .contains("2 of 4", "have no time", "line 3");
+        .contains("2 of 4", "have no readable timestamp", "line 3");
   }
 
   private static List<String> notes(Path file) throws IOException {
@@ -241,7 +244,8 @@ class CheckedLogTest {
   @Test
   void junkIsRefusedWithoutReadingAllOfIt() throws IOException {
     assertRefused(file(gzip("x y\n".repeat(10_000), 100)), "only the first 100000 lines were read");
-    assertRefused(file(gzip("x".repeat(1 << 20), 66)), "64 MiB have only empty or oversized lines");
+    assertRefused(
+        file(gzip("x".repeat(1 << 20), 66)), "64 MiB contain only empty or oversized lines");
   }
 
   private static byte[] gzip(String text, int times) throws IOException {

@@ -55,11 +55,11 @@ class LogFileTest {
     var zipped = gzip(TWO_LINES.repeat(5_000).getBytes(UTF_8));
 
     assertRejected(folder.resolve("absent.json"), "does not exist");
-    assertRejected(folder, "is a folder");
+    assertRejected(folder, "is a directory");
     assertRejected(file("empty", new byte[0]), "is empty");
     assertRejected(file("blank", "\n\n".getBytes(UTF_8)), "is empty");
     assertRejected(file("header", "#separator \\x09\n".getBytes(UTF_8)), "is empty");
-    assertRejected(file("cut.gz", Arrays.copyOf(zipped, 12)), "is cut before its first line");
+    assertRejected(file("cut.gz", Arrays.copyOf(zipped, 12)), "is truncated before its first line");
     zipped[zipped.length - 8] ^= 1;
     assertRejected(file("checksum.gz", zipped), "is damaged after line");
     assertRejected(file("no.gz", new byte[] {0x1f, (byte) 0x8b, 1, 1}), "is not a valid gzip file");

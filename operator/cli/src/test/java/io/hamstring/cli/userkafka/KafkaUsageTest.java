@@ -42,11 +42,11 @@ class KafkaUsageTest {
     assertThat(usage.objections()).isEqualTo(NONE);
     assertThat(usage.lines())
         .containsExactly(
-            "group       g: new; begins with the oldest records",
-            "topic       in: read and written by --input; already has records, and gets those of"
-                + " the file in addition",
+            "group       g: new; starts from the earliest offset",
+            "topic       in: read and written by --input; already has records, and the input file"
+                + " will be appended",
             "topic       out: written; will be created",
-            "topic       g-changelog-in: only if stage a keeps state");
+            "topic       g-changelog-in: used only if stage a is stateful");
   }
 
   @Test
@@ -94,7 +94,7 @@ class KafkaUsageTest {
     assertThat(usage(UNUSED).objections().refusals())
         .singleElement()
         .asString()
-        .contains("topic in between stages");
+        .contains("intermediate topic in contains");
     assertAdvice(usage(UNUSED).objections());
     assertThat(usage(UNUSED, "g").objections().refusals()).isEmpty();
     assertThat(usage(own).objections().refusals()).isEmpty();

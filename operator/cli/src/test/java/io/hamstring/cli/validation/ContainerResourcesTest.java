@@ -40,7 +40,7 @@ class ContainerResourcesTest {
           """
           "" | "" | resources: {limits: {memory: 512MB}} | :13: warning: spec.stages[0].processor.container.resources.limits.memory: is '512MB'
           "" | "" | resources: {requests: {cpu: -1}, limits: {cpu: 1}} | container.resources.requests.cpu: is '-1'
-          "" | "" | resources: {requests: {memory: 1Gi}, limits: {memory: 1G}} | container.resources.requests.memory: is 1Gi, which is above the limit of 1G
+          "" | "" | resources: {requests: {memory: 1Gi}, limits: {memory: 1G}} | container.resources.requests.memory: is 1Gi, which exceeds the limit of 1G
           "" | resources: {requests: {cpu: 0.6}, limits: {cpu: 500m}} | "" | :12: warning: spec.stages[0].template.resources.requests.cpu: is 0.6
           resources: {requests: {memory: 1Gi}} | resources: {limits: {memory: 512Mi}} | "" | 512Mi in spec.stages[0].template.resources.limits.memory
           containers: [{name: a, image: a, resources: {limits: {memory: 1gi}}}] | "" | "" | :6: warning: spec.template.containers[0].resources.limits.memory

@@ -54,7 +54,7 @@ class WorkerWaitsTest {
       assertThat(waits.containers())
           .containsExactly("stage merge: container processor cannot start: no file");
       assertThat(waits.partitions())
-          .containsExactly("stage merge waits in in-1 (POISON_RECORD): no topic ledger");
+          .containsExactly("stage merge is blocked on in-1 (POISON_RECORD): no topic ledger");
       assertThat(waits.problems()).containsExactly("stage merge: the record at offset 3 fails");
     } finally {
       worker.stop(0);

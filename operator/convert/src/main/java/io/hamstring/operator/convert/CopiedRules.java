@@ -81,13 +81,16 @@ record CopiedRules(List<JsonNode> all) {
             .collect(joining(", "));
     if (!hidden.isEmpty()) {
       notes.add(
-          "HAMSTRING's rules in %s hide %s. When HAMSTRING has stopped, delete the lines marked '%s'."
+          ("HAMSTRING's rules in %s filter out %s. After stopping HAMSTRING, delete the lines"
+                  + " marked '%s'.")
               .formatted(KEY, hidden, PipelineYaml.DELETE_LATER));
     }
     var own = rules.own().map(CopiedRules::describe).distinct().collect(joining("; "));
     if (!own.isEmpty()) {
       notes.add(
-          "Your own rules in %s stay after the move: %s. They hide all other lines, which can include DNS tunnels. Delete those that you do not need, except for ts and src_ip."
+          ("Your custom rules in %s remain after the migration: %s. They filter out all other"
+                  + " lines, which can include DNS tunnels. Delete any rules that you do not need,"
+                  + " except for ts and src_ip.")
               .formatted(KEY, own));
     }
     return notes;

@@ -78,8 +78,8 @@ public final class HamstringConfigConverter {
     for (var path : root.unreadPaths()) {
       root.keyMeantBy(path)
           .ifPresentOrElse(
-              key -> typos.add(path + ": is left out; did you mean " + key + "?"),
-              () -> result.detail(path + ": left out, it has no counterpart"));
+              key -> typos.add(path + ": ignored; did you mean " + key + "?"),
+              () -> result.detail(path + ": ignored because it has no equivalent"));
     }
     result.decisions().addAll(0, typos);
   }
@@ -87,20 +87,20 @@ public final class HamstringConfigConverter {
   private void groups() {
     if (!continued) {
       result.decision(
-          "HAMSTRING 1 reads lines of text, but this pipeline reads JSON from Zeek or HAMSTRING's"
-              + " sensor. Send it to the topic hamstring_input-dns. The topics and offsets of"
-              + " version 1 are not used.");
+          "HAMSTRING 1 reads lines of text, but this pipeline reads JSON from Zeek or"
+              + " HAMSTRING's sensor. Send the JSON to the hamstring_input-dns topic. The topics"
+              + " and offsets of version 1 are not used.");
       return;
     }
     result.decision(
-        "The stages use HAMSTRING's consumer groups, so they continue where HAMSTRING stops, and"
-            + " while both run they share the records. To run beside HAMSTRING for a test, use"
-            + " another Kafka.");
+        "The stages use HAMSTRING's consumer groups, so they resume from HAMSTRING's offsets,"
+            + " and records are split between the two while both are running. To test alongside"
+            + " HAMSTRING, use a separate Kafka cluster.");
     if (root.at("pipeline", "scaling").members().isEmpty()) {
       result.decision(
           "The file has no pipeline.scaling. If HAMSTRING is older than 2.2, its consumer groups"
-              + " have other names: update it first, or the stages read all records again that"
-              + " are still in their topics.");
+              + " have different names: upgrade HAMSTRING first, or the stages will reprocess all"
+              + " retained records.");
     }
   }
 
@@ -110,7 +110,11 @@ public final class HamstringConfigConverter {
         .ifPresent(
             host ->
                 result.decision(
-                    "The stages write no monitoring rows. To get them, set spec.monitoring.clickhouse to http://%s:8123, a Secret with its user, and a new database such as hamstring; the sink refuses HAMSTRING's database default. Use the chart's dashboards, because HAMSTRING's do not carry over."
+                    ("Monitoring is disabled. To enable it, configure"
+                            + " spec.monitoring.clickhouse with http://%s:8123, a credentials"
+                            + " Secret, and a new database such as hamstring; the sink rejects"
+                            + " HAMSTRING's default database. Use the chart's dashboards,"
+                            + " because HAMSTRING's are not compatible.")
                         .formatted(host)));
   }
 

@@ -53,7 +53,9 @@ record HamstringTopics(ConfigNode prefixes) {
     var others = otherPrefixes().collect(joining(", "));
     if (!others.isEmpty()) {
       result.decision(
-          "%s: the topics between stages get HAMSTRING's default names, not your prefixes for %s. Move the stages on both sides of these topics together, after HAMSTRING has processed what they contain."
+          ("%s: the topics between stages use HAMSTRING's default names, not your prefixes for"
+                  + " %s. Migrate the stages on both sides of these topics together, after HAMSTRING"
+                  + " has drained the topics.")
               .formatted(prefixes.path(), others));
     }
   }

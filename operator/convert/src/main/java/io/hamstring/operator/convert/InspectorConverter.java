@@ -35,12 +35,14 @@ final class InspectorConverter {
       configNode.raw();
       result.decision(
           stage
-              + ": it forwards all batches (NoInspector). HAMSTRING counts lines in intervals of"
-              + " less than a second, but its sensor writes whole seconds, so nearly nothing"
-              + " reaches the detector. To inspect again, use StreamADInspector with timeType: s.");
+              + ": forwards all batches (NoInspector). HAMSTRING counts lines in sub-second"
+              + " intervals, but its sensor writes whole seconds, so almost nothing reaches"
+              + " the detector. To re-enable inspection, use StreamADInspector with timeType:"
+              + " s.");
     } else if (!className.equals(NO_INSPECTOR)) {
       result.decision(
-          "%s: it forwards all batches (NoInspector), because %s is not supported. To filter them, write a stage of type custom."
+          ("%s: forwards all batches (NoInspector), because %s is not supported. To filter"
+                  + " batches, write a custom stage.")
               .formatted(stage, className));
     }
   }

@@ -87,7 +87,9 @@ final class StageConverter {
     hamstringTopics.reportPrefixes(result);
     if (!leftOut.isEmpty()) {
       result.decision(
-          "Left out: %s. They need Python. Only %s and %s are built in, not %s. To keep them, leave them and the stage that they read to HAMSTRING: set its replicas to 0."
+          ("Not converted: %s (Python required). Only %s and %s are built in, not %s. To"
+                  + " keep them, run them and their upstream stage in HAMSTRING, and set that"
+                  + " stage's replicas to 0.")
               .formatted(String.join(", ", leftOut), DGA, TUNNEL, String.join(", ", otherClasses)));
     }
     convertedStages.forEach((name, stage) -> stages.add(toObject(name, stage)));
@@ -133,7 +135,7 @@ final class StageConverter {
             legalName(name), type, stage, NODES.objectNode(), new LinkedHashSet<>(reads));
     if (convertedStages.put(name, added) != null) {
       throw new IllegalArgumentException(
-          "two stages are named " + name + "; give each stage its own name");
+          "two stages are named " + name + "; give each stage a unique name");
     }
     return added;
   }
@@ -171,8 +173,8 @@ final class StageConverter {
         stage.config().put("keyBy", "messageId");
         result.decision(
             stage.name()
-                + ": keyBy is messageId, because HAMSTRING's collectors need it. When all"
-                + " collectors have moved, delete keyBy: then the lines of a client stay"
+                + ": keyBy is messageId, because HAMSTRING's collectors require it. After"
+                + " migrating all collectors, delete keyBy so that each client's lines stay"
                 + " together.");
       }
     }
@@ -258,7 +260,7 @@ final class StageConverter {
     var meant = Typos.meant(className, List.of(DGA, TUNNEL));
     if (meant.isPresent()) {
       mistyped.add(
-          "Left out: %s. Its class %s is unknown; did you mean %s?"
+          "Not converted: %s. Its class %s is unknown; did you mean %s?"
               .formatted(detector, className, meant.get()));
     } else {
       leftOut.add(detector);
@@ -291,7 +293,8 @@ final class StageConverter {
             .toList();
     if (!plugins.isEmpty()) {
       result.decision(
-          "Left out: the alerter plug-ins %s. They need Python. HAMSTRING can go on running them; the detectors write to their topics."
+          ("Not converted: the alerter plug-ins %s, which require Python. You can keep running"
+                  + " them in HAMSTRING, because the detectors still write to their topics.")
               .formatted(String.join(", ", plugins)));
     }
     if (detectors.isEmpty()) {
@@ -307,11 +310,14 @@ final class StageConverter {
     alerter.config().put("format", "hamstring");
     if (configNode.at("log_to_file").flag(false)) {
       result.decision(
-          "%s: it writes alerts only to the topic %s, not to %s, because a pod loses its files when it ends. Read the topic, or set config.webhook."
+          ("%s: writes alerts only to the topic %s, not to %s, because pod storage is ephemeral."
+                  + " Consume the topic, or set config.webhook.")
               .formatted(GENERIC, topic, configNode.at("log_file_path").text().orElse("a file")));
     } else if (!configNode.at("log_to_kafka").flag(false)) {
       result.detail(
-          GENERIC + ": HAMSTRING discards the alerts; here they go to the topic " + topic);
+          GENERIC
+              + ": HAMSTRING discards the alerts; this pipeline writes them to the topic "
+              + topic);
     }
   }
 
@@ -334,7 +340,7 @@ final class StageConverter {
                 && !stage.stage().has("outputs")
                 && convertedStages.values().stream()
                     .noneMatch(other -> other.reads().contains(name)),
-        name -> result.detail(name + ": left out, because no stage reads its output"));
+        name -> result.detail(name + ": not converted, because no stage reads its output"));
     if (convertedStages.isEmpty() && !unknown.isEmpty()) {
       throw new IllegalArgumentException(String.join(" ", unknown));
     }
@@ -350,7 +356,8 @@ final class StageConverter {
     var lines = new ArrayList<>(unknown);
     if (!unconnected.isEmpty()) {
       lines.add(
-          "Left out: %s. No records reach them. Correct their inputs, and convert again."
+          ("Not converted: %s. These stages receive no records. Correct their inputs, and convert"
+                  + " again.")
               .formatted(String.join(", ", unconnected)));
     }
     result.decisions().addAll(0, lines);
@@ -400,7 +407,9 @@ final class StageConverter {
         .decisions()
         .add(
             0,
-            "%s: it forwards all lines%s, because a filter for status_code hides DNS tunnels from the detector. Another detector that needs that filter needs a separate prefilter and inspector."
+            ("%s: forwards all lines%s, because a status_code filter hides DNS tunnels from the"
+                    + " detector. If another detector depends on that filter, give it a separate"
+                    + " prefilter and inspector.")
                 .formatted(prefilter.name(), hasOwnFilter ? " that your other rules allow" : ""));
   }
 

@@ -52,7 +52,8 @@ record TopicLimits(ConfigNode topics) {
     }
     if (!merged.isEmpty()) {
       result.decision(
-          "%s: a pipeline has one setting for all its topics, so they get the largest of yours or the default: %s. To give a topic less, create it yourself."
+          ("%s: topic settings apply to the whole pipeline, so the largest configured or default"
+                  + " value is used: %s. To use a lower value for a topic, create the topic manually.")
               .formatted(topics.path(), String.join(", ", merged)));
     }
   }

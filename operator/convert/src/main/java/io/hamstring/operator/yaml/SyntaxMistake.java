@@ -65,14 +65,16 @@ record SyntaxMistake(int line, String remedy) {
       return Optional.of(
           new SyntaxMistake(
               index + 1,
-              "a dash is missing before this item of a list; add '- ', or correct the line's indentation"));
+              "a dash is missing before this list item; add '- ', or correct the line's"
+                  + " indentation"));
     }
     if ("while parsing a block mapping".equals(context)
         && (problem.endsWith("'-'") || problem.endsWith("'<block sequence start>'"))) {
       return Optional.of(
           new SyntaxMistake(
               index + 1,
-              "an earlier item of this list lacks its dash; add '- ' there, or correct this line's indentation"));
+              "an earlier item in this list is missing its dash; add '- ' there, or correct this"
+                  + " line's indentation"));
     }
     return Optional.empty();
   }

@@ -69,7 +69,7 @@ final class YamlLimits {
   void countValue(Mark at, String path, int depth) {
     if (depth > MAX_DEPTH) {
       throw new ExceededException(
-          at, "it has more than " + MAX_DEPTH + " levels; does an alias contain itself?");
+          at, "nesting exceeds " + MAX_DEPTH + " levels; check for a recursive alias");
     }
     if (++valuesOfDocument > MAX_VALUES_OF_DOCUMENT || ++valuesOfFile > MAX_VALUES_OF_FILE) {
       throw tooManyValues(at);
@@ -87,18 +87,18 @@ final class YamlLimits {
     if (textOfDocument > MAX_TEXT_OF_DOCUMENT || charactersOfFile > MAX_CHARACTERS_OF_FILE) {
       throw new ExceededException(
           at,
-          "a document may have 3 MiB of text and a file 32 MiB, with all that aliases repeat;"
-              + " use fewer aliases, or shorter texts");
+          "text is limited to 3 MiB per document and 32 MiB per file after alias expansion; use"
+              + " fewer aliases or shorter strings");
     }
   }
 
   private static ExceededException tooManyValues(Mark at) {
     return new ExceededException(
         at,
-        "a document may have "
+        "the limit is "
             + MAX_VALUES_OF_DOCUMENT
-            + " values and a file "
+            + " values per document and "
             + MAX_VALUES_OF_FILE
-            + ", with all that aliases repeat; use fewer aliases, or split the file");
+            + " per file after alias expansion; use fewer aliases, or split the file");
   }
 }

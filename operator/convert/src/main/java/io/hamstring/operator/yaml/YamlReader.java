@@ -205,7 +205,7 @@ public final class YamlReader {
       for (var field : mapping.getValue()) {
         if (!(field.getKeyNode() instanceof ScalarNode key)) {
           throw invalid(
-              field.getKeyNode(), "a key must be a text; put values such as {{ x }} in quotes");
+              field.getKeyNode(), "a key must be a string; put values such as {{ x }} in quotes");
         }
         if (Tag.MERGE.equals(key.getTag())) {
           var value = field.getValueNode();
@@ -217,7 +217,8 @@ public final class YamlReader {
         if (earlier != null && dialect == Dialect.KUBECTL) {
           throw invalid(
               key,
-              "%s is also set in line %d; if the next item of a list begins here, add its dash, and otherwise remove one of them"
+              ("%s is also set in line %d; add a dash if a new list item starts here, or remove"
+                      + " the duplicate key")
                   .formatted(prefix + name, line(earlier.getKeyNode())));
         }
       }
@@ -246,7 +247,7 @@ public final class YamlReader {
       try {
         return scalars.valueOf(node);
       } catch (IllegalArgumentException | ClassCastException otherType) {
-        throw invalid(node, "the value does not fit its tag; put it in quotes, without a tag");
+        throw invalid(node, "the value does not match its tag; quote the value and remove the tag");
       }
     }
   }

@@ -22,7 +22,10 @@ final class YamlText {
     var bytes = content.readNBytes(MAX_BYTES + 1);
     if (bytes.length > MAX_BYTES) {
       throw new IOException(
-          file + " is larger than " + MAX_MEGABYTES + " MiB; put what is needed into its own file");
+          file
+              + " is larger than "
+              + MAX_MEGABYTES
+              + " MiB; move the required content to a separate file");
     }
     var text = decoded(file, bytes);
     if (text.lines().anyMatch(line -> line.length() > MAX_LINE)) {

@@ -35,10 +35,10 @@ class YamlReaderTest {
       delimiter = '|',
       textBlock =
           """
-          a: &a {<<: *a}  | does an alias contain itself?
+          a: &a {<<: *a}  | check for a recursive alias
           a: {<<: 1}      | << must refer to a mapping
-          a: !!int x      | does not fit its tag
-          a: !!map x      | does not fit its tag
+          a: !!int x      | does not match its tag
+          a: !!map x      | does not match its tag
           a: !env x       | line 1
           """)
   void aMistakeIsNamed(String yaml, String message) {

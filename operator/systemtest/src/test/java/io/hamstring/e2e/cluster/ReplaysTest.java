@@ -74,7 +74,7 @@ class ReplaysTest {
     declined.answer("n");
     assertThat(declined.awaitEnd().strip())
         .contains("would process")
-        .endsWith("nothing was requested");
+        .endsWith("no request was submitted");
     assertThat(pipeline.resource().getSpec().replays).isNullOrEmpty();
 
     agreeTo(command, pipeline);
