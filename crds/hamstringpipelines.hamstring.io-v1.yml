@@ -54,17 +54,17 @@ spec:
             properties:
               alerts:
                 default: {}
-                description: When conditions in the status become true.
+                description: Thresholds for status conditions.
                 properties:
                   deadLetterPercent:
                     default: 0
-                    description: "Percentage of a stage's records of the last ten minutes that may go to its dead-letter topic before the condition PoisonRecords becomes true. With 0, one dead letter is enough. Skipped records and blocked partitions always raise the condition."
+                    description: "Percentage of a stage's records over the last ten minutes that can be dead-lettered before the PoisonRecords condition becomes true. If 0, a single dead letter triggers the condition. Skipped records and blocked partitions always trigger it."
                     maximum: 100
                     minimum: 0
                     type: integer
                   hangingTransaction:
                     default: 15m
-                    description: How long an open transaction may keep readers waiting before the condition BlockedByTransaction becomes true.
+                    description: How long an open transaction can block consumers before the BlockedByTransaction condition becomes true.
                     maxLength: 24
                     minLength: 2
                     type: string
@@ -73,7 +73,7 @@ spec:
                       rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('10s') && duration(self) <= duration('24h')"
                   lagGrowthWindow:
                     default: 5m
-                    description: Period in which aborted transactions and the growth of the lag are counted for the condition AbortsWhileLagGrows. Also how long records may wait beyond the batch timeout before the condition FallingBehind becomes true.
+                    description: Window over which aborted transactions and lag growth are measured for the AbortsWhileLagGrows condition. Also sets how long records can remain unprocessed beyond the batch timeout before the FallingBehind condition becomes true.
                     maxLength: 24
                     minLength: 2
                     type: string
@@ -82,17 +82,17 @@ spec:
                       rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('10s') && duration(self) <= duration('24h')"
                   membershipLoss:
                     default: {}
-                    description: When the condition RepeatedMembershipLoss becomes true.
+                    description: Threshold for the RepeatedMembershipLoss condition.
                     properties:
                       count:
                         default: 3
-                        description: How often the workers of a stage must lose their group membership within window.
+                        description: Number of group membership losses per stage within window that triggers the condition.
                         maximum: 1000
                         minimum: 1
                         type: integer
                       window:
                         default: 10m
-                        description: Period in which the losses are counted.
+                        description: Window over which membership losses are counted.
                         maxLength: 24
                         minLength: 2
                         type: string
@@ -102,7 +102,7 @@ spec:
                     type: object
                   outputSilence:
                     default: 45s
-                    description: How long a stage may receive records without committing a transaction before the condition InputWithoutOutput becomes true.
+                    description: How long a stage can receive records without committing a transaction before the InputWithoutOutput condition becomes true.
                     maxLength: 24
                     minLength: 2
                     type: string
@@ -112,14 +112,14 @@ spec:
                 type: object
               audit:
                 default: {}
-                description: Additional data that make it possible to follow every record through the pipeline.
+                description: Audit settings for tracing every record through the pipeline.
                 properties:
                   recordIds:
                     default: false
-                    description: "Whether each output record has the header hamstring-record-id, which names its input records."
+                    description: "Whether to add the hamstring-record-id header, which identifies the source input records, to each output record."
                     type: boolean
                   topic:
-                    description: "Topic for the IDs of input records without output, and the reason why they have none. By default, the workers do not write them."
+                    description: "Topic that records the ID of each input record that produced no output, along with the reason. If unset, these IDs are not written."
                     maxLength: 249
                     minLength: 1
                     pattern: "^[A-Za-z0-9._-]+$"
@@ -127,18 +127,18 @@ spec:
                 type: object
               batch:
                 default: {}
-                description: "How records are grouped into batches and transactions, with the structure of HAMSTRING's kafka_transaction_batch. For a single stage, stages[].batch is simpler."
+                description: "Batch and transaction settings, structured like HAMSTRING's kafka_transaction_batch. To configure a single stage, use stages[].batch."
                 properties:
                   groupCommit:
                     default: {}
-                    description: How many finished batches one Kafka transaction can contain.
+                    description: Settings for committing several batches in one Kafka transaction.
                     properties:
                       enabled:
                         default: true
                         description: "Whether a transaction can contain several batches. If false, each batch has its own transaction, as in HAMSTRING."
                         type: boolean
                       interval:
-                        description: "Under steady traffic, a worker commits one transaction in this time, so records wait about half of it in each stage. A shorter time loads the brokers more. It is 100ms if not set, and at most maxDelay."
+                        description: "Commit interval per worker under steady traffic. Each stage adds about half of this interval to the latency, and a shorter interval increases broker load. Defaults to 100ms and is capped at maxDelay."
                         maxLength: 24
                         minLength: 2
                         type: string
@@ -154,7 +154,7 @@ spec:
                         type: string
                       maxDelay:
                         default: 100ms
-                        description: How long a transaction may stay open for more batches. It also limits interval.
+                        description: Maximum time that a transaction stays open for additional batches. Also caps interval.
                         maxLength: 24
                         minLength: 2
                         type: string
@@ -183,7 +183,7 @@ spec:
                           minimum: 1
                           type: integer
                         timeout:
-                          description: "How long a batch that is not full waits for more records. With groupCommit, the value 50ms makes no batch wait; any other value does."
+                          description: "Maximum time to wait for a batch to fill. With groupCommit enabled, a value of exactly 50ms disables waiting."
                           maxLength: 24
                           minLength: 2
                           type: string
@@ -196,12 +196,12 @@ spec:
                         size: 10
                       alerter:
                         size: 25
-                    description: "Size and timeout for some of the stages. A key is a stage type such as detector, HAMSTRING's module name such as data_analysis.detector, or the name of a stage. If several keys match a stage, the stage name wins, then the module name."
+                    description: "Per-stage overrides of the batch size and timeout. Each key is a stage type such as detector, a HAMSTRING module name such as data_analysis.detector, or a stage name. If several keys match, the stage name takes precedence, followed by the module name."
                     maxProperties: 64
                     type: object
                   timeout:
                     default: 50ms
-                    description: "How long a batch that is not full waits for more records. The default of 50ms means 'do not wait': a worker processes records as they arrive, and groupCommit commits several batches together. Any other value waits, and so does 50ms without groupCommit."
+                    description: "Maximum time to wait for a batch to fill. With groupCommit enabled, the default of 50ms disables waiting: records are processed as they arrive, and several batches are committed together. Any other value, or 50ms with groupCommit disabled, is applied as specified."
                     maxLength: 24
                     minLength: 2
                     type: string
@@ -217,7 +217,7 @@ spec:
                           minimum: 1
                           type: integer
                         timeout:
-                          description: "How long a batch that is not full waits for more records. With groupCommit, the value 50ms makes no batch wait; any other value does."
+                          description: "Maximum time to wait for a batch to fill. With groupCommit enabled, a value of exactly 50ms disables waiting."
                           maxLength: 24
                           minLength: 2
                           type: string
@@ -225,25 +225,25 @@ spec:
                           - message: "use a whole number and a unit from 0s to 1h, for example 30s"
                             rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('0s') && duration(self) <= duration('1h')"
                       type: object
-                    description: "Size and timeout for stages that read a topic. A key is the full name of the topic. Values here win over those in stages. If a stage reads several of these topics, the smallest values apply."
+                    description: "Overrides of the batch size and timeout, keyed by the full name of an input topic. These take precedence over the overrides in stages. If a stage consumes several listed topics, the smallest values apply."
                     maxProperties: 128
                     type: object
                 type: object
               fencing:
                 default: {}
-                description: How the operator handles dead and frozen workers.
+                description: Settings for fencing failed and unresponsive workers.
                 properties:
                   enabled:
                     default: true
-                    description: "Whether the operator removes dead workers from their consumer group. Other workers then take over their partitions within seconds, instead of after the session timeout."
+                    description: "Whether the operator removes failed workers from their consumer group, so that their partitions fail over within seconds instead of after the session timeout."
                     type: boolean
                   lostNodes:
                     default: true
-                    description: "Whether the operator fences an unresponsive worker without waiting for its kubelet, which a lost node does not have. If false, the kubelet must also report the worker as not ready."
+                    description: "Whether the operator fences an unresponsive worker without confirmation from the kubelet, which is unavailable after a node failure. If false, the kubelet must also report the worker as not ready."
                     type: boolean
                   unresponsiveAfter:
                     default: 5s
-                    description: "How long a worker may not respond before the operator fences it. It must also commit nothing although records wait, while another worker responds. A worker that has just started or was unresponsive before gets up to four times as long."
+                    description: "How long a worker can be unresponsive before the operator fences it. The worker is fenced only if it also has pending records, commits nothing, and another worker is responding. The timeout is up to four times longer for a worker that recently started or was previously unresponsive."
                     maxLength: 24
                     minLength: 2
                     type: string
@@ -270,13 +270,13 @@ spec:
                       rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('1s') && duration(self) <= duration('1h')"
                 type: object
               kafka:
-                description: "How the pipeline connects to Kafka, and how its topics are created."
+                description: Kafka connection and topic settings.
                 properties:
                   admin:
                     description: Settings for the operator's own connection to Kafka.
                     properties:
                       authentication:
-                        description: "Credentials of the operator. With credentials of its own, the operator can have administrative permissions that the workers lack. By default, it uses the credentials of the workers."
+                        description: "Separate operator credentials, which let you grant administrative permissions to the operator only. Defaults to the worker credentials."
                         properties:
                           certificateAndKey:
                             description: "Deprecated: use certificateSecret and keySecret."
@@ -305,7 +305,7 @@ spec:
                             - secretName
                             type: object
                           certificateSecret:
-                            description: "Secret entry with the client certificate and its chain in PEM format, for tls. For a Strimzi KafkaUser, key is user.crt."
+                            description: "Secret entry containing the client certificate chain in PEM format, for tls. For a Strimzi KafkaUser, set key to user.crt."
                             properties:
                               key:
                                 description: Key of the entry in the Secret.
@@ -314,7 +314,7 @@ spec:
                                 pattern: "^[-._a-zA-Z0-9]+$"
                                 type: string
                               name:
-                                description: Name of the Secret. It must be in the namespace of the pipeline.
+                                description: Name of a Secret in the pipeline's namespace.
                                 maxLength: 253
                                 minLength: 1
                                 pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
@@ -341,7 +341,7 @@ spec:
                             minLength: 1
                             type: string
                           clientSecret:
-                            description: "Secret entry with the client secret for the token endpoint, for oauthbearer."
+                            description: "Secret entry containing the OAuth client secret, for oauthbearer."
                             properties:
                               key:
                                 description: Key of the entry in the Secret.
@@ -350,7 +350,7 @@ spec:
                                 pattern: "^[-._a-zA-Z0-9]+$"
                                 type: string
                               name:
-                                description: Name of the Secret. It must be in the namespace of the pipeline.
+                                description: Name of a Secret in the pipeline's namespace.
                                 maxLength: 253
                                 minLength: 1
                                 pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
@@ -374,11 +374,11 @@ spec:
                           extensions:
                             additionalProperties:
                               type: string
-                            description: "SASL extensions that clients send with their token, for oauthbearer. Confluent Cloud needs logicalCluster and identityPoolId. Names have only letters."
+                            description: "SASL extensions sent with the token, for oauthbearer. Confluent Cloud requires logicalCluster and identityPoolId. Names can contain only letters."
                             maxProperties: 16
                             type: object
                           keySecret:
-                            description: "Secret entry with the private key of the client certificate, for tls: PEM, PKCS#8, without a password. For a Strimzi KafkaUser, key is user.key. With cert-manager, set privateKey.encoding to PKCS8."
+                            description: "Secret entry containing the client's private key in unencrypted PKCS#8 PEM format, for tls. For a Strimzi KafkaUser, set key to user.key. With cert-manager, set privateKey.encoding to PKCS8."
                             properties:
                               key:
                                 description: Key of the entry in the Secret.
@@ -387,7 +387,7 @@ spec:
                                 pattern: "^[-._a-zA-Z0-9]+$"
                                 type: string
                               name:
-                                description: Name of the Secret. It must be in the namespace of the pipeline.
+                                description: Name of a Secret in the pipeline's namespace.
                                 maxLength: 253
                                 minLength: 1
                                 pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
@@ -409,7 +409,7 @@ spec:
                             - message: set name and key
                               rule: (has(self.name) || has(self.secretName)) && (has(self.key) || has(self.password))
                           passwordSecret:
-                            description: "Secret entry with the password, for plain and scram. For a Strimzi KafkaUser, name is the name of the KafkaUser and key is password."
+                            description: "Secret entry containing the password, for plain and scram. For a Strimzi KafkaUser, set name to the KafkaUser's name and key to password."
                             properties:
                               key:
                                 description: Key of the entry in the Secret.
@@ -418,7 +418,7 @@ spec:
                                 pattern: "^[-._a-zA-Z0-9]+$"
                                 type: string
                               name:
-                                description: Name of the Secret. It must be in the namespace of the pipeline.
+                                description: Name of a Secret in the pipeline's namespace.
                                 maxLength: 253
                                 minLength: 1
                                 pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
@@ -440,12 +440,12 @@ spec:
                             - message: set name and key
                               rule: (has(self.name) || has(self.secretName)) && (has(self.key) || has(self.password))
                           scope:
-                            description: "Scope of the access token, for oauthbearer. By default, the token endpoint decides."
+                            description: "Scope to request for the access token, for oauthbearer. If unset, the token endpoint's default applies."
                             maxLength: 1024
                             minLength: 1
                             type: string
                           tokenEndpointTrustedCertificates:
-                            description: "Certificates of the authorities that signed the certificate of the token endpoint, for oauthbearer. By default, clients trust the public authorities that Java knows."
+                            description: "CA certificates used to verify the token endpoint, for oauthbearer. Defaults to the JVM's truststore."
                             items:
                               properties:
                                 certificate:
@@ -455,20 +455,20 @@ spec:
                                   pattern: "^[-._a-zA-Z0-9]+$"
                                   type: string
                                 key:
-                                  description: "Key of the entry, such as ca.crt. The entry contains one or more certificates in PEM format."
+                                  description: "Key that contains one or more PEM certificates, such as ca.crt."
                                   maxLength: 253
                                   minLength: 1
                                   pattern: "^[-._a-zA-Z0-9]+$"
                                   type: string
                                 kind:
                                   default: Secret
-                                  description: "Secret or ConfigMap, the kind of the object that contains the certificates."
+                                  description: "Kind of the object that contains the certificates: Secret or ConfigMap."
                                   enum:
                                   - ConfigMap
                                   - Secret
                                   type: string
                                 name:
-                                  description: Name of the Secret or ConfigMap. It must be in the namespace of the pipeline.
+                                  description: Name of a Secret or ConfigMap in the pipeline's namespace.
                                   maxLength: 253
                                   minLength: 1
                                   pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
@@ -486,19 +486,19 @@ spec:
                             maxItems: 16
                             type: array
                           tokenEndpointUrl:
-                            description: "Address from which clients get an access token with their client ID and secret, for oauthbearer. The operator uses it only if the chart's value kafka.allowedTokenUrls contains it."
+                            description: "URL of the token endpoint for the client credentials flow, for oauthbearer. The operator uses this URL only if it is listed in the kafka.allowedTokenUrls chart value."
                             maxLength: 2048
                             minLength: 8
                             pattern: "^https?://[^\\s/@?#,]+(/[^\\s?#,]*)?$"
                             type: string
                           tokenFile:
-                            description: "Path of a file with an access token, for oauthbearer, instead of a token endpoint. Mount the file with template.volumes and template.volumeMounts, for example a projected service account token. Clients read it again when the token expires."
+                            description: "Path to an access token file, such as a projected service account token, for oauthbearer without a token endpoint. Mount the file with template.volumes and template.volumeMounts. Clients reload the file when the token expires."
                             maxLength: 1024
                             minLength: 2
                             pattern: "^/[^\\s,]+$"
                             type: string
                           type:
-                            description: "Mechanism: tls for a client certificate; plain, scram-sha-256 or scram-sha-512 for a user name and password; oauthbearer for an OAuth 2.0 access token; aws-msk-iam for Amazon MSK with the IAM role of the pod's ServiceAccount."
+                            description: "Authentication mechanism: tls for a client certificate; plain, scram-sha-256 or scram-sha-512 for a username and password; oauthbearer for an OAuth 2.0 access token; aws-msk-iam for Amazon MSK with the IAM role of the pod's ServiceAccount."
                             enum:
                             - aws-msk-iam
                             - oauthbearer
@@ -508,7 +508,7 @@ spec:
                             - tls
                             type: string
                           username:
-                            description: "User name, for plain and scram."
+                            description: "Username, for plain and scram."
                             maxLength: 253
                             minLength: 1
                             type: string
@@ -524,7 +524,7 @@ spec:
                           rule: "!has(self.type) || self.type != 'oauthbearer' || (has(self.tokenFile) ? !has(self.tokenEndpointUrl) : has(self.tokenEndpointUrl) && has(self.clientId) && has(self.clientSecret))"
                     type: object
                   authentication:
-                    description: "Credentials of the workers. By default, they connect without authentication."
+                    description: "Worker credentials. If unset, workers connect without authentication."
                     properties:
                       certificateAndKey:
                         description: "Deprecated: use certificateSecret and keySecret."
@@ -553,7 +553,7 @@ spec:
                         - secretName
                         type: object
                       certificateSecret:
-                        description: "Secret entry with the client certificate and its chain in PEM format, for tls. For a Strimzi KafkaUser, key is user.crt."
+                        description: "Secret entry containing the client certificate chain in PEM format, for tls. For a Strimzi KafkaUser, set key to user.crt."
                         properties:
                           key:
                             description: Key of the entry in the Secret.
@@ -562,7 +562,7 @@ spec:
                             pattern: "^[-._a-zA-Z0-9]+$"
                             type: string
                           name:
-                            description: Name of the Secret. It must be in the namespace of the pipeline.
+                            description: Name of a Secret in the pipeline's namespace.
                             maxLength: 253
                             minLength: 1
                             pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
@@ -589,7 +589,7 @@ spec:
                         minLength: 1
                         type: string
                       clientSecret:
-                        description: "Secret entry with the client secret for the token endpoint, for oauthbearer."
+                        description: "Secret entry containing the OAuth client secret, for oauthbearer."
                         properties:
                           key:
                             description: Key of the entry in the Secret.
@@ -598,7 +598,7 @@ spec:
                             pattern: "^[-._a-zA-Z0-9]+$"
                             type: string
                           name:
-                            description: Name of the Secret. It must be in the namespace of the pipeline.
+                            description: Name of a Secret in the pipeline's namespace.
                             maxLength: 253
                             minLength: 1
                             pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
@@ -622,11 +622,11 @@ spec:
                       extensions:
                         additionalProperties:
                           type: string
-                        description: "SASL extensions that clients send with their token, for oauthbearer. Confluent Cloud needs logicalCluster and identityPoolId. Names have only letters."
+                        description: "SASL extensions sent with the token, for oauthbearer. Confluent Cloud requires logicalCluster and identityPoolId. Names can contain only letters."
                         maxProperties: 16
                         type: object
                       keySecret:
-                        description: "Secret entry with the private key of the client certificate, for tls: PEM, PKCS#8, without a password. For a Strimzi KafkaUser, key is user.key. With cert-manager, set privateKey.encoding to PKCS8."
+                        description: "Secret entry containing the client's private key in unencrypted PKCS#8 PEM format, for tls. For a Strimzi KafkaUser, set key to user.key. With cert-manager, set privateKey.encoding to PKCS8."
                         properties:
                           key:
                             description: Key of the entry in the Secret.
@@ -635,7 +635,7 @@ spec:
                             pattern: "^[-._a-zA-Z0-9]+$"
                             type: string
                           name:
-                            description: Name of the Secret. It must be in the namespace of the pipeline.
+                            description: Name of a Secret in the pipeline's namespace.
                             maxLength: 253
                             minLength: 1
                             pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
@@ -657,7 +657,7 @@ spec:
                         - message: set name and key
                           rule: (has(self.name) || has(self.secretName)) && (has(self.key) || has(self.password))
                       passwordSecret:
-                        description: "Secret entry with the password, for plain and scram. For a Strimzi KafkaUser, name is the name of the KafkaUser and key is password."
+                        description: "Secret entry containing the password, for plain and scram. For a Strimzi KafkaUser, set name to the KafkaUser's name and key to password."
                         properties:
                           key:
                             description: Key of the entry in the Secret.
@@ -666,7 +666,7 @@ spec:
                             pattern: "^[-._a-zA-Z0-9]+$"
                             type: string
                           name:
-                            description: Name of the Secret. It must be in the namespace of the pipeline.
+                            description: Name of a Secret in the pipeline's namespace.
                             maxLength: 253
                             minLength: 1
                             pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
@@ -688,12 +688,12 @@ spec:
                         - message: set name and key
                           rule: (has(self.name) || has(self.secretName)) && (has(self.key) || has(self.password))
                       scope:
-                        description: "Scope of the access token, for oauthbearer. By default, the token endpoint decides."
+                        description: "Scope to request for the access token, for oauthbearer. If unset, the token endpoint's default applies."
                         maxLength: 1024
                         minLength: 1
                         type: string
                       tokenEndpointTrustedCertificates:
-                        description: "Certificates of the authorities that signed the certificate of the token endpoint, for oauthbearer. By default, clients trust the public authorities that Java knows."
+                        description: "CA certificates used to verify the token endpoint, for oauthbearer. Defaults to the JVM's truststore."
                         items:
                           properties:
                             certificate:
@@ -703,20 +703,20 @@ spec:
                               pattern: "^[-._a-zA-Z0-9]+$"
                               type: string
                             key:
-                              description: "Key of the entry, such as ca.crt. The entry contains one or more certificates in PEM format."
+                              description: "Key that contains one or more PEM certificates, such as ca.crt."
                               maxLength: 253
                               minLength: 1
                               pattern: "^[-._a-zA-Z0-9]+$"
                               type: string
                             kind:
                               default: Secret
-                              description: "Secret or ConfigMap, the kind of the object that contains the certificates."
+                              description: "Kind of the object that contains the certificates: Secret or ConfigMap."
                               enum:
                               - ConfigMap
                               - Secret
                               type: string
                             name:
-                              description: Name of the Secret or ConfigMap. It must be in the namespace of the pipeline.
+                              description: Name of a Secret or ConfigMap in the pipeline's namespace.
                               maxLength: 253
                               minLength: 1
                               pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
@@ -734,19 +734,19 @@ spec:
                         maxItems: 16
                         type: array
                       tokenEndpointUrl:
-                        description: "Address from which clients get an access token with their client ID and secret, for oauthbearer. The operator uses it only if the chart's value kafka.allowedTokenUrls contains it."
+                        description: "URL of the token endpoint for the client credentials flow, for oauthbearer. The operator uses this URL only if it is listed in the kafka.allowedTokenUrls chart value."
                         maxLength: 2048
                         minLength: 8
                         pattern: "^https?://[^\\s/@?#,]+(/[^\\s?#,]*)?$"
                         type: string
                       tokenFile:
-                        description: "Path of a file with an access token, for oauthbearer, instead of a token endpoint. Mount the file with template.volumes and template.volumeMounts, for example a projected service account token. Clients read it again when the token expires."
+                        description: "Path to an access token file, such as a projected service account token, for oauthbearer without a token endpoint. Mount the file with template.volumes and template.volumeMounts. Clients reload the file when the token expires."
                         maxLength: 1024
                         minLength: 2
                         pattern: "^/[^\\s,]+$"
                         type: string
                       type:
-                        description: "Mechanism: tls for a client certificate; plain, scram-sha-256 or scram-sha-512 for a user name and password; oauthbearer for an OAuth 2.0 access token; aws-msk-iam for Amazon MSK with the IAM role of the pod's ServiceAccount."
+                        description: "Authentication mechanism: tls for a client certificate; plain, scram-sha-256 or scram-sha-512 for a username and password; oauthbearer for an OAuth 2.0 access token; aws-msk-iam for Amazon MSK with the IAM role of the pod's ServiceAccount."
                         enum:
                         - aws-msk-iam
                         - oauthbearer
@@ -756,7 +756,7 @@ spec:
                         - tls
                         type: string
                       username:
-                        description: "User name, for plain and scram."
+                        description: "Username, for plain and scram."
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -779,31 +779,31 @@ spec:
                     - none
                     type: string
                   bootstrapServers:
-                    description: "Addresses of one or more brokers, as host:port, separated by commas. A host without a domain, such as kafka, is a Service in the namespace of the pipeline."
+                    description: "Comma-separated list of broker addresses in host:port format. An unqualified hostname, such as kafka, refers to a Service in the pipeline's namespace."
                     maxLength: 2048
                     minLength: 3
                     pattern: "^(\\[[0-9a-fA-F:.]+\\]|[A-Za-z0-9._-]+):[0-9]{1,5}(,\\s*(\\[[0-9a-fA-F:.]+\\]|[A-Za-z0-9._-]+):[0-9]{1,5})*$"
                     type: string
                   consumerConfig:
-                    description: "Additional settings of the Kafka consumers, such as fetch.max.wait.ms. Settings that have a field in this spec, or that exactly-once processing depends on, are rejected."
+                    description: "Additional Kafka consumer properties, such as fetch.max.wait.ms. Properties that have a dedicated field in this spec or affect exactly-once processing are rejected."
                     x-kubernetes-preserve-unknown-fields: true
                     type: object
                   groupProtocol:
                     default: consumer
-                    description: "Protocol of the consumer groups: consumer (KIP-848) needs brokers 4.0 or newer, classic works with brokers 3.7 or newer."
+                    description: "Consumer group protocol. The consumer protocol (KIP-848) requires Kafka 4.0 or later, and classic requires Kafka 3.7 or later."
                     enum:
                     - classic
                     - consumer
                     type: string
                   producerConfig:
-                    description: "Additional settings of the Kafka producers, such as compression.type. Settings that have a field in this spec, or that exactly-once processing depends on, are rejected."
+                    description: "Additional Kafka producer properties, such as compression.type. Properties that have a dedicated field in this spec or affect exactly-once processing are rejected."
                     x-kubernetes-preserve-unknown-fields: true
                     type: object
                   rack:
-                    description: Lets workers read from the nearest replica instead of the leader.
+                    description: Enables fetching from the nearest replica instead of the leader.
                     properties:
                       topologyKey:
-                        description: "Pod label that contains the zone, usually topology.kubernetes.io/zone. Its value becomes client.rack. Kubernetes 1.35 and newer copy this label from the node to its pods; 1.33 and 1.34 do so with the feature gate PodTopologyLabelsAdmission. Pods without the label read from the leaders."
+                        description: "Pod label whose value is used as client.rack, usually topology.kubernetes.io/zone. Kubernetes 1.35 and later copy this label from the node to its pods; 1.33 and 1.34 require the PodTopologyLabelsAdmission feature gate. Pods without the label fetch from the partition leaders."
                         maxLength: 317
                         minLength: 1
                         pattern: "^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$"
@@ -812,10 +812,10 @@ spec:
                     - topologyKey
                     type: object
                   tls:
-                    description: "Encrypts connections to the brokers. Use an empty object, tls: {}, for brokers with certificates of a public authority. By default, connections are not encrypted."
+                    description: "Enables TLS for broker connections. Use an empty object, tls: {}, if the broker certificates are signed by a public CA. By default, connections are not encrypted."
                     properties:
                       trustedCertificates:
-                        description: "Certificates of the authorities that signed the brokers' certificates. By default, the clients trust the public authorities that Java knows."
+                        description: CA certificates used to verify the brokers. Defaults to the JVM's truststore.
                         items:
                           properties:
                             certificate:
@@ -825,20 +825,20 @@ spec:
                               pattern: "^[-._a-zA-Z0-9]+$"
                               type: string
                             key:
-                              description: "Key of the entry, such as ca.crt. The entry contains one or more certificates in PEM format."
+                              description: "Key that contains one or more PEM certificates, such as ca.crt."
                               maxLength: 253
                               minLength: 1
                               pattern: "^[-._a-zA-Z0-9]+$"
                               type: string
                             kind:
                               default: Secret
-                              description: "Secret or ConfigMap, the kind of the object that contains the certificates."
+                              description: "Kind of the object that contains the certificates: Secret or ConfigMap."
                               enum:
                               - ConfigMap
                               - Secret
                               type: string
                             name:
-                              description: Name of the Secret or ConfigMap. It must be in the namespace of the pipeline.
+                              description: Name of a Secret or ConfigMap in the pipeline's namespace.
                               maxLength: 253
                               minLength: 1
                               pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
@@ -858,10 +858,10 @@ spec:
                     type: object
                   topics:
                     default: {}
-                    description: How the operator creates the topics of the pipeline.
+                    description: Topic creation settings.
                     properties:
                       config:
-                        description: "Kafka's topic settings, such as retention.ms, for topics that the operator creates. Without retention.ms, a new topic between stages keeps records at least as long as the topics that they come from."
+                        description: "Topic configuration, such as retention.ms, for topics that the operator creates. If retention.ms is not set, a new topic between stages retains records at least as long as its upstream topics."
                         x-kubernetes-preserve-unknown-fields: true
                         type: object
                       create:
@@ -869,23 +869,23 @@ spec:
                         description: Whether the operator creates missing topics and adds missing partitions. It never deletes topics or partitions.
                         type: boolean
                       growExisting:
-                        description: "Whether the operator adds missing partitions to existing topics that others may use: inputs, outputs, dead-letter topics and the audit topic. The input of your own stage with state needs it too, because keys would lose their state. Kafka cannot undo this, and keys move to other partitions for all users of the topic. By default, these topics stay as they are."
+                        description: "Whether the operator adds missing partitions to existing topics that may be shared: inputs, outputs, dead-letter topics and the audit topic. Also required to expand the input of a custom stateful stage, because remapped keys lose their state. Adding partitions is irreversible and remaps keys for all clients of the topic. By default, these topics are not modified."
                         type: boolean
                       partitions:
                         default: 6
-                        description: "Partitions of each new topic. The operator also adds missing partitions to the topics between stages, and to other existing topics only with growExisting. Records with the same key can then be in different partitions."
+                        description: "Partition count for new topics. The operator also adds missing partitions to the topics between stages and, if growExisting is true, to other existing topics. Adding partitions can split records with the same key across partitions."
                         maximum: 10000
                         minimum: 1
                         type: integer
                       prefix:
-                        description: "Prefix for the names of topics that the pipeline writes and that the spec does not name: those between stages, hamstring_alerts and the monitoring topics. With different prefixes, several copies of a pipeline can use the same Kafka cluster. Changing the prefix of a running pipeline creates new topics, and records in the old ones are not processed."
+                        description: "Prefix for generated topic names: the topics between stages, hamstring_alerts and the monitoring topics. Use different prefixes to run several copies of a pipeline on one Kafka cluster. Changing the prefix of a running pipeline creates new topics, and records left in the old topics are not processed."
                         maxLength: 100
                         minLength: 1
                         pattern: "^[A-Za-z0-9._-]+$"
                         type: string
                       replicationFactor:
                         default: 3
-                        description: "Replicas of each partition of a new topic. If Kafka refuses this number because it has too few brokers, the topic gets as many replicas as Kafka accepts, and an Event says so."
+                        description: "Replication factor for new topics. If the cluster has too few brokers, the operator uses the highest replication factor that Kafka accepts and emits an Event."
                         maximum: 15
                         minimum: 1
                         type: integer
@@ -897,20 +897,20 @@ spec:
                 - message: "authentication of type tls needs kafka.tls; use tls: {} to trust public authorities"
                   rule: has(self.tls) || (!has(self.authentication) || !has(self.authentication.type) || self.authentication.type != 'tls') && (!has(self.admin) || !has(self.admin.authentication) || !has(self.admin.authentication.type) || self.admin.authentication.type != 'tls')
               monitoring:
-                description: Where the pipeline stores monitoring data.
+                description: Storage settings for monitoring data.
                 properties:
                   clickhouse:
-                    description: "ClickHouse server for monitoring data, in HAMSTRING's tables. The operator then adds a stage with the name monitoring that writes the data, unless the spec has a stage of type monitoring."
+                    description: "ClickHouse server that stores monitoring data in HAMSTRING's table schema. If set, the operator adds a stage named monitoring to write the data, unless the spec already contains a stage of type monitoring."
                     properties:
                       batchSize:
                         default: 50
-                        description: "Maximum number of rows in one insert. Use a higher value if the pipeline writes thousands of rows per second, because ClickHouse stores each insert separately at first."
+                        description: "Maximum number of rows per insert. Increase this value if the pipeline writes thousands of rows per second, because ClickHouse initially stores each insert as a separate part."
                         maximum: 100000
                         minimum: 1
                         type: integer
                       connectTimeout:
                         default: 5s
-                        description: How long connecting to the server may take.
+                        description: Connection timeout.
                         maxLength: 24
                         minLength: 2
                         type: string
@@ -925,20 +925,20 @@ spec:
                         type: string
                       database:
                         default: default
-                        description: Database for the tables. The workers create it if it does not exist. It must not contain tables that HAMSTRING itself created.
+                        description: "Database for the monitoring tables, created automatically if it does not exist. Must not contain tables created by HAMSTRING itself."
                         maxLength: 128
                         minLength: 1
                         pattern: "^[A-Za-z_][A-Za-z0-9_]*$"
                         type: string
                       kafkaBatchSize:
                         default: 500
-                        description: Maximum number of Kafka records that a monitoring worker processes together.
+                        description: Maximum number of Kafka records per batch in a monitoring worker.
                         maximum: 100000
                         minimum: 1
                         type: integer
                       operationTimeout:
                         default: 15s
-                        description: How long one insert may take.
+                        description: Timeout for each insert.
                         maxLength: 24
                         minLength: 2
                         type: string
@@ -946,7 +946,7 @@ spec:
                         - message: "use a whole number and a unit from 100ms to 10m, for example 30s"
                           rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('100ms') && duration(self) <= duration('10m')"
                       passwordSecret:
-                        description: "Secret entry with the password. By default, the workers send no password."
+                        description: "Secret entry containing the password. If unset, no password is sent."
                         properties:
                           key:
                             description: Key of the entry in the Secret.
@@ -955,7 +955,7 @@ spec:
                             pattern: "^[-._a-zA-Z0-9]+$"
                             type: string
                           name:
-                            description: Name of the Secret. It must be in the namespace of the pipeline.
+                            description: Name of a Secret in the pipeline's namespace.
                             maxLength: 253
                             minLength: 1
                             pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
@@ -977,7 +977,7 @@ spec:
                         - message: set name and key
                           rule: (has(self.name) || has(self.secretName)) && (has(self.key) || has(self.password))
                       trustedCertificates:
-                        description: "Certificates of the authorities that signed the server's certificate, for an https address. By default, the workers trust the public authorities that Java knows."
+                        description: "CA certificates used to verify the server, for an https URL. Defaults to the JVM's truststore."
                         items:
                           properties:
                             certificate:
@@ -987,20 +987,20 @@ spec:
                               pattern: "^[-._a-zA-Z0-9]+$"
                               type: string
                             key:
-                              description: "Key of the entry, such as ca.crt. The entry contains one or more certificates in PEM format."
+                              description: "Key that contains one or more PEM certificates, such as ca.crt."
                               maxLength: 253
                               minLength: 1
                               pattern: "^[-._a-zA-Z0-9]+$"
                               type: string
                             kind:
                               default: Secret
-                              description: "Secret or ConfigMap, the kind of the object that contains the certificates."
+                              description: "Kind of the object that contains the certificates: Secret or ConfigMap."
                               enum:
                               - ConfigMap
                               - Secret
                               type: string
                             name:
-                              description: Name of the Secret or ConfigMap. It must be in the namespace of the pipeline.
+                              description: Name of a Secret or ConfigMap in the pipeline's namespace.
                               maxLength: 253
                               minLength: 1
                               pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
@@ -1018,18 +1018,18 @@ spec:
                         maxItems: 16
                         type: array
                       url:
-                        description: "Address of the server's HTTP interface, such as http://clickhouse:8123 or https://clickhouse:8443."
+                        description: "URL of the ClickHouse HTTP interface, such as http://clickhouse:8123 or https://clickhouse:8443."
                         maxLength: 2048
                         minLength: 8
                         pattern: "^https?://[^\\s/@?#]+(/[^\\s?#]*)?$"
                         type: string
                       username:
-                        description: "User name. By default, ClickHouse's user default."
+                        description: Username. Defaults to the ClickHouse user named default.
                         maxLength: 253
                         minLength: 1
                         type: string
                       usernameSecret:
-                        description: Secret entry with the user name. It is used if username is missing.
+                        description: Secret entry containing the username. Used only if username is not set.
                         properties:
                           key:
                             description: Key of the entry in the Secret.
@@ -1038,7 +1038,7 @@ spec:
                             pattern: "^[-._a-zA-Z0-9]+$"
                             type: string
                           name:
-                            description: Name of the Secret. It must be in the namespace of the pipeline.
+                            description: Name of a Secret in the pipeline's namespace.
                             maxLength: 253
                             minLength: 1
                             pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
@@ -1064,11 +1064,11 @@ spec:
                     type: object
                 type: object
               replays:
-                description: Requests to process records again or to skip one; at most one for each stage. status.replays shows the results.
+                description: "Requests to reprocess or skip records, at most one per stage. Results are reported in status.replays."
                 items:
                   properties:
                     action:
-                      description: "The actions fromBeginning, fromTime and fromOffsets move the stage's offsets; it then writes its outputs again, and its state starts empty. fromOffsets with a record that blocks its partition only tries that record again. skip passes such records. deadLetters processes the stage's dead letters again. keepState and discardState let partitions continue whose state does not match their offset, with the changelog's state or with none. fromDatabase lets a stage of type sql continue from where its restored database is, and applies no record twice."
+                      description: "Action to perform. fromBeginning, fromTime and fromOffsets reset the stage's offsets, which duplicates outputs and clears state. If fromOffsets points to a record that is blocking its partition, that record is only retried. skip skips blocking records. deadLetters reprocesses the stage's dead letters. keepState and discardState resume partitions whose state does not match their offset, using the changelog's state or an empty state, respectively. fromDatabase resumes a sql stage from the offsets in its restored database without applying any record twice."
                       enum:
                       - deadLetters
                       - discardState
@@ -1081,15 +1081,15 @@ spec:
                       type: string
                     dryRun:
                       default: false
-                      description: Whether status.replays only shows what the request would do.
+                      description: "If true, previews the result in status.replays without running the request."
                       type: boolean
                     id:
-                      description: "Identifies the request, which runs once. For the next one, choose an ID that the stage has not had."
+                      description: "Request ID. Each ID runs only once per stage, so use a new ID for every request."
                       maxLength: 63
                       pattern: "^[A-Za-z0-9._-]+$"
                       type: string
                     offsets:
-                      description: "For fromOffsets: the next record in each of these partitions. For skip: the records to skip."
+                      description: "For fromOffsets, the next record to process in each listed partition. For skip, the records to skip."
                       items:
                         properties:
                           offset:
@@ -1098,7 +1098,7 @@ spec:
                             minimum: 0
                             type: integer
                           partition:
-                            description: Number of the partition.
+                            description: Partition number.
                             maximum: 1000000
                             minimum: 0
                             type: integer
@@ -1120,7 +1120,7 @@ spec:
                       pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
                       type: string
                     time:
-                      description: "For fromTime: the earliest timestamp, such as 2026-03-01T00:00:00Z."
+                      description: "Timestamp to rewind to with fromTime, such as 2026-03-01T00:00:00Z."
                       maxLength: 40
                       type: string
                   required:
@@ -1131,16 +1131,16 @@ spec:
                 maxItems: 64
                 type: array
               schemaRegistry:
-                description: "Schema registry for stages that read or write Avro, Protobuf or JSON Schema. A stage uses it with inputs.valueFormat, inputs.keyFormat or outputs.schemas."
+                description: "Schema registry for stages that read or write Avro, Protobuf or JSON Schema. Enable it per stage with inputs.valueFormat, inputs.keyFormat or outputs.schemas."
                 properties:
                   mapping:
-                    description: "How records become JSON and keys. Use v2 for a new pipeline: it names the records of unions, and gives text keys without quotes. The default is v1, because a change can alter the keys and values that your tables and topics hold."
+                    description: "Version of the JSON mapping for keys and values. Use v2 for new pipelines: it labels records in unions with their names and leaves string keys unquoted. The default is v1, because switching can change the keys and values written to your tables and topics."
                     enum:
                     - v1
                     - v2
                     type: string
                   passwordSecret:
-                    description: Secret entry with the user's password.
+                    description: Secret entry containing the password.
                     properties:
                       key:
                         description: Key of the entry in the Secret.
@@ -1149,7 +1149,7 @@ spec:
                         pattern: "^[-._a-zA-Z0-9]+$"
                         type: string
                       name:
-                        description: Name of the Secret. It must be in the namespace of the pipeline.
+                        description: Name of a Secret in the pipeline's namespace.
                         maxLength: 253
                         minLength: 1
                         pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
@@ -1171,7 +1171,7 @@ spec:
                     - message: set name and key
                       rule: (has(self.name) || has(self.secretName)) && (has(self.key) || has(self.password))
                   trustedCertificates:
-                    description: "Certificates of the authorities that signed the registry's certificate, for an https address. By default, the workers trust the public authorities that Java knows."
+                    description: "CA certificates used to verify the registry, for an https URL. Defaults to the JVM's truststore."
                     items:
                       properties:
                         certificate:
@@ -1181,20 +1181,20 @@ spec:
                           pattern: "^[-._a-zA-Z0-9]+$"
                           type: string
                         key:
-                          description: "Key of the entry, such as ca.crt. The entry contains one or more certificates in PEM format."
+                          description: "Key that contains one or more PEM certificates, such as ca.crt."
                           maxLength: 253
                           minLength: 1
                           pattern: "^[-._a-zA-Z0-9]+$"
                           type: string
                         kind:
                           default: Secret
-                          description: "Secret or ConfigMap, the kind of the object that contains the certificates."
+                          description: "Kind of the object that contains the certificates: Secret or ConfigMap."
                           enum:
                           - ConfigMap
                           - Secret
                           type: string
                         name:
-                          description: Name of the Secret or ConfigMap. It must be in the namespace of the pipeline.
+                          description: Name of a Secret or ConfigMap in the pipeline's namespace.
                           maxLength: 253
                           minLength: 1
                           pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
@@ -1212,18 +1212,18 @@ spec:
                     maxItems: 16
                     type: array
                   url:
-                    description: "Address of the registry's API, such as https://schema-registry:8081. For Apicurio, include the path of its Confluent API, such as /apis/ccompat/v6."
+                    description: "Schema registry URL, such as https://schema-registry:8081. For Apicurio, include the path of the Confluent-compatible API, such as /apis/ccompat/v6."
                     maxLength: 2048
                     minLength: 8
                     pattern: "^https?://[^\\s/@?#]+(/[^\\s?#]*)?$"
                     type: string
                   username:
-                    description: User name or API key for basic authentication.
+                    description: Username or API key for basic authentication.
                     maxLength: 253
                     minLength: 1
                     type: string
                   usernameSecret:
-                    description: Secret entry with the user name. It is used if username is missing.
+                    description: Secret entry containing the username. Used only if username is not set.
                     properties:
                       key:
                         description: Key of the entry in the Secret.
@@ -1232,7 +1232,7 @@ spec:
                         pattern: "^[-._a-zA-Z0-9]+$"
                         type: string
                       name:
-                        description: Name of the Secret. It must be in the namespace of the pipeline.
+                        description: Name of a Secret in the pipeline's namespace.
                         maxLength: 253
                         minLength: 1
                         pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
@@ -1262,35 +1262,35 @@ spec:
                   annotations:
                     additionalProperties:
                       type: string
-                    description: "Annotations of the ServiceAccount. Cloud providers use them to give pods an identity, for example eks.amazonaws.com/role-arn or iam.gke.io/gcp-service-account."
+                    description: "ServiceAccount annotations, typically used to assign a cloud identity, such as eks.amazonaws.com/role-arn or iam.gke.io/gcp-service-account."
                     maxProperties: 64
                     type: object
                 type: object
               stages:
-                description: Steps of the pipeline. Each stage has its own workers and its own consumer group.
+                description: Processing stages of the pipeline. Each stage has its own workers and consumer group.
                 items:
                   properties:
                     autoscaling:
-                      description: Lets the operator choose the number of workers by the lag of the stage.
+                      description: Enables autoscaling based on the stage's consumer lag.
                       properties:
                         dryRun:
                           default: false
-                          description: "If true, the operator only shows its decisions in status.stages[].scaling and does not change the number of workers."
+                          description: "If true, scaling decisions are reported in status.stages[].scaling but not applied."
                           type: boolean
                         maxReplicas:
-                          description: Maximum number of workers. The operator never starts more workers than the input topics have partitions.
+                          description: Maximum number of workers. The worker count is also capped at the number of input partitions.
                           maximum: 1000
                           minimum: 1
                           type: integer
                         minReplicas:
                           default: 1
-                          description: "Minimum number of workers. With 0, the stage sleeps after five minutes without records, and the next record wakes it."
+                          description: "Minimum number of workers. If 0, the stage scales to zero after five minutes without records, and scales up when the next record arrives."
                           maximum: 1000
                           minimum: 0
                           type: integer
                         targetDrain:
                           default: 60s
-                          description: Time in which the workers should process the current lag. The operator adds workers if they would need longer.
+                          description: Target time for draining the current lag. The operator adds workers if draining would take longer.
                           maxLength: 24
                           minLength: 2
                           type: string
@@ -1304,7 +1304,7 @@ spec:
                       - message: minReplicas must not be greater than maxReplicas
                         rule: '!has(self.minReplicas) || !has(self.maxReplicas) || self.minReplicas <= self.maxReplicas'
                     batch:
-                      description: Size and timeout of this stage's batches. They win over all values in spec.batch.
+                      description: Batch size and timeout for this stage. Takes precedence over all values in spec.batch.
                       properties:
                         size:
                           description: Maximum number of Kafka records in a batch.
@@ -1312,7 +1312,7 @@ spec:
                           minimum: 1
                           type: integer
                         timeout:
-                          description: "How long a batch that is not full waits for more records. With groupCommit, the value 50ms makes no batch wait; any other value does."
+                          description: "Maximum time to wait for a batch to fill. With groupCommit enabled, a value of exactly 50ms disables waiting."
                           maxLength: 24
                           minLength: 2
                           type: string
@@ -1322,31 +1322,31 @@ spec:
                       type: object
                     concurrency:
                       default: 1
-                      description: Number of batches that a worker processes at the same time. They are always from different partitions.
+                      description: "Number of batches that a worker processes concurrently, each from a different partition."
                       maximum: 1024
                       minimum: 1
                       type: integer
                     config:
-                      description: "Settings of the stage type, such as threshold for a detector."
+                      description: "Type-specific settings, such as threshold for a detector."
                       x-kubernetes-preserve-unknown-fields: true
                       type: object
                     group:
-                      description: "Name of the consumer group. Set it to continue at the offsets of an existing group. By default, it is hamstring_<namespace>_<pipeline>_<stage>."
+                      description: Consumer group ID. Set this field to resume from the offsets of an existing group. Defaults to hamstring_<namespace>_<pipeline>_<stage>.
                       maxLength: 255
                       minLength: 1
                       pattern: ^\S(.*\S)?$
                       type: string
                     inputs:
-                      description: Stages and topics that the stage reads.
+                      description: Upstream stages and topics that the stage consumes.
                       properties:
                         keyFormat:
-                          description: "Format of the keys in all inputs, as in valueFormat."
+                          description: Key format for all inputs. Accepts the same values as valueFormat.
                           enum:
                           - raw
                           - registry
                           type: string
                         stages:
-                          description: Names of stages in this pipeline whose output the stage reads. The operator names the topics between them.
+                          description: Names of upstream stages in this pipeline. The operator generates the names of the connecting topics.
                           items:
                             maxLength: 40
                             minLength: 1
@@ -1356,7 +1356,7 @@ spec:
                           type: array
                           x-kubernetes-list-type: set
                         topics:
-                          description: Full names of other topics that the stage reads. A logserver without inputs reads hamstring_input-dns.
+                          description: Full names of additional input topics. A logserver with no inputs consumes hamstring_input-dns.
                           items:
                             maxLength: 249
                             minLength: 1
@@ -1366,14 +1366,14 @@ spec:
                           type: array
                           x-kubernetes-list-type: set
                         valueFormat:
-                          description: "Format of the values in all inputs. With registry, they are Avro, Protobuf or JSON Schema from spec.schemaRegistry, and the stage gets them as JSON. With raw, the default, it gets their bytes."
+                          description: "Value format for all inputs. With registry, Avro, Protobuf or JSON Schema values are decoded using spec.schemaRegistry and passed to the stage as JSON. With raw, the default, the bytes are passed unchanged."
                           enum:
                           - raw
                           - registry
                           type: string
                       type: object
                     maxRecordsPerSecond:
-                      description: "Limit for the records that each worker processes per second, including repeated attempts. It protects a service that the stage calls."
+                      description: "Rate limit in records per second per worker, including retries. Use it to protect a service that the stage calls."
                       maximum: 10000000
                       minimum: 1
                       type: integer
@@ -1386,38 +1386,38 @@ spec:
                       - message: "use a whole number and a unit from 1s to 24h, for example 30s"
                         rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('1s') && duration(self) <= duration('24h')"
                     name:
-                      description: Name of the stage. It is part of the names of its Deployment and consumer group.
+                      description: "Stage name, used in the names of the stage's Deployment and consumer group."
                       maxLength: 40
                       minLength: 1
                       pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
                       type: string
                     oldestFirst:
-                      description: "Whether a worker reads a backlog roughly in the order of the records' timestamps, across its partitions. Set it before a stage whose state expires. A logserver always does."
+                      description: Whether a worker consumes a backlog in approximate timestamp order across its partitions. Enable it upstream of a stage whose state expires. Always enabled for a logserver.
                       type: boolean
                     onPoison:
                       default: {}
-                      description: What happens to a record that cannot be processed.
+                      description: Retry and dead-letter policy for records that cannot be processed.
                       properties:
                         deadLetterTopic:
-                          description: "Topic for records that the stage rejects, or gives up after maxAttempts and outageTolerance. The stage then continues with the next record. The operator creates the topic."
+                          description: Topic for records that are rejected or still fail after maxAttempts and outageTolerance. Processing then continues with the next record. The operator creates the topic.
                           maxLength: 249
                           minLength: 1
                           pattern: "^[A-Za-z0-9._-]+$"
                           type: string
                         maxAttempts:
                           default: 3
-                          description: How often a worker tries to process a record.
+                          description: Number of processing attempts per record. Retries can continue beyond this number during outageTolerance.
                           maximum: 1000
                           minimum: 1
                           type: integer
                         maxConsecutive:
-                          description: "How many records in a row a partition may give up, as dead letters or with then: skip. The next failing record blocks the partition, so that one mistake cannot drain a topic. Without it, there is no limit."
+                          description: "Maximum number of consecutive records per partition that can be dead-lettered or skipped. The next failing record blocks the partition, which prevents a bug from draining the topic. Unlimited by default."
                           maximum: 1000000000
                           minimum: 1
                           type: integer
                         maxRetryDelay:
                           default: 5s
-                          description: Delay at which retryDelay stops doubling.
+                          description: Maximum retry delay.
                           maxLength: 24
                           minLength: 2
                           type: string
@@ -1426,7 +1426,7 @@ spec:
                             rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('1ms') && duration(self) <= duration('1h')"
                         outageTolerance:
                           default: 2m
-                          description: "How long a worker keeps trying a failing record while no other record succeeds, or while a service times out or answers 429, 502, 503 or 504. With 0s, it gives up after maxAttempts."
+                          description: "How long a worker keeps retrying a record while no other record succeeds, or while a service times out or returns 429, 502, 503 or 504. If 0s, retries stop after maxAttempts."
                           maxLength: 24
                           minLength: 2
                           type: string
@@ -1435,11 +1435,11 @@ spec:
                             rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('0s') && duration(self) <= duration('24h')"
                         rejectDataErrors:
                           default: false
-                          description: "Rejects a record at once if the code throws a data error for it: of parsing, null, a cast, an index, an argument or arithmetic. Check the status of a service before you parse its answer, or its error page costs good records."
+                          description: "Rejects a record without retrying if the processor throws a data error: a parsing, null pointer, cast, index, argument or arithmetic exception. Check a service's status code before parsing its response; otherwise, an error page causes valid records to be rejected."
                           type: boolean
                         retryDelay:
                           default: 100ms
-                          description: Delay after the first failed attempt. It doubles after each further one.
+                          description: "Initial retry delay, which doubles after each further failed attempt."
                           maxLength: 24
                           minLength: 2
                           type: string
@@ -1448,7 +1448,7 @@ spec:
                             rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('1ms') && duration(self) <= duration('1h')"
                         then:
                           default: stop
-                          description: "What happens without a dead-letter topic: stop blocks the partition until you decide what to do with the record, skip logs and counts the record and continues."
+                          description: "Action for a failed record if no dead-letter topic is configured. stop blocks the partition until you intervene. skip logs and counts the record, then continues."
                           enum:
                           - skip
                           - stop
@@ -1458,11 +1458,11 @@ spec:
                       - message: "remove deadLetterTopic or then: skip; only one of them can apply"
                         rule: '!has(self.deadLetterTopic) || !has(self.then) || self.then == ''stop'''
                     outputs:
-                      description: "Topics that the stage writes, besides those for other stages of the pipeline."
+                      description: "Output topics, in addition to the topics generated for downstream stages."
                       properties:
                         readBy:
                           default: custom
-                          description: "Type of the stage that reads these topics outside this pipeline, for example in HAMSTRING. It decides the format of the records: a detector writes alerts by default, and suspicious batches if another detector reads them."
+                          description: "Type of the external stage, for example in HAMSTRING, that consumes these topics. Determines the record format: a detector writes alerts by default, or suspicious batches if the consumer is another detector."
                           enum:
                           - alerter
                           - collector
@@ -1475,19 +1475,19 @@ spec:
                           - sql
                           type: string
                         schemas:
-                          description: "Outputs whose JSON the worker writes as Avro or JSON Schema, with a schema from spec.schemaRegistry. Other outputs are written as the stage sends them."
+                          description: "Outputs to serialize from JSON to Avro or JSON Schema, using a schema from spec.schemaRegistry. Other outputs are written unchanged."
                           items:
                             properties:
                               key:
-                                description: Schema of the keys.
+                                description: Key schema.
                                 properties:
                                   subject:
-                                    description: "Subject of the schema. By default, <topic>-value or <topic>-key."
+                                    description: Schema subject. Defaults to <topic>-value or <topic>-key.
                                     maxLength: 512
                                     minLength: 1
                                     type: string
                                   version:
-                                    description: "Version in that subject. It is fixed, so that a restart changes no result. You register the schema; the workers never do."
+                                    description: "Schema version within the subject, pinned so that results stay the same after a restart. You must register the schema, because workers never register schemas."
                                     maximum: 2147483647
                                     minimum: 1
                                     type: integer
@@ -1495,21 +1495,21 @@ spec:
                                 - version
                                 type: object
                               topic:
-                                description: "One of outputs.topics, or the name of a following stage."
+                                description: "A topic in outputs.topics, or the name of a downstream stage."
                                 maxLength: 249
                                 minLength: 1
                                 pattern: "^[A-Za-z0-9._-]+$"
                                 type: string
                               value:
-                                description: Schema of the values.
+                                description: Value schema.
                                 properties:
                                   subject:
-                                    description: "Subject of the schema. By default, <topic>-value or <topic>-key."
+                                    description: Schema subject. Defaults to <topic>-value or <topic>-key.
                                     maxLength: 512
                                     minLength: 1
                                     type: string
                                   version:
-                                    description: "Version in that subject. It is fixed, so that a restart changes no result. You register the schema; the workers never do."
+                                    description: "Schema version within the subject, pinned so that results stay the same after a restart. You must register the schema, because workers never register schemas."
                                     maximum: 2147483647
                                     minimum: 1
                                     type: integer
@@ -1522,7 +1522,7 @@ spec:
                           maxItems: 32
                           type: array
                         topics:
-                          description: Full names of topics that the stage writes. An alerter without outputs writes hamstring_alerts.
+                          description: Full names of the output topics. An alerter with no outputs writes to hamstring_alerts.
                           items:
                             maxLength: 249
                             minLength: 1
@@ -1533,21 +1533,21 @@ spec:
                           x-kubernetes-list-type: set
                       type: object
                     parallelRecords:
-                      description: "Number of records that a worker processes at the same time, also within a partition. Records with the same key stay in order. Only for your own processors without state."
+                      description: "Number of records that a worker processes concurrently, including within a partition. Per-key ordering is preserved. Supported only for stateless custom processors."
                       maximum: 1024
                       minimum: 1
                       type: integer
                     processor:
-                      description: Your own code for this stage. It replaces the built-in code of the type.
+                      description: "Custom processor, which replaces the built-in implementation of the stage type."
                       properties:
                         className:
-                          description: "Full name of a Java class that implements RecordProcessor, StageProcessor, StatefulRecordProcessor or StatefulStageProcessor. With type sql, it implements JdbcRecordWriter or JdbcBatchWriter. The image in template.image must contain it."
+                          description: "Fully qualified name of a Java class that implements RecordProcessor, StageProcessor, StatefulRecordProcessor or StatefulStageProcessor. For a sql stage, the class implements JdbcRecordWriter or JdbcBatchWriter. The class must be included in template.image."
                           maxLength: 512
                           minLength: 1
                           pattern: "^[A-Za-z_$][A-Za-z0-9_$]*(\\.[A-Za-z_$][A-Za-z0-9_$]*)*$"
                           type: string
                         container:
-                          description: "Container that processes batches in any language. It runs beside the worker, which sends it each batch over HTTP. It has the format of a container in a Pod; only image is required. On Kubernetes 1.29 or newer, set restartPolicy to Always: the container then stops only after the worker has finished its last batch."
+                          description: "Sidecar container that runs stage code in any language and receives each batch from the worker over HTTP. Uses the Pod container format; only image is required. On Kubernetes 1.29 or later, set restartPolicy to Always so that the sidecar stops only after the worker has finished its last batch."
                           x-kubernetes-preserve-unknown-fields: true
                           type: object
                       type: object
@@ -1555,13 +1555,13 @@ spec:
                       - message: set either className or container
                         rule: has(self.className) != has(self.container)
                     replicas:
-                      description: "Number of workers. Without replicas and autoscaling, the operator leaves the number to kubectl scale or a HorizontalPodAutoscaler."
+                      description: "Number of workers. If neither replicas nor autoscaling is set, you can scale the Deployment with kubectl scale or a HorizontalPodAutoscaler."
                       maximum: 1000
                       minimum: 0
                       type: integer
                     standby:
                       default: 0
-                      description: "Number of additional workers that wait until another worker dies, and then take over at once. They need kafka.groupProtocol consumer."
+                      description: "Number of standby workers, which take over immediately when an active worker fails. Requires kafka.groupProtocol to be consumer."
                       maximum: 100
                       minimum: 0
                       type: integer
@@ -1574,23 +1574,23 @@ spec:
                       description: "If true, stops the workers of this stage while the other stages keep running. Offsets, state and scaling settings are retained."
                       type: boolean
                     template:
-                      description: Settings for the pods of this stage. They are merged with spec.template and win over it.
+                      description: "Pod settings for this stage, which are merged with spec.template and take precedence."
                       properties:
                         affinity:
-                          description: "Rules about nodes and other pods that decide where the pods run, as in a Pod."
+                          description: "Node and pod affinity rules, as in a Pod."
                           x-kubernetes-preserve-unknown-fields: true
                           type: object
                         annotations:
                           additionalProperties:
                             type: string
-                          description: Additional annotations of the pods.
+                          description: Additional pod annotations.
                           maxProperties: 64
                           type: object
                         automountServiceAccountToken:
-                          description: "Whether the pods get a token for the Kubernetes API. Workers do not need one, but additional containers may."
+                          description: "Whether to mount a Kubernetes API token in the pods. Workers do not require a token, but additional containers might."
                           type: boolean
                         containers:
-                          description: "Additional containers beside the worker, as in a Pod."
+                          description: "Additional containers in the worker pod, as in a Pod."
                           type: array
                           maxItems: 64
                           items:
@@ -1630,19 +1630,19 @@ spec:
                             type: object
                             x-kubernetes-preserve-unknown-fields: true
                         image:
-                          description: "Image of the worker container. By default, the operator's own worker image."
+                          description: Worker container image. Defaults to the worker image configured in the operator.
                           maxLength: 1024
                           minLength: 1
                           type: string
                         imagePullPolicy:
-                          description: "When Kubernetes pulls the image: Always, IfNotPresent or Never."
+                          description: "Image pull policy: Always, IfNotPresent or Never."
                           enum:
                           - Always
                           - IfNotPresent
                           - Never
                           type: string
                         imagePullSecrets:
-                          description: "Secrets for pulling images, as in a Pod: a list of {name}."
+                          description: "Image pull Secrets, as in a Pod: a list of {name}."
                           type: array
                           maxItems: 64
                           items:
@@ -1658,7 +1658,7 @@ spec:
                         labels:
                           additionalProperties:
                             type: string
-                          description: Labels of the pods and of the generated objects.
+                          description: Labels added to the pods and generated objects.
                           maxProperties: 64
                           type: object
                         nodeSelector:
@@ -1668,7 +1668,7 @@ spec:
                           maxProperties: 64
                           type: object
                         podSecurityContext:
-                          description: "Security settings of the pods, as in a Pod. By default, they fulfil the pod security standard restricted."
+                          description: Pod security context. The default complies with the restricted Pod Security Standard.
                           x-kubernetes-preserve-unknown-fields: true
                           type: object
                         priorityClassName:
@@ -1678,7 +1678,7 @@ spec:
                           pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                           type: string
                         resources:
-                          description: "CPU and memory of the worker container, as in a Pod: {requests: {cpu, memory}, limits: {memory}}. If it does not name cpu, the request is 100m. If it does not name memory, request and limit are 384Mi. An empty object removes these defaults."
+                          description: "Worker container resources, as in a Pod: {requests: {cpu, memory}, limits: {memory}}. If cpu is not specified, the request defaults to 100m. If memory is not specified, the request and limit default to 384Mi. An empty object removes these defaults."
                           x-kubernetes-preserve-unknown-fields: true
                           type: object
                         runtimeClassName:
@@ -1693,11 +1693,11 @@ spec:
                           minLength: 1
                           type: string
                         securityContext:
-                          description: "Security settings of the worker container, as in a Pod. By default, they fulfil the pod security standard restricted."
+                          description: Security context of the worker container. The default complies with the restricted Pod Security Standard.
                           x-kubernetes-preserve-unknown-fields: true
                           type: object
                         serviceAccountName:
-                          description: "Name of an existing ServiceAccount for the pods. By default, the operator creates one for the pipeline. Use it, or spec.serviceAccount.annotations, to give workers a cloud identity."
+                          description: "Name of an existing ServiceAccount for the pods. By default, the operator creates one per pipeline. Use this field or spec.serviceAccount.annotations to assign a cloud identity to the workers."
                           maxLength: 253
                           minLength: 1
                           pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
@@ -1710,7 +1710,7 @@ spec:
                             type: object
                             x-kubernetes-preserve-unknown-fields: true
                         topologySpreadConstraints:
-                          description: "How Kubernetes distributes the pods over zones and nodes, as in a Pod."
+                          description: "Constraints for spreading the pods across zones and nodes, as in a Pod."
                           type: array
                           maxItems: 64
                           items:
@@ -1732,7 +1732,7 @@ spec:
                             x-kubernetes-preserve-unknown-fields: true
                       type: object
                     topicName:
-                      description: "Name of the stage in the names of topics, if it differs from name. Use it for names with characters that Kubernetes does not allow, such as RF-dga_detector."
+                      description: "Overrides the stage name in generated topic names. Use it for names with characters that Kubernetes does not allow, such as RF-dga_detector."
                       maxLength: 200
                       minLength: 1
                       pattern: "^[A-Za-z0-9._-]+$"
@@ -1751,7 +1751,7 @@ spec:
                             rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('10s') && duration(self) <= duration('5m')"
                       type: object
                     type:
-                      description: "What the stage does. logserver, collector, prefilter, inspector, detector and alerter are the steps of HAMSTRING. monitoring writes monitoring data to ClickHouse. sql writes records to a SQL database. custom runs your own code."
+                      description: "Stage type. logserver, collector, prefilter, inspector, detector and alerter are the built-in HAMSTRING stages. monitoring writes monitoring data to ClickHouse. sql writes records to a SQL database. custom runs your own code."
                       enum:
                       - alerter
                       - collector
@@ -1788,26 +1788,26 @@ spec:
                 - name
               suspend:
                 default: false
-                description: "Whether all workers are stopped. Topics, offsets and the settings of the pipeline stay as they are."
+                description: "If true, stops all workers. Topics, offsets and pipeline settings are retained."
                 type: boolean
               template:
-                description: "Settings for the pods of all stages. A stage can change them in stages[].template. Maps and objects are merged field by field. Lists whose entries have a name are merged by name. Other lists are replaced."
+                description: "Pod settings for all stages, which stages[].template can override. Maps and objects are merged field by field, lists of named entries are merged by name, and other lists are replaced."
                 properties:
                   affinity:
-                    description: "Rules about nodes and other pods that decide where the pods run, as in a Pod."
+                    description: "Node and pod affinity rules, as in a Pod."
                     x-kubernetes-preserve-unknown-fields: true
                     type: object
                   annotations:
                     additionalProperties:
                       type: string
-                    description: Additional annotations of the pods.
+                    description: Additional pod annotations.
                     maxProperties: 64
                     type: object
                   automountServiceAccountToken:
-                    description: "Whether the pods get a token for the Kubernetes API. Workers do not need one, but additional containers may."
+                    description: "Whether to mount a Kubernetes API token in the pods. Workers do not require a token, but additional containers might."
                     type: boolean
                   containers:
-                    description: "Additional containers beside the worker, as in a Pod."
+                    description: "Additional containers in the worker pod, as in a Pod."
                     type: array
                     maxItems: 64
                     items:
@@ -1847,19 +1847,19 @@ spec:
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                   image:
-                    description: "Image of the worker container. By default, the operator's own worker image."
+                    description: Worker container image. Defaults to the worker image configured in the operator.
                     maxLength: 1024
                     minLength: 1
                     type: string
                   imagePullPolicy:
-                    description: "When Kubernetes pulls the image: Always, IfNotPresent or Never."
+                    description: "Image pull policy: Always, IfNotPresent or Never."
                     enum:
                     - Always
                     - IfNotPresent
                     - Never
                     type: string
                   imagePullSecrets:
-                    description: "Secrets for pulling images, as in a Pod: a list of {name}."
+                    description: "Image pull Secrets, as in a Pod: a list of {name}."
                     type: array
                     maxItems: 64
                     items:
@@ -1875,7 +1875,7 @@ spec:
                   labels:
                     additionalProperties:
                       type: string
-                    description: Labels of the pods and of the generated objects.
+                    description: Labels added to the pods and generated objects.
                     maxProperties: 64
                     type: object
                   nodeSelector:
@@ -1885,7 +1885,7 @@ spec:
                     maxProperties: 64
                     type: object
                   podSecurityContext:
-                    description: "Security settings of the pods, as in a Pod. By default, they fulfil the pod security standard restricted."
+                    description: Pod security context. The default complies with the restricted Pod Security Standard.
                     x-kubernetes-preserve-unknown-fields: true
                     type: object
                   priorityClassName:
@@ -1895,7 +1895,7 @@ spec:
                     pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                     type: string
                   resources:
-                    description: "CPU and memory of the worker container, as in a Pod: {requests: {cpu, memory}, limits: {memory}}. If it does not name cpu, the request is 100m. If it does not name memory, request and limit are 384Mi. An empty object removes these defaults."
+                    description: "Worker container resources, as in a Pod: {requests: {cpu, memory}, limits: {memory}}. If cpu is not specified, the request defaults to 100m. If memory is not specified, the request and limit default to 384Mi. An empty object removes these defaults."
                     x-kubernetes-preserve-unknown-fields: true
                     type: object
                   runtimeClassName:
@@ -1910,11 +1910,11 @@ spec:
                     minLength: 1
                     type: string
                   securityContext:
-                    description: "Security settings of the worker container, as in a Pod. By default, they fulfil the pod security standard restricted."
+                    description: Security context of the worker container. The default complies with the restricted Pod Security Standard.
                     x-kubernetes-preserve-unknown-fields: true
                     type: object
                   serviceAccountName:
-                    description: "Name of an existing ServiceAccount for the pods. By default, the operator creates one for the pipeline. Use it, or spec.serviceAccount.annotations, to give workers a cloud identity."
+                    description: "Name of an existing ServiceAccount for the pods. By default, the operator creates one per pipeline. Use this field or spec.serviceAccount.annotations to assign a cloud identity to the workers."
                     maxLength: 253
                     minLength: 1
                     pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
@@ -1927,7 +1927,7 @@ spec:
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                   topologySpreadConstraints:
-                    description: "How Kubernetes distributes the pods over zones and nodes, as in a Pod."
+                    description: "Constraints for spreading the pods across zones and nodes, as in a Pod."
                     type: array
                     maxItems: 64
                     items:
@@ -1950,11 +1950,11 @@ spec:
                 type: object
               timeouts:
                 default: {}
-                description: Time limits of the workers.
+                description: Worker timeouts.
                 properties:
                   commitRetry:
                     default: 30s
-                    description: "How long a monitoring stage retries its commit after transient errors of the coordinator, but at least for a second. HAMSTRING calls it commit_retry_timeout_seconds."
+                    description: "How long a monitoring stage retries a commit after transient coordinator errors, with a minimum of one second. Corresponds to commit_retry_timeout_seconds in HAMSTRING."
                     maxLength: 24
                     minLength: 2
                     type: string
@@ -1963,7 +1963,7 @@ spec:
                       rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('0s') && duration(self) <= duration('1h')"
                   maxPollInterval:
                     default: 5m
-                    description: How long a worker may process a batch. After this time it cancels the batch and processes its records again. HAMSTRING calls it max_poll_interval_ms.
+                    description: "Maximum processing time per batch, after which the worker cancels the batch and retries its records. Corresponds to max_poll_interval_ms in HAMSTRING."
                     maxLength: 24
                     minLength: 2
                     type: string
@@ -1972,7 +1972,7 @@ spec:
                       rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('1s') && duration(self) <= duration('24h')"
                   message:
                     default: 20s
-                    description: "How long the delivery of one record may take, including retries (delivery.timeout.ms). It must be shorter than transaction. HAMSTRING calls it message_timeout_ms."
+                    description: "Timeout for delivering a record, including retries (delivery.timeout.ms). Must be shorter than the transaction timeout. Corresponds to message_timeout_ms in HAMSTRING."
                     maxLength: 24
                     minLength: 2
                     type: string
@@ -1981,7 +1981,7 @@ spec:
                       rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('100ms') && duration(self) <= duration('15m')"
                   session:
                     default: 45s
-                    description: "How long a worker may be silent before the brokers remove it from its consumer group. Only for groupProtocol classic; with consumer, the brokers have their own setting."
+                    description: Time without a heartbeat after which the brokers remove a worker from its consumer group. Applies only to the classic group protocol; the consumer protocol uses a broker setting.
                     maxLength: 24
                     minLength: 2
                     type: string
@@ -1990,7 +1990,7 @@ spec:
                       rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('1s') && duration(self) <= duration('30m')"
                   shutdown:
                     default: 30s
-                    description: How long a worker that is being stopped may take to finish its current batches.
+                    description: Maximum time for a worker to finish its in-flight batches during shutdown.
                     maxLength: 24
                     minLength: 2
                     type: string
@@ -1999,7 +1999,7 @@ spec:
                       rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('1s') && duration(self) <= duration('1h')"
                   transaction:
                     default: 30s
-                    description: "How long a transaction may stay open before the brokers abort it (transaction.timeout.ms). The brokers' own limit, transaction.max.timeout.ms, is 15m by default."
+                    description: "Maximum time that a transaction can stay open before the brokers abort it (transaction.timeout.ms). The broker-side limit, transaction.max.timeout.ms, defaults to 15m."
                     maxLength: 24
                     minLength: 2
                     type: string
@@ -2008,7 +2008,7 @@ spec:
                       rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('1s') && duration(self) <= duration('15m')"
                   transactionApi:
                     default: 15s
-                    description: "How long one call to begin, commit or abort a transaction may take (max.block.ms). HAMSTRING calls it transaction_api_timeout_seconds."
+                    description: "Timeout for each call to begin, commit or abort a transaction (max.block.ms). Corresponds to transaction_api_timeout_seconds in HAMSTRING."
                     maxLength: 24
                     minLength: 2
                     type: string
@@ -2032,11 +2032,11 @@ spec:
               rule: "has(self.monitoring) && has(self.monitoring.clickhouse) || !has(self.stages) || self.stages.all(s, !has(s.type) || s.type != 'monitoring')"
             - message: inputs.stages must contain names of stages in this pipeline
               rule: "!has(self.stages) || self.stages.all(s, !has(s.inputs) || !has(s.inputs.stages) || s.inputs.stages.all(i, self.stages.exists(t, has(t.name) && t.name == i)))"
-            description: The pipeline that you want.
+            description: Desired state of the pipeline.
           status:
             properties:
               conditions:
-                description: "Ready: the workers run and process what arrives. Healthy: there is no problem. Every kind of problem has a condition of its own, which is True while the problem exists."
+                description: "Pipeline conditions. Ready means that the workers are running and processing incoming records. Healthy means that no problem is detected. Each type of problem has its own condition, which is True while the problem persists."
                 items:
                   properties:
                     lastTransitionTime:
@@ -2044,13 +2044,13 @@ spec:
                       type: string
                       format: date-time
                     message:
-                      description: "What is the matter, where, and what to do, for people."
+                      description: "Human-readable details, including the cause and the recommended action."
                       type: string
                     observedGeneration:
                       description: Generation of the spec that the condition describes.
                       type: integer
                     reason:
-                      description: "Reason for the status in one CamelCase word, for programs."
+                      description: "Machine-readable reason for the status, in CamelCase."
                       type: string
                     status:
                       description: "True, False or Unknown."
@@ -2060,7 +2060,7 @@ spec:
                       - "True"
                       - Unknown
                     type:
-                      description: "Name of the condition, such as Ready."
+                      description: "Condition type, such as Ready."
                       type: string
                   required:
                   - lastTransitionTime
@@ -2074,20 +2074,20 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
               memory:
-                description: Data that the operator needs after a restart. Its format may change at any time.
+                description: Internal data that the operator persists across restarts. The format may change at any time.
                 type: string
               observedGeneration:
-                description: "Generation of the spec that the operator applied last, or -1 if it has applied none."
+                description: "Most recent spec generation applied by the operator, or -1 if none has been applied."
                 type: integer
               operatorVersion:
                 description: Version of the operator that wrote this status. Missing before 0.5.0.
                 type: string
               replays:
-                description: "The requests of spec.replays, and the latest earlier ones; the oldest first."
+                description: "Status of current and recent spec.replays requests, oldest first."
                 items:
                   properties:
                     action:
-                      description: What the request does.
+                      description: Requested action.
                       type: string
                     fingerprint:
                       description: "A hash of the request's action, time and offsets."
@@ -2096,18 +2096,18 @@ spec:
                       description: ID of the request.
                       type: string
                     idReused:
-                      description: Whether the phase is Failed only because the ID of a completed request was used for another one. The other fields describe the completed request.
+                      description: True if the phase is Failed only because a different request reused the ID of a completed request. The other fields describe the completed request.
                       type: boolean
                     message:
-                      description: "What happens or has happened, and what to do after a failure."
+                      description: "Progress or result of the request, including the recommended action after a failure."
                       type: string
                     packedPartitions:
-                      description: "Replaces partitions if there are more than 1000. Each entry has a topic, its ID, and partition:formerOffset:offset for each partition, separated by spaces."
+                      description: "Compact form of partitions, used if there are more than 1000. Each entry is a space-separated list of the topic name, the topic ID, and partition:formerOffset:offset for each partition."
                       items:
                         type: string
                       type: array
                     partitions:
-                      description: "The partitions that the request concerns, if they are at most 1000. Earlier requests lose them when the status would get too large."
+                      description: "Affected partitions, if there are at most 1000. Removed from older requests when necessary to limit the status size."
                       items:
                         properties:
                           formerOffset:
@@ -2117,21 +2117,21 @@ spec:
                             description: The stage's offset after the request.
                             type: integer
                           partition:
-                            description: Number of the partition.
+                            description: Partition number.
                             type: integer
                           topic:
                             description: Name of the topic.
                             type: string
                           topicId:
-                            description: ID of the topic; a recreated topic has another one.
+                            description: "Topic ID, which changes if the topic is recreated."
                             type: string
                         type: object
                       type: array
                     phase:
-                      description: "DryRun, Pending, Stopping (the workers), Committing (the offsets), Running (dead letters only), Completed or Failed."
+                      description: "Current phase: DryRun, Pending, Stopping (workers are shutting down), Committing (offsets are being committed), Running (dead letters only), Completed or Failed."
                       type: string
                     records:
-                      description: "How many records the request concerns at most. It counts offsets, which the markers of transactions and compacted records have too."
+                      description: "Upper bound on the number of affected records. The count is based on offsets, so it includes transaction markers and records removed by compaction."
                       type: integer
                     since:
                       description: When this phase began.
@@ -2147,58 +2147,58 @@ spec:
                   type: object
                 type: array
               stages:
-                description: The state of each stage.
+                description: Status of each stage.
                 items:
                   properties:
                     group:
                       description: Consumer group of the stage.
                       type: string
                     lag:
-                      description: "Records that wait to be processed, in all partitions. Missing if it is unknown."
+                      description: Number of unprocessed records across all partitions. Omitted if unknown.
                       type: integer
                     lagAge:
-                      description: "The age of the oldest of these records, counted from its timestamp."
+                      description: "Age of the oldest unprocessed record, based on its timestamp."
                       type: string
                     lastRecovery:
-                      description: The latest recovery of a worker.
+                      description: Most recent worker recovery.
                       properties:
                         at:
-                          description: "When it began, in RFC 3339 format."
+                          description: "Start time of the recovery, in RFC 3339 format."
                           type: string
                         cause:
                           description: "Kind of failure, such as MEMBERSHIP_LOST."
                           type: string
                         took:
-                          description: How long it took.
+                          description: Duration of the recovery.
                           type: string
                       type: object
                     name:
                       description: Name of the stage.
                       type: string
                     partitions:
-                      description: Number of partitions of these topics.
+                      description: Number of input partitions.
                       type: integer
                     problems:
-                      description: "The problem conditions that are true for this stage, the worst first. Missing if none."
+                      description: "Active problem conditions for this stage, most severe first. Omitted if there are none."
                       items:
                         properties:
                           lastTransitionTime:
                             description: "When the status last changed, in RFC 3339 format."
                             type: string
                           message:
-                            description: "What is the matter, where, and what to do, for people."
+                            description: "Human-readable details, including the cause and the recommended action."
                             type: string
                           observedGeneration:
                             description: Generation of the spec that the condition describes.
                             type: integer
                           reason:
-                            description: "Reason for the status in one CamelCase word, for programs."
+                            description: "Machine-readable reason for the status, in CamelCase."
                             type: string
                           status:
                             description: "True, False or Unknown."
                             type: string
                           type:
-                            description: "Name of the condition, such as Ready."
+                            description: "Condition type, such as Ready."
                             type: string
                         required:
                         - lastTransitionTime
@@ -2209,20 +2209,20 @@ spec:
                         type: object
                       type: array
                     readyReplicas:
-                      description: Active workers that are ready.
+                      description: Number of ready active workers.
                       type: integer
                     readyStandbyReplicas:
-                      description: Standby workers that are ready.
+                      description: Number of ready standby workers.
                       type: integer
                     replicas:
-                      description: Active workers that the stage should have; standby workers are not included.
+                      description: "Desired number of active workers, excluding standby workers."
                       type: integer
                     roles:
-                      description: "Role of each worker of a stage with standby workers: active, joining (active, but not in the group yet), standby, or waiting for its first role."
+                      description: "Worker roles, for a stage with standby workers: active, joining (active but not yet in the group), standby, or waiting (no role assigned yet)."
                       items:
                         properties:
                           pod:
-                            description: Pod of the worker.
+                            description: Name of the worker pod.
                             type: string
                           role:
                             description: "Role of the worker: active, joining, standby or waiting."
@@ -2232,29 +2232,29 @@ spec:
                         type: object
                       type: array
                     scaling:
-                      description: The latest decision of the autoscaler.
+                      description: Most recent autoscaler decision.
                       properties:
                         at:
-                          description: "When it decided, in RFC 3339 format."
+                          description: "Time of the decision, in RFC 3339 format."
                           type: string
                         message:
-                          description: "Reason with the figures, for people."
+                          description: "Human-readable explanation, including the underlying measurements."
                           type: string
                         reason:
-                          description: "Reason in one CamelCase word, for programs."
+                          description: "Machine-readable reason for the decision, in CamelCase."
                           type: string
                         replicas:
-                          description: Number of workers that it decided on.
+                          description: Number of workers chosen by the autoscaler.
                           type: integer
                       type: object
                     standby:
                       description: "Deprecated: use readyStandbyReplicas and standbyReplicas."
                       type: string
                     standbyReplicas:
-                      description: Standby workers that the stage should have. Missing if none.
+                      description: Desired number of standby workers. Omitted if there are none.
                       type: integer
                     state:
-                      description: "State memory usage of the fullest worker. Missing for a stateless stage, and for workers older than 0.5.0."
+                      description: "State memory usage of the fullest worker. Omitted for a stateless stage, and for workers older than 0.5.0."
                       properties:
                         limitBytes:
                           description: Memory available for state. Partitions are blocked at this limit.
@@ -2264,23 +2264,23 @@ spec:
                           type: integer
                       type: object
                     topics:
-                      description: Topics that the stage reads.
+                      description: Input topics of the stage.
                       items:
                         type: string
                       type: array
                     unavailableFeatures:
-                      description: "Optional checks that the operator leaves out, because Kafka lacks or forbids a request. The workers are not affected."
+                      description: Optional checks that the operator skips because Kafka does not support or authorize a required request. Workers are not affected.
                       items:
                         type: string
                       type: array
                     version:
-                      description: Hash of the version that the applied spec asks for. Missing for a removed stage.
+                      description: Hash of the desired version in the applied spec. Omitted for a removed stage.
                       type: string
                     versionState:
-                      description: "How far that version has come: First (no worker has been ready yet), Queued, OnTrial, Proven, Failed or RolledBack. Without records, a new version stays OnTrial."
+                      description: "Rollout state of the desired version: First (no worker has been ready yet), Queued, OnTrial (canary trial), Proven, Failed or RolledBack. A new version remains OnTrial while there is no traffic."
                       type: string
                     warnings:
-                      description: "What can make the results of the stage wrong, although it works."
+                      description: Warnings about issues that can cause incorrect results without stopping the stage.
                       items:
                         type: string
                       type: array
@@ -2295,16 +2295,16 @@ spec:
                 x-kubernetes-list-map-keys:
                 - name
               summary:
-                description: "The state of the pipeline in one line, for kubectl get."
+                description: "One-line pipeline summary, shown by kubectl get."
                 properties:
                   lag:
-                    description: "Records that wait to be processed, in all stages. Missing if it is unknown."
+                    description: Number of unprocessed records across all stages. Omitted if unknown.
                     type: integer
                   lagAge:
-                    description: "The age of the oldest of these records, counted from its timestamp. Missing if none waits."
+                    description: "Age of the oldest unprocessed record, based on its timestamp. Omitted if there is no lag."
                     type: string
                   problems:
-                    description: "The stages that have a problem, with the conditions that describe it, such as 'alerter: ProcessorUnavailable'."
+                    description: "Unhealthy stages and their conditions, such as 'alerter: ProcessorUnavailable'."
                     type: string
                   rollout:
                     description: "Rollout state of all stages: Queued, RollingOut, Untested, Proven, Failed, RolledBack, Blocked or Paused."
@@ -2313,17 +2313,17 @@ spec:
                     description: "Deprecated: use status.stages."
                     type: string
                   standby:
-                    description: "Ready and wanted standby workers of all stages, such as 1/1. Missing if there are none."
+                    description: "Ready and desired standby workers across all stages, such as 1/1. Omitted if there are none."
                     type: string
                   symptoms:
                     description: "Deprecated: use problems."
                     type: string
                   workers:
-                    description: "Ready and wanted active workers of all stages, such as 11/12."
+                    description: "Ready and desired active workers across all stages, such as 11/12."
                     type: string
                 type: object
             type: object
-            description: "The state of the pipeline, written by the operator."
+            description: "Observed state of the pipeline, written by the operator."
             default:
               observedGeneration: -1
               conditions: []

@@ -22,9 +22,9 @@ final class ApiReference {
       # API reference: HamstringPipeline
 
       This page lists the current fields of a `HamstringPipeline` in `hamstring.io/v1alpha1`. `kubectl explain hpl.spec` shows the
-      same texts. For examples, see the [samples](../../samples/README.md).
+      same descriptions. For examples, see the [samples](../../samples/README.md).
 
-      <!-- Generated from the CRD. Do not edit. Renew it with:
+      <!-- Generated from the CRD. Do not edit. Regenerate with:
       ./mvnw -pl crds process-classes -Dhamstring.renew=true -->
       """;
 
@@ -35,15 +35,16 @@ final class ApiReference {
       List.of(
           new SharedType(
               "CertificateRef",
-              "An entry of a Secret or ConfigMap with certificates. Set `name` and `key`.",
+              "Reference to a Secret or ConfigMap key that contains certificates. Set `name` and"
+                  + " `key`.",
               fields -> fields.has("key") && fields.has("kind")),
           new SharedType(
               "SecretKeyRef",
-              "An entry of a Secret. Set `name` and `key`.",
+              "Reference to a key in a Secret. Set `name` and `key`.",
               fields -> fields.has("key") && fields.has("name")),
           new SharedType(
               "BatchBounds",
-              "Size and timeout of batches.",
+              "Batch size and timeout.",
               fields -> fields.has("size") && !fields.has("groupCommit")));
 
   private record SharedType(String name, String description, Predicate<JsonNode> hasFields) {}
@@ -73,7 +74,7 @@ final class ApiReference {
     if (section.schema().has("description")) {
       text.append(section.schema().get("description").asText()).append("\n\n");
     }
-    text.append("| field | type | description |\n|---|---|---|\n");
+    text.append("| Field | Type | Description |\n|---|---|---|\n");
     var required =
         StreamSupport.stream(section.schema().path("required").spliterator(), false)
             .map(JsonNode::asText)

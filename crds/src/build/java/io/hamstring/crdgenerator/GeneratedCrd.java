@@ -85,9 +85,10 @@ final class GeneratedCrd {
         "description",
         "A pipeline of Kafka consumers that processes each record exactly once. Each stage reads"
             + " topics, processes the records and writes the results to other topics.");
-    describe(schema.at("/properties/spec"), "The pipeline that you want.");
+    describe(schema.at("/properties/spec"), "Desired state of the pipeline.");
     describe(
-        schema.at("/properties/status"), "The state of the pipeline, written by the operator.");
+        schema.at("/properties/status"),
+        "Observed state of the pipeline, written by the operator.");
     addInitialStatus(schema.at("/properties/status"));
     finishConditions(schema.at("/properties/status/properties/conditions"));
     keyedBy(schema.at("/properties/status/properties/stages"), "name");

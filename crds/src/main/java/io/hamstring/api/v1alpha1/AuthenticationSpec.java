@@ -31,36 +31,35 @@ import java.util.Map;
 public class AuthenticationSpec extends ApiObject {
 
   @JsonPropertyDescription(
-      "Mechanism: tls for a client certificate; plain, scram-sha-256 or scram-sha-512 for a "
-          + "user name and password; oauthbearer for an OAuth 2.0 access token; aws-msk-iam for "
-          + "Amazon MSK with the IAM role of the pod's ServiceAccount.")
+      "Authentication mechanism: tls for a client certificate; plain, scram-sha-256 or"
+          + " scram-sha-512 for a username and password; oauthbearer for an OAuth 2.0 access"
+          + " token; aws-msk-iam for Amazon MSK with the IAM role of the pod's ServiceAccount.")
   @Required
   public AuthenticationType type;
 
-  @JsonPropertyDescription("User name, for plain and scram.")
+  @JsonPropertyDescription("Username, for plain and scram.")
   @Size(min = 1, max = 253)
   public String username;
 
   @JsonPropertyDescription(
-      "Secret entry with the password, for plain and scram. For a Strimzi KafkaUser, name "
-          + "is the name of the KafkaUser and key is password.")
+      "Secret entry containing the password, for plain and scram. For a Strimzi KafkaUser, set"
+          + " name to the KafkaUser's name and key to password.")
   public SecretKeyRef passwordSecret;
 
   @JsonPropertyDescription(
-      "Secret entry with the client certificate and its chain in PEM format, for tls. For a "
-          + "Strimzi KafkaUser, key is user.crt.")
+      "Secret entry containing the client certificate chain in PEM format, for tls. For a"
+          + " Strimzi KafkaUser, set key to user.crt.")
   public SecretKeyRef certificateSecret;
 
   @JsonPropertyDescription(
-      "Secret entry with the private key of the client certificate, for tls: PEM, PKCS#8, "
-          + "without a password. For a Strimzi KafkaUser, key is user.key. With cert-manager, set "
-          + "privateKey.encoding to PKCS8.")
+      "Secret entry containing the client's private key in unencrypted PKCS#8 PEM format, for"
+          + " tls. For a Strimzi KafkaUser, set key to user.key. With cert-manager, set"
+          + " privateKey.encoding to PKCS8.")
   public SecretKeyRef keySecret;
 
   @JsonPropertyDescription(
-      "Address from which clients get an access token with their client ID and secret, for "
-          + "oauthbearer. The operator uses it only if the chart's value kafka.allowedTokenUrls "
-          + "contains it.")
+      "URL of the token endpoint for the client credentials flow, for oauthbearer. The operator"
+          + " uses this URL only if it is listed in the kafka.allowedTokenUrls chart value.")
   @Pattern("^https?://[^\\s/@?#,]+(/[^\\s?#,]*)?$")
   @Size(min = 8, max = 2048)
   public String tokenEndpointUrl;
@@ -69,32 +68,32 @@ public class AuthenticationSpec extends ApiObject {
   @Size(min = 1, max = 253)
   public String clientId;
 
-  @JsonPropertyDescription(
-      "Secret entry with the client secret for the token endpoint, for oauthbearer.")
+  @JsonPropertyDescription("Secret entry containing the OAuth client secret, for oauthbearer.")
   public SecretKeyRef clientSecret;
 
   @JsonPropertyDescription(
-      "Scope of the access token, for oauthbearer. By default, the token endpoint decides.")
+      "Scope to request for the access token, for oauthbearer. If unset, the token endpoint's"
+          + " default applies.")
   @Size(min = 1, max = 1024)
   public String scope;
 
   @JsonPropertyDescription(
-      "Certificates of the authorities that signed the certificate of the token endpoint, "
-          + "for oauthbearer. By default, clients trust the public authorities that Java knows.")
+      "CA certificates used to verify the token endpoint, for oauthbearer. Defaults to the JVM's"
+          + " truststore.")
   @Size(max = 16)
   public List<CertificateRef> tokenEndpointTrustedCertificates;
 
   @JsonPropertyDescription(
-      "Path of a file with an access token, for oauthbearer, instead of a token endpoint. "
-          + "Mount the file with template.volumes and template.volumeMounts, for example a "
-          + "projected service account token. Clients read it again when the token expires.")
+      "Path to an access token file, such as a projected service account token, for oauthbearer"
+          + " without a token endpoint. Mount the file with template.volumes and"
+          + " template.volumeMounts. Clients reload the file when the token expires.")
   @Pattern("^/[^\\s,]+$")
   @Size(min = 2, max = 1024)
   public String tokenFile;
 
   @JsonPropertyDescription(
-      "SASL extensions that clients send with their token, for oauthbearer. Confluent Cloud needs "
-          + "logicalCluster and identityPoolId. Names have only letters.")
+      "SASL extensions sent with the token, for oauthbearer. Confluent Cloud requires"
+          + " logicalCluster and identityPoolId. Names can contain only letters.")
   @Size(max = 16)
   public Map<String, String> extensions;
 

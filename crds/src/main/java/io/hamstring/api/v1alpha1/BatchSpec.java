@@ -19,30 +19,31 @@ public class BatchSpec extends ApiObject {
   public Integer size;
 
   @JsonPropertyDescription(
-      "How long a batch that is not full waits for more records. The default of 50ms means "
-          + "'do not wait': a worker processes records as they arrive, and groupCommit commits "
-          + "several batches together. Any other value waits, and so does 50ms without "
-          + "groupCommit.")
+      "Maximum time to wait for a batch to fill. With groupCommit enabled, the default of 50ms"
+          + " disables waiting: records are processed as they arrive, and several batches are"
+          + " committed together. Any other value, or 50ms with groupCommit disabled, is applied"
+          + " as specified.")
   @Default("50ms")
   @ValidationRule("duration from 0s to 1h")
   public String timeout;
 
   @JsonPropertyDescription(
-      "Size and timeout for some of the stages. A key is a stage type such as detector, "
-          + "HAMSTRING's module name such as data_analysis.detector, or the name of a stage. If "
-          + "several keys match a stage, the stage name wins, then the module name.")
+      "Per-stage overrides of the batch size and timeout. Each key is a stage type such as"
+          + " detector, a HAMSTRING module name such as data_analysis.detector, or a stage name."
+          + " If several keys match, the stage name takes precedence, followed by the module"
+          + " name.")
   @Size(max = 64)
   @Default("{\"detector\":{\"size\":10},\"alerter\":{\"size\":25}}")
   public Map<String, BatchBounds> stages;
 
   @JsonPropertyDescription(
-      "Size and timeout for stages that read a topic. A key is the full name of the topic. "
-          + "Values here win over those in stages. If a stage reads several of these topics, the "
-          + "smallest values apply.")
+      "Overrides of the batch size and timeout, keyed by the full name of an input topic. These"
+          + " take precedence over the overrides in stages. If a stage consumes several listed"
+          + " topics, the smallest values apply.")
   @Size(max = 128)
   public Map<String, BatchBounds> topics;
 
-  @JsonPropertyDescription("How many finished batches one Kafka transaction can contain.")
+  @JsonPropertyDescription("Settings for committing several batches in one Kafka transaction.")
   @Default("{}")
   public GroupCommitSpec groupCommit;
 
@@ -54,8 +55,8 @@ public class BatchSpec extends ApiObject {
     public Integer size;
 
     @JsonPropertyDescription(
-        "How long a batch that is not full waits for more records. With groupCommit, the "
-            + "value 50ms makes no batch wait; any other value does.")
+        "Maximum time to wait for a batch to fill. With groupCommit enabled, a value of exactly"
+            + " 50ms disables waiting.")
     @ValidationRule("duration from 0s to 1h")
     public String timeout;
   }
@@ -81,14 +82,14 @@ public class BatchSpec extends ApiObject {
     public String maxBytes;
 
     @JsonPropertyDescription(
-        "Under steady traffic, a worker commits one transaction in this time, so records wait about "
-            + "half of it in each stage. A shorter time loads the brokers more. It is 100ms if "
-            + "not set, and at most maxDelay.")
+        "Commit interval per worker under steady traffic. Each stage adds about half of this"
+            + " interval to the latency, and a shorter interval increases broker load. Defaults"
+            + " to 100ms and is capped at maxDelay.")
     @ValidationRule("duration from 0s to 1s")
     public String interval;
 
     @JsonPropertyDescription(
-        "How long a transaction may stay open for more batches. It also limits interval.")
+        "Maximum time that a transaction stays open for additional batches. Also caps interval.")
     @ValidationRule("duration from 0s to 1m")
     @Default("100ms")
     public String maxDelay;

@@ -14,19 +14,16 @@ import io.fabric8.generator.annotation.ValidationRule;
 public class CertificateRef extends ApiObject {
 
   @JsonPropertyDescription(
-      "Secret or ConfigMap, the kind of the object that contains the certificates.")
+      "Kind of the object that contains the certificates: Secret or ConfigMap.")
   @Default("Secret")
   public CertificateRefKind kind;
 
-  @JsonPropertyDescription(
-      "Name of the Secret or ConfigMap. It must be in the namespace of the pipeline.")
+  @JsonPropertyDescription("Name of a Secret or ConfigMap in the pipeline's namespace.")
   @Pattern(FieldFormats.OBJECT_NAME)
   @Size(min = 1, max = 253)
   public String name;
 
-  @JsonPropertyDescription(
-      "Key of the entry, such as ca.crt. The entry contains one or more certificates in PEM "
-          + "format.")
+  @JsonPropertyDescription("Key that contains one or more PEM certificates, such as ca.crt.")
   @Pattern(FieldFormats.DATA_KEY)
   @Size(min = 1, max = 253)
   public String key;

@@ -14,30 +14,30 @@ import java.util.List;
 public class ClickHouseSpec extends ApiObject {
 
   @JsonPropertyDescription(
-      "Address of the server's HTTP interface, such as http://clickhouse:8123 or "
-          + "https://clickhouse:8443.")
+      "URL of the ClickHouse HTTP interface, such as http://clickhouse:8123 or"
+          + " https://clickhouse:8443.")
   @Required
   @Pattern("^https?://[^\\s/@?#]+(/[^\\s?#]*)?$")
   @Size(min = 8, max = 2048)
   public String url;
 
   @JsonPropertyDescription(
-      "Database for the tables. The workers create it if it does not exist. It must not "
-          + "contain tables that HAMSTRING itself created.")
+      "Database for the monitoring tables, created automatically if it does not exist. Must not"
+          + " contain tables created by HAMSTRING itself.")
   @Default("default")
   @Pattern("^[A-Za-z_][A-Za-z0-9_]*$")
   @Size(min = 1, max = 128)
   public String database;
 
-  @JsonPropertyDescription("User name. By default, ClickHouse's user default.")
+  @JsonPropertyDescription("Username. Defaults to the ClickHouse user named default.")
   @Size(min = 1, max = 253)
   public String username;
 
-  @JsonPropertyDescription("Secret entry with the user name. It is used if username is missing.")
+  @JsonPropertyDescription(
+      "Secret entry containing the username. Used only if username is not set.")
   public SecretKeyRef usernameSecret;
 
-  @JsonPropertyDescription(
-      "Secret entry with the password. By default, the workers send no password.")
+  @JsonPropertyDescription("Secret entry containing the password. If unset, no password is sent.")
   public SecretKeyRef passwordSecret;
 
   @Deprecated
@@ -47,32 +47,31 @@ public class ClickHouseSpec extends ApiObject {
   public String credentialsSecret;
 
   @JsonPropertyDescription(
-      "Certificates of the authorities that signed the server's certificate, for an https "
-          + "address. By default, the workers trust the public authorities that Java knows.")
+      "CA certificates used to verify the server, for an https URL. Defaults to the JVM's"
+          + " truststore.")
   @Size(max = 16)
   public List<CertificateRef> trustedCertificates;
 
-  @JsonPropertyDescription("How long connecting to the server may take.")
+  @JsonPropertyDescription("Connection timeout.")
   @ValidationRule("duration from 100ms to 10m")
   @Default("5s")
   public String connectTimeout;
 
-  @JsonPropertyDescription("How long one insert may take.")
+  @JsonPropertyDescription("Timeout for each insert.")
   @ValidationRule("duration from 100ms to 10m")
   @Default("15s")
   public String operationTimeout;
 
   @JsonPropertyDescription(
-      "Maximum number of rows in one insert. Use a higher value if the pipeline writes "
-          + "thousands of rows per second, because ClickHouse stores each insert separately at "
-          + "first.")
+      "Maximum number of rows per insert. Increase this value if the pipeline writes thousands"
+          + " of rows per second, because ClickHouse initially stores each insert as a separate"
+          + " part.")
   @Default("50")
   @Min(1)
   @Max(100000)
   public Integer batchSize;
 
-  @JsonPropertyDescription(
-      "Maximum number of Kafka records that a monitoring worker processes together.")
+  @JsonPropertyDescription("Maximum number of Kafka records per batch in a monitoring worker.")
   @Default("500")
   @Min(1)
   @Max(100000)

@@ -38,47 +38,46 @@ import java.util.Map;
 public class HamstringPipelineSpec extends ApiObject {
 
   @JsonPropertyDescription(
-      "Whether all workers are stopped. Topics, offsets and the settings of the pipeline "
-          + "stay as they are.")
+      "If true, stops all workers. Topics, offsets and pipeline settings are retained.")
   @Default("false")
   public Boolean suspend;
 
-  @JsonPropertyDescription("How the pipeline connects to Kafka, and how its topics are created.")
+  @JsonPropertyDescription("Kafka connection and topic settings.")
   @Required
   public KafkaSpec kafka;
 
   @JsonPropertyDescription(
-      "Schema registry for stages that read or write Avro, Protobuf or JSON Schema. A stage "
-          + "uses it with inputs.valueFormat, inputs.keyFormat or outputs.schemas.")
+      "Schema registry for stages that read or write Avro, Protobuf or JSON Schema. Enable it"
+          + " per stage with inputs.valueFormat, inputs.keyFormat or outputs.schemas.")
   public SchemaRegistrySpec schemaRegistry;
 
   @JsonPropertyDescription(
-      "Steps of the pipeline. Each stage has its own workers and its own consumer group.")
+      "Processing stages of the pipeline. Each stage has its own workers and consumer group.")
   @Required
   @ValidationRule(value = "size(self) > 0", message = "add at least one stage")
   @Size(max = 64)
   public List<StageSpec> stages;
 
   @JsonPropertyDescription(
-      "Settings for the pods of all stages. A stage can change them in stages[].template. "
-          + "Maps and objects are merged field by field. Lists whose entries have a name are "
-          + "merged by name. Other lists are replaced.")
+      "Pod settings for all stages, which stages[].template can override. Maps and objects are"
+          + " merged field by field, lists of named entries are merged by name, and other lists"
+          + " are replaced.")
   public WorkerTemplate template;
 
   @JsonPropertyDescription("ServiceAccount that the operator creates for the workers.")
   public ServiceAccountSpec serviceAccount;
 
   @JsonPropertyDescription(
-      "How records are grouped into batches and transactions, with the structure of "
-          + "HAMSTRING's kafka_transaction_batch. For a single stage, stages[].batch is simpler.")
+      "Batch and transaction settings, structured like HAMSTRING's kafka_transaction_batch. To"
+          + " configure a single stage, use stages[].batch.")
   @Default("{}")
   public BatchSpec batch;
 
-  @JsonPropertyDescription("Time limits of the workers.")
+  @JsonPropertyDescription("Worker timeouts.")
   @Default("{}")
   public TimeoutsSpec timeouts;
 
-  @JsonPropertyDescription("How the operator handles dead and frozen workers.")
+  @JsonPropertyDescription("Settings for fencing failed and unresponsive workers.")
   @Default("{}")
   public FencingSpec fencing;
 
@@ -86,20 +85,20 @@ public class HamstringPipelineSpec extends ApiObject {
   @JsonPropertyDescription("Deprecated: use fencing.")
   public GuardSpec guard;
 
-  @JsonPropertyDescription("When conditions in the status become true.")
+  @JsonPropertyDescription("Thresholds for status conditions.")
   @Default("{}")
   public AlertsSpec alerts;
 
-  @JsonPropertyDescription("Where the pipeline stores monitoring data.")
+  @JsonPropertyDescription("Storage settings for monitoring data.")
   public MonitoringSpec monitoring;
 
-  @JsonPropertyDescription(
-      "Additional data that make it possible to follow every record through the pipeline.")
+  @JsonPropertyDescription("Audit settings for tracing every record through the pipeline.")
   @Default("{}")
   public AuditSpec audit;
 
   @JsonPropertyDescription(
-      "Requests to process records again or to skip one; at most one for each stage. status.replays shows the results.")
+      "Requests to reprocess or skip records, at most one per stage. Results are reported in"
+          + " status.replays.")
   @Size(max = 64)
   public List<ReplaySpec> replays;
 
@@ -134,44 +133,44 @@ public class HamstringPipelineSpec extends ApiObject {
   public static class ServiceAccountSpec extends ApiObject {
 
     @JsonPropertyDescription(
-        "Annotations of the ServiceAccount. Cloud providers use them to give pods an "
-            + "identity, for example eks.amazonaws.com/role-arn or iam.gke.io/gcp-service-account.")
+        "ServiceAccount annotations, typically used to assign a cloud identity, such as"
+            + " eks.amazonaws.com/role-arn or iam.gke.io/gcp-service-account.")
     @Size(max = 64)
     public Map<String, String> annotations;
   }
 
   public static class AlertsSpec extends ApiObject {
 
-    @JsonPropertyDescription("When the condition RepeatedMembershipLoss becomes true.")
+    @JsonPropertyDescription("Threshold for the RepeatedMembershipLoss condition.")
     @Default("{}")
     public MembershipLossAlert membershipLoss;
 
     @JsonPropertyDescription(
-        "How long a stage may receive records without committing a transaction before the "
-            + "condition InputWithoutOutput becomes true.")
+        "How long a stage can receive records without committing a transaction before the"
+            + " InputWithoutOutput condition becomes true.")
     @ValidationRule("duration from 10s to 24h")
     @Default("45s")
     public String outputSilence;
 
     @JsonPropertyDescription(
-        "Period in which aborted transactions and the growth of the lag are counted for the "
-            + "condition AbortsWhileLagGrows. Also how long records may wait beyond the batch "
-            + "timeout before the condition FallingBehind becomes true.")
+        "Window over which aborted transactions and lag growth are measured for the"
+            + " AbortsWhileLagGrows condition. Also sets how long records can remain unprocessed"
+            + " beyond the batch timeout before the FallingBehind condition becomes true.")
     @ValidationRule("duration from 10s to 24h")
     @Default("5m")
     public String lagGrowthWindow;
 
     @JsonPropertyDescription(
-        "How long an open transaction may keep readers waiting before the condition "
-            + "BlockedByTransaction becomes true.")
+        "How long an open transaction can block consumers before the BlockedByTransaction"
+            + " condition becomes true.")
     @ValidationRule("duration from 10s to 24h")
     @Default("15m")
     public String hangingTransaction;
 
     @JsonPropertyDescription(
-        "Percentage of a stage's records of the last ten minutes that may go to its dead-letter "
-            + "topic before the condition PoisonRecords becomes true. With 0, one dead letter is "
-            + "enough. Skipped records and blocked partitions always raise the condition.")
+        "Percentage of a stage's records over the last ten minutes that can be dead-lettered"
+            + " before the PoisonRecords condition becomes true. If 0, a single dead letter"
+            + " triggers the condition. Skipped records and blocked partitions always trigger it.")
     @Default("0")
     @Min(0)
     @Max(100)
@@ -180,13 +179,14 @@ public class HamstringPipelineSpec extends ApiObject {
     public static class MembershipLossAlert extends ApiObject {
 
       @JsonPropertyDescription(
-          "How often the workers of a stage must lose their group membership within window.")
+          "Number of group membership losses per stage within window that triggers the"
+              + " condition.")
       @Default("3")
       @Min(1)
       @Max(1000)
       public Integer count;
 
-      @JsonPropertyDescription("Period in which the losses are counted.")
+      @JsonPropertyDescription("Window over which membership losses are counted.")
       @ValidationRule("duration from 10s to 24h")
       @Default("10m")
       public String window;
@@ -198,53 +198,52 @@ public class HamstringPipelineSpec extends ApiObject {
   public static class TimeoutsSpec extends ApiObject {
 
     @JsonPropertyDescription(
-        "How long a worker may process a batch. After this time it cancels the batch and "
-            + "processes its records again. HAMSTRING calls it max_poll_interval_ms.")
+        "Maximum processing time per batch, after which the worker cancels the batch and retries"
+            + " its records. Corresponds to max_poll_interval_ms in HAMSTRING.")
     @ValidationRule("duration from 1s to 24h")
     @Default("5m")
     public String maxPollInterval;
 
     @JsonPropertyDescription(
-        "How long a worker may be silent before the brokers remove it from its consumer "
-            + "group. Only for groupProtocol classic; with consumer, the brokers have their own "
-            + "setting.")
+        "Time without a heartbeat after which the brokers remove a worker from its consumer"
+            + " group. Applies only to the classic group protocol; the consumer protocol uses a"
+            + " broker setting.")
     @ValidationRule("duration from 1s to 30m")
     @Default("45s")
     public String session;
 
     @JsonPropertyDescription(
-        "How long a transaction may stay open before the brokers abort it "
-            + "(transaction.timeout.ms). The brokers' own limit, transaction.max.timeout.ms, is 15m "
-            + "by default.")
+        "Maximum time that a transaction can stay open before the brokers abort it"
+            + " (transaction.timeout.ms). The broker-side limit, transaction.max.timeout.ms,"
+            + " defaults to 15m.")
     @ValidationRule("duration from 1s to 15m")
     @Default("30s")
     public String transaction;
 
     @JsonPropertyDescription(
-        "How long one call to begin, commit or abort a transaction may take (max.block.ms). "
-            + "HAMSTRING calls it transaction_api_timeout_seconds.")
+        "Timeout for each call to begin, commit or abort a transaction (max.block.ms)."
+            + " Corresponds to transaction_api_timeout_seconds in HAMSTRING.")
     @ValidationRule("duration from 100ms to 15m")
     @Default("15s")
     public String transactionApi;
 
     @JsonPropertyDescription(
-        "How long the delivery of one record may take, including retries "
-            + "(delivery.timeout.ms). It must be shorter than transaction. HAMSTRING calls it "
-            + "message_timeout_ms.")
+        "Timeout for delivering a record, including retries (delivery.timeout.ms). Must be"
+            + " shorter than the transaction timeout. Corresponds to message_timeout_ms in"
+            + " HAMSTRING.")
     @ValidationRule("duration from 100ms to 15m")
     @Default("20s")
     public String message;
 
     @JsonPropertyDescription(
-        "How long a monitoring stage retries its commit after transient errors of the "
-            + "coordinator, but at least for a second. HAMSTRING calls it "
-            + "commit_retry_timeout_seconds.")
+        "How long a monitoring stage retries a commit after transient coordinator errors, with a"
+            + " minimum of one second. Corresponds to commit_retry_timeout_seconds in HAMSTRING.")
     @ValidationRule("duration from 0s to 1h")
     @Default("30s")
     public String commitRetry;
 
     @JsonPropertyDescription(
-        "How long a worker that is being stopped may take to finish its current batches.")
+        "Maximum time for a worker to finish its in-flight batches during shutdown.")
     @ValidationRule("duration from 1s to 1h")
     @Default("30s")
     public String shutdown;
@@ -253,24 +252,24 @@ public class HamstringPipelineSpec extends ApiObject {
   public static class FencingSpec extends ApiObject {
 
     @JsonPropertyDescription(
-        "Whether the operator removes dead workers from their consumer group. Other workers "
-            + "then take over their partitions within seconds, instead of after the session "
-            + "timeout.")
+        "Whether the operator removes failed workers from their consumer group, so that their"
+            + " partitions fail over within seconds instead of after the session timeout.")
     @Default("true")
     public Boolean enabled;
 
     @JsonPropertyDescription(
-        "How long a worker may not respond before the operator fences it. It must also commit "
-            + "nothing although records wait, while another worker responds. A worker that has "
-            + "just started or was unresponsive before gets up to four times as long.")
+        "How long a worker can be unresponsive before the operator fences it. The worker is"
+            + " fenced only if it also has pending records, commits nothing, and another worker"
+            + " is responding. The timeout is up to four times longer for a worker that recently"
+            + " started or was previously unresponsive.")
     @ValidationRule("duration from 1s to 1h")
     @Default("5s")
     public String unresponsiveAfter;
 
     @JsonPropertyDescription(
-        "Whether the operator fences an unresponsive worker without waiting for its kubelet, "
-            + "which a lost node does not have. If false, the kubelet must also report the worker "
-            + "as not ready.")
+        "Whether the operator fences an unresponsive worker without confirmation from the"
+            + " kubelet, which is unavailable after a node failure. If false, the kubelet must"
+            + " also report the worker as not ready.")
     @Default("true")
     public Boolean lostNodes;
   }
@@ -293,23 +292,23 @@ public class HamstringPipelineSpec extends ApiObject {
   public static class MonitoringSpec extends ApiObject {
 
     @JsonPropertyDescription(
-        "ClickHouse server for monitoring data, in HAMSTRING's tables. The operator then adds "
-            + "a stage with the name monitoring that writes the data, unless the spec has a stage "
-            + "of type monitoring.")
+        "ClickHouse server that stores monitoring data in HAMSTRING's table schema. If set, the"
+            + " operator adds a stage named monitoring to write the data, unless the spec already"
+            + " contains a stage of type monitoring.")
     public ClickHouseSpec clickhouse;
   }
 
   public static class AuditSpec extends ApiObject {
 
     @JsonPropertyDescription(
-        "Whether each output record has the header hamstring-record-id, which names its input "
-            + "records.")
+        "Whether to add the hamstring-record-id header, which identifies the source input"
+            + " records, to each output record.")
     @Default("false")
     public Boolean recordIds;
 
     @JsonPropertyDescription(
-        "Topic for the IDs of input records without output, and the reason why they have "
-            + "none. By default, the workers do not write them.")
+        "Topic that records the ID of each input record that produced no output, along with the"
+            + " reason. If unset, these IDs are not written.")
     @Pattern(FieldFormats.TOPIC)
     @Size(min = 1, max = 249)
     public String topic;

@@ -8,52 +8,53 @@ import java.util.List;
 public class HamstringPipelineStatus extends ApiObject {
 
   @JsonPropertyDescription(
-      "Generation of the spec that the operator applied last, or -1 if it has applied none.")
+      "Most recent spec generation applied by the operator, or -1 if none has been applied.")
   public Long observedGeneration;
 
   @JsonPropertyDescription("Version of the operator that wrote this status. Missing before 0.5.0.")
   public String operatorVersion;
 
-  @JsonPropertyDescription("The state of the pipeline in one line, for kubectl get.")
+  @JsonPropertyDescription("One-line pipeline summary, shown by kubectl get.")
   public PipelineStatusSummary summary;
 
-  @JsonPropertyDescription("The state of each stage.")
+  @JsonPropertyDescription("Status of each stage.")
   public List<StageStatus> stages;
 
-  @JsonPropertyDescription(
-      "The requests of spec.replays, and the latest earlier ones; the oldest first.")
+  @JsonPropertyDescription("Status of current and recent spec.replays requests, oldest first.")
   public List<ReplayStatus> replays;
 
   @JsonPropertyDescription(
-      "Ready: the workers run and process what arrives. Healthy: there is no problem. Every kind of"
-          + " problem has a condition of its own, which is True while the problem exists.")
+      "Pipeline conditions. Ready means that the workers are running and processing incoming"
+          + " records. Healthy means that no problem is detected. Each type of problem has its"
+          + " own condition, which is True while the problem persists.")
   public List<PipelineCondition> conditions;
 
   @JsonPropertyDescription(
-      "Data that the operator needs after a restart. Its format may change at any time.")
+      "Internal data that the operator persists across restarts. The format may change at any"
+          + " time.")
   @JsonDeserialize(using = StatusMemoryDeserializer.class)
   public String memory;
 
   public static class PipelineStatusSummary extends ApiObject {
 
-    @JsonPropertyDescription("Ready and wanted active workers of all stages, such as 11/12.")
+    @JsonPropertyDescription("Ready and desired active workers across all stages, such as 11/12.")
     public String workers;
 
     @JsonPropertyDescription(
-        "Ready and wanted standby workers of all stages, such as 1/1. Missing if there are none.")
+        "Ready and desired standby workers across all stages, such as 1/1. Omitted if there are"
+            + " none.")
     public String standby;
 
-    @JsonPropertyDescription(
-        "Records that wait to be processed, in all stages. Missing if it is unknown.")
+    @JsonPropertyDescription("Number of unprocessed records across all stages. Omitted if unknown.")
     public Long lag;
 
     @JsonPropertyDescription(
-        "The age of the oldest of these records, counted from its timestamp. Missing if none waits.")
+        "Age of the oldest unprocessed record, based on its timestamp. Omitted if there is no"
+            + " lag.")
     public String lagAge;
 
     @JsonPropertyDescription(
-        "The stages that have a problem, with the conditions that describe it, such as "
-            + "'alerter: ProcessorUnavailable'.")
+        "Unhealthy stages and their conditions, such as 'alerter: ProcessorUnavailable'.")
     public String problems;
 
     @JsonPropertyDescription(

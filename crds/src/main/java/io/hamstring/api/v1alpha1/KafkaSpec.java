@@ -25,16 +25,16 @@ import java.util.List;
 public class KafkaSpec extends ApiObject {
 
   @JsonPropertyDescription(
-      "Addresses of one or more brokers, as host:port, separated by commas. A host without "
-          + "a domain, such as kafka, is a Service in the namespace of the pipeline.")
+      "Comma-separated list of broker addresses in host:port format. An unqualified hostname,"
+          + " such as kafka, refers to a Service in the pipeline's namespace.")
   @Required
   @Pattern(FieldFormats.BOOTSTRAP)
   @Size(min = 3, max = 2048)
   public String bootstrapServers;
 
   @JsonPropertyDescription(
-      "Protocol of the consumer groups: consumer (KIP-848) needs brokers 4.0 or newer, "
-          + "classic works with brokers 3.7 or newer.")
+      "Consumer group protocol. The consumer protocol (KIP-848) requires Kafka 4.0 or later, and"
+          + " classic requires Kafka 3.7 or later.")
   @Default("consumer")
   public GroupProtocol groupProtocol;
 
@@ -45,32 +45,31 @@ public class KafkaSpec extends ApiObject {
   public AutoOffsetReset autoOffsetReset;
 
   @JsonPropertyDescription(
-      "Encrypts connections to the brokers. Use an empty object, tls: {}, for brokers with "
-          + "certificates of a public authority. By default, connections are not encrypted.")
+      "Enables TLS for broker connections. Use an empty object, tls: {}, if the broker"
+          + " certificates are signed by a public CA. By default, connections are not encrypted.")
   public TlsSpec tls;
 
-  @JsonPropertyDescription(
-      "Credentials of the workers. By default, they connect without authentication.")
+  @JsonPropertyDescription("Worker credentials. If unset, workers connect without authentication.")
   public AuthenticationSpec authentication;
 
-  @JsonPropertyDescription("Lets workers read from the nearest replica instead of the leader.")
+  @JsonPropertyDescription("Enables fetching from the nearest replica instead of the leader.")
   public RackSpec rack;
 
   @JsonPropertyDescription("Settings for the operator's own connection to Kafka.")
   public AdminSpec admin;
 
-  @JsonPropertyDescription("How the operator creates the topics of the pipeline.")
+  @JsonPropertyDescription("Topic creation settings.")
   @Default("{}")
   public TopicsSpec topics;
 
   @JsonPropertyDescription(
-      "Additional settings of the Kafka consumers, such as fetch.max.wait.ms. Settings that "
-          + "have a field in this spec, or that exactly-once processing depends on, are rejected.")
+      "Additional Kafka consumer properties, such as fetch.max.wait.ms. Properties that have a"
+          + " dedicated field in this spec or affect exactly-once processing are rejected.")
   public JsonNode consumerConfig;
 
   @JsonPropertyDescription(
-      "Additional settings of the Kafka producers, such as compression.type. Settings that "
-          + "have a field in this spec, or that exactly-once processing depends on, are rejected.")
+      "Additional Kafka producer properties, such as compression.type. Properties that have a"
+          + " dedicated field in this spec or affect exactly-once processing are rejected.")
   public JsonNode producerConfig;
 
   public enum GroupProtocol {
@@ -92,8 +91,7 @@ public class KafkaSpec extends ApiObject {
   public static class TlsSpec extends ApiObject {
 
     @JsonPropertyDescription(
-        "Certificates of the authorities that signed the brokers' certificates. By default, "
-            + "the clients trust the public authorities that Java knows.")
+        "CA certificates used to verify the brokers. Defaults to the JVM's truststore.")
     @Size(max = 16)
     public List<CertificateRef> trustedCertificates;
   }
@@ -101,10 +99,10 @@ public class KafkaSpec extends ApiObject {
   public static class RackSpec extends ApiObject {
 
     @JsonPropertyDescription(
-        "Pod label that contains the zone, usually topology.kubernetes.io/zone. Its value "
-            + "becomes client.rack. Kubernetes 1.35 and newer copy this label from the node to its "
-            + "pods; 1.33 and 1.34 do so with the feature gate PodTopologyLabelsAdmission. Pods "
-            + "without the label read from the leaders.")
+        "Pod label whose value is used as client.rack, usually topology.kubernetes.io/zone."
+            + " Kubernetes 1.35 and later copy this label from the node to its pods; 1.33 and"
+            + " 1.34 require the PodTopologyLabelsAdmission feature gate. Pods without the label"
+            + " fetch from the partition leaders.")
     @Required
     @Pattern(FieldFormats.LABEL_KEY)
     @Size(min = 1, max = 317)
@@ -114,9 +112,8 @@ public class KafkaSpec extends ApiObject {
   public static class AdminSpec extends ApiObject {
 
     @JsonPropertyDescription(
-        "Credentials of the operator. With credentials of its own, the operator can have "
-            + "administrative permissions that the workers lack. By default, it uses the "
-            + "credentials of the workers.")
+        "Separate operator credentials, which let you grant administrative permissions to the"
+            + " operator only. Defaults to the worker credentials.")
     public AuthenticationSpec authentication;
   }
 
@@ -129,44 +126,43 @@ public class KafkaSpec extends ApiObject {
     public Boolean create;
 
     @JsonPropertyDescription(
-        "Prefix for the names of topics that the pipeline writes and that the spec does not "
-            + "name: those between stages, hamstring_alerts and the monitoring topics. With "
-            + "different prefixes, several copies of a pipeline can use the same Kafka cluster. "
-            + "Changing the prefix of a running pipeline creates new topics, and records in the old "
-            + "ones are not processed.")
+        "Prefix for generated topic names: the topics between stages, hamstring_alerts and the"
+            + " monitoring topics. Use different prefixes to run several copies of a pipeline on"
+            + " one Kafka cluster. Changing the prefix of a running pipeline creates new topics,"
+            + " and records left in the old topics are not processed.")
     @Pattern(FieldFormats.TOPIC)
     @Size(min = 1, max = 100)
     public String prefix;
 
     @JsonPropertyDescription(
-        "Partitions of each new topic. The operator also adds missing partitions to the topics "
-            + "between stages, and to other existing topics only with growExisting. Records with "
-            + "the same key can then be in different partitions.")
+        "Partition count for new topics. The operator also adds missing partitions to the topics"
+            + " between stages and, if growExisting is true, to other existing topics. Adding"
+            + " partitions can split records with the same key across partitions.")
     @Default("6")
     @Min(1)
     @Max(10000)
     public Integer partitions;
 
     @JsonPropertyDescription(
-        "Whether the operator adds missing partitions to existing topics that others may use: "
-            + "inputs, outputs, dead-letter topics and the audit topic. The input of your own stage "
-            + "with state needs it too, because keys would lose their state. Kafka cannot undo this, "
-            + "and keys move to other partitions for all users of the topic. By default, these "
-            + "topics stay as they are.")
+        "Whether the operator adds missing partitions to existing topics that may be shared:"
+            + " inputs, outputs, dead-letter topics and the audit topic. Also required to expand"
+            + " the input of a custom stateful stage, because remapped keys lose their state."
+            + " Adding partitions is irreversible and remaps keys for all clients of the topic."
+            + " By default, these topics are not modified.")
     public Boolean growExisting;
 
     @JsonPropertyDescription(
-        "Replicas of each partition of a new topic. If Kafka refuses this number because it has "
-            + "too few brokers, the topic gets as many replicas as Kafka accepts, and an Event says so.")
+        "Replication factor for new topics. If the cluster has too few brokers, the operator"
+            + " uses the highest replication factor that Kafka accepts and emits an Event.")
     @Default("3")
     @Min(1)
     @Max(15)
     public Integer replicationFactor;
 
     @JsonPropertyDescription(
-        "Kafka's topic settings, such as retention.ms, for topics that the operator creates. "
-            + "Without retention.ms, a new topic between stages keeps records at least as long as "
-            + "the topics that they come from.")
+        "Topic configuration, such as retention.ms, for topics that the operator creates. If"
+            + " retention.ms is not set, a new topic between stages retains records at least as"
+            + " long as its upstream topics.")
     public JsonNode config;
   }
 }

@@ -6,7 +6,7 @@ import io.fabric8.generator.annotation.Required;
 /** One aspect of the state of a pipeline; the same fields as {@code metav1.Condition}. */
 public class PipelineCondition extends ApiObject {
 
-  @JsonPropertyDescription("Name of the condition, such as Ready.")
+  @JsonPropertyDescription("Condition type, such as Ready.")
   @Required
   public String type;
 
@@ -14,11 +14,12 @@ public class PipelineCondition extends ApiObject {
   @Required
   public String status;
 
-  @JsonPropertyDescription("Reason for the status in one CamelCase word, for programs.")
+  @JsonPropertyDescription("Machine-readable reason for the status, in CamelCase.")
   @Required
   public String reason;
 
-  @JsonPropertyDescription("What is the matter, where, and what to do, for people.")
+  @JsonPropertyDescription(
+      "Human-readable details, including the cause and the recommended action.")
   @Required
   public String message;
 

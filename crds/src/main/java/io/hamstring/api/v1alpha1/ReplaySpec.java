@@ -20,27 +20,35 @@ public class ReplaySpec extends ApiObject {
   public String stage;
 
   @JsonPropertyDescription(
-      "Identifies the request, which runs once. For the next one, choose an ID that the stage has not had.")
+      "Request ID. Each ID runs only once per stage, so use a new ID for every request.")
   @Required
   @Pattern(FieldFormats.TOPIC)
   @Size(max = 63)
   public String id;
 
   @JsonPropertyDescription(
-      "The actions fromBeginning, fromTime and fromOffsets move the stage's offsets; it then writes its outputs again, and its state starts empty. fromOffsets with a record that blocks its partition only tries that record again. skip passes such records. deadLetters processes the stage's dead letters again. keepState and discardState let partitions continue whose state does not match their offset, with the changelog's state or with none. fromDatabase lets a stage of type sql continue from where its restored database is, and applies no record twice.")
+      "Action to perform. fromBeginning, fromTime and fromOffsets reset the stage's offsets,"
+          + " which duplicates outputs and clears state. If fromOffsets points to a record that"
+          + " is blocking its partition, that record is only retried. skip skips blocking"
+          + " records. deadLetters reprocesses the stage's dead letters. keepState and"
+          + " discardState resume partitions whose state does not match their offset, using the"
+          + " changelog's state or an empty state, respectively. fromDatabase resumes a sql stage"
+          + " from the offsets in its restored database without applying any record twice.")
   @Required
   public ReplayAction action;
 
-  @JsonPropertyDescription("For fromTime: the earliest timestamp, such as 2026-03-01T00:00:00Z.")
+  @JsonPropertyDescription("Timestamp to rewind to with fromTime, such as 2026-03-01T00:00:00Z.")
   @Size(max = 40)
   public String time;
 
   @JsonPropertyDescription(
-      "For fromOffsets: the next record in each of these partitions. For skip: the records to skip.")
+      "For fromOffsets, the next record to process in each listed partition. For skip, the"
+          + " records to skip.")
   @Size(max = 1000)
   public List<RecordPosition> offsets;
 
-  @JsonPropertyDescription("Whether status.replays only shows what the request would do.")
+  @JsonPropertyDescription(
+      "If true, previews the result in status.replays without running the request.")
   @Default("false")
   public Boolean dryRun;
 
@@ -73,7 +81,7 @@ public class ReplaySpec extends ApiObject {
     @Size(max = 249)
     public String topic;
 
-    @JsonPropertyDescription("Number of the partition.")
+    @JsonPropertyDescription("Partition number.")
     @Required
     @Min(0)
     @Max(1_000_000)

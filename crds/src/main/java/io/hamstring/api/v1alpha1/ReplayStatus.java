@@ -12,36 +12,43 @@ public class ReplayStatus extends ApiObject {
   @JsonPropertyDescription("ID of the request.")
   public String id;
 
-  @JsonPropertyDescription("What the request does.")
+  @JsonPropertyDescription("Requested action.")
   public String action;
 
   @JsonPropertyDescription("A hash of the request's action, time and offsets.")
   public String fingerprint;
 
   @JsonPropertyDescription(
-      "Whether the phase is Failed only because the ID of a completed request was used for another one. The other fields describe the completed request.")
+      "True if the phase is Failed only because a different request reused the ID of a completed"
+          + " request. The other fields describe the completed request.")
   public Boolean idReused;
 
   @JsonPropertyDescription(
-      "DryRun, Pending, Stopping (the workers), Committing (the offsets), Running (dead letters only), Completed or Failed.")
+      "Current phase: DryRun, Pending, Stopping (workers are shutting down), Committing (offsets"
+          + " are being committed), Running (dead letters only), Completed or Failed.")
   public String phase;
 
   @JsonPropertyDescription("When this phase began.")
   public String since;
 
-  @JsonPropertyDescription("What happens or has happened, and what to do after a failure.")
+  @JsonPropertyDescription(
+      "Progress or result of the request, including the recommended action after a failure.")
   public String message;
 
   @JsonPropertyDescription(
-      "How many records the request concerns at most. It counts offsets, which the markers of transactions and compacted records have too.")
+      "Upper bound on the number of affected records. The count is based on offsets, so it"
+          + " includes transaction markers and records removed by compaction.")
   public Long records;
 
   @JsonPropertyDescription(
-      "The partitions that the request concerns, if they are at most 1000. Earlier requests lose them when the status would get too large.")
+      "Affected partitions, if there are at most 1000. Removed from older requests when"
+          + " necessary to limit the status size.")
   public List<ReplayPartitionStatus> partitions;
 
   @JsonPropertyDescription(
-      "Replaces partitions if there are more than 1000. Each entry has a topic, its ID, and partition:formerOffset:offset for each partition, separated by spaces.")
+      "Compact form of partitions, used if there are more than 1000. Each entry is a"
+          + " space-separated list of the topic name, the topic ID, and"
+          + " partition:formerOffset:offset for each partition.")
   public List<String> packedPartitions;
 
   @JsonPropertyDescription(
@@ -54,10 +61,10 @@ public class ReplayStatus extends ApiObject {
     @JsonPropertyDescription("Name of the topic.")
     public String topic;
 
-    @JsonPropertyDescription("ID of the topic; a recreated topic has another one.")
+    @JsonPropertyDescription("Topic ID, which changes if the topic is recreated.")
     public String topicId;
 
-    @JsonPropertyDescription("Number of the partition.")
+    @JsonPropertyDescription("Partition number.")
     public Integer partition;
 
     @JsonPropertyDescription("The stage's offset before the request.")

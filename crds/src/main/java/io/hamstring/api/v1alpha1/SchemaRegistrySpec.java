@@ -11,33 +11,35 @@ import java.util.List;
 public class SchemaRegistrySpec extends ApiObject {
 
   @JsonPropertyDescription(
-      "Address of the registry's API, such as https://schema-registry:8081. For Apicurio, "
-          + "include the path of its Confluent API, such as /apis/ccompat/v6.")
+      "Schema registry URL, such as https://schema-registry:8081. For Apicurio, include the path"
+          + " of the Confluent-compatible API, such as /apis/ccompat/v6.")
   @Required
   @Pattern("^https?://[^\\s/@?#]+(/[^\\s?#]*)?$")
   @Size(min = 8, max = 2048)
   public String url;
 
-  @JsonPropertyDescription("User name or API key for basic authentication.")
+  @JsonPropertyDescription("Username or API key for basic authentication.")
   @Size(min = 1, max = 253)
   public String username;
 
-  @JsonPropertyDescription("Secret entry with the user name. It is used if username is missing.")
+  @JsonPropertyDescription(
+      "Secret entry containing the username. Used only if username is not set.")
   public SecretKeyRef usernameSecret;
 
-  @JsonPropertyDescription("Secret entry with the user's password.")
+  @JsonPropertyDescription("Secret entry containing the password.")
   public SecretKeyRef passwordSecret;
 
   @JsonPropertyDescription(
-      "Certificates of the authorities that signed the registry's certificate, for an https "
-          + "address. By default, the workers trust the public authorities that Java knows.")
+      "CA certificates used to verify the registry, for an https URL. Defaults to the JVM's"
+          + " truststore.")
   @Size(max = 16)
   public List<CertificateRef> trustedCertificates;
 
   @JsonPropertyDescription(
-      "How records become JSON and keys. Use v2 for a new pipeline: it names the records of "
-          + "unions, and gives text keys without quotes. The default is v1, because a change "
-          + "can alter the keys and values that your tables and topics hold.")
+      "Version of the JSON mapping for keys and values. Use v2 for new pipelines: it labels"
+          + " records in unions with their names and leaves string keys unquoted. The default is"
+          + " v1, because switching can change the keys and values written to your tables and"
+          + " topics.")
   public Mapping mapping;
 
   public enum Mapping {

@@ -11,7 +11,7 @@ import io.fabric8.generator.annotation.ValidationRule;
     message = "set name and key")
 public class SecretKeyRef extends ApiObject {
 
-  @JsonPropertyDescription("Name of the Secret. It must be in the namespace of the pipeline.")
+  @JsonPropertyDescription("Name of a Secret in the pipeline's namespace.")
   @Pattern(FieldFormats.OBJECT_NAME)
   @Size(min = 1, max = 253)
   public String name;

@@ -41,60 +41,59 @@ import java.util.List;
 public class StageSpec extends ApiObject {
 
   @JsonPropertyDescription(
-      "Name of the stage. It is part of the names of its Deployment and consumer group.")
+      "Stage name, used in the names of the stage's Deployment and consumer group.")
   @Required
   @Pattern(FieldFormats.STAGE_NAME)
   @Size(min = 1, max = 40)
   public String name;
 
   @JsonPropertyDescription(
-      "What the stage does. logserver, collector, prefilter, inspector, detector and "
-          + "alerter are the steps of HAMSTRING. monitoring writes monitoring data to ClickHouse. "
-          + "sql writes records to a SQL database. custom runs your own code.")
+      "Stage type. logserver, collector, prefilter, inspector, detector and alerter are the"
+          + " built-in HAMSTRING stages. monitoring writes monitoring data to ClickHouse. sql"
+          + " writes records to a SQL database. custom runs your own code.")
   @Required
   public StageType type;
 
   @JsonPropertyDescription(
-      "Name of the stage in the names of topics, if it differs from name. Use it for names "
-          + "with characters that Kubernetes does not allow, such as RF-dga_detector.")
+      "Overrides the stage name in generated topic names. Use it for names with characters that"
+          + " Kubernetes does not allow, such as RF-dga_detector.")
   @Pattern(FieldFormats.TOPIC)
   @Size(min = 1, max = 200)
   public String topicName;
 
   @JsonPropertyDescription(
-      "Name of the consumer group. Set it to continue at the offsets of an existing group. "
-          + "By default, it is hamstring_<namespace>_<pipeline>_<stage>.")
+      "Consumer group ID. Set this field to resume from the offsets of an existing group."
+          + " Defaults to hamstring_<namespace>_<pipeline>_<stage>.")
   @Pattern(FieldFormats.GROUP)
   @Size(min = 1, max = 255)
   public String group;
 
-  @JsonPropertyDescription("Stages and topics that the stage reads.")
+  @JsonPropertyDescription("Upstream stages and topics that the stage consumes.")
   public InputsSpec inputs;
 
   @JsonPropertyDescription(
-      "Topics that the stage writes, besides those for other stages of the pipeline.")
+      "Output topics, in addition to the topics generated for downstream stages.")
   public OutputsSpec outputs;
 
   @JsonPropertyDescription(
-      "Your own code for this stage. It replaces the built-in code of the type.")
+      "Custom processor, which replaces the built-in implementation of the stage type.")
   public ProcessorSpec processor;
 
-  @JsonPropertyDescription("Settings of the stage type, such as threshold for a detector.")
+  @JsonPropertyDescription("Type-specific settings, such as threshold for a detector.")
   public JsonNode config;
 
   @JsonPropertyDescription(
-      "Size and timeout of this stage's batches. They win over all values in spec.batch.")
+      "Batch size and timeout for this stage. Takes precedence over all values in spec.batch.")
   public BatchBounds batch;
 
   @JsonPropertyDescription(
-      "Number of workers. Without replicas and autoscaling, the operator leaves the number "
-          + "to kubectl scale or a HorizontalPodAutoscaler.")
+      "Number of workers. If neither replicas nor autoscaling is set, you can scale the"
+          + " Deployment with kubectl scale or a HorizontalPodAutoscaler.")
   @Min(0)
   @Max(1000)
   public Integer replicas;
 
-  @JsonPropertyDescription(
-      "Lets the operator choose the number of workers by the lag of the stage.")
+  @JsonPropertyDescription("Enables autoscaling based on the stage's consumer lag.")
   public AutoscalingSpec autoscaling;
 
   @JsonPropertyDescription(
@@ -109,38 +108,37 @@ public class StageSpec extends ApiObject {
   public String maxWait;
 
   @JsonPropertyDescription(
-      "Number of additional workers that wait until another worker dies, and then take over "
-          + "at once. They need kafka.groupProtocol consumer.")
+      "Number of standby workers, which take over immediately when an active worker fails."
+          + " Requires kafka.groupProtocol to be consumer.")
   @Default("0")
   @Min(0)
   @Max(100)
   public Integer standby;
 
   @JsonPropertyDescription(
-      "Number of batches that a worker processes at the same time. They are always from "
-          + "different partitions.")
+      "Number of batches that a worker processes concurrently, each from a different partition.")
   @Default("1")
   @Min(1)
   @Max(1024)
   public Integer concurrency;
 
   @JsonPropertyDescription(
-      "Number of records that a worker processes at the same time, also within a partition. "
-          + "Records with the same key stay in order. Only for your own processors without state.")
+      "Number of records that a worker processes concurrently, including within a partition."
+          + " Per-key ordering is preserved. Supported only for stateless custom processors.")
   @Min(1)
   @Max(1024)
   public Integer parallelRecords;
 
   @JsonPropertyDescription(
-      "Limit for the records that each worker processes per second, including repeated "
-          + "attempts. It protects a service that the stage calls.")
+      "Rate limit in records per second per worker, including retries. Use it to protect a"
+          + " service that the stage calls.")
   @Min(1)
   @Max(10_000_000)
   public Integer maxRecordsPerSecond;
 
   @JsonPropertyDescription(
-      "Whether a worker reads a backlog roughly in the order of the records' timestamps, across its "
-          + "partitions. Set it before a stage whose state expires. A logserver always does.")
+      "Whether a worker consumes a backlog in approximate timestamp order across its partitions."
+          + " Enable it upstream of a stage whose state expires. Always enabled for a logserver.")
   public Boolean oldestFirst;
 
   @JsonPropertyDescription(
@@ -150,7 +148,7 @@ public class StageSpec extends ApiObject {
   @Max(50)
   public Integer stateMemoryPercent;
 
-  @JsonPropertyDescription("What happens to a record that cannot be processed.")
+  @JsonPropertyDescription("Retry and dead-letter policy for records that cannot be processed.")
   @Default("{}")
   public PoisonSpec onPoison;
 
@@ -158,8 +156,7 @@ public class StageSpec extends ApiObject {
   public TrialSpec trial;
 
   @JsonPropertyDescription(
-      "Settings for the pods of this stage. They are merged with spec.template and win over "
-          + "it.")
+      "Pod settings for this stage, which are merged with spec.template and take precedence.")
   public WorkerTemplate template;
 
   public enum StageType {
@@ -186,24 +183,24 @@ public class StageSpec extends ApiObject {
   public static class InputsSpec extends ApiObject {
 
     @JsonPropertyDescription(
-        "Names of stages in this pipeline whose output the stage reads. The operator names "
-            + "the topics between them.")
+        "Names of upstream stages in this pipeline. The operator generates the names of the"
+            + " connecting topics.")
     @Size(max = 32)
     public List<@Pattern(FieldFormats.STAGE_NAME) @Size(min = 1, max = 40) String> stages;
 
     @JsonPropertyDescription(
-        "Full names of other topics that the stage reads. A logserver without inputs reads "
-            + "hamstring_input-dns.")
+        "Full names of additional input topics. A logserver with no inputs consumes"
+            + " hamstring_input-dns.")
     @Size(max = 32)
     public List<@Pattern(FieldFormats.TOPIC) @Size(min = 1, max = 249) String> topics;
 
     @JsonPropertyDescription(
-        "Format of the values in all inputs. With registry, they are Avro, Protobuf or JSON "
-            + "Schema from spec.schemaRegistry, and the stage gets them as JSON. With raw, the "
-            + "default, it gets their bytes.")
+        "Value format for all inputs. With registry, Avro, Protobuf or JSON Schema values are"
+            + " decoded using spec.schemaRegistry and passed to the stage as JSON. With raw, the"
+            + " default, the bytes are passed unchanged.")
     public InputFormat valueFormat;
 
-    @JsonPropertyDescription("Format of the keys in all inputs, as in valueFormat.")
+    @JsonPropertyDescription("Key format for all inputs. Accepts the same values as valueFormat.")
     public InputFormat keyFormat;
   }
 
@@ -218,21 +215,20 @@ public class StageSpec extends ApiObject {
   public static class OutputsSpec extends ApiObject {
 
     @JsonPropertyDescription(
-        "Full names of topics that the stage writes. An alerter without outputs writes "
-            + "hamstring_alerts.")
+        "Full names of the output topics. An alerter with no outputs writes to hamstring_alerts.")
     @Size(max = 32)
     public List<@Pattern(FieldFormats.TOPIC) @Size(min = 1, max = 249) String> topics;
 
     @JsonPropertyDescription(
-        "Type of the stage that reads these topics outside this pipeline, for example in "
-            + "HAMSTRING. It decides the format of the records: a detector writes alerts by "
-            + "default, and suspicious batches if another detector reads them.")
+        "Type of the external stage, for example in HAMSTRING, that consumes these topics."
+            + " Determines the record format: a detector writes alerts by default, or suspicious"
+            + " batches if the consumer is another detector.")
     @Default("custom")
     public StageType readBy;
 
     @JsonPropertyDescription(
-        "Outputs whose JSON the worker writes as Avro or JSON Schema, with a schema from "
-            + "spec.schemaRegistry. Other outputs are written as the stage sends them.")
+        "Outputs to serialize from JSON to Avro or JSON Schema, using a schema from"
+            + " spec.schemaRegistry. Other outputs are written unchanged.")
     @Size(max = 32)
     public List<OutputSchemasSpec> schemas;
   }
@@ -240,29 +236,29 @@ public class StageSpec extends ApiObject {
   /** The schemas of one output. */
   public static class OutputSchemasSpec extends ApiObject {
 
-    @JsonPropertyDescription("One of outputs.topics, or the name of a following stage.")
+    @JsonPropertyDescription("A topic in outputs.topics, or the name of a downstream stage.")
     @Required
     @Pattern(FieldFormats.TOPIC)
     @Size(min = 1, max = 249)
     public String topic;
 
-    @JsonPropertyDescription("Schema of the values.")
+    @JsonPropertyDescription("Value schema.")
     public SchemaVersionSpec value;
 
-    @JsonPropertyDescription("Schema of the keys.")
+    @JsonPropertyDescription("Key schema.")
     public SchemaVersionSpec key;
   }
 
   /** A schema that is already in the registry. */
   public static class SchemaVersionSpec extends ApiObject {
 
-    @JsonPropertyDescription("Subject of the schema. By default, <topic>-value or <topic>-key.")
+    @JsonPropertyDescription("Schema subject. Defaults to <topic>-value or <topic>-key.")
     @Size(min = 1, max = 512)
     public String subject;
 
     @JsonPropertyDescription(
-        "Version in that subject. It is fixed, so that a restart changes no result. You "
-            + "register the schema; the workers never do.")
+        "Schema version within the subject, pinned so that results stay the same after a"
+            + " restart. You must register the schema, because workers never register schemas.")
     @Required
     @Min(1)
     @Max(Integer.MAX_VALUE)
@@ -275,19 +271,19 @@ public class StageSpec extends ApiObject {
   public static class ProcessorSpec extends ApiObject {
 
     @JsonPropertyDescription(
-        "Full name of a Java class that implements RecordProcessor, StageProcessor, "
-            + "StatefulRecordProcessor or StatefulStageProcessor. With type sql, it "
-            + "implements JdbcRecordWriter or JdbcBatchWriter. The image in "
-            + "template.image must contain it.")
+        "Fully qualified name of a Java class that implements RecordProcessor, StageProcessor,"
+            + " StatefulRecordProcessor or StatefulStageProcessor. For a sql stage, the class"
+            + " implements JdbcRecordWriter or JdbcBatchWriter. The class must be included in"
+            + " template.image.")
     @Pattern(FieldFormats.JAVA_CLASS)
     @Size(min = 1, max = 512)
     public String className;
 
     @JsonPropertyDescription(
-        "Container that processes batches in any language. It runs beside the worker, which "
-            + "sends it each batch over HTTP. It has the format of a container in a Pod; only "
-            + "image is required. On Kubernetes 1.29 or newer, set restartPolicy to Always: the "
-            + "container then stops only after the worker has finished its last batch.")
+        "Sidecar container that runs stage code in any language and receives each batch from the"
+            + " worker over HTTP. Uses the Pod container format; only image is required. On"
+            + " Kubernetes 1.29 or later, set restartPolicy to Always so that the sidecar stops"
+            + " only after the worker has finished its last batch.")
     public JsonNode container;
   }
 
@@ -296,57 +292,60 @@ public class StageSpec extends ApiObject {
       message = "remove deadLetterTopic or then: skip; only one of them can apply")
   public static class PoisonSpec extends ApiObject {
 
-    @JsonPropertyDescription("How often a worker tries to process a record.")
+    @JsonPropertyDescription(
+        "Number of processing attempts per record. Retries can continue beyond this number"
+            + " during outageTolerance.")
     @Default("3")
     @Min(1)
     @Max(1000)
     public Integer maxAttempts;
 
     @JsonPropertyDescription(
-        "Delay after the first failed attempt. It doubles after each further one.")
+        "Initial retry delay, which doubles after each further failed attempt.")
     @ValidationRule("duration from 1ms to 1h")
     @Default("100ms")
     public String retryDelay;
 
-    @JsonPropertyDescription("Delay at which retryDelay stops doubling.")
+    @JsonPropertyDescription("Maximum retry delay.")
     @ValidationRule("duration from 1ms to 1h")
     @Default("5s")
     public String maxRetryDelay;
 
     @JsonPropertyDescription(
-        "How long a worker keeps trying a failing record while no other record succeeds, or while "
-            + "a service times out or answers 429, 502, 503 or 504. With 0s, it gives up after "
-            + "maxAttempts.")
+        "How long a worker keeps retrying a record while no other record succeeds, or while a"
+            + " service times out or returns 429, 502, 503 or 504. If 0s, retries stop after"
+            + " maxAttempts.")
     @ValidationRule("duration from 0s to 24h")
     @Default("2m")
     public String outageTolerance;
 
     @JsonPropertyDescription(
-        "Rejects a record at once if the code throws a data error for it: of parsing, null, a cast, "
-            + "an index, an argument or arithmetic. Check the status of a service before you parse "
-            + "its answer, or its error page costs good records.")
+        "Rejects a record without retrying if the processor throws a data error: a parsing, null"
+            + " pointer, cast, index, argument or arithmetic exception. Check a service's status"
+            + " code before parsing its response; otherwise, an error page causes valid records"
+            + " to be rejected.")
     @Default("false")
     public Boolean rejectDataErrors;
 
     @JsonPropertyDescription(
-        "How many records in a row a partition may give up, as dead letters or with then: skip. "
-            + "The next failing record blocks the partition, so that one mistake cannot drain a "
-            + "topic. Without it, there is no limit.")
+        "Maximum number of consecutive records per partition that can be dead-lettered or"
+            + " skipped. The next failing record blocks the partition, which prevents a bug from"
+            + " draining the topic. Unlimited by default.")
     @Min(1)
     @Max(1_000_000_000)
     public Integer maxConsecutive;
 
     @JsonPropertyDescription(
-        "Topic for records that the stage rejects, or gives up after maxAttempts and "
-            + "outageTolerance. The stage then continues with the "
-            + "next record. The operator creates the topic.")
+        "Topic for records that are rejected or still fail after maxAttempts and"
+            + " outageTolerance. Processing then continues with the next record. The operator"
+            + " creates the topic.")
     @Pattern(FieldFormats.TOPIC)
     @Size(min = 1, max = 249)
     public String deadLetterTopic;
 
     @JsonPropertyDescription(
-        "What happens without a dead-letter topic: stop blocks the partition until you decide "
-            + "what to do with the record, skip logs and counts the record and continues.")
+        "Action for a failed record if no dead-letter topic is configured. stop blocks the"
+            + " partition until you intervene. skip logs and counts the record, then continues.")
     @Default("stop")
     public PoisonPolicy then;
   }
@@ -377,31 +376,30 @@ public class StageSpec extends ApiObject {
   public static class AutoscalingSpec extends ApiObject {
 
     @JsonPropertyDescription(
-        "Minimum number of workers. With 0, the stage sleeps after five minutes without "
-            + "records, and the next record wakes it.")
+        "Minimum number of workers. If 0, the stage scales to zero after five minutes without"
+            + " records, and scales up when the next record arrives.")
     @Default("1")
     @Min(0)
     @Max(1000)
     public Integer minReplicas;
 
     @JsonPropertyDescription(
-        "Maximum number of workers. The operator never starts more workers than the input "
-            + "topics have partitions.")
+        "Maximum number of workers. The worker count is also capped at the number of input"
+            + " partitions.")
     @Required
     @Min(1)
     @Max(1000)
     public Integer maxReplicas;
 
     @JsonPropertyDescription(
-        "Time in which the workers should process the current lag. The operator adds workers "
-            + "if they would need longer.")
+        "Target time for draining the current lag. The operator adds workers if draining would"
+            + " take longer.")
     @ValidationRule("duration from 1s to 24h")
     @Default("60s")
     public String targetDrain;
 
     @JsonPropertyDescription(
-        "If true, the operator only shows its decisions in status.stages[].scaling and does "
-            + "not change the number of workers.")
+        "If true, scaling decisions are reported in status.stages[].scaling but not applied.")
     @Default("false")
     public Boolean dryRun;
   }

@@ -12,25 +12,25 @@ public class StageStatus extends ApiObject {
   public String name;
 
   @JsonPropertyDescription(
-      "Hash of the version that the applied spec asks for. Missing for a removed stage.")
+      "Hash of the desired version in the applied spec. Omitted for a removed stage.")
   public String version;
 
   @JsonPropertyDescription(
-      "How far that version has come: First (no worker has been ready yet), Queued, OnTrial, "
-          + "Proven, Failed or RolledBack. Without records, a new version stays OnTrial.")
+      "Rollout state of the desired version: First (no worker has been ready yet), Queued,"
+          + " OnTrial (canary trial), Proven, Failed or RolledBack. A new version remains OnTrial"
+          + " while there is no traffic.")
   public String versionState;
 
-  @JsonPropertyDescription(
-      "Active workers that the stage should have; standby workers are not included.")
+  @JsonPropertyDescription("Desired number of active workers, excluding standby workers.")
   public Integer replicas;
 
-  @JsonPropertyDescription("Active workers that are ready.")
+  @JsonPropertyDescription("Number of ready active workers.")
   public Integer readyReplicas;
 
-  @JsonPropertyDescription("Standby workers that the stage should have. Missing if none.")
+  @JsonPropertyDescription("Desired number of standby workers. Omitted if there are none.")
   public Integer standbyReplicas;
 
-  @JsonPropertyDescription("Standby workers that are ready.")
+  @JsonPropertyDescription("Number of ready standby workers.")
   public Integer readyStandbyReplicas;
 
   @Deprecated
@@ -42,46 +42,48 @@ public class StageStatus extends ApiObject {
   public String standby;
 
   @JsonPropertyDescription(
-      "Role of each worker of a stage with standby workers: active, joining (active, but not in the"
-          + " group yet), standby, or waiting for its first role.")
+      "Worker roles, for a stage with standby workers: active, joining (active but not yet in"
+          + " the group), standby, or waiting (no role assigned yet).")
   public List<WorkerRoleStatus> roles;
 
   @JsonPropertyDescription("Consumer group of the stage.")
   public String group;
 
-  @JsonPropertyDescription("Topics that the stage reads.")
+  @JsonPropertyDescription("Input topics of the stage.")
   public List<String> topics;
 
-  @JsonPropertyDescription("Number of partitions of these topics.")
+  @JsonPropertyDescription("Number of input partitions.")
   public Integer partitions;
 
   @JsonPropertyDescription(
-      "Records that wait to be processed, in all partitions. Missing if it is unknown.")
+      "Number of unprocessed records across all partitions. Omitted if unknown.")
   public Long lag;
 
-  @JsonPropertyDescription("The age of the oldest of these records, counted from its timestamp.")
+  @JsonPropertyDescription("Age of the oldest unprocessed record, based on its timestamp.")
   public String lagAge;
 
   @JsonPropertyDescription(
-      "Optional checks that the operator leaves out, because Kafka lacks or forbids a request. "
-          + "The workers are not affected.")
+      "Optional checks that the operator skips because Kafka does not support or authorize a"
+          + " required request. Workers are not affected.")
   public List<String> unavailableFeatures;
 
   @JsonPropertyDescription(
-      "The problem conditions that are true for this stage, the worst first. Missing if none.")
+      "Active problem conditions for this stage, most severe first. Omitted if there are none.")
   public List<PipelineCondition> problems;
 
-  @JsonPropertyDescription("What can make the results of the stage wrong, although it works.")
+  @JsonPropertyDescription(
+      "Warnings about issues that can cause incorrect results without stopping the stage.")
   public List<String> warnings;
 
   @JsonPropertyDescription(
-      "State memory usage of the fullest worker. Missing for a stateless stage, and for workers older than 0.5.0.")
+      "State memory usage of the fullest worker. Omitted for a stateless stage, and for workers"
+          + " older than 0.5.0.")
   public StateStatus state;
 
-  @JsonPropertyDescription("The latest recovery of a worker.")
+  @JsonPropertyDescription("Most recent worker recovery.")
   public RecoveryStatus lastRecovery;
 
-  @JsonPropertyDescription("The latest decision of the autoscaler.")
+  @JsonPropertyDescription("Most recent autoscaler decision.")
   public ScalingStatus scaling;
 
   public static class StateStatus extends ApiObject {
@@ -95,34 +97,34 @@ public class StageStatus extends ApiObject {
 
   public static class RecoveryStatus extends ApiObject {
 
-    @JsonPropertyDescription("When it began, in RFC 3339 format.")
+    @JsonPropertyDescription("Start time of the recovery, in RFC 3339 format.")
     public String at;
 
     @JsonPropertyDescription("Kind of failure, such as MEMBERSHIP_LOST.")
     public String cause;
 
-    @JsonPropertyDescription("How long it took.")
+    @JsonPropertyDescription("Duration of the recovery.")
     public String took;
   }
 
   public static class ScalingStatus extends ApiObject {
 
-    @JsonPropertyDescription("Number of workers that it decided on.")
+    @JsonPropertyDescription("Number of workers chosen by the autoscaler.")
     public Integer replicas;
 
-    @JsonPropertyDescription("Reason in one CamelCase word, for programs.")
+    @JsonPropertyDescription("Machine-readable reason for the decision, in CamelCase.")
     public String reason;
 
-    @JsonPropertyDescription("Reason with the figures, for people.")
+    @JsonPropertyDescription("Human-readable explanation, including the underlying measurements.")
     public String message;
 
-    @JsonPropertyDescription("When it decided, in RFC 3339 format.")
+    @JsonPropertyDescription("Time of the decision, in RFC 3339 format.")
     public String at;
   }
 
   public static class WorkerRoleStatus extends ApiObject {
 
-    @JsonPropertyDescription("Pod of the worker.")
+    @JsonPropertyDescription("Name of the worker pod.")
     @Required
     public String pod;
 

@@ -10,29 +10,29 @@ import java.util.Map;
 /** Settings for worker pods. */
 public class WorkerTemplate extends ApiObject {
 
-  @JsonPropertyDescription("Labels of the pods and of the generated objects.")
+  @JsonPropertyDescription("Labels added to the pods and generated objects.")
   @Size(max = 64)
   public Map<String, String> labels;
 
-  @JsonPropertyDescription("Additional annotations of the pods.")
+  @JsonPropertyDescription("Additional pod annotations.")
   @Size(max = 64)
   public Map<String, String> annotations;
 
   @JsonPropertyDescription(
-      "Image of the worker container. By default, the operator's own worker image.")
+      "Worker container image. Defaults to the worker image configured in the operator.")
   @Size(min = 1, max = 1024)
   public String image;
 
-  @JsonPropertyDescription("When Kubernetes pulls the image: Always, IfNotPresent or Never.")
+  @JsonPropertyDescription("Image pull policy: Always, IfNotPresent or Never.")
   public ImagePullPolicy imagePullPolicy;
 
-  @JsonPropertyDescription("Secrets for pulling images, as in a Pod: a list of {name}.")
+  @JsonPropertyDescription("Image pull Secrets, as in a Pod: a list of {name}.")
   public JsonNode imagePullSecrets;
 
   @JsonPropertyDescription(
-      "CPU and memory of the worker container, as in a Pod: {requests: {cpu, memory}, "
-          + "limits: {memory}}. If it does not name cpu, the request is 100m. If it does not name "
-          + "memory, request and limit are 384Mi. An empty object removes these defaults.")
+      "Worker container resources, as in a Pod: {requests: {cpu, memory}, limits: {memory}}. If"
+          + " cpu is not specified, the request defaults to 100m. If memory is not specified, the"
+          + " request and limit default to 384Mi. An empty object removes these defaults.")
   public JsonNode resources;
 
   @JsonPropertyDescription(
@@ -46,22 +46,22 @@ public class WorkerTemplate extends ApiObject {
   public JsonNode envFrom;
 
   @JsonPropertyDescription(
-      "Name of an existing ServiceAccount for the pods. By default, the operator creates "
-          + "one for the pipeline. Use it, or spec.serviceAccount.annotations, to give workers a "
-          + "cloud identity.")
+      "Name of an existing ServiceAccount for the pods. By default, the operator creates one per"
+          + " pipeline. Use this field or spec.serviceAccount.annotations to assign a cloud"
+          + " identity to the workers.")
   @Pattern(FieldFormats.OBJECT_NAME)
   @Size(min = 1, max = 253)
   public String serviceAccountName;
 
   @JsonPropertyDescription(
-      "Whether the pods get a token for the Kubernetes API. Workers do not need one, but "
-          + "additional containers may.")
+      "Whether to mount a Kubernetes API token in the pods. Workers do not require a token, but"
+          + " additional containers might.")
   public Boolean automountServiceAccountToken;
 
   @JsonPropertyDescription("Containers that run before the worker starts, as in a Pod.")
   public JsonNode initContainers;
 
-  @JsonPropertyDescription("Additional containers beside the worker, as in a Pod.")
+  @JsonPropertyDescription("Additional containers in the worker pod, as in a Pod.")
   public JsonNode containers;
 
   @JsonPropertyDescription("Additional volumes, as in a Pod.")
@@ -77,11 +77,11 @@ public class WorkerTemplate extends ApiObject {
   @JsonPropertyDescription("Taints that the pods tolerate, as in a Pod.")
   public JsonNode tolerations;
 
-  @JsonPropertyDescription(
-      "Rules about nodes and other pods that decide where the pods run, as in a Pod.")
+  @JsonPropertyDescription("Node and pod affinity rules, as in a Pod.")
   public JsonNode affinity;
 
-  @JsonPropertyDescription("How Kubernetes distributes the pods over zones and nodes, as in a Pod.")
+  @JsonPropertyDescription(
+      "Constraints for spreading the pods across zones and nodes, as in a Pod.")
   public JsonNode topologySpreadConstraints;
 
   @JsonPropertyDescription("Priority class of the pods.")
@@ -109,13 +109,12 @@ public class WorkerTemplate extends ApiObject {
   public JsonNode hostAliases;
 
   @JsonPropertyDescription(
-      "Security settings of the pods, as in a Pod. By default, they fulfil the pod security "
-          + "standard restricted.")
+      "Pod security context. The default complies with the restricted Pod Security Standard.")
   public JsonNode podSecurityContext;
 
   @JsonPropertyDescription(
-      "Security settings of the worker container, as in a Pod. By default, they fulfil the "
-          + "pod security standard restricted.")
+      "Security context of the worker container. The default complies with the restricted Pod"
+          + " Security Standard.")
   public JsonNode securityContext;
 
   public enum ImagePullPolicy {
