@@ -1,9 +1,8 @@
 package io.hamstring.broker;
 
-import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -15,7 +14,7 @@ final class Descendants {
   private static final long SCAN_INTERVAL_SECONDS = 1;
 
   private final ProcessHandle root;
-  private final Set<ProcessHandle> known = new LinkedHashSet<>();
+  private final Set<ProcessHandle> known = new CopyOnWriteArraySet<>();
 
   Descendants(ProcessHandle root) {
     this.root = root;
@@ -30,15 +29,14 @@ final class Descendants {
     }
   }
 
-  synchronized void scan() {
+  void scan() {
     known.removeIf(process -> !process.isAlive());
     addDescendantsOf(root);
   }
 
-  synchronized void kill() {
-    List.copyOf(known).forEach(this::addDescendantsOf);
+  void kill() {
+    known.forEach(this::addDescendantsOf);
     known.forEach(ProcessHandle::destroyForcibly);
-    known.clear();
   }
 
   private void addDescendantsOf(ProcessHandle process) {
