@@ -63,7 +63,8 @@ class RandomTrialTest {
       duration = List.of(10, 45, 300).get(random.nextInt(3));
       filters = random.nextInt(4) == 0;
       startsBlocked = random.nextBoolean();
-      offset = startsBlocked ? 0 : 1;
+      var failsEarly = failsOneIn < Integer.MAX_VALUE && random.nextBoolean();
+      offset = startsBlocked ? 0 : failsEarly ? failsOneIn : 1;
     }
 
     void run() {
