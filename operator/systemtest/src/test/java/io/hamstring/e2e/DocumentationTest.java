@@ -64,7 +64,7 @@ class DocumentationTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"SIXTH", "SEVENTH", "EIGHTH"})
+  @EnumSource(names = {"SIXTH", "SEVENTH", "EIGHTH", "NINTH"})
   void releasedLinksStillWork(Release release) throws IOException {
     for (var page : release.tree("links.yaml").properties()) {
       var anchors = anchors(ROOT.resolve(page.getKey()));
