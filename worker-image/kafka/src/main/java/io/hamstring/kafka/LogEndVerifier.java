@@ -1,6 +1,7 @@
 package io.hamstring.kafka;
 
 import io.hamstring.kafka.internals.BrokerConnection;
+import io.hamstring.kafka.internals.Linkage;
 import io.hamstring.recovery.client.KafkaCallException;
 import io.hamstring.recovery.client.LogEnd;
 import io.hamstring.stage.Partition;
@@ -15,6 +16,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
 import org.slf4j.Logger;
@@ -65,7 +67,11 @@ record LogEndVerifier(Supplier<Map<String, Object>> settings) {
     return verified;
   }
 
-  private Map<Partition, Integer> highestEpochs(Set<Partition> partitions) {
+  /** Empty with an unsupported kafka-clients version, so that any leader's response is accepted. */
+  Map<Partition, Integer> highestEpochs(Set<Partition> partitions) {
+    if (Linkage.problem().isPresent()) {
+      return Map.of();
+    }
     var topics = partitions.stream().map(Partition::topic).collect(Collectors.toSet());
     var brokers = brokers();
     var timeout = requestTimeout();
@@ -76,7 +82,7 @@ record LogEndVerifier(Supplier<Map<String, Object>> settings) {
       try (var connection = new BrokerConnection(settings.get(), brokers.get(i), timeout)) {
         connection
             .leaderEpochs(topics)
-            .forEach((partition, epoch) -> epochs.merge(partition, epoch.number(), Math::max));
+            .forEach((partition, epoch) -> epochs.merge(partition, epoch, Math::max));
         responses++;
       } catch (KafkaException failed) {
         LOG.debug("cannot read the leader epochs from {}", brokers.get(i), failed);
@@ -97,7 +103,9 @@ record LogEndVerifier(Supplier<Map<String, Object>> settings) {
   private List<Node> brokers() {
     var admin = Admin.create(settings.get());
     try {
-      var brokers = new ArrayList<>(KafkaOffsetReader.await(admin.describeCluster().nodes()));
+      var options = new DescribeClusterOptions().timeoutMs((int) firstCallTimeout().toMillis());
+      var brokers =
+          new ArrayList<>(KafkaOffsetReader.await(admin.describeCluster(options).nodes()));
       Collections.shuffle(brokers);
       return brokers;
     } finally {
@@ -109,11 +117,15 @@ record LogEndVerifier(Supplier<Map<String, Object>> settings) {
     return ClientProperties.requestTimeoutOf(settings.get());
   }
 
+  /** A new client logs in at the bootstrap server, at any broker, and possibly at a leader. */
+  private Duration firstCallTimeout() {
+    return requestTimeout().multipliedBy(3);
+  }
+
   private Map<Partition, LogEnd> readWithNewClient(Set<Partition> partitions) {
     var admin = Admin.create(settings.get());
     try {
-      // The client logs in at the bootstrap server, at any broker, and at the leader.
-      return KafkaOffsetReader.logEnds(admin, partitions, requestTimeout().multipliedBy(3));
+      return KafkaOffsetReader.logEnds(admin, partitions, firstCallTimeout());
     } finally {
       AdminClients.close(admin);
     }

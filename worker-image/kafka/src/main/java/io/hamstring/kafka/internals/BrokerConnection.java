@@ -1,6 +1,5 @@
 package io.hamstring.kafka.internals;
 
-import io.hamstring.recovery.client.TransactionAdmin.LeaderEpoch;
 import io.hamstring.stage.Partition;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -122,9 +121,9 @@ public final class BrokerConnection implements AutoCloseable {
   }
 
   /** The leader epochs of these topics, according to this broker's metadata. */
-  public Map<Partition, LeaderEpoch> leaderEpochs(Set<String> topics) {
+  public Map<Partition, Integer> leaderEpochs(Set<String> topics) {
     // A metadata request involves no transaction.
-    return requestsFor("", Duration.ZERO).leaderEpochs(topics);
+    return requestsFor("", Duration.ZERO).latestEpochs(topics);
   }
 
   private int negotiate(ApiMessage request, int oldest, int newest) {

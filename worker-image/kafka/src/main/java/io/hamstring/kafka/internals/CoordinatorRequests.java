@@ -160,6 +160,17 @@ public final class CoordinatorRequests {
     return epochs;
   }
 
+  /** Includes offline partitions, because their epochs also expose a stale leader. */
+  Map<Partition, Integer> latestEpochs(Set<String> topics) {
+    var epochs = new HashMap<Partition, Integer>();
+    for (var topic : metadata(topics)) {
+      for (var found : topic.partitions()) {
+        epochs.put(new Partition(topic.name(), found.partitionIndex()), found.leaderEpoch());
+      }
+    }
+    return epochs;
+  }
+
   private static Map<Partition, LeaderEpoch> epochsIn(Iterable<MetadataResponseTopic> topics) {
     var epochs = new HashMap<Partition, LeaderEpoch>();
     for (var topic : topics) {
