@@ -1,6 +1,5 @@
 package io.hamstring.operator.resources;
 
-import io.hamstring.operator.telemetry.ContainerExit;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
@@ -8,6 +7,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import io.hamstring.contract.names.WorkerPodConstants;
 import io.hamstring.operator.telemetry.ContainerEnd;
+import io.hamstring.operator.telemetry.ContainerExit;
 import io.hamstring.operator.telemetry.ReportedText;
 import java.time.Instant;
 import java.util.Comparator;
@@ -45,7 +45,8 @@ final class ContainerEnds {
             .orElse(ContainerEnd.NONE);
     return hasFinished(pod)
         ? new ContainerEnd(count, finishedAt(pod, latest), false, null, kubeletReason(pod), null)
-        : new ContainerEnd(count, latest.at(), latest.isOutOfMemory(), latest.sidecar(), null, latest.exit());
+        : new ContainerEnd(
+            count, latest.at(), latest.isOutOfMemory(), latest.sidecar(), null, latest.exit());
   }
 
   static boolean isWorker(String container) {
@@ -84,14 +85,16 @@ final class ContainerEnds {
                     OOM_KILLED.equals(end.getReason())
                         || isWorker && Objects.equals(end.getExitCode(), HEAP_FULL),
                     isWorker ? null : container.getName(),
-                    null, exitOf(end)))
+                    null,
+                    exitOf(end)))
         .orElseGet(() -> new ContainerEnd(restarts, null, false));
   }
 
   private static ContainerExit exitOf(ContainerStateTerminated end) {
-return end.getExitCode() == null ? null : new ContainerExit(end.getExitCode(), end.getReason()); }
+    return end.getExitCode() == null ? null : new ContainerExit(end.getExitCode(), end.getReason());
+  }
 
-/** The kubelet may have removed the containers, and their times with them. */
+  /** The kubelet may have removed the containers, and their times with them. */
   private static Instant finishedAt(Pod pod, ContainerEnd latest) {
     var unready =
         WorkerPodReader.condition(pod, "Ready")

@@ -1,7 +1,5 @@
 package io.hamstring.bench.candidate;
 
-import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import io.hamstring.bench.workload.Work;
 import io.hamstring.contract.report.WorkerReport.WorkerState;
 import io.hamstring.kafka.ExactlyOnceProcessor;
@@ -12,6 +10,7 @@ import io.hamstring.stage.Result;
 import io.hamstring.stage.StageProcessor;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
 
@@ -62,11 +61,12 @@ public record LibraryCandidate(String name, Starter starter) implements Candidat
   }
 
   /** A stage that makes one slow call per large batch, such as a bulk request. */
-public static Candidate bulk() {
-return new LibraryCandidate(DEFAULT, (builder, task) -> builder.startBatches(new BulkTransform(task.outputTopic())));
-}
+  public static Candidate bulk() {
+    return new LibraryCandidate(
+        DEFAULT, (builder, task) -> builder.startBatches(new BulkTransform(task.outputTopic())));
+  }
 
-/** Counts the records of each key in the state store, with default settings. */
+  /** Counts the records of each key in the state store, with default settings. */
   public static Candidate counting() {
     return counting((value, count) -> count);
   }
@@ -125,20 +125,22 @@ return new LibraryCandidate(DEFAULT, (builder, task) -> builder.startBatches(new
 
   private record BulkTransform(String topic) implements StageProcessor<Void> {
 
-private static final int BATCH_SIZE = 1_000;
-private static final Duration CALL = Duration.ofMillis(25);
+    private static final int BATCH_SIZE = 1_000;
+    private static final Duration CALL = Duration.ofMillis(25);
 
-@Override
-public Optional<Integer> batchSize() { return Optional.of(BATCH_SIZE); }
+    @Override
+    public Optional<Integer> batchSize() {
+      return Optional.of(BATCH_SIZE);
+    }
 
-@Override
-public Result<Void> process(Batch batch, Void state) throws InterruptedException {
-Thread.sleep(CALL.toMillis());
-return new NonBlockingTransform(topic).process(batch, state);
-}
-}
+    @Override
+    public Result<Void> process(Batch batch, Void state) throws InterruptedException {
+      Thread.sleep(CALL.toMillis());
+      return new NonBlockingTransform(topic).process(batch, state);
+    }
+  }
 
-private record NonBlockingTransform(String topic) implements StageProcessor<Void> {
+  private record NonBlockingTransform(String topic) implements StageProcessor<Void> {
 
     @Override
     public boolean isNonBlocking() {

@@ -50,19 +50,20 @@ final class ReadAhead {
   long pollIntervalNanos() {
     long queued = 0;
     long unpaused = 0;
-long batches = 0;
+    long batches = 0;
     for (var partition : partitions.all()) {
       long bytes = partition.canProcess() ? partition.load().backlogBytes() : 0;
       queued += bytes;
       if (bytes > 0 && !partition.isPaused()) {
-unpaused += bytes;
-batches += partition.load().backlog() / partitions.settings.batchSize();
-}
+        unpaused += bytes;
+        batches += partition.load().backlog() / partitions.settings.batchSize();
+      }
     }
     long shortest = queued < ENOUGH_BYTES ? 0 : Poller.BUSY_POLL.toNanos();
     var settings = partitions.settings;
-boolean hasPlentyBatches = !settings.growsBatches() && batches >= PLENTY_BATCHES_PER_THREAD * settings.threads();
-long plenty = hasPlentyBatches ? PLENTY_BYTES_PER_THREAD : MAX_BYTES_PER_THREAD;
+    boolean hasPlentyBatches =
+        !settings.growsBatches() && batches >= PLENTY_BATCHES_PER_THREAD * settings.threads();
+    long plenty = hasPlentyBatches ? PLENTY_BYTES_PER_THREAD : MAX_BYTES_PER_THREAD;
     if (unpaused < plenty * settings.threads()) {
       return shortest;
     }

@@ -1,11 +1,9 @@
 package io.hamstring.recovery.commit;
 
-import io.hamstring.recovery.client.TransactionAdmin;
-import io.hamstring.contract.report.WorkerProblem;
-import io.hamstring.contract.names.Incarnation;
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.contract.names.Incarnation;
+import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.settings.BatchSettings.GroupCommit;
 import io.hamstring.contract.settings.WorkerSettings.Audit;
 import io.hamstring.recovery.client.ChangelogReader;
@@ -16,6 +14,7 @@ import io.hamstring.recovery.client.GroupMembership;
 import io.hamstring.recovery.client.Position;
 import io.hamstring.recovery.client.ProducerClient;
 import io.hamstring.recovery.client.RebalanceListener;
+import io.hamstring.recovery.client.TransactionAdmin;
 import io.hamstring.recovery.partition.InFlightBatch;
 import io.hamstring.recovery.simulation.SimulatedRecord;
 import io.hamstring.stage.Batch;
@@ -27,6 +26,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 
@@ -151,26 +151,26 @@ class LingerTest {
     }
 
     @Override
-public Optional<Incarnation> renewIncarnation() {
-    return Optional.empty();
-  }
+    public Optional<Incarnation> renewIncarnation() {
+      return Optional.empty();
+    }
 
-@Override
-public boolean topicExists(String topic) {
-    return true;
-  }
+    @Override
+    public boolean topicExists(String topic) {
+      return true;
+    }
 
-@Override
-public List<WorkerProblem> writeProblems() {
-    return List.of();
-  }
+    @Override
+    public List<WorkerProblem> writeProblems() {
+      return List.of();
+    }
 
-@Override
-public Optional<TransactionAdmin> transactionAdmin() {
-    return Optional.empty();
-  }
+    @Override
+    public Optional<TransactionAdmin> transactionAdmin() {
+      return Optional.empty();
+    }
 
-@Override
+    @Override
     public ChangelogReader changelogReader() {
       throw new UnsupportedOperationException();
     }

@@ -1,14 +1,11 @@
 package io.hamstring.recovery.commit;
 
-import java.util.concurrent.Semaphore;
-import io.hamstring.recovery.client.TransactionAdmin;
-import io.hamstring.contract.names.Incarnation;
-import io.hamstring.contract.report.WorkerProblem;
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.names.Incarnation;
+import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.settings.BatchSettings.GroupCommit;
 import io.hamstring.contract.settings.WorkerSettings.Audit;
 import io.hamstring.recovery.client.ChangelogReader;
@@ -20,6 +17,7 @@ import io.hamstring.recovery.client.KafkaCallException;
 import io.hamstring.recovery.client.Position;
 import io.hamstring.recovery.client.ProducerClient;
 import io.hamstring.recovery.client.RebalanceListener;
+import io.hamstring.recovery.client.TransactionAdmin;
 import io.hamstring.recovery.partition.InFlightBatch;
 import io.hamstring.recovery.simulation.SimulatedRecord;
 import io.hamstring.stage.Batch;
@@ -30,6 +28,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 
 class TransactionalWriterTest {
@@ -180,34 +180,34 @@ class TransactionalWriterTest {
     }
 
     @Override
-public Optional<Incarnation> renewIncarnation() {
-    return Optional.empty();
-  }
+    public Optional<Incarnation> renewIncarnation() {
+      return Optional.empty();
+    }
 
-@Override
-public boolean topicExists(String topic) {
-    return true;
-  }
+    @Override
+    public boolean topicExists(String topic) {
+      return true;
+    }
 
-@Override
-public List<WorkerProblem> writeProblems() {
-    return List.of();
-  }
+    @Override
+    public List<WorkerProblem> writeProblems() {
+      return List.of();
+    }
 
-@Override
-public void flush() {}
+    @Override
+    public void flush() {}
 
-@Override
-public boolean await(Semaphore signal, Duration timeout) {
-    return false;
-  }
+    @Override
+    public boolean await(Semaphore signal, Duration timeout) {
+      return false;
+    }
 
-@Override
-public Optional<TransactionAdmin> transactionAdmin() {
-    return Optional.empty();
-  }
+    @Override
+    public Optional<TransactionAdmin> transactionAdmin() {
+      return Optional.empty();
+    }
 
-@Override
+    @Override
     public void close(Duration timeout) {
       call("close");
     }

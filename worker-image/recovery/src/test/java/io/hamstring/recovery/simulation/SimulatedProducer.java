@@ -1,6 +1,5 @@
 package io.hamstring.recovery.simulation;
 
-import java.util.concurrent.Semaphore;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.GroupMembership;
@@ -17,6 +16,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 
 /** A transactional producer. */
 final class SimulatedProducer implements ProducerClient {
@@ -186,14 +186,14 @@ final class SimulatedProducer implements ProducerClient {
   }
 
   @Override
-public void flush() {}
+  public void flush() {}
 
-@Override
-public boolean await(Semaphore signal, Duration timeout) {
+  @Override
+  public boolean await(Semaphore signal, Duration timeout) {
     return false;
   }
 
-@Override
+  @Override
   public void close(Duration timeout) {
     // The coordinator keeps the transaction open.
   }

@@ -1,8 +1,5 @@
 package io.hamstring.worker.runtime;
 
-import java.util.concurrent.Semaphore;
-import io.hamstring.recovery.client.TransactionAdmin;
-import java.util.Optional;
 import io.hamstring.contract.names.Incarnation;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.kafka.KafkaClientFactory;
@@ -11,6 +8,7 @@ import io.hamstring.kafka.SecretFiles;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.GroupMembership;
 import io.hamstring.recovery.client.ProducerClient;
+import io.hamstring.recovery.client.TransactionAdmin;
 import io.hamstring.recovery.context.WorkerEvent;
 import io.hamstring.recovery.loop.ProcessingLoop;
 import io.hamstring.recovery.runtime.WorkerThreads;
@@ -25,7 +23,9 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -174,19 +174,19 @@ final class StandbyWarmUp {
     }
 
     @Override
-public void flush() {}
+    public void flush() {}
 
-@Override
-public boolean await(Semaphore signal, Duration timeout) {
-    return false;
-  }
+    @Override
+    public boolean await(Semaphore signal, Duration timeout) {
+      return false;
+    }
 
-@Override
-public Optional<TransactionAdmin> transactionAdmin() {
-    return Optional.empty();
-  }
+    @Override
+    public Optional<TransactionAdmin> transactionAdmin() {
+      return Optional.empty();
+    }
 
-@Override
+    @Override
     public void close(Duration timeout) {
       producerClient.close(timeout);
     }

@@ -1,11 +1,7 @@
 package io.hamstring.worker.process;
 
-import java.util.concurrent.Semaphore;
-import java.util.List;
 import io.hamstring.contract.names.Incarnation;
-import io.hamstring.recovery.client.TransactionAdmin;
 import io.hamstring.contract.report.WorkerProblem;
-import java.util.Optional;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.recovery.client.ChangelogReader;
 import io.hamstring.recovery.client.ClientFactory;
@@ -14,6 +10,7 @@ import io.hamstring.recovery.client.ConsumerClient;
 import io.hamstring.recovery.client.GroupMembership;
 import io.hamstring.recovery.client.ProducerClient;
 import io.hamstring.recovery.client.RebalanceListener;
+import io.hamstring.recovery.client.TransactionAdmin;
 import io.hamstring.stage.OutputRecord;
 import io.hamstring.stage.Partition;
 import io.hamstring.worker.config.ConfigFile;
@@ -25,8 +22,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 
 /**
  * A real worker that hangs in its third transaction, after sending the offsets and before the
@@ -74,15 +74,21 @@ public final class HangBeforeCommitMain {
     }
 
     @Override
-public Optional<Incarnation> renewIncarnation() { return real.renewIncarnation(); }
+    public Optional<Incarnation> renewIncarnation() {
+      return real.renewIncarnation();
+    }
 
-@Override
-public boolean topicExists(String topic) { return real.topicExists(topic); }
+    @Override
+    public boolean topicExists(String topic) {
+      return real.topicExists(topic);
+    }
 
-@Override
-public List<WorkerProblem> writeProblems() { return real.writeProblems(); }
+    @Override
+    public List<WorkerProblem> writeProblems() {
+      return real.writeProblems();
+    }
 
-@Override
+    @Override
     public ProducerClient openProducer() {
       return new HangingOutput(real.openProducer(), reached);
     }
@@ -137,17 +143,21 @@ public List<WorkerProblem> writeProblems() { return real.writeProblems(); }
     }
 
     @Override
-public void flush() { real.flush(); }
+    public void flush() {
+      real.flush();
+    }
 
-@Override
-public boolean await(Semaphore signal, Duration timeout) {
-    return false;
-  }
+    @Override
+    public boolean await(Semaphore signal, Duration timeout) {
+      return false;
+    }
 
-@Override
-public Optional<TransactionAdmin> transactionAdmin() { return real.transactionAdmin(); }
+    @Override
+    public Optional<TransactionAdmin> transactionAdmin() {
+      return real.transactionAdmin();
+    }
 
-@Override
+    @Override
     public void close(Duration timeout) {
       real.close(timeout);
     }

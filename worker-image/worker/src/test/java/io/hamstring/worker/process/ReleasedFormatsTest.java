@@ -1,16 +1,14 @@
 package io.hamstring.worker.process;
 
-import java.util.ArrayList;
-import java.nio.file.Files;
-import io.hamstring.contract.FailureKind;
-import io.hamstring.contract.report.ReportClassifier;
-import io.hamstring.contract.report.ReportClassifier.OffsetLoss;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.Diagnostics;
+import io.hamstring.contract.report.ReportClassifier;
+import io.hamstring.contract.report.ReportClassifier.OffsetLoss;
 import io.hamstring.contract.report.ReportExtensions;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
@@ -22,7 +20,9 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -50,23 +50,25 @@ class ReleasedFormatsTest {
 
     assertThat(report.partitions().get(0).waitsFor(WaitReason.DEAD_LETTER_TOPIC)).isTrue();
     assertThat(report.diagnostics()).isEqualTo(Diagnostics.NONE);
-assertServedWhole(report, stored);
-}
+    assertServedWhole(report, stored);
+  }
 
-@Test
-void reportsWithProblemsAreReadWholeAndClassified() throws IOException {
-var losses = new ArrayList<OffsetLoss>();
-for (var line : Files.readAllLines(FOLDER.resolveSibling("fb91b753/reports.jsonl"))) {
-var report = JSON.readValue(line, WorkerReport.class);
-assertServedWhole(report, JSON.readTree(line));
-report.recoveries().stream().filter(recovery -> recovery.cause() == FailureKind.OFFSETS_LOST)
-.forEach(recovery -> losses.add(ReportClassifier.offsetLoss(recovery.detail())));
-}
+  @Test
+  void reportsWithProblemsAreReadWholeAndClassified() throws IOException {
+    var losses = new ArrayList<OffsetLoss>();
+    for (var line : Files.readAllLines(FOLDER.resolveSibling("fb91b753/reports.jsonl"))) {
+      var report = JSON.readValue(line, WorkerReport.class);
+      assertServedWhole(report, JSON.readTree(line));
+      report.recoveries().stream()
+          .filter(recovery -> recovery.cause() == FailureKind.OFFSETS_LOST)
+          .forEach(recovery -> losses.add(ReportClassifier.offsetLoss(recovery.detail())));
+    }
 
-assertThat(losses.stream().distinct()).containsExactly(OffsetLoss.LOG_END, OffsetLoss.LOG_DIVERGENCE, OffsetLoss.TOPIC_RECREATED);
-}
+    assertThat(losses.stream().distinct())
+        .containsExactly(OffsetLoss.LOG_END, OffsetLoss.LOG_DIVERGENCE, OffsetLoss.TOPIC_RECREATED);
+  }
 
-private static void assertServedWhole(WorkerReport report, JsonNode stored) throws IOException {
+  private static void assertServedWhole(WorkerReport report, JsonNode stored) throws IOException {
     try (var server =
             new WorkerHttpServer(
                 new InetSocketAddress("127.0.0.1", 0),
