@@ -24,7 +24,7 @@ public final class OperatorMain {
       return;
     }
     configureJdk();
-    MemoryLimitCheck.warning("the chart's value javaOptions")
+    MemoryLimitCheck.warning("the chart value javaOptions")
         .ifPresent(LoggerFactory.getLogger(OperatorMain.class)::warn);
     OperatorSettings settings;
     try {

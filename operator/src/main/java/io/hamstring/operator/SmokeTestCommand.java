@@ -67,7 +67,7 @@ record SmokeTestCommand(PrintStream out, Supplier<KubernetesClient> clients) {
       out.println(uri + " answers " + answer.statusCode() + ": " + answer.body().strip());
       return answer.statusCode() == 200 ? 0 : FAILED;
     } catch (IOException silent) {
-      out.println(uri + " does not answer: " + silent);
+      out.println(uri + " does not respond: " + silent);
       return FAILED;
     }
   }

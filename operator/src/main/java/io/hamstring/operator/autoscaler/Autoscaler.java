@@ -113,7 +113,9 @@ public record Autoscaler(Duration patience, StateDemand stateDemand) {
         ? state
             .fewerNeeded(null, 0)
             .unchanged(
-                ScalingReason.FITS, "the stage catches up after a try with fewer workers", now)
+                ScalingReason.FITS,
+                "the stage is catching up after an attempt to run with fewer workers",
+                now)
         : next;
   }
 
@@ -171,7 +173,9 @@ public record Autoscaler(Duration patience, StateDemand stateDemand) {
       Autoscaled bounds, StageLoad load, ScalingDecision state, Instant now) {
     if (load.work().hasBacklog()) {
       return state.unchanged(
-          ScalingReason.MEASURING, "the rate of one worker is measured while records wait", now);
+          ScalingReason.MEASURING,
+          "per-worker throughput is measured while there is a backlog",
+          now);
     }
     var review = state.review();
     int fewer = bounds.clamped(withoutIdleWorkers(load.partitions(), state.replicas() - 1));
@@ -244,7 +248,8 @@ public record Autoscaler(Duration patience, StateDemand stateDemand) {
     return Optional.of(
         busiest == 1
             ? "each partition has its own worker; speed up the stage"
-            : "the busiest worker has %s partitions; raise autoscaling.maxReplicas to at least %s"
+            : ("the busiest worker has %s partitions; increase autoscaling.maxReplicas to at"
+                    + " least %s")
                 .formatted(busiest, dividedUp(load.partitions(), busiest - 1)));
   }
 
@@ -264,8 +269,9 @@ public record Autoscaler(Duration patience, StateDemand stateDemand) {
       Autoscaled bounds, StageLoad load, ScalingDecision state, int wanted) {
     return String.format(
         Locale.ROOT,
-        "%s records/s arrive and %s records wait, to be processed within %ds, and one worker processes %s. The best"
-            + " number of workers is %d (minimum %d, maximum %d, %d partitions)",
+        "%s records/s are arriving, a backlog of %s records must be processed within %ds, and"
+            + " one worker processes %s. The best number of workers is %d (minimum %d, maximum %d,"
+            + " %d partitions)",
         text(load.arrivalRate().getAsDouble()),
         text(load.lag().value()),
         bounds.targetDrain().toSeconds(),

@@ -44,7 +44,7 @@ public record ScalingDecision(
 
   public ScalingDecision {
     reason = replicas == 0 ? ScalingReason.SLEEPING : reason;
-    message = message == null ? "this is the decision from before the operator restarted" : message;
+    message = message == null ? "this decision was made before the operator restarted" : message;
     review = review == null ? RateReview.NONE : review;
   }
 
@@ -82,7 +82,10 @@ public record ScalingDecision(
 
   ScalingDecision woken(String cause, Instant now) {
     return scaledTo(
-        Math.max(1, stateWorkers), ScalingReason.WAKING, "the stage wakes, because " + cause, now);
+        Math.max(1, stateWorkers),
+        ScalingReason.WAKING,
+        "the stage is waking up because " + cause,
+        now);
   }
 
   ScalingDecision with(Idle newIdle) {

@@ -42,7 +42,7 @@ public record SleepRule(
   private static final Duration MAX_WAKE_TIME = Duration.ofMinutes(1);
 
   private static final String NEEDS_WORKER =
-      "a problem, a rollout, a replay or a drain needs a worker";
+      "a problem, a rollout, a replay or a drain requires a worker";
 
   /** The next decision. Unless the stage then sleeps or wakes, the load decides afterwards. */
   public ScalingDecision decide(ScalingDecision before) {
@@ -51,7 +51,7 @@ public record SleepRule(
     }
     if (before.reason() == ScalingReason.WAKING) {
       return hasReadyWorker || hasLasted(before.at(), MAX_WAKE_TIME, now)
-          ? before.unchanged(ScalingReason.MEASURING, "the stage no longer sleeps", now)
+          ? before.unchanged(ScalingReason.MEASURING, "the stage is awake", now)
           : before;
     }
     if (!hasReadyWorker || !knowsAllOffsets() || reasonToRun().isPresent()) {
@@ -100,7 +100,7 @@ public record SleepRule(
       return before.woken("its lag has been unknown for " + time, now);
     }
     if (!now.isBefore(endOfSleep(before.at()))) {
-      return before.woken("Kafka deletes offsets that no worker commits again", now);
+      return before.woken("Kafka deletes offsets unless a worker commits them again", now);
     }
     return before
         .withMeasurements(before.workerRate(), unknownSince)
@@ -127,7 +127,7 @@ public record SleepRule(
     }
     return Optional.of(
         committed < offsets.logEnd().value()
-            ? "records wait in " + partition
+            ? "records are waiting in " + partition
             : "its offset is beyond the end of " + partition);
   }
 

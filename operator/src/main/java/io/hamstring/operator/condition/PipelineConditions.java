@@ -200,7 +200,7 @@ public record PipelineConditions(
                 ObservedCondition.of(
                     ConditionStatus.FALSE,
                     "WorkersStarting",
-                    "the operator waits for the workers of stage " + stage.stage()));
+                    "the operator is waiting for the workers of stage " + stage.stage()));
   }
 
   /**
@@ -219,8 +219,8 @@ public record PipelineConditions(
     if (look.reconcileBlocker().kind() == ReconcileBlocker.Kind.CONFLICT) {
       return ObservedCondition.unknown(
           "NotObserved",
-          "the operator does not observe the workers of this pipeline while another one uses the"
-              + " same names");
+          "the operator does not observe the workers of this pipeline while another pipeline"
+              + " uses the same names");
     }
     var before = conditions.get(type.id());
     return before == null || before.observed().reason().equals(OWNED_BY_ANOTHER_PIPELINE)

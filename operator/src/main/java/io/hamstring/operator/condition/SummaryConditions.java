@@ -106,7 +106,7 @@ record SummaryConditions(
           FALSE,
           SPEC_INVALID,
           look.specProblems().get(0)
-              + (others == 0 ? "" : "; the condition SpecValid lists " + others + " more"));
+              + (others == 0 ? "" : "; the SpecValid condition lists " + others + " more"));
     }
     var blocker = look.reconcileBlocker();
     if (!blocker.isNone()) {
@@ -131,7 +131,7 @@ record SummaryConditions(
     }
     var changing = describe(workers -> isRolledOut ? !workers.isSettled() : !workers.isComplete());
     if (changing.isEmpty()) {
-      return ObservedCondition.of(FALSE, "Settled", "all workers have the current spec");
+      return ObservedCondition.of(FALSE, "Settled", "all workers run the current spec");
     }
     var isHalted =
         look.workers().stream().anyMatch(stage -> stage.phase() == StagePhase.ROLLOUT_HALTED);
@@ -142,7 +142,7 @@ record SummaryConditions(
     return ObservedCondition.of(
         status,
         "RolloutInProgress",
-        "not all objects of the current spec are applied yet; the operator tries again");
+        "not all objects of the current spec are applied yet; the operator will retry");
   }
 
   private ObservedCondition applyFailed() {
@@ -152,7 +152,8 @@ record SummaryConditions(
         Runbook.pointTo(
             STALLED,
             String.join(". Also, ", look.applyProblems())
-                + "; correct this, and the operator tries again. Until then, workers can still have the former spec"));
+                + "; fix the cause, and the operator will retry. Until then, workers may still"
+                + " run the previous spec"));
   }
 
   /** Flux and other tools that use kstatus stop waiting if this is {@code True}. */
@@ -165,7 +166,7 @@ record SummaryConditions(
     }
     return PERMANENT.contains(progressing.reason())
         ? ObservedCondition.of(TRUE, progressing.reason(), progressing.message())
-        : ObservedCondition.of(FALSE, "NotStalled", "the operator needs nobody to continue");
+        : ObservedCondition.of(FALSE, "NotStalled", "no manual action is required");
   }
 
   /**
@@ -205,9 +206,7 @@ record SummaryConditions(
       var failures = describe(workers -> workers.phase() == StagePhase.ROLLOUT_FAILED);
       return failures.isEmpty()
           ? ObservedCondition.of(
-              FALSE,
-              "RolloutInProgress",
-              "not all workers have the current spec yet: " + incomplete)
+              FALSE, "RolloutInProgress", "not all workers run the current spec yet: " + incomplete)
           : ObservedCondition.of(FALSE, ROLLOUT_FAILED, failures);
     }
     for (var type : symptomsWith(TRUE)) {
@@ -226,17 +225,18 @@ record SummaryConditions(
         "AllStagesReady",
         incomplete.isEmpty()
             ? describeCompleteStages()
-            : "all running stages process their input; some workers are missing or outdated: "
+            : "all running stages are processing their input; some workers are missing or"
+                + " outdated: "
                 + incomplete
                 + describeStoppedStages());
   }
 
   private String describeCompleteStages() {
     var withoutWorkers =
-        listStages("these sleep until records arrive", StageWorkerStatus::isAsleep)
+        listStages("sleeping until records arrive", StageWorkerStatus::isAsleep)
             + describeStoppedStages();
     return withoutWorkers.isEmpty()
-        ? "all stages have their workers and process their input"
+        ? "all stages have their workers and are processing their input"
         : "all stages are ready" + withoutWorkers;
   }
 

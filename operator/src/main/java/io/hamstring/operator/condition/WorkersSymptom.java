@@ -49,7 +49,7 @@ public final class WorkersSymptom {
             "stage "
                 + workers.describe()
                 + (workers.detail().isEmpty()
-                    ? "; see what its pods wait for with kubectl describe pod"
+                    ? "; inspect its pods with kubectl describe pod"
                     : ""))
         .stoppingStage(!workers.isWorking());
   }

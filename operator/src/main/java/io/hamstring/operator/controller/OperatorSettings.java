@@ -91,15 +91,14 @@ public record OperatorSettings(
     var clusterAssignsUser = reader.isOn("HAMSTRING_OPENSHIFT", "off");
     var hasBudgets = reader.isOn("HAMSTRING_WORKER_DISRUPTION_BUDGETS", "on");
     var hasWebhook = reader.isOn("HAMSTRING_WEBHOOK", "off");
-    reader.check(
-        !image.isEmpty(), "HAMSTRING_WORKER_IMAGE is required: set the image of the workers");
+    reader.check(!image.isEmpty(), "HAMSTRING_WORKER_IMAGE is required: set the worker image");
     reader.check(
         !isElected || !namespace.isEmpty() && !pod.isEmpty(),
-        "HAMSTRING_LEADER_ELECTION needs HAMSTRING_POD_NAMESPACE and HAMSTRING_POD_NAME; set both,"
-            + " or turn it off");
+        "HAMSTRING_LEADER_ELECTION requires HAMSTRING_POD_NAMESPACE and HAMSTRING_POD_NAME;"
+            + " set both, or disable leader election");
     reader.check(
         !hasWebhook || !namespace.isEmpty(),
-        "HAMSTRING_WEBHOOK needs HAMSTRING_POD_NAMESPACE; set it, or turn the webhook off");
+        "HAMSTRING_WEBHOOK requires HAMSTRING_POD_NAMESPACE; set it, or disable the webhook");
     var interval =
         reader.parsed("HAMSTRING_POLL_INTERVAL", DurationFormat::parse, DEFAULT_POLL_INTERVAL);
     var port = reader.port("HAMSTRING_HTTP_PORT", 8080);

@@ -52,7 +52,7 @@ record Reconciliation(
           ReconcileBlocker.Kind.PAUSED,
           "annotation "
               + PipelineAnnotations.PAUSE
-              + " is true, so the operator applies nothing; remove it to continue");
+              + " is true, so the operator applies no changes; remove the annotation to resume");
 
   /**
    * What the latest spec has led to, and the pipeline to plan for.
@@ -260,6 +260,6 @@ record Reconciliation(
                 ApplyResult.rejection(
                     "unexpected "
                         + bug.getClass().getSimpleName()
-                        + ", of which the operator's log has the details")));
+                        + " (see the operator's log for details)")));
   }
 }

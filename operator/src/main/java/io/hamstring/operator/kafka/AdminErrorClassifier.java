@@ -56,8 +56,8 @@ public final class AdminErrorClassifier {
     return new ClusterConnectivity(
         refused ? ClusterConnectivity.State.MISCONFIGURED : ClusterConnectivity.State.UNREACHABLE,
         messageOf(deepest).contains(ALLOWED_TOKEN_URLS)
-            ? "the operator may not get access tokens from this address; add it to"
-                + " kafka.allowedTokenUrls in the values of the operator's chart"
+            ? "the operator is not allowed to request access tokens from this address; add it"
+                + " to kafka.allowedTokenUrls in the values of the operator's chart"
             : messageOf(deepest));
   }
 

@@ -163,7 +163,7 @@ public final class ChangelogProvisioner {
 
   private static String explain(String topic, TopicFailure failure) {
     if (failure.isNotAuthorized()) {
-      return "allow the operator Describe, Create and Alter on topic " + topic;
+      return "grant the operator Describe, Create and Alter on topic " + topic;
     }
     return AdminErrorClassifier.isMissingTopic(failure.cause())
         ? "the operator creates topic " + topic + " only with spec.kafka.topics.create"

@@ -100,7 +100,7 @@ public final class ChangelogSettingsCheck {
 
   private static String explain(Exception failure) {
     return AdminErrorClassifier.isNotAuthorized(failure)
-        ? " or allow the operator AlterConfigs on the topic"
+        ? " or grant the operator AlterConfigs on the topic"
         : " because the operator could not: " + AdminErrorClassifier.messageOf(failure);
   }
 

@@ -38,7 +38,7 @@ public final class ResponseSizeGuard {
         ClusterConnectivity.State.NOT_KAFKA,
         "this port is not a Kafka listener: "
             + (size == HTTP
-                ? "it answers with HTTP"
+                ? "it responds with HTTP"
                 : "it announces a response of " + size + " bytes"));
   }
 

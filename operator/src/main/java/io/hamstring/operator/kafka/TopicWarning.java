@@ -23,31 +23,34 @@ public record TopicWarning(RequiredTopic topic, String reason, String text) {
     return notGrown(
         topic,
         partitions,
-        "others may use the topic; if its keys may move to other partitions, set"
-            + " spec.kafka.topics.growExisting to add them");
+        "other applications may use the topic; if it is safe for keys to move to other"
+            + " partitions, set spec.kafka.topics.growExisting to add them");
   }
 
   static TopicWarning readWithState(RequiredTopic topic, int partitions) {
     return notGrown(
         topic,
         partitions,
-        "a stage with state reads the topic, and keys that move would start without their state;"
-            + " keep the number. Set spec.kafka.topics.growExisting only if you can lose that state");
+        "a stateful stage reads the topic, and keys that move would start without their"
+            + " state; keep the partition count. Set spec.kafka.topics.growExisting only if you can"
+            + " afford to lose that state");
   }
 
   static TopicWarning claimed(RequiredTopic topic, int partitions) {
     return notGrown(
         topic,
         partitions,
-        "another pipeline has the topic between its stages; add the partitions in that pipeline");
+        "another pipeline uses the topic between its stages; add the partitions in that"
+            + " pipeline");
   }
 
   static TopicWarning claimsUnknown(RequiredTopic topic, int partitions) {
     return notGrown(
         topic,
         partitions,
-        "the operator cannot tell yet whose topic it is. It must first list all watched namespaces,"
-            + " and reach the Kafka of each pipeline that has this name between its stages");
+        "the operator cannot yet determine which pipeline owns the topic. It must first list"
+            + " all watched namespaces, and reach the Kafka cluster of each pipeline that uses this"
+            + " topic name between its stages");
   }
 
   private static TopicWarning notGrown(RequiredTopic topic, int partitions, String cause) {
@@ -64,7 +67,7 @@ public record TopicWarning(RequiredTopic topic, String reason, String text) {
         "RetentionNotInherited",
         "created with the brokers' default retention, because "
             + cause
-            + "; if the inputs keep records for longer,"
-            + " raise retention.ms with kafka-configs.sh");
+            + "; if the inputs keep records for longer, increase retention.ms with"
+            + " kafka-configs.sh");
   }
 }

@@ -132,7 +132,7 @@ final class BlockingTransactionFinder {
   }
 
   Optional<String> unavailableFeature() {
-    return refusal.map("blocking transactions are not named: "::concat);
+    return refusal.map("blocking transactions cannot be identified: "::concat);
   }
 
   private void updateStalled(

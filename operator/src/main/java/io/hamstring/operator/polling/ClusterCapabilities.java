@@ -84,8 +84,7 @@ final class ClusterCapabilities {
   }
 
   Optional<String> unavailableFeature() {
-    return refusal.map(
-        "spec.timeouts.transaction and the expiry of offsets are not checked: "::concat);
+    return refusal.map("spec.timeouts.transaction and offset expiration are not checked: "::concat);
   }
 
   private void readLimits(Config broker) {
@@ -123,16 +122,17 @@ final class ClusterCapabilities {
       return "the brokers are older than Kafka 3.7, the oldest version that the workers support; upgrade them";
     }
     if (protocol == GroupProtocol.CONSUMER && isBelow(METADATA_VERSION, METADATA_VERSION_4_0)) {
-      return "groupProtocol consumer needs Kafka 4.0, and the brokers are older; upgrade them, or"
+      return "groupProtocol consumer requires Kafka 4.0, and the brokers are older; upgrade them, or"
           + " set spec.kafka.groupProtocol to classic";
     }
     if (protocol == GroupProtocol.CONSUMER && isBelow(GROUP_VERSION, 1)) {
-      return "the brokers support groupProtocol consumer, but the feature group.version is off; run"
-          + " kafka-features.sh upgrade --feature group.version=1, or set"
+      return "the brokers support groupProtocol consumer, but the group.version feature is disabled;"
+          + " run kafka-features.sh upgrade --feature group.version=1, or set"
           + " spec.kafka.groupProtocol to classic";
     }
     return isBelow(MAX_TRANSACTION, transactionTimeout.toMillis())
-        ? "spec.timeouts.transaction is %sms, above transaction.max.timeout.ms of the brokers (%s); lower it, or raise the limit of the brokers"
+        ? ("spec.timeouts.transaction is %sms, above transaction.max.timeout.ms of the brokers"
+                + " (%s); lower it, or increase the broker limit")
             .formatted(transactionTimeout.toMillis(), values.get(MAX_TRANSACTION))
         : "";
   }

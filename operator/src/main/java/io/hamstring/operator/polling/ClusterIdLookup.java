@@ -63,7 +63,7 @@ public final class ClusterIdLookup implements ClusterIds {
     private long nextRequestAt = System.nanoTime();
     private String id;
     private long knownSince;
-    private String failure = "it has not answered yet";
+    private String failure = "it has not responded yet";
 
     Question(KafkaCluster cluster) {
       this.cluster = cluster;

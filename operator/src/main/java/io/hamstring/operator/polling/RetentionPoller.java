@@ -120,7 +120,7 @@ final class RetentionPoller {
         .map(refusals::get)
         .filter(Objects::nonNull)
         .findFirst()
-        .map("the retention of records is not checked: "::concat);
+        .map("topic retention is not checked: "::concat);
   }
 
   StageRetention of(

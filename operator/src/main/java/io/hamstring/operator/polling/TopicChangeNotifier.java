@@ -131,8 +131,8 @@ final class TopicChangeNotifier {
                 new Notification(
                     stage.pipeline(),
                     "OffsetsFromAnotherCluster",
-                    ("stage %s: its offsets in the Kafka cluster %s come from the cluster %s, so"
-                            + " records are processed again unless the copy was complete; after a"
+                    ("stage %s: its offsets in the Kafka cluster %s come from the cluster %s,"
+                            + " so records are reprocessed unless the copy was complete; after a"
                             + " failover, check its results for duplicates")
                         .formatted(stage.stage(), copy.clusterId(), copy.formerClusterId())));
   }

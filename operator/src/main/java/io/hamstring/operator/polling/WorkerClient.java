@@ -101,7 +101,7 @@ public final class WorkerClient {
         .thenApply(
             response -> {
               if (response.statusCode() != expectedStatus) {
-                throw failure("the worker answered HTTP " + response.statusCode());
+                throw failure("the worker returned HTTP " + response.statusCode());
               }
               return response.body();
             });
@@ -131,7 +131,7 @@ public final class WorkerClient {
   public static String reasonOf(Throwable failure) {
     var cause = failure.getCause() == null ? failure : failure.getCause();
     if (cause instanceof TimeoutException) {
-      return "no complete answer in time";
+      return "no complete response in time";
     }
     return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
   }

@@ -61,7 +61,7 @@ final class WorkerReportPoller {
       if (pod.phase().equals("Running") && pod.reportUri() != null) {
         running.add(pod);
       } else {
-        results.put(pod, observation(pod, null, "the pod does not run or has no IP address yet"));
+        results.put(pod, observation(pod, null, "the pod is not running or has no IP address yet"));
       }
     }
     lastPolls.keySet().retainAll(running.stream().map(WorkerPod::reportUri).collect(toSet()));

@@ -40,15 +40,16 @@ record DatabaseGaps(Map<Partition, DeliveryReport.Checked> checks) {
       var check = checks.get(partition);
       if (check == null) {
         throw ReplayException.temporary(
-            ("no worker has compared %s with the database since the request. That needs running"
-                    + " workers of this release, and a database that is writable")
+            ("no worker has compared %s with the database since the request. This requires"
+                    + " running workers of this release and a writable database")
                 .formatted(partition));
       }
       if (check.isBehind() && check.resumeOffset() == null) {
         throw ReplayException.permanent(
-            ("the database has no row for %s, and Kafka does not have the offset at which the stage"
-                    + " began, so the stage's tables must be restored too. A request with fromOffsets can name"
-                    + " that offset instead, but a wrong one repeats or skips records")
+            ("the database has no row for %s, and Kafka does not have the offset at which the"
+                    + " stage began, so the stage's tables must be restored too. A request with"
+                    + " fromOffsets can specify that offset instead, but a wrong offset repeats or"
+                    + " skips records")
                 .formatted(partition));
       }
       if (check.isBehind()) {

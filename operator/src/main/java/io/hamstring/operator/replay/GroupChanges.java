@@ -125,7 +125,9 @@ public final class GroupChanges {
 
   private static String otherGroup(
       int index, String refusal, PipelineStage former, PipelineStage stage) {
-    return "spec.stages[%d].group: %s; set it to %s again. The annotation %s=%s confirms the new group, but it can repeat or skip records, and has no state. To copy the offsets first, follow operator/docs/rename.md"
+    return ("spec.stages[%d].group: %s; set it to %s again. The annotation %s=%s confirms the new"
+            + " group, but it can repeat or skip records, and starts without state. To copy the offsets"
+            + " first, follow operator/docs/rename.md")
         .formatted(index, refusal, former.group(), PipelineAnnotations.NEW_GROUP, stage.group());
   }
 
@@ -149,7 +151,9 @@ public final class GroupChanges {
       int index, Pipeline pipeline, PipelineStage former, PipelineStage stage) {
     var shared =
         stage.inputTopics().stream().filter(former.inputTopics()::contains).sorted().toList();
-    return "spec.stages[%d].group: is missing, and the new stage '%s' reads %s like the removed stage '%s'; set it to %s to continue where that stage stopped. Use the annotation %s=%s only to start where spec.kafka.autoOffsetReset says (%s), which can repeat or skip records"
+    return ("spec.stages[%d].group: is missing, and the new stage '%s' reads %s like the removed"
+            + " stage '%s'; set it to %s to continue where that stage stopped. Use the annotation %s=%s"
+            + " only to start from spec.kafka.autoOffsetReset (%s), which can repeat or skip records")
         .formatted(
             index,
             stage.name(),
@@ -208,7 +212,7 @@ public final class GroupChanges {
                           "the topic %s with the stage's state is missing; copy it there"
                               ::formatted));
     } catch (ReplayException unknown) {
-      return Optional.of(unknown(stage, unknown) + "; give the operator access there");
+      return Optional.of(unknown(stage, unknown) + "; grant the operator access there");
     }
   }
 
@@ -241,7 +245,8 @@ public final class GroupChanges {
   }
 
   private static String noOffset(String group, String where, String reset) {
-    return "%s has no offset in %s, so the stage would start where spec.kafka.autoOffsetReset says (%s), and not where it stopped"
+    return ("%s has no offset in %s, so the stage would start from spec.kafka.autoOffsetReset (%s)"
+            + " instead of where it stopped")
         .formatted(group, where, reset);
   }
 
@@ -253,7 +258,7 @@ public final class GroupChanges {
       return Optional.of(noOffset(group, missing.get().toString(), reset));
     }
     return before.keySet().stream().anyMatch(one -> after.get(one) < before.get(one))
-        ? Optional.of(group + " is behind the stage's group, so records would be processed again")
+        ? Optional.of(group + " is behind the stage's group, so records would be reprocessed")
         : Optional.empty();
   }
 

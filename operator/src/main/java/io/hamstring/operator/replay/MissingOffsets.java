@@ -45,14 +45,15 @@ record MissingOffsets(Map<Partition, StageGroup.Offset> committed) {
     var isHeldBack =
         replay.action() == Action.FROM_TIME
             && starts.stream().anyMatch(move -> move.to() == move.from());
-    return ". Without an offset of its workers, the stage begins at "
+    return ". Without a committed offset from its workers, the stage begins at "
         + starts.stream()
             .limit(MAX_NAMED)
             .map(move -> "offset " + move.to() + " of " + move.partition())
             .collect(Collectors.joining(", "))
         + (starts.size() > MAX_NAMED ? " and " + (starts.size() - MAX_NAMED) + " more" : "")
         + (isHeldBack
-            ? ", because fromTime skips no record. Records that you skip with kafka-consumer-groups.sh --reset-offsets get no result"
+            ? ", because fromTime skips no record. Records that you skip with"
+                + " kafka-consumer-groups.sh --reset-offsets produce no output"
             : "");
   }
 

@@ -88,8 +88,9 @@ record OffsetPlanner(
   private Replay.Move resume(Partition partition, StageGroup.Log log, long offset) {
     if (offset < log.start()) {
       throw ReplayException.permanent(
-          ("the database lacks the offsets %d to %d of %s, and Kafka has deleted them. Only a"
-                  + " newer backup has them, and operator/docs/sql.md says how to accept the loss")
+          ("the database is missing offsets %d to %d of %s, and Kafka has deleted them. Only a"
+                  + " newer backup contains them, and operator/docs/sql.md explains how to accept the"
+                  + " loss")
               .formatted(offset, log.start() - 1, partition));
     }
     long from = nextOffset(partition, log);
@@ -144,7 +145,7 @@ record OffsetPlanner(
     var log = logOf(logs, position);
     if (position.offset() < log.start() || position.offset() > log.end()) {
       throw ReplayException.permanent(
-          "%s has the offsets %d to %d, but not %d"
+          "%s contains offsets %d to %d, but not %d"
               .formatted(partition, log.start(), log.end(), position.offset()));
     }
     long from = nextOffset(partition, log);
@@ -157,7 +158,8 @@ record OffsetPlanner(
     var partitions = waiting.forDecision().keySet().stream().filter(logs::containsKey).toList();
     if (partitions.isEmpty()) {
       throw ReplayException.permanent(
-          "no partition waits for a decision about its state. The condition StateDegraded names those that do");
+          "no partition is waiting for a decision about its state. The StateDegraded"
+              + " condition lists any that are");
     }
     return partitions.stream()
         .map(
@@ -179,7 +181,8 @@ record OffsetPlanner(
         from == position.offset() || from < position.offset() && waiting.isBlockedAt(position);
     if (!isNext || position.offset() >= log.end()) {
       throw ReplayException.permanent(
-          "no record at offset %d blocks %s, where the stage is at offset %d. The condition PoisonRecords names the record"
+          ("no record at offset %d blocks %s, where the stage is at offset %d. The"
+                  + " PoisonRecords condition identifies the record")
               .formatted(position.offset(), partition, from));
     }
     return new Replay.Move(partition, log.topicId(), from, position.offset() + 1);

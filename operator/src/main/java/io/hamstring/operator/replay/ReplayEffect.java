@@ -19,8 +19,8 @@ final class ReplayEffect {
     return switch (replay.action()) {
       case SKIP -> "skip " + count(replay.records(), "record");
       case DEAD_LETTERS ->
-          "process up to " + replay.records() + " records of the dead-letter topic";
-      case KEEP_STATE -> "continue in " + partitions + " with the state that the changelog has";
+          "process up to " + replay.records() + " records from the dead-letter topic";
+      case KEEP_STATE -> "continue in " + partitions + " with the state stored in the changelog";
       case DISCARD_STATE -> "clear the state of " + partitions + ", and continue without it";
       case FROM_DATABASE -> onDatabase(replay, stage);
       case FROM_BEGINNING, FROM_TIME, FROM_OFFSETS ->
@@ -35,13 +35,13 @@ final class ReplayEffect {
         replay.moves().stream()
             .filter(move -> stage.inputTopics().contains(move.partition().topic()))
             .toList();
-    return "apply up to %s that the database lacks, in %s%s"
+    return "apply up to %s that the database is missing, in %s%s"
         .formatted(
             count(replay.with(inputs).records(), "record"),
             count(inputs.size(), "partition"),
             inputs.size() == replay.moves().size()
                 ? ""
-                : ". A request with deadLetters then applies the dead letters that it lacks");
+                : ". A request with deadLetters then applies the missing dead letters");
   }
 
   private static String onRecords(Replay replay, PipelineStage stage) {
@@ -68,7 +68,7 @@ final class ReplayEffect {
       return "; the state of " + partitions + " is cleared";
     }
     return workers.reports().isEmpty() && stage.type() == StageType.CUSTOM
-        ? "; if the stage has state, that of " + partitions + " is cleared"
+        ? "; if the stage is stateful, the state of " + partitions + " is cleared"
         : "";
   }
 

@@ -49,7 +49,8 @@ final class ReplayRetention {
     }
     if (room < bytesOf(inProgress(replays))) {
       throw ReplayException.temporary(
-          "the status has no room for its partitions while other requests run");
+          "the status has no room for this request's partitions while other requests are"
+              + " running");
     }
   }
 

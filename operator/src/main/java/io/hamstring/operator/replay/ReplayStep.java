@@ -35,7 +35,9 @@ record ReplayStep(
   private static final int MAX_WITHOUT_BODY = 100;
 
   private static final String HAS_STATE =
-      "the stage has state, so it cannot process dead letters again, and a rewind would clear that state; to send the records to their input partitions again, see operator/docs/dead-letters.md#a-stage-with-state";
+      "the stage is stateful, so it cannot reprocess dead letters, and a rewind would clear"
+          + " its state; to send the records to their input partitions again, see"
+          + " operator/docs/dead-letters.md#a-stage-with-state";
 
   /**
    * The replay after its next step.
@@ -64,10 +66,10 @@ record ReplayStep(
     } catch (ReplayException failed) {
       if (failed.isTemporary()) {
         var phase = replay.phase().isBeforeStart() ? Replay.Phase.PENDING : replay.phase();
-        return replay.in(phase, failed.getMessage() + ". The operator tries again", now);
+        return replay.in(phase, failed.getMessage() + ". The operator will retry", now);
       }
       return refused(
-          replay, request, failed.getMessage(), "; correct this, and give the request a new id");
+          replay, request, failed.getMessage(), "; fix the cause and give the request a new id");
     }
   }
 
@@ -85,7 +87,8 @@ record ReplayStep(
     if (unfinishedRollout.isPresent() && needsFinishedRollout(request)) {
       return replay.in(
           Replay.Phase.PENDING,
-          "the request waits until the workers run the spec's version: " + unfinishedRollout.get(),
+          "the request is waiting until the workers run the spec's version: "
+              + unfinishedRollout.get(),
           now);
     }
     try (var group = groups.get()) {
@@ -102,7 +105,7 @@ record ReplayStep(
                 now);
       }
       if (request.action().isAboutState() && workers.reports().isEmpty()) {
-        throw ReplayException.temporary("no worker has reported which partitions wait");
+        throw ReplayException.temporary("no worker has reported which partitions are blocked");
       }
       group.requireOnlyOwnMembers();
       var moves =
@@ -114,7 +117,7 @@ record ReplayStep(
         return planned.in(Replay.Phase.DRY_RUN, "would " + effectOf(planned, committed), now);
       }
       if (request.action() == ReplayRequest.Action.FROM_DATABASE && planned.moves().isEmpty()) {
-        return planned.in(Replay.Phase.COMPLETED, "the database lacks no record", now);
+        return planned.in(Replay.Phase.COMPLETED, "the database is not missing any records", now);
       }
       ReplayRetention.requireRoomFor(planned, history);
       return planned.in(Replay.Phase.STOPPING, "the stage's workers stop", now);
@@ -127,7 +130,8 @@ record ReplayStep(
       return "";
     }
     if (!planner.hasStartedIn(stage.settings().stage().onPoison().deadLetterTopic())) {
-      return ". Kafka no longer knows which dead letters it has processed, so a new id would process all of them";
+      return ". Kafka no longer records which dead letters were processed, so a new id would process"
+          + " all of them";
     }
     long remaining = replay.with(planner.deadLetters(history)).records();
     return remaining == 0
@@ -168,7 +172,7 @@ record ReplayStep(
               : planner.plan(request, WaitingPartitions.asChecked(replay, request), history);
       return new MissingOffsets(planner.committed())
           .counted(replay.with(moves), group)
-          .in(Replay.Phase.COMMITTING, "the operator commits the offsets", now);
+          .in(Replay.Phase.COMMITTING, "the operator is committing the offsets", now);
     }
   }
 
@@ -191,7 +195,8 @@ record ReplayStep(
             Replay.Phase.RUNNING,
             "the workers "
                 + effectOf(replay, committed)
-                + ". They need a worker image of this release, and the permission to read that topic",
+                + ". They require a worker image of this release and permission to read that"
+                + " topic",
             now)
         : replay.in(
             Replay.Phase.COMPLETED,
@@ -205,7 +210,8 @@ record ReplayStep(
     }
     if (gapsFor(replay).isBehind()) {
       throw ReplayException.permanent(
-          "the database lacks records that the stage has written, so fromDatabase has to run first");
+          "the database is missing records that the stage has written, so fromDatabase must"
+              + " run first");
     }
     var withoutBody =
         Stream.concat(replay.withoutBody().stream(), workers.deadLettersWithoutBody())
@@ -224,7 +230,8 @@ record ReplayStep(
         "the dead letters are processed, and any that failed again are new dead letters"
             + (withoutBody.isEmpty()
                 ? ""
-                : ". The field withoutBody lists those that were left out, and their headers name the records in the input"),
+                : ". The withoutBody field lists those that were skipped, and their headers"
+                    + " identify the input records"),
         now);
   }
 

@@ -32,8 +32,8 @@ public final class ApiErrors {
             ? failure.getStatus().getMessage()
             : String.valueOf(failure.getMessage());
     if (message.contains("field is immutable")) {
-      return message + "; delete the resource, and the operator creates it again";
+      return message + "; delete the resource, and the operator will recreate it";
     }
-    return message.contains("exceeded quota") ? message + "; raise the quota" : message;
+    return message.contains("exceeded quota") ? message + "; increase the quota" : message;
   }
 }

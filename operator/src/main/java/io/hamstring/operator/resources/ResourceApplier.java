@@ -148,7 +148,8 @@ public final class ResourceApplier {
             .flatMap(account -> whyForeign(account, desired));
     if (foreign.isPresent()) {
       throw new KubernetesClientException(
-          "its pods would get ServiceAccount/%s by default, but %s; name an account in template.serviceAccountName"
+          ("its pods would use ServiceAccount/%s by default, but %s; specify an account in"
+                  + " template.serviceAccountName")
               .formatted(name, foreign.get()));
     }
   }
@@ -174,7 +175,8 @@ public final class ResourceApplier {
       }
     } else if (isRefused) {
       applyRun.rejected.add(
-          "%s stays at %d replicas, because its old template does not fit the spec's Kafka, group, topics or replay"
+          ("%s stays at %d replicas, because its old template does not match the spec's Kafka,"
+                  + " group, topics or replay")
               .formatted(idOf(live), Objects.requireNonNullElse(live.getSpec().getReplicas(), 1)));
     }
   }

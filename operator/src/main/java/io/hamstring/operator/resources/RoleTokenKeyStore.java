@@ -99,8 +99,8 @@ public final class RoleTokenKeyStore {
         throw failure;
       }
       var problem =
-          ("spec.stages[].standby: the operator starts no standby workers, because it can neither"
-                  + " read nor create Secret %s/%s with the key for role assignments (the chart's"
+          ("spec.stages[].standby: the operator starts no standby workers, because it can"
+                  + " neither read nor create Secret %s/%s with the key for role assignments (the chart"
                   + " value rbac.standby=true grants this permission): %s")
               .formatted(
                   namespace,

@@ -337,7 +337,8 @@ public final class WorkerPodCache implements PodLookup, StagePodSource {
                     pipeline.isSuspended(stage) ? 0 : stage.standby(),
                     stage.isDraining() ? StagePhase.DRAINING : StagePhase.ROLLING_OUT,
                     null,
-                    "its Deployment does not exist yet; creating it needs a valid spec that is not paused"));
+                    "its Deployment does not exist yet; creating it requires a valid spec"
+                        + " that is not paused"));
   }
 
   private StageWorkerStatus withPredecessors(StageWorkerStatus own, StageKey stage) {

@@ -160,7 +160,7 @@ final class WorkerPodReader {
             .flatMap(scheduled -> Timestamps.parse(scheduled.getLastTransitionTime()))
             .or(() -> Timestamps.parse(metadata.getCreationTimestamp()))
             .orElse(Instant.EPOCH);
-    var slow = "pod %s has not started; kubectl describe pod -n %s %s shows what it waits for";
+    var slow = "pod %s has not started; kubectl describe pod -n %s %s shows what it is waiting for";
     return failureReasonOf(pod)
         .map(reason -> new StartProblem(kindOfProblem(pod), reason, since))
         .or(
@@ -245,7 +245,7 @@ final class WorkerPodReader {
               + StartProblem.CREATE_OR_FIX_SPEC);
     }
     return end.map(ended -> where + " " + described(pod, container.getName(), ended))
-        .or(() -> waiting.map(state -> where + " ends again and again"));
+        .or(() -> waiting.map(state -> where + " exits repeatedly"));
   }
 
   /** The kubelet shows a container's previous end for as long as the pod exists. */
@@ -271,16 +271,16 @@ final class WorkerPodReader {
   private static String described(Pod pod, String container, ContainerStateTerminated end) {
     if (ContainerEnds.OOM_KILLED.equals(end.getReason())) {
       boolean isSidecar = ContainerEnds.isSidecar(pod, container);
-      return "exceeded its memory limit; raise "
+      return "exceeded its memory limit; increase "
           + (isSidecar || ContainerEnds.isWorker(container)
               ? ContainerEnd.memoryField(isSidecar)
               : "resources.limits.memory of that container");
     }
     if (code(end) == ContainerEnds.HEAP_FULL && container.equals(WorkerPodConstants.CONTAINER)) {
-      return "ended because its heap was full; raise template.resources.limits.memory";
+      return "exited because its heap was full; increase template.resources.limits.memory";
     }
     var problem = TerminationMessage.problemIn(end.getMessage()).map(text -> ": " + text);
-    return "ended with exit code "
+    return "terminated with exit code "
         + code(end)
         + problem.orElse("")
         + (code(end) == INVALID_SETTINGS && problem.isPresent()
@@ -306,7 +306,7 @@ final class WorkerPodReader {
                     + message
                     + (NO_ROOM.matcher(message).find()
                         ? "; add a node, or lower template.resources.requests"
-                        : "; add such a node, or correct the template"));
+                        : "; add a matching node, or correct the template"));
   }
 
   private static Optional<String> schedulingProblem(Pod pod) {

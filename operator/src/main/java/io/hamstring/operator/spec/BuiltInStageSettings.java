@@ -60,8 +60,7 @@ final class BuiltInStageSettings {
       return List.of();
     } catch (InvalidSettingsException invalid) {
       return invalid.settingProblems().stream()
-          .map(
-              problem -> inStage(stage, problem, "a worker of this release does not start with it"))
+          .map(problem -> inStage(stage, problem, "workers of this release cannot start with it"))
           .toList();
     }
   }

@@ -104,7 +104,8 @@ record DeprecatedSpecFields(ObjectNode spec, ProblemCollector problems) {
       if (!parent.hasNonNull(field)) {
         parent.set(field, value);
       } else if (!parent.get(field).equals(value)) {
-        problems.warn(path(at, field), "wins over the deprecated field, which has another value");
+        problems.warn(
+            path(at, field), "overrides the deprecated field, which has a different value");
       }
     }
   }

@@ -23,13 +23,15 @@ public record DropRecordsEntry(String stage, String text) {
 
   /** The warning while no edit has needed the entry. */
   public String unusedWarning() {
-    return "annotation %s: the next edit that removes the stage '%s' or changes its input gives up the records that wait for it; remove the annotation unless you want that"
+    return ("annotation %s: the next edit that removes the stage '%s' or changes its input discards"
+            + " its unprocessed records; remove the annotation unless this is intended")
         .formatted(PipelineAnnotations.DROP_RECORDS, stage);
   }
 
   /** The warning while records wait although the entry names their stage. */
   public String usedWarning() {
-    return "annotation %s: '%s' belongs to an earlier edit, so the waiting records are processed; to give them up, change it to %s@<a new token>"
+    return ("annotation %s: '%s' belongs to an earlier edit, so the waiting records are processed; to"
+            + " discard them, change it to %s@<a new token>")
         .formatted(PipelineAnnotations.DROP_RECORDS, text, stage);
   }
 }

@@ -93,7 +93,7 @@ record FormatResolver(SchemaRegistrySpec registry, StageGraph graph, ProblemColl
     if (!url.matches() || url.group(1) != null && Integer.parseInt(url.group(1)) > MAX_PORT) {
       problems.add(
           FIELD + ".url",
-          "is not one valid address",
+          "is not a single valid address",
           "use an address such as https://schema-registry:8081");
     }
     if (!isEncrypted() && registry.trustedCertificates != null) {
@@ -186,7 +186,7 @@ record FormatResolver(SchemaRegistrySpec registry, StageGraph graph, ProblemColl
       } else if (outputs.stream().anyMatch(earlier -> earlier.topic().equals(topic))) {
         problems.add(path + ".topic", "is '" + entry.topic + "' again", "keep one entry for it");
       } else if (entry.key == null && entry.value == null) {
-        problems.add(path, "names no schema", "set value.version, key.version or both");
+        problems.add(path, "does not specify a schema", "set value.version, key.version or both");
       } else {
         outputs.add(
             new OutputSchemas(

@@ -12,7 +12,7 @@ public record IdentityScope(List<String> namespaces, List<String> bootstrapServe
 
   public IdentityScope {
     if (namespaces == null || bootstrapServers == null) {
-      throw new IllegalArgumentException("each entry needs namespaces and bootstrapServers");
+      throw new IllegalArgumentException("each entry requires namespaces and bootstrapServers");
     }
     namespaces = List.copyOf(namespaces);
     bootstrapServers = List.copyOf(bootstrapServers);
@@ -21,7 +21,9 @@ public record IdentityScope(List<String> namespaces, List<String> bootstrapServe
       // A short name means a Service in the pipeline's namespace, which its owner can redirect.
       if (colon < 1 || HostNames.isShort(server.substring(0, colon))) {
         throw new IllegalArgumentException(
-            "'" + server + "' needs a full host name and a port, such as kafka.shared.svc:9093");
+            "'"
+                + server
+                + "' requires a fully qualified host name and a port, such as kafka.shared.svc:9093");
       }
     }
   }

@@ -59,7 +59,7 @@ record KafkaClientSettingsValidator(ProblemCollector problems) {
               "heartbeat.interval.ms", SET_BY_BROKERS,
               "partition.assignment.strategy", SET_BY_BROKERS + "; use group.remote.assignor"),
           GroupProtocol.CLASSIC,
-          Map.of("group.remote.assignor", "it needs groupProtocol consumer"));
+          Map.of("group.remote.assignor", "it requires groupProtocol consumer"));
 
   Map<String, String> consumer(KafkaSpec kafka, GroupProtocol protocol) {
     var refused = reservedFor(kafka);
@@ -85,7 +85,7 @@ record KafkaClientSettingsValidator(ProblemCollector problems) {
         settings,
         "max.in.flight.requests.per.connection",
         5,
-        "because more change the order of records");
+        "because higher values can reorder records");
     return settings;
   }
 
@@ -135,7 +135,7 @@ record KafkaClientSettingsValidator(ProblemCollector problems) {
               if (refused.containsKey(name)) {
                 problems.add(field, "cannot be set here", "remove it: " + refused.get(name));
               } else if (key == null) {
-                problems.warn(field, "is not a setting of the Kafka client");
+                problems.warn(field, "is not a Kafka client setting");
                 settings.put(name, value);
               } else if (isValid(key, value)) {
                 settings.put(name, value);

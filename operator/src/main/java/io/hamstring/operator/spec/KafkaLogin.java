@@ -103,7 +103,8 @@ record KafkaLogin(String field, AuthenticationSpec spec) {
 
   private void checkFields(TlsSpec tls, ProblemCollector problems) {
     if (spec.type == AuthenticationType.AWS_MSK_IAM && tls == null) {
-      problems.add(field, "has the type aws-msk-iam, which needs TLS", "set spec.kafka.tls to {}");
+      problems.add(
+          field, "has the type aws-msk-iam, which requires TLS", "set spec.kafka.tls to {}");
     }
     var used = usedFields();
     for (var given : Mappers.JSON.valueToTree(spec).properties()) {
@@ -124,10 +125,11 @@ record KafkaLogin(String field, AuthenticationSpec spec) {
     if (!name.matches("[A-Za-z]+") || name.equals("auth")) {
       problems.add(
           path,
-          "is not a valid name of a SASL extension",
+          "is not a valid SASL extension name",
           "use only letters, without the prefix extension_, and not the name auth");
     } else if (value == null || !value.matches("[ -~]+")) {
-      problems.add(path, "is empty or has other than printable ASCII characters", "correct it");
+      problems.add(
+          path, "is empty or contains characters other than printable ASCII", "correct it");
     }
   }
 }

@@ -76,16 +76,19 @@ public record PipelinePolicy(
     if (!allowsAwsIdentity(pipeline)) {
       problems.add(
           "spec.kafka",
-          "uses aws-msk-iam, but the operator may not use its AWS identity for the namespace '%s' and the brokers %s"
+          ("uses aws-msk-iam, but the operator is not allowed to use its AWS identity for the"
+                  + " namespace '%s' and the brokers %s")
               .formatted(pipeline.namespace(), pipeline.kafka().bootstrapServers()),
-          "ask the administrator to list the namespace and each host:port in one entry of the chart's value kafka.awsMskIam");
+          "ask the administrator to list the namespace and each host:port in one entry of the"
+              + " chart value kafka.awsMskIam");
     }
     if (!allowsTokenFile(pipeline)) {
       problems.add(
           "spec.kafka",
-          "has a tokenFile that the operator may not use for this namespace and these brokers",
-          "ask the administrator to add them to the chart's value kafka.tokenFiles, or set other"
-              + " credentials in spec.kafka.admin.authentication");
+          "has a tokenFile that the operator is not allowed to use for this namespace and"
+              + " these brokers",
+          "ask the administrator to add them to the chart value kafka.tokenFiles, or set"
+              + " other credentials in spec.kafka.admin.authentication");
     }
     pods.check(pipeline, problems);
     return problems.hasProblems()
@@ -122,7 +125,7 @@ public record PipelinePolicy(
             url ->
                 "any pipeline can have the operator send the token in "
                     + url
-                    + " to any address; bind it to namespaces and brokers with the chart's value"
+                    + " to any address; bind it to namespaces and brokers with the chart value"
                     + " kafka.tokenFiles")
         .toList();
   }

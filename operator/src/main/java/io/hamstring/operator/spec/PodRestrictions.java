@@ -48,7 +48,8 @@ public record PodRestrictions(
       problems.add(
           "spec.serviceAccount",
           "sets annotations, which this operator does not allow",
-          "set template.serviceAccountName instead, to an account that the chart's value worker.restrictions allows");
+          "set template.serviceAccountName instead, to an account that the chart value"
+              + " worker.restrictions allows");
     }
     for (var stage : pipeline.stages()) {
       checkPod(
@@ -62,7 +63,7 @@ public record PodRestrictions(
     problems.add(
         field,
         "sets " + setting + ", which this operator does not allow",
-        "remove it, or ask the administrator about the chart's value worker.restrictions");
+        "remove it, or ask the administrator about the chart value worker.restrictions");
   }
 
   private void checkPod(String namespace, WorkerPodOverrides template, Consumer<String> forbidden) {

@@ -65,10 +65,10 @@ record ReplayResolver(StageGraph graph, ProblemCollector problems) {
   private void requireIf(
       boolean isNeeded, boolean isSet, String field, ReplayRequest.Action action) {
     if (isNeeded && !isSet) {
-      problems.add(field, "is missing", "the action " + action.id() + " needs it");
+      problems.add(field, "is missing", "the action " + action.id() + " requires it");
     } else if (isSet && !isNeeded) {
       problems.add(
-          field, "does not belong to the action " + action.id(), "remove it, or change the action");
+          field, "does not apply to the action " + action.id(), "remove it, or change the action");
     }
   }
 
@@ -76,7 +76,7 @@ record ReplayResolver(StageGraph graph, ProblemCollector problems) {
     if (node.type() == StageType.DETECTOR && node.spec().processor == null) {
       problems.add(
           path + ".action",
-          "a detector has state, which belongs to its input partitions",
+          "a detector is stateful, and its state is tied to its input partitions",
           "use fromTime instead");
     } else if (node.spec().onPoison.deadLetterTopic == null) {
       problems.add(
@@ -99,8 +99,8 @@ record ReplayResolver(StageGraph graph, ProblemCollector problems) {
     } catch (DateTimeParseException | ArithmeticException invalid) {
       problems.add(
           path + ".time",
-          "'" + text + "' is not a time with its zone",
-          "write it like 2026-03-01T00:00:00Z");
+          "'" + text + "' is not a timestamp with a time zone",
+          "use the format 2026-03-01T00:00:00Z");
     }
     return null;
   }
@@ -118,7 +118,7 @@ record ReplayResolver(StageGraph graph, ProblemCollector problems) {
             "the stage does not read " + offset.topic,
             "use " + String.join(" or ", inputs));
       } else if (!partitions.add(offset.topic + "-" + offset.partition)) {
-        problems.add(field, "names a partition again", "give each partition one offset");
+        problems.add(field, "lists a partition more than once", "give each partition one offset");
       }
       positions.add(new ReplayRequest.Position(offset.topic, offset.partition, offset.offset));
     }

@@ -37,7 +37,7 @@ public final class SecretResolver {
 
   private SecretResolver(
       Pipeline pipeline, Map<Source, SecretContent> contents, boolean isWatched) {
-    this.afterRemedy = isWatched ? "; the operator notices the change" : "";
+    this.afterRemedy = isWatched ? "; the operator detects the change automatically" : "";
     this.pipeline = pipeline;
     this.contents = contents;
   }

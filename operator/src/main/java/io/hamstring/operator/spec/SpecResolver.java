@@ -152,7 +152,7 @@ public final class SpecResolver {
     } else if (parse(commit.interval).compareTo(parse(commit.maxDelay)) > 0) {
       problems.warn(
           path,
-          "is %s, but maxDelay limits it to %s; raise maxDelay too"
+          "is %s, but maxDelay limits it to %s; increase maxDelay too"
               .formatted(commit.interval, commit.maxDelay));
     }
   }

@@ -136,7 +136,7 @@ record StageConfig(
       } else if (value != null) {
         problems.add(
             node.path() + "." + path + field,
-            "does not refer to an entry of a Secret",
+            "does not refer to a Secret key",
             "use {name: <Secret>, key: <key in the Secret>}");
       }
     }
@@ -150,7 +150,7 @@ record StageConfig(
       if (entries.isEmpty()) {
         problems.add(
             node.path() + "." + path + CERTIFICATES,
-            "is not a list of entries of Secrets or ConfigMaps",
+            "is not a list of Secret or ConfigMap keys",
             "use [{kind: <Secret or ConfigMap>, name: <its name>, key: ca.crt}]");
       }
       section.put(

@@ -115,7 +115,7 @@ record StageValidator(StageGraph graph, ProblemCollector problems) {
     if (name != null && name.matches(".+\\.(java|class|kt|scala)")) {
       problems.add(
           node.path() + ".processor.className",
-          "is the name of a file",
+          "is a file name",
           "write " + name.substring(0, name.lastIndexOf('.')));
     }
   }
@@ -168,20 +168,21 @@ record StageValidator(StageGraph graph, ProblemCollector problems) {
     if (node.type() == StageType.SQL) {
       problems.add(
           node.path() + ".parallelRecords",
-          "is set for a stage of type sql, which needs the records of each partition in order",
-          "remove it, and raise replicas or concurrency");
+          "cannot be used with a stage of type sql, which requires per-partition ordering",
+          "remove it, and increase replicas or concurrency");
     } else if (stage.processor == null) {
       problems.add(
           node.path() + ".parallelRecords",
-          "is only for your own processors, because built-in stages need their records in order",
-          "remove it, and raise replicas or concurrency");
+          "is only for custom processors, because built-in stages require per-partition"
+              + " ordering",
+          "remove it, and increase replicas or concurrency");
     } else if (stage.processor.container != null
         && stage.config != null
         && stage.config.path("sidecar").path("state").asBoolean()) {
       problems.add(
           node.path() + ".parallelRecords",
-          "is set for a sidecar with state, which needs the records of each partition in order",
-          "remove it, and raise replicas or concurrency");
+          "cannot be used with a stateful sidecar, which requires per-partition ordering",
+          "remove it, and increase replicas or concurrency");
     } else if (stage.concurrency > 1) {
       problems.warn(node.path() + ".concurrency", "has no effect, because parallelRecords is set");
     }
@@ -199,7 +200,8 @@ record StageValidator(StageGraph graph, ProblemCollector problems) {
       problems.add(
           node.path() + ".processor.container",
           "is set for a stage of type sql, but a container cannot join its transactions",
-          "run the container in a custom stage before this one, and set config.statement here");
+          "run the container in a custom stage upstream of this one, and set config.statement"
+              + " here");
     }
     var config = stage.config == null ? MissingNode.getInstance() : stage.config;
     if (stage.processor != null
@@ -216,7 +218,7 @@ record StageValidator(StageGraph graph, ProblemCollector problems) {
       problems.add(
           node.path() + ".config.timeout",
           "is %s, but a worker cancels a batch after %s".formatted(timeout, maxPollInterval),
-          "lower it, or raise spec.timeouts.maxPollInterval");
+          "lower it, or increase spec.timeouts.maxPollInterval");
     }
     if (stage.batch != null && stage.batch.size != null) {
       problems.warn(
@@ -232,7 +234,7 @@ record StageValidator(StageGraph graph, ProblemCollector problems) {
       problems.add(
           "spec.stages",
           "has " + stages.size() + " stages of type monitoring",
-          "keep one stage and raise its replicas");
+          "keep one stage and increase its replicas");
     }
     for (var stage : stages) {
       if (!stage.namedOutputs().isEmpty()) {

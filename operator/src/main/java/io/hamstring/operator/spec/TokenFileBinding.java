@@ -13,7 +13,7 @@ public record TokenFileBinding(
   public TokenFileBinding {
     if (path == null || !path.startsWith("/") || namespaces == null || bootstrapServers == null) {
       throw new IllegalArgumentException(
-          "each token file needs an absolute path, namespaces and bootstrapServers");
+          "each token file requires an absolute path, namespaces and bootstrapServers");
     }
     var checked = new IdentityScope(namespaces, bootstrapServers);
     namespaces = checked.namespaces();

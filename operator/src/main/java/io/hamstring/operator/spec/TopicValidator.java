@@ -87,7 +87,7 @@ final class TopicValidator {
     if (!TopicNames.isValid(used.topic())) {
       problems.add(
           used.path(),
-          "leads to the topic name '" + used.topic() + "', which Kafka rejects",
+          "results in the topic name '" + used.topic() + "', which Kafka rejects",
           "use a shorter name with letters, digits, '.', '_' and '-'");
       return;
     }
@@ -101,7 +101,7 @@ final class TopicValidator {
     if (!used.topic().equals(other.topic())) {
       problems.add(
           used.path(),
-          "leads to the topic name '%s', which Kafka cannot distinguish from '%s'"
+          "results in the topic name '%s', which Kafka cannot distinguish from '%s'"
               .formatted(used.topic(), other.topic()),
           "use names that differ in more than '.' and '_'");
     } else if (used.use() == TopicUse.BETWEEN_STAGES && other.use() == TopicUse.BETWEEN_STAGES) {

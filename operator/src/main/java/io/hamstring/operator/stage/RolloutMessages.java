@@ -11,7 +11,7 @@ import java.util.Optional;
  */
 final class RolloutMessages {
 
-  static final String QUEUED = "its rollout starts when those of other stages have ended";
+  static final String QUEUED = "its rollout starts when the rollouts of other stages have finished";
 
   private RolloutMessages() {}
 
@@ -19,7 +19,7 @@ final class RolloutMessages {
     var needsRoom = failure.kind() == Failure.Kind.NO_ROOM && !context.stopsFirst();
     return "%s%s. The rollout changed %s. For now, %s%s"
         .formatted(
-            needsRoom ? "the rollout needs room for one more pod: " : "",
+            needsRoom ? "the rollout needs capacity for one more pod: " : "",
             StartProblem.withoutSpecAdvice(failure.reason()),
             failure.change(),
             outcome(context),
@@ -43,13 +43,14 @@ final class RolloutMessages {
     }
     var comparison = comparison(context, failure);
     if (comparison.isPresent() || context.isFailedRevert()) {
-      return "%s; if the record is bad, run %s to trust the version, so that onPoison applies and the record gets no result. Otherwise, %s"
+      return ("%s; if the record is bad, run %s to trust the version, so that onPoison applies and"
+              + " the record produces no output. Otherwise, %s")
           .formatted(
               comparison.map(shares -> ". " + shares).orElse(""),
               trustCommand(context, failure),
               fix(context));
     }
-    return "; %s. The runbook says when to trust the version %s instead"
+    return "; %s. The runbook explains when to trust the version %s instead"
         .formatted(fix(context), failure.version());
   }
 
@@ -86,7 +87,7 @@ final class RolloutMessages {
       return Optional.empty();
     }
     return Optional.of(
-        "It has failed at %d of %d records, and the version before at roughly 1 of %d"
+        "It has failed on %d of %d records, and the previous version on roughly 1 of %d"
             .formatted(blocked, blocked + evidence.committedRecords(), usual));
   }
 
@@ -105,7 +106,7 @@ final class RolloutMessages {
    */
   private static String retry(PlanningContext context, Failure failure) {
     return context.memory().state() == VersionState.ROLLED_BACK && context.stopsFirst()
-        ? ". If it is right, try it again with the annotation %s=%s@%s on the pipeline"
+        ? ". If the version is correct, retry it with the annotation %s=%s@%s on the pipeline"
             .formatted(PipelineAnnotations.RESTART, context.request().name(), failure.version())
         : "";
   }
@@ -120,21 +121,22 @@ final class RolloutMessages {
     if (context.memory().state() == VersionState.FAILED
         && context.obstacle().isPresent()
         && (context.lacksProvenWorkers() || readyProven < context.replicas())) {
-      return "%s, and the last proven version cannot return, because %s"
+      return "%s, and the last proven version cannot be restored because %s"
           .formatted(
-              hasOldWorkers ? "only some old workers are left" : "the records wait",
+              hasOldWorkers ? "only some old workers are left" : "the records remain unprocessed",
               context.obstacle().orElseThrow());
     }
     return context.hasFailedOnRecords()
-        ? "the old workers continue, but some records wait briefly whenever a new worker tries again"
+        ? "the old workers continue, but some records are delayed briefly whenever a new worker"
+            + " retries"
         : "the old workers continue";
   }
 
   private static String ofReturn(PlanningContext context) {
     if (context.replicas() == 0 || context.live().readyPodsOf(context.memory().proven()) > 0) {
-      return "the operator has brought the last proven version back";
+      return "the operator has rolled back to the last proven version";
     }
-    return "the last proven version is returning, but is not ready yet%s, and %s"
+    return "the last proven version is being restored, but is not ready yet%s, and %s"
         .formatted(
             context
                 .returnProblems()
@@ -143,14 +145,14 @@ final class RolloutMessages {
                 .orElse(""),
             context.returnsBesideWorkers()
                 ? "the new workers continue where they can"
-                : "the records wait");
+                : "the records remain unprocessed");
   }
 
   static String waiting(PlanningContext context, StartProblem problem) {
     return problem.kind() == StartProblem.Kind.NO_ROOM && !context.stopsFirst()
-        ? "the rollout waits for room for one more pod: %s; %s"
+        ? "the rollout is waiting for capacity for one more pod: %s; %s"
             .formatted(problem.reason(), makeRoom(context))
-        : "the rollout waits: " + reasonOf(context, problem);
+        : "the rollout is waiting: " + reasonOf(context, problem);
   }
 
   private static String reasonOf(PlanningContext context, StartProblem problem) {
@@ -161,12 +163,15 @@ final class RolloutMessages {
   }
 
   static String withoutOutput(String version) {
-    return "the new version %s has had no output for %d inputs, and the one before had at least one for every ten; unless you meant this filter, undo the change, or fix it if the stage is stateful. The dropped records need a replay"
+    return ("the new version %s has produced no output for %d inputs, and the previous version"
+            + " produced at least one for every ten; unless this filtering is intended, revert the"
+            + " change, or fix it if the stage is stateful. The dropped records need a replay")
         .formatted(version, OutputHistory.INPUTS_WITHOUT_OUTPUT);
   }
 
   private static String makeRoom(PlanningContext context) {
-    return "make room for that pod. If you cannot, the annotation %s=%s stops an old worker before the new one is tried"
+    return ("add capacity for that pod. If you cannot, the annotation %s=%s stops an old worker"
+            + " before the new one is tried")
         .formatted(PipelineAnnotations.STOP_FIRST, context.request().name());
   }
 }

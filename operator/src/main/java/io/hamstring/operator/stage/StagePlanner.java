@@ -20,7 +20,7 @@ import java.util.Optional;
 public final class StagePlanner {
 
   private static final String NOT_CHECKED =
-      "the operator has not checked the new workers since its start";
+      "the operator has not checked the new workers since it started";
 
   private final PlanningContext context;
   private final StageRequest request;

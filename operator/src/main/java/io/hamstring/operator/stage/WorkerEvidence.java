@@ -288,6 +288,6 @@ record WorkerEvidence(LiveStage live, String version) {
     // A worker commits the start position of a partition before it processes the first record.
     return poll.partitionWithLag()
         .filter(any -> report.counters().recordsIn() == 0)
-        .map(partition -> "has committed no records although records wait in " + partition);
+        .map(partition -> "has committed no records although records are waiting in " + partition);
   }
 }

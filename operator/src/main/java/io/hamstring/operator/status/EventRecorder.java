@@ -111,7 +111,7 @@ public record EventRecorder(KubernetesClient client, Clock clock) {
                 stage + problem.type + " ended " + problem.lastTransitionTime,
                 "Normal",
                 "StageProblemEnded",
-                "%s has ended in stage %s, but another stage still has it"
+                "%s has cleared in stage %s, but still affects another stage"
                     .formatted(problem.type, stage));
           }
         });
@@ -247,8 +247,9 @@ public record EventRecorder(KubernetesClient client, Clock clock) {
         pipeline,
         "reverted " + field,
         "ChangeReverted",
-        "somebody changed %s, and the operator has restored it; change the HamstringPipeline"
-            + " instead. While it has the annotation %s=true the operator restores nothing",
+        "an external edit changed %s, and the operator has restored it; change the"
+            + " HamstringPipeline instead. To keep manual changes, set the annotation %s=true on"
+            + " the pipeline",
         field,
         PipelineAnnotations.PAUSE);
   }
@@ -303,7 +304,7 @@ public record EventRecorder(KubernetesClient client, Clock clock) {
         Runbook.pointTo(
             "HamstringStatusWritesFail",
             "the API server rejects the status of this pipeline (%s); apply the CRD of the"
-                + " operator's release. If it is current, correct the fields that the error names"),
+                + " operator's release. If it is current, correct the fields that the error lists"),
         error);
   }
 

@@ -29,7 +29,8 @@ record OlderWorkers(String operatorRelease) {
         .filter(release -> release.compareTo(Version.parse(operatorRelease)) < 0)
         .map(
             release ->
-                "the stage's image has the worker %s, which lacks the fixes and features of %s; build it again on hamstring-worker:%2$s, and change template.image"
+                ("the stage's image contains worker %s, which lacks the fixes and features of"
+                        + " %s; rebuild it on hamstring-worker:%2$s, and change template.image")
                     .formatted(release, operatorRelease));
   }
 }

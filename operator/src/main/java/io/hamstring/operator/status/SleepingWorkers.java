@@ -15,7 +15,8 @@ import java.util.Optional;
 final class SleepingWorkers {
 
   private static final String NOT_SCALED =
-      "the operator has not scaled its Deployment up; correct what the condition Progressing names";
+      "the operator has not scaled its Deployment up; fix the problem reported in the"
+          + " Progressing condition";
 
   private SleepingWorkers() {}
 

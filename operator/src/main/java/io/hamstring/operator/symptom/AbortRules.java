@@ -137,8 +137,8 @@ final class AbortRules {
         first.lag(),
         last.lag(),
         recovery == null
-            ? "; read the logs of the workers, which name the causes"
-            : ". The latest cause, reported by %s, is %s; correct that cause"
+            ? "; check the worker logs for the causes"
+            : ". The latest cause, reported by %s, is %s; fix that cause"
                 .formatted(
                     recovery.pod(),
                     recovery.detail() == null ? recovery.cause() : recovery.detail()));

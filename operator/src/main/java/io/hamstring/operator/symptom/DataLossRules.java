@@ -66,10 +66,10 @@ final class DataLossRules {
           evidence.alert(
               ProblemReason.CLUSTER_REPLACED,
               1,
-              "stage %s: the Kafka cluster at its address has the ID %s instead of %s,"
-                  + " and lacks the group's offsets%s. Its state and its unread records may be"
-                  + " gone too; set spec.suspend until you have checked that the address"
-                  + " leads to the right cluster",
+              "stage %s: the Kafka cluster at its address has the ID %s instead of %s, and"
+                  + " lacks the group's offsets%s. Its state and its unread records may be gone"
+                  + " too; set spec.suspend until you have checked that the address points to the"
+                  + " right cluster",
               loss.clusterId(),
               loss.formerClusterId(),
               loss.falls().isEmpty() ? "" : " (" + formerOffsets(loss) + ")");
@@ -77,16 +77,16 @@ final class DataLossRules {
           evidence.alert(
               ProblemReason.LOG_TRUNCATED,
               loss.falls().size(),
-              "stage %s: the log ends before the offset that the stage had reached (%s),"
-                  + " so Kafka was restored or has lost records; start the workers before the"
-                  + " producers, so that the workers skip no new records",
+              "stage %s: the log ends before the offset that the stage had reached (%s), so"
+                  + " Kafka was restored or has lost records; start the workers before the"
+                  + " producers, so that no new records are skipped",
               falls(loss));
       case OFFSETS_WENT_BACK ->
           evidence.alert(
               ProblemReason.OFFSETS_WENT_BACK,
               loss.falls().size(),
-              "stage %s: the committed offsets went back while it had no workers (%s), so"
-                  + " Kafka was restored or has lost commits%s",
+              "stage %s: the committed offsets moved backward while it had no workers (%s),"
+                  + " so Kafka was restored or has lost commits%s",
               falls(loss),
               riskAndActionOfFall(evidence));
     };
@@ -94,10 +94,10 @@ final class DataLossRules {
 
   private static String riskAndActionOfFall(StageEvidence evidence) {
     return evidence.stage().isSql()
-        ? ". After a restore, the stage can leave out new records; keep it stopped, and if"
-            + " Kafka was restored, reset its rows in hamstring_offsets first"
-        : ", and results can repeat; keep the stage stopped, and check whether its output"
-            + " still has the latest results";
+        ? ". After a restore, the stage can skip new records; keep it stopped, and if Kafka was"
+            + " restored, reset its rows in hamstring_offsets first"
+        : ", and results may be duplicated; keep the stage stopped, and check whether its"
+            + " output still contains the latest results";
   }
 
   private static String formerOffsets(HistoryLoss loss) {
@@ -152,14 +152,14 @@ final class DataLossRules {
               + " request with the time of the truncation, which repeats the stage's results"
               + " since then and clears its state";
       case LOG_DIVERGENCE ->
-          ". The stage has skipped nothing there, but can have results of records that"
-              + " Kafka no longer has; check for a restore or an unclean leader election";
+          ". The stage has skipped nothing there, but may have produced output for records"
+              + " that Kafka no longer has; check for a restore or an unclean leader election";
       case TOPIC_RECREATED ->
-          ". Unread records of the former topic are lost to this stage; check who has"
-              + " deleted the topic, or whether Kafka was replaced";
+          ". Unread records of the previous topic are lost to this stage; check who deleted"
+              + " the topic, or whether Kafka was replaced";
       case RECORDS_DELETED ->
-          ". These records are lost to this stage; if they have waited for longer"
-              + " than the topic keeps them, raise its retention.ms";
+          ". These records are lost to this stage; if they exceeded the topic's retention,"
+              + " increase its retention.ms";
     };
   }
 }

@@ -16,7 +16,8 @@ final class DatabaseRules {
   private static final int MAX_WORKERS = 10;
 
   private static final String REPLAY =
-      "when the restore of the database is complete, add a request with the action fromDatabase to spec.replays";
+      "when the database restore is complete, add a request with the action fromDatabase to"
+          + " spec.replays";
 
   private DatabaseRules() {}
 
@@ -34,7 +35,7 @@ final class DatabaseRules {
                 evidence.alertOf(
                     waiting,
                     reasonOf(failure),
-                    "stage %s: %s cannot write: %s. The records wait in Kafka; %s",
+                    "stage %s: %s cannot write: %s. The records remain in Kafka; %s",
                     remedyFor(failure)));
   }
 
@@ -98,10 +99,10 @@ final class DatabaseRules {
         evidence.alert(
             ProblemReason.RECORDS_LEFT_OUT,
             records,
-            "stage %s left out %s of its records within %s, because its database has"
-                + " passed them already. That is right for repeated dead letters; if you meant"
-                + " to apply records again, follow the runbook instead of moving offsets with"
-                + " Kafka's tools",
+            "stage %s skipped %s of its records within %s, because its database is already"
+                + " past their offsets. This is expected for repeated dead letters; if you meant to"
+                + " reapply records, follow the runbook instead of moving offsets with Kafka's"
+                + " tools",
             records,
             StageEvidence.text(window)));
   }
@@ -124,11 +125,11 @@ final class DatabaseRules {
 
   private static String remedyFor(DatabaseFailure failure) {
     return switch (failure) {
-      case UNREACHABLE -> "start the database. If it runs, correct the stage's config.url";
+      case UNREACHABLE -> "start the database. If it is running, correct the stage's config.url";
       case REFUSED ->
-          "correct the Secret of config.password if the login fails, and otherwise"
-              + " grant the missing permission";
-      case READ_ONLY -> "let config.url lead to the primary server";
+          "correct the Secret of config.password if authentication fails, and otherwise grant"
+              + " the missing permission";
+      case READ_ONLY -> "point config.url to the primary server";
       case BUSY -> "check the database's locks, connections, memory and disk";
       case MISCONFIGURED -> "correct the database's schema, or the stage's statement";
       case BEHIND -> REPLAY;

@@ -45,9 +45,9 @@ final class GroupRules {
                 evidence.alert(
                     ProblemReason.SHARED_WITH_ANOTHER_PIPELINE,
                     shared.size(),
-                    "stage %s: %s is also used by %s, which names the same Kafka cluster by"
-                        + " another address, so each can get the other's records; give one of them"
-                        + " other consumer groups or topics. Both keep running",
+                    "stage %s: %s is also used by %s, which reaches the same Kafka cluster at"
+                        + " another address, so each can consume the other's records; give one of"
+                        + " them different consumer groups or topics. Both keep running",
                     first.name(),
                     first.other().nameFor(evidence.stage().namespace())));
   }
@@ -72,9 +72,8 @@ final class GroupRules {
         report -> report.latencies().batchP99(),
         duration -> duration.compareTo(limit.dividedBy(2)) > 0,
         ProblemReason.BATCHES_NEAR_MAX_POLL_INTERVAL,
-        "stage %s: one of 100 batches of %s takes %s or longer, and the worker"
-            + " gives a batch up after maxPollInterval (%s); make the batches smaller with"
-            + " the stage's batch settings");
+        "stage %s: 1 in 100 batches of %s takes %s or longer, and the worker cancels a batch"
+            + " after maxPollInterval (%s); reduce the batch size in the stage's batch settings");
   }
 
   private static ObservedCondition slowestWorker(
@@ -129,9 +128,9 @@ final class GroupRules {
     return evidence
         .unknown(
             "PodsNotWatched",
-            "stage %s: the operator cannot watch pods, so it does not know which members of the"
-                + " consumer group are live workers. Give its Role or ClusterRole the verbs list and"
-                + " watch on pods in namespace %s if they are missing.",
+            "stage %s: the operator cannot watch pods, so it does not know which members of"
+                + " the consumer group are live workers. Grant its Role or ClusterRole the verbs"
+                + " list and watch on pods in namespace %s if they are missing.",
             evidence.stage().namespace())
         .withEndedReasons(
             ProblemReason.DEAD_WORKER_IN_GROUP,
@@ -157,9 +156,9 @@ final class GroupRules {
           evidence.alert(
               ProblemReason.DEAD_WORKER_IN_GROUP,
               all,
-              "stage %s: its consumer group lists %s, a dead worker, for %s%s; wait while"
-                  + " the operator tries again to remove it. If spec.fencing.enabled is false,"
-                  + " wait for its session timeout",
+              "stage %s: its consumer group lists %s, a dead worker, for %s%s; wait while the"
+                  + " operator retries the removal. If spec.fencing.enabled is false, wait for its"
+                  + " session timeout",
               name,
               age,
               client);
@@ -168,8 +167,8 @@ final class GroupRules {
               ProblemReason.UNKNOWN_WORKER,
               all,
               "stage %s: its consumer group lists %s for %s%s, but the operator has never"
-                  + " seen this pod; look for it in another Kubernetes cluster. Only if it runs"
-                  + " nowhere, remove it: kubectl annotate -n %s hpl %s --overwrite"
+                  + " seen this pod; look for it in another Kubernetes cluster. Only if it is not"
+                  + " running anywhere, remove it: kubectl annotate -n %s hpl %s --overwrite"
                   + " hamstring.io/remove-members=%s",
               name,
               age,
@@ -189,10 +188,10 @@ final class GroupRules {
           evidence.alert(
               ProblemReason.FOREIGN_MEMBER,
               all,
-              "stage %s: its consumer group lists %s, which is no worker of this stage,"
-                  + " for %s%s; if its program runs, give it a consumer group of its own, unless"
-                  + " the stage and HAMSTRING share the group while you move a pipeline. If it"
-                  + " has ended, wait until its session times out",
+              "stage %s: its consumer group lists %s, which is not a worker of this stage,"
+                  + " for %s%s; if that client is running, give it its own consumer group, unless"
+                  + " the stage and HAMSTRING share the group during a migration. If it has exited,"
+                  + " wait until its session times out",
               name,
               age,
               client);

@@ -41,8 +41,8 @@ final class KafkaRules {
           1,
           "the operator cannot reach Kafka: "
               + cluster.detail()
-              + "; check that the brokers of spec.kafka.bootstrapServers run, and that the"
-              + " operator can reach them");
+              + "; check that the brokers at spec.kafka.bootstrapServers are running, and that"
+              + " the operator can reach them");
     }
     var condition =
         evidence.untilNextCommit(
@@ -63,8 +63,8 @@ final class KafkaRules {
     return evidence.alertOfProblem(
         WorkerProblem.Kind.FETCHES_TIME_OUT,
         ProblemReason.WORKERS_DISCONNECTED,
-        "stage %s: records do not reach %s: %s; check the broker, and whether the network loses"
-            + " large packets (MTU)");
+        "stage %s: records are not reaching %s: %s; check the broker, and whether the network"
+            + " drops large packets (MTU)");
   }
 
   /** Other brokers answer, so the lag would only be unknown. */
@@ -83,9 +83,9 @@ final class KafkaRules {
             evidence.alert(
                 ProblemReason.PARTITIONS_UNAVAILABLE,
                 unavailable.size(),
-                "stage %s: the leader of %s, or the coordinator of the stage's group, does not"
-                    + " answer; start the missing brokers, and check that the operator can reach"
-                    + " each of them",
+                "stage %s: the leader of %s, or the coordinator of the stage's group, is not"
+                    + " responding; start the missing brokers, and check that the operator can"
+                    + " reach each of them",
                 StageEvidence.listed(unavailable)));
   }
 
@@ -95,16 +95,16 @@ final class KafkaRules {
       return evidence.alertOf(
           unauthorized,
           ProblemReason.WORKERS_NOT_AUTHORIZED,
-          "stage %s: Kafka does not authorize %s: %s; grant the permission, or"
-              + " correct spec.kafka.authentication if the login fails. The workers do not"
-              + " need a restart");
+          "stage %s: Kafka denied access to %s: %s; grant the permission, or correct"
+              + " spec.kafka.authentication if authentication fails. The workers do not need a"
+              + " restart");
     }
     var latest = evidence.latest();
     if (latest.cluster().state() == ClusterConnectivity.State.NOT_AUTHORIZED) {
       return ObservedCondition.alert(
           ProblemReason.OPERATOR_NOT_AUTHORIZED,
           1,
-          "Kafka does not authorize the operator: "
+          "Kafka denied access to the operator: "
               + latest.cluster().detail()
               + "; correct its credentials in spec.kafka");
     }
@@ -145,15 +145,15 @@ final class KafkaRules {
         .alertOfProblem(
             WorkerProblem.Kind.TOO_FEW_IN_SYNC_REPLICAS,
             ProblemReason.TOO_FEW_IN_SYNC_REPLICAS,
-            "stage %s: %s cannot write: %s; start the missing brokers. If all run,"
+            "stage %s: %s cannot write: %s; start the missing brokers. If all are running,"
                 + " compare the topic's min.insync.replicas with its replication factor")
         .or(
             () ->
                 evidence.alertOfProblem(
                     WorkerProblem.Kind.THROTTLED,
                     ProblemReason.THROTTLED,
-                    "stage %s: a quota delays the writes of %s: %s; if the lag grows, raise"
-                        + " producer_byte_rate of the workers' Kafka user"))
+                    "stage %s: a quota is throttling writes from %s: %s; if the lag grows,"
+                        + " increase producer_byte_rate of the workers' Kafka user"))
         .orElseGet(() -> evidence.healthyIfAllReported(SymptomType.WRITES_DELAYED));
   }
 
@@ -266,9 +266,9 @@ final class KafkaRules {
       return evidence.alert(
           ProblemReason.TOPIC_DOES_NOT_EXIST,
           missing.size(),
-          "stage %s: %s does not exist, or the operator is not allowed to see it; if"
-              + " its name is right, create it or let spec.kafka.topics.create do that. If"
-              + " it exists, grant Describe. The workers then continue without a restart",
+          "stage %s: %s does not exist, or the operator is not allowed to see it; if its name"
+              + " is correct, create it or set spec.kafka.topics.create to true. If it exists,"
+              + " grant Describe. The workers then continue without a restart",
           StageEvidence.listed(missing));
     }
     var waiting = evidence.recoveringFrom(FailureKind.TOPIC_MISSING);
@@ -276,7 +276,7 @@ final class KafkaRules {
       return evidence.alertOf(
           waiting,
           ProblemReason.WORKERS_WAIT_FOR_TOPIC,
-          "stage %s: %s waits for a topic: %s; create it. If it exists, grant the"
+          "stage %s: %s is waiting for a topic: %s; create it. If it exists, grant the"
               + " workers Describe. They then continue without a restart");
     }
     var condition =

@@ -167,14 +167,15 @@ final class LagRules {
     return evidence.alert(
         remedy.reason(),
         behind.size(),
-        "stage %s gets %s records/s and processes %s: %s records wait, in %s for at least %s. %s; %s",
+        "stage %s receives %s records/s and processes %s: %s records are waiting, in %s for"
+            + " at least %s. %s; %s",
         rate(flow.arrivedPerSecond()),
         rate(flow.processedPerSecond()),
         evidence.latest().lag().total(),
         worst,
         StageEvidence.text(backlog.waitIn(worst)),
         remedy.finding(),
-        (drains ? "the backlog drains. If that takes too long, " : "") + remedy.action());
+        (drains ? "the backlog is draining. If that takes too long, " : "") + remedy.action());
   }
 
   private Remedy remedyFor(Partition worst, int partitionsBehind) {
@@ -186,31 +187,32 @@ final class LagRules {
     if (standsStill(worst)) {
       return new Remedy(
           ProblemReason.NOTHING_PROCESSED,
-          "This partition stands still",
-          "follow the other conditions, which say why");
+          "This partition is stalled",
+          "check the other conditions for the cause");
     }
     if (isAtRateLimit(worst)) {
       return new Remedy(
           ProblemReason.RATE_LIMITED,
           "Its worker has reached the rate limit",
-          "raise the stage's maxRecordsPerSecond if the service that it protects can take more");
+          "increase the stage's maxRecordsPerSecond if the service that it protects can"
+              + " handle more load");
     }
     if (partitionsBehind == 1
         && own.arrived() * (partitions - 1) > HOT_FACTOR * (all.arrived() - own.arrived())) {
       return new Remedy(
           ProblemReason.HOT_PARTITION,
-          "This partition alone gets %s records/s, and only one worker can read it"
+          "This partition alone receives %s records/s, and only one worker can read it"
               .formatted(rate(own.arrivedPerSecond())),
-          "let the producer spread its keys");
+          "distribute the producer's keys more evenly");
     }
     return workers < partitions
         ? new Remedy(
             ProblemReason.TOO_FEW_WORKERS,
             "The stage has %s partitions".formatted(partitions),
-            "raise the stage's replicas or autoscaling.maxReplicas to at least "
+            "increase the stage's replicas or autoscaling.maxReplicas to at least "
                 + nextThatHelps(partitions, workers))
         : new Remedy(
-            ProblemReason.SLOW_PROCESSING, "Each partition has its own worker already", speedUp());
+            ProblemReason.SLOW_PROCESSING, "Each partition already has its own worker", speedUp());
   }
 
   /** The fewest workers with which the busiest one has fewer partitions. */
@@ -234,13 +236,14 @@ final class LagRules {
 
   private String speedUp() {
     if (evidence.stage().isSql()) {
-      return "raise config.batchSize and check the database";
+      return "increase config.batchSize and check the database";
     }
     boolean hasState =
         evidence.latest().reports().anyMatch(report -> report.diagnostics().state() != null);
     return hasState
-        ? "give the workers more CPU and check what the stage calls"
-        : "raise parallelRecords if your code waits for a service, and otherwise the workers' CPU";
+        ? "give the workers more CPU and check the services that the stage calls"
+        : "increase parallelRecords if your code waits for a service, and otherwise the"
+            + " workers' CPU";
   }
 
   private static String rate(double perSecond) {

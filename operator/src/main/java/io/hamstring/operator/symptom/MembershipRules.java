@@ -57,7 +57,7 @@ final class MembershipRules {
 
   private static String describe(MembershipLoss loss) {
     if (loss.eviction() != null) {
-      return "ended with the whole pod";
+      return "terminated with the whole pod";
     }
     return describe(loss.cause())
         + (loss.sidecar() == null ? "" : " in container " + loss.sidecar());
@@ -66,22 +66,24 @@ final class MembershipRules {
   private static String describe(MembershipLoss.Cause cause) {
     return switch (cause) {
       case OUT_OF_MEMORY -> "ran out of memory";
-      case FROZEN -> "froze until the container ended";
+      case FROZEN -> "froze until the container exited";
       case CRASHED -> "crashed or got killed";
       case UNRESPONSIVE -> "stopped answering";
-      case REPORTED -> "dropped out while the process ran";
+      case REPORTED -> "dropped out while the process was running";
     };
   }
 
   private static String remedyFor(StageEvidence evidence, MembershipLoss loss) {
     if (loss.eviction() != null) {
       return loss.eviction().isEmpty()
-          ? "the kubelet has probably evicted a pod for a storage limit, so correct what this shows: kubectl events -n %s --for pod/%s"
+          ? ("the kubelet has probably evicted a pod for a storage limit, so check the pod's"
+                  + " Events: kubectl events -n %s --for pod/%s")
               .formatted(evidence.stage().namespace(), loss.pod())
-          : "correct what the kubelet says about %s: \"%s\"".formatted(loss.pod(), loss.eviction());
+          : "fix the problem that the kubelet reports for %s: \"%s\""
+              .formatted(loss.pod(), loss.eviction());
     }
     return switch (loss.cause()) {
-      case OUT_OF_MEMORY -> "raise " + ContainerEnd.memoryField(loss.sidecar() != null);
+      case OUT_OF_MEMORY -> "increase " + ContainerEnd.memoryField(loss.sidecar() != null);
       case FROZEN -> "check the pods' CPU limit, garbage collection and nodes";
       case CRASHED -> remedyForCrash(evidence, loss);
       case UNRESPONSIVE -> "check the pods' nodes and their network";
@@ -98,6 +100,6 @@ final class MembershipRules {
     }
     return evidence.latest().workers().stream().anyMatch(one -> one.pod().equals(loss.pod()))
         ? "read " + evidence.stage().previousLogCommand(loss.pod(), loss.sidecar())
-        : loss.pod() + " is gone, so look for its log where your cluster collects logs";
+        : loss.pod() + " is gone, so look for its log in your log aggregation system";
   }
 }

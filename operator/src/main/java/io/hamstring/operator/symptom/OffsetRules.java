@@ -29,7 +29,7 @@ final class OffsetRules {
               ProblemReason.OFFSETS_VANISHED,
               jumps.size(),
               "stage %s: the committed offsets of %s expired or were deleted. A worker"
-                  + " continued %s at offset %s, %s",
+                  + " resumed %s at offset %s, %s",
               listed(jumps),
               partitionOf(jump),
               jump.to(),
@@ -109,8 +109,8 @@ final class OffsetRules {
             evidence.alert(
                 ProblemReason.RECORDS_DELETED,
                 records,
-                "stage %s: Kafka deleted up to %s records of %s before the stage read them;"
-                    + " raise retention.ms of the topic, so that it loses no more",
+                "stage %s: up to %s records were deleted from %s before they were consumed;"
+                    + " increase the topic's retention.ms to prevent further data loss",
                 records,
                 partitions));
   }

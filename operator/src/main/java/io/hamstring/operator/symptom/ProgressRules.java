@@ -88,7 +88,7 @@ final class ProgressRules {
             .max(Comparator.comparing(one -> latest.lagOf(one).toOptional().orElse(-1)))
             .orElseThrow();
     var effect =
-        "has committed nothing for %s while %s records wait, %s of them in %s"
+        "has committed nothing for %s while %s records are waiting, %s of them in %s"
             .formatted(StageEvidence.text(silence), lag, latest.lagOf(worst), worst);
     return outage(evidence)
         .map(
@@ -96,7 +96,8 @@ final class ProgressRules {
                 evidence.alert(
                     ProblemReason.NOTHING_COMMITTED,
                     lag.value(),
-                    "stage %s: %s reports: %s. So the stage %s; the condition %s says what to do",
+                    "stage %s: %s reports: %s. As a result, the stage %s; see the %s"
+                        + " condition",
                     outage.pod(),
                     outage.detail() == null ? outage.cause() : outage.detail(),
                     effect,
@@ -152,7 +153,8 @@ final class ProgressRules {
             ObservedCondition.of(
                 ConditionStatus.FALSE,
                 SymptomEvaluator.INPUT_NEVER_WRITTEN,
-                "nobody has ever written to %s, which stage %s reads; if you expect records, check its inputs.topics"
+                ("no records have ever been written to %s, which stage %s reads; if you expect"
+                        + " records, check its inputs.topics")
                     .formatted(StageEvidence.listed(empty), evidence.stage().name())));
   }
 
@@ -194,12 +196,13 @@ final class ProgressRules {
   private static String causeOfDeaths(StageEvidence evidence, WorkerObservation worker) {
     var pod = worker.pod();
     var end = worker.lastEnd();
-    return "%s has died %s times in a row%s"
+    return "%s has crashed %s times in a row%s"
         .formatted(
             end.sidecar() == null ? pod : "Container " + end.sidecar() + " of " + pod,
             Math.max(evidence.window().deathsSinceCommit(pod), evidence.window().deathsInARow(pod)),
             end.isOutOfMemory()
-                ? " and is out of memory; raise " + ContainerEnd.memoryField(end.sidecar() != null)
+                ? " and is out of memory; increase "
+                    + ContainerEnd.memoryField(end.sidecar() != null)
                 : "; read " + evidence.stage().previousLogCommand(pod, end.sidecar()));
   }
 
@@ -211,7 +214,7 @@ final class ProgressRules {
 
   private static String causeOfFailure(
       StageEvidence evidence, String pod, FailureKind cause, String detail) {
-    return "%s reports: %s. The worker tries again; if this lasts, run %s"
+    return "%s reports: %s. The worker is retrying; if this persists, run %s"
         .formatted(
             pod,
             detail == null ? cause : detail,
@@ -221,7 +224,7 @@ final class ProgressRules {
   private static String causeOfSilence(StageEvidence evidence) {
     var reports = evidence.freshReports();
     if (reports.isEmpty()) {
-      return "No worker has reported; the condition WorkersNotReady says why";
+      return "No worker has reported; see the WorkersNotReady condition";
     }
     var recovering = reports.stream().filter(report -> report.recovery() != null).findFirst();
     if (recovering.isPresent()) {
@@ -239,7 +242,7 @@ final class ProgressRules {
         .or(() -> longCall(evidence, reports.stream()))
         .orElseGet(
             () ->
-                "The workers report no error; see what they do with %s"
+                "The workers report no error; inspect them with %s"
                     .formatted(evidence.stage().logsCommand(reports.get(0).pod())));
   }
 
@@ -253,7 +256,7 @@ final class ProgressRules {
         .min(Map.Entry.comparingByValue(Comparator.comparing(WorkerProblem::since)))
         .map(
             oldest ->
-                "%s reports that %s; find out what it waits for with %s"
+                "%s reports that %s; find out what it is waiting for with %s"
                     .formatted(
                         oldest.getKey(),
                         oldest.getValue().detail(),
@@ -262,13 +265,12 @@ final class ProgressRules {
 
   private static String causeOfWait(Partition partition, PartitionWait wait) {
     if (WaitKind.of(wait) == WaitKind.OPEN_TRANSACTION) {
-      return "A transaction blocks %s; the condition BlockedByTransaction says what to do"
-          .formatted(partition);
+      return "A transaction blocks %s; see the BlockedByTransaction condition".formatted(partition);
     }
     if (WaitKind.of(wait) == WaitKind.LEADER) {
-      return "The leader of " + partition + " does not answer; check the brokers";
+      return "The leader of " + partition + " is not responding; check the brokers";
     }
-    return "A worker waits at offset %s of %s%s; the condition %s says what to do"
+    return "A worker is blocked at offset %s of %s%s; see the %s condition"
         .formatted(
             wait.offset(),
             partition,
@@ -336,8 +338,8 @@ final class ProgressRules {
     return evidence.alert(
         ProblemReason.PARTITION_NOT_PROCESSED,
         all,
-        "stage %s: nothing is committed in %s for %s while %s records wait there%s,"
-            + " although other partitions have had commits. %s",
+        "stage %s: nothing has been committed in %s for %s while %s records are waiting"
+            + " there%s, although other partitions have had commits. %s",
         partition,
         evidence.timeSince(oldest.getValue()),
         evidence.latest().lagOf(partition),
@@ -349,7 +351,7 @@ final class ProgressRules {
     var wait = evidence.waits().get(partition);
     if (wait != null && WaitKind.of(wait) == WaitKind.LEADER) {
       return wait.detail() == null
-          ? "The leader of the partition does not answer; check the brokers"
+          ? "The leader of the partition is not responding; check the brokers"
           : "The partition is blocked: " + wait.detail();
     }
     var owners =
@@ -364,7 +366,7 @@ final class ProgressRules {
         .findFirst()
         .map(owner -> owner.instanceId().isEmpty() ? owner.memberId() : owner.instanceId())
         .map(owner -> "The consumer group assigns it to %s%s".formatted(owner, action))
-        .orElse("The consumer group assigns it to nobody; wait for the rebalance to end");
+        .orElse("The consumer group has not assigned it; wait for the rebalance to finish");
   }
 
   static ObservedCondition blockedByTransaction(StageEvidence evidence) {
@@ -392,7 +394,7 @@ final class ProgressRules {
     return evidence.alert(
         isHanging ? ProblemReason.TRANSACTION_MARKER_MISSING : ProblemReason.TRANSACTION_OPEN,
         blocked.size(),
-        "stage %s: consumers of %s wait at offset %s for %s%s, behind %s; %s",
+        "stage %s: consumers of %s have been blocked at offset %s for %s%s, behind %s; %s",
         oldest.partition(),
         oldest.lastStableOffset(),
         evidence.timeSince(oldest.blockedSince()),
@@ -402,9 +404,9 @@ final class ProgressRules {
             : StageEvidence.listed(
                 oldest.transactions().stream().map(ProgressRules::describe).toList()),
         isHanging
-            ? "make sure that the operator has Describe on this transactional id."
-                + " If it has, the transaction's marker is missing. Then follow the runbook's steps,"
-                + " because an abort by hand can lose or repeat records"
+            ? "check that the operator has Describe on this transactional id. If so, the"
+                + " transaction's marker is missing. Then follow the runbook's steps, because a"
+                + " manual abort can lose or repeat records"
             : "stop or restart its producer, because the operator fences only dead workers of this stage");
   }
 
@@ -418,7 +420,7 @@ final class ProgressRules {
             .anyMatch(problem -> evidence.hasLasted(problem.since(), limit));
     return evidence
         .alertOfProblem(
-            kind, ProblemReason.TRANSACTION_MARKER_MISSING, "stage %s: %s writes nothing: %s")
+            kind, ProblemReason.TRANSACTION_MARKER_MISSING, "stage %s: %s is not writing: %s")
         .filter(alert -> hasLasted);
   }
 
@@ -451,9 +453,9 @@ final class ProgressRules {
                     ProblemReason.OFFSETS_NOT_STABLE,
                     waiting.size(),
                     "stage %s: its workers have waited for %s to start in %s, because an open"
-                        + " transaction of another worker can still change the committed offset; wait"
-                        + " until spec.timeouts.transaction ends it. If it stays open, follow the"
-                        + " runbook's steps, because an abort by hand can repeat records",
+                        + " transaction of another worker can still change the committed offset;"
+                        + " wait until spec.timeouts.transaction ends it. If it stays open, follow"
+                        + " the runbook's steps, because a manual abort can repeat records",
                     evidence.timeSince(oldest.getValue().since()),
                     StageEvidence.listed(waiting.stream().map(Map.Entry::getKey).toList())));
   }

@@ -36,7 +36,7 @@ final class RecordRules {
             ProblemReason.DEAD_LETTER_TOPIC_UNAVAILABLE,
             waiting.size(),
             "stage %s cannot continue in %s because its dead-letter topic is missing or"
-                + " rejects records; create the topic that onPoison.deadLetterTopic names. If"
+                + " rejects records; create the topic that onPoison.deadLetterTopic specifies. If"
                 + " it exists, grant the workers Describe and Write on it",
             StageEvidence.listed(waiting.stream().map(Partition::of).sorted().toList()))
         .waitingAt(WaitingRecord.in(waiting.stream()));
@@ -82,11 +82,11 @@ final class RecordRules {
                             record.offset(), record.topic(), record.partition(), record.reason()))
             .orElse(""),
         topic == null
-            ? "The stage skips such records, so they have no result; correct the stage or"
-                + " the producer"
+            ? "The stage skips such records, so they produce no output; fix the stage or the"
+                + " producer"
             : "The topic "
                 + topic
-                + " has them; see the cause with hamstring dead-letters and then correct the"
+                + " contains them; find the cause with hamstring dead-letters and then fix the"
                 + " stage or the producer");
   }
 
@@ -104,8 +104,8 @@ final class RecordRules {
       return "";
     }
     if (kind == WaitKind.UNDECIDED_RECORD) {
-      return "; check the stage and what it calls, because the record may be good. The worker"
-          + " keeps trying it";
+      return "; check the stage and its dependencies, because the record may be valid. The worker"
+          + " keeps retrying it";
     }
     if (evidence.trial().hasFailedIn(blocked)) {
       return ". The record may be valid, because the new version failed its trial; follow the Stalled condition";
@@ -116,7 +116,7 @@ final class RecordRules {
     var isStateful = evidence.anyReported(report -> report.diagnostics().state()).isPresent();
     return (isStateful
             ? "; if a change caused this, fix it, as old code may misread state"
-            : "; if a change of the stage caused this, undo it")
+            : "; if a stage change caused this, revert it")
         + ". Otherwise set the stage's onPoison.deadLetterTopic to keep the record";
   }
 
@@ -168,14 +168,14 @@ final class RecordRules {
     return evidence.alert(
         ProblemReason.INVALID_RECORDS,
         recent.invalidRecords(),
-        "stage %s dropped %s %% of its records within %s as invalid%s; correct what"
-            + " writes the records. If they are right, change the stage's"
+        "stage %s dropped %s %% of its records within %s as invalid%s; fix the upstream"
+            + " producer. If the records are valid, change the stage's"
             + " config.requiredLogInformation",
         percent,
         StageEvidence.text(window),
         evidence
             .anyReported(WorkerReport::lastBrokenRule)
-            .map(rule -> ". The latest one broke the rule '" + rule + "'")
+            .map(rule -> ". The latest record violated the rule '" + rule + "'")
             .orElse(""));
   }
 
@@ -202,15 +202,13 @@ final class RecordRules {
         switch (evidence.stage().classifier().outage(detail)) {
           case SIDECAR_SETTING -> " and then apply the pipeline again";
           case SIDECAR -> "; " + remedyForSidecar(evidence, waiting.get(0).pod());
-          case WEBHOOK ->
-              "; repair the webhook. If it works, correct its URL in the stage's config";
-          case OTHER ->
-              "; repair what the message names, such as a service that is down or a full volume";
+          case WEBHOOK -> "; fix the webhook. If it works, correct its URL in the stage's config";
+          case OTHER -> "; fix the reported cause, such as a service that is down or a full volume";
         };
     return evidence.alertOf(
         waiting,
         ProblemReason.BATCHES_POSTPONED,
-        "stage %s: %s cannot process records, which wait in Kafka: %s%s",
+        "stage %s: %s cannot process records, which remain in Kafka: %s%s",
         remedy);
   }
 
@@ -222,10 +220,10 @@ final class RecordRules {
         .findFirst()
         .map(
             end ->
-                "container %s ran out of memory, so raise %s"
+                "container %s ran out of memory, so increase %s"
                     .formatted(end.sidecar(), ContainerEnd.memoryField(true)))
         .orElse(
-            "repair the sidecar, and begin with its log: %s --all-containers"
+            "fix the sidecar, starting with its log: %s --all-containers"
                 .formatted(evidence.stage().logsCommand(pod)));
   }
 
@@ -234,21 +232,22 @@ final class RecordRules {
         .alertOfWait(
             WaitCause.STAGE_FAULT,
             ProblemReason.STAGE_CANNOT_RUN,
-            "stage %s cannot run in %s: %s; correct its code or image. The records wait in Kafka")
+            "stage %s cannot run in %s: %s; fix its code or image. The records remain in"
+                + " Kafka")
         .or(
             () ->
                 evidence.alertOfWait(
                     WaitCause.UNREADABLE_RECORDS,
                     ProblemReason.RECORDS_UNREADABLE,
-                    "stage %s cannot read the records of %s: %s; correct what this error names."
-                        + " The records wait in Kafka"))
+                    "stage %s cannot read the records of %s: %s; fix the reported error. The"
+                        + " records remain in Kafka"))
         .or(
             () ->
                 evidence.alertOfProblem(
                     WorkerProblem.Kind.NO_RECORD_SUCCEEDS,
                     ProblemReason.NO_RECORD_SUCCEEDS,
-                    "stage %s waits at a failing record in %s: %s. The workers give it up after"
-                        + " onPoison.outageTolerance"));
+                    "stage %s is retrying a failing record in %s: %s. The workers stop"
+                        + " retrying after onPoison.outageTolerance"));
   }
 
   /** The rows stay in Kafka until they are older than the retention. */
@@ -271,19 +270,20 @@ final class RecordRules {
     var remedy =
         switch (failure) {
           case UNREACHABLE ->
-              "start ClickHouse. If it runs, correct spec.monitoring.clickhouse.url";
+              "start ClickHouse. If it is running, correct spec.monitoring.clickhouse.url";
           case REFUSED ->
-              "correct the Secret of spec.monitoring.clickhouse if the login fails, and"
+              "correct the Secret of spec.monitoring.clickhouse if authentication fails, and"
                   + " otherwise grant the missing permission";
           case MISCONFIGURED -> "correct spec.monitoring.clickhouse";
           case OVERLOADED ->
-              "check ClickHouse's memory and disk. If it has too many parts, raise batchSize";
+              "check ClickHouse's memory and disk. If it has too many parts, increase"
+                  + " batchSize";
         };
     return evidence.alertOf(
         waiting,
         reason,
-        "stage %1$s: %2$s has written no monitoring rows since %4$s: %3$s. The rows"
-            + " wait in Kafka until its retention ends; %5$s",
+        "stage %1$s: %2$s has written no monitoring rows since %4$s: %3$s. The rows remain in"
+            + " Kafka until their retention expires; %5$s",
         waiting.get(0).recovery().since(),
         remedy);
   }

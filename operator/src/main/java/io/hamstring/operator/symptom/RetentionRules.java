@@ -45,9 +45,9 @@ final class RetentionRules {
         evidence.alert(
             ProblemReason.OFFSETS_EXPIRE_SOON,
             1,
-            "stage %s has had no workers since %s, and Kafka deletes unused offsets"
-                + " after %s%s. The stage would then repeat or skip records; run a worker for"
-                + " a minute to renew them. It will process records meanwhile",
+            "stage %s has had no workers since %s, and Kafka deletes unused offsets after"
+                + " %s%s. The stage would then repeat or skip records; run a worker for a minute to"
+                + " renew the offsets. It will process records meanwhile",
             since.truncatedTo(ChronoUnit.SECONDS),
             StageEvidence.text(retention),
             stated == null ? " by default" : ""));
@@ -85,8 +85,8 @@ final class RetentionRules {
                 evidence.alert(
                     ProblemReason.INPUT_EXPIRES_SOON,
                     old.size(),
-                    "stage %s: the age of the records that wait in %s nears the topic's"
-                        + " retention of %s; raise its retention.ms",
+                    "stage %s: unprocessed records in %s are approaching the retention limit"
+                        + " of %s and may be deleted; increase the topic's retention.ms",
                     StageEvidence.listed(old),
                     StageEvidence.text(retentions.get(first.topic()))));
   }
@@ -108,8 +108,9 @@ final class RetentionRules {
                     evidence.alert(
                         ProblemReason.OUTPUT_EXPIRES_SOON,
                         age.toMinutes() + 1,
-                        "stage %s processes records that are %s old, and its results keep their"
-                            + " timestamps. The topic %s deletes records after %s; raise its retention.ms",
+                        "stage %s processes records that are %s old, and its results keep"
+                            + " their timestamps. The topic %s deletes records after %s; increase"
+                            + " its retention.ms",
                         StageEvidence.text(age),
                         topic.getKey(),
                         StageEvidence.text(topic.getValue())));

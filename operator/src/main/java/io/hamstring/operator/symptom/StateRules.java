@@ -20,15 +20,15 @@ final class StateRules {
         .alertOfWait(
             WaitCause.STATE_MISMATCH,
             ProblemReason.STATE_MISMATCH,
-            "stage %s waits in %s for your decision about its state, which can change"
-                + " its results: %s")
+            "stage %s is blocked in %s pending your decision about its state, which can"
+                + " change its results: %s")
         .or(
             () ->
                 evidence.alertOfWait(
                     WaitCause.UNPROVEN_STATE,
                     ProblemReason.UNPROVEN_STATE,
-                    "stage %s waits in %s: %s; apply a version that can read this state, such as"
-                        + " a correction of the one that has written it"))
+                    "stage %s is blocked in %s: %s; apply a version that can read this state,"
+                        + " such as a fix of the version that wrote it"))
         .or(
             () ->
                 evidence.alertOfWait(
@@ -41,7 +41,7 @@ final class StateRules {
                 evidence.alertOfWait(
                     WaitCause.STATE_RESTORE,
                     ProblemReason.SLOW_RESTORE,
-                    "stage %s waits in %s for its state: %s"))
+                    "stage %s is waiting in %s for its state: %s"))
         .or(() -> unusableChangelog(evidence))
         .or(() -> uncompactedChangelog(evidence))
         .or(() -> lostState(evidence))
@@ -64,7 +64,7 @@ final class StateRules {
         .alertOfWait(
             WaitCause.STATE_CHANGELOG,
             ProblemReason.WAITING_FOR_CHANGELOG,
-            "stage %s waits in %s for its changelog: %s; %s",
+            "stage %s is waiting in %s for its changelog: %s; %s",
             remedy)
         .or(
             () ->

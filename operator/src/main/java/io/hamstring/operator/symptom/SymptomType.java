@@ -9,13 +9,15 @@ import java.util.Optional;
  */
 public enum SymptomType {
   KAFKA_UNREACHABLE(
-      "KafkaUnreachable", "KafkaReachable", "the operator and the workers reach Kafka"),
+      "KafkaUnreachable", "KafkaReachable", "the operator and the workers can reach Kafka"),
   /**
    * Kafka does not authorize the operator or the workers. This is normal for a short time while a
    * broker restarts.
    */
   NOT_AUTHORIZED(
-      "NotAuthorized", "Authorized", "the operator and the workers have all permissions in Kafka"),
+      "NotAuthorized",
+      "Authorized",
+      "the operator and the workers have all required permissions in Kafka"),
   MISCONFIGURED(
       "Misconfigured", "SettingsAccepted", "the Kafka clients and the brokers accept all settings"),
   /** A topic does not exist. Brokers need some time to learn of a new topic. */
@@ -25,18 +27,19 @@ public enum SymptomType {
       "NoIdentityConflict",
       "no other pipeline or process uses the same names, groups, topics or member ids"),
   DATA_LOSS("DataLoss", "NoDataLoss", "no records were deleted before they were read"),
-  SINK_UNAVAILABLE("SinkUnavailable", "SinkAvailable", "no monitoring rows wait for ClickHouse"),
+  SINK_UNAVAILABLE(
+      "SinkUnavailable", "SinkAvailable", "no monitoring rows are waiting for ClickHouse"),
   PROCESSOR_UNAVAILABLE(
       "ProcessorUnavailable",
       "ProcessorAvailable",
-      "no stage waits for a sidecar, service or file"),
+      "no stage is waiting for a sidecar, service or file"),
   /** Workers do not start, or the new workers of a rollout do not work. */
   WORKERS_NOT_READY("WorkersNotReady", "AllWorkersReady", "all workers are ready"),
   STATE_DEGRADED("StateDegraded", "StateIntact", "no stage has a problem with state"),
   WRITES_DELAYED(
-      "WritesDelayed", "WritesAccepted", "no quota and no missing replica delays the workers"),
+      "WritesDelayed", "WritesAccepted", "no quota or missing replica is delaying writes"),
   INPUT_WITHOUT_OUTPUT(
-      "InputWithoutOutput", "InputCommitted", "no input waits too long for a commit"),
+      "InputWithoutOutput", "InputCommitted", "no input has waited too long for a commit"),
   REPEATED_MEMBERSHIP_LOSS(
       "RepeatedMembershipLoss",
       "MembershipsStable",
@@ -56,16 +59,16 @@ public enum SymptomType {
   DEAD_LETTER_UNAVAILABLE(
       "DeadLetterUnavailable",
       "DeadLetterTopicAvailable",
-      "no partition waits for its dead-letter topic"),
+      "no partition is waiting for its dead-letter topic"),
   RETENTION_RISK(
       "RetentionRisk", "NoRetentionRisk", "no offsets or unread records are known to expire soon"),
   POISON_RECORDS(
       "PoisonRecords", "NoPoisonRecords", "no record was skipped and no partition is blocked"),
   FALLING_BEHIND(
-      "FallingBehind", "NotFallingBehind", "no stage has an old backlog that does not shrink"),
+      "FallingBehind", "NotFallingBehind", "no stage has an old backlog that is not shrinking"),
   RECORDS_REJECTED(
       "RecordsRejected", "RecordsValid", "the stages accept nearly all records as valid"),
-  SLOW_BATCHES("SlowBatches", "BatchesInTime", "all batches end well within maxPollInterval");
+  SLOW_BATCHES("SlowBatches", "BatchesInTime", "all batches complete well within maxPollInterval");
 
   private final String id;
   private final String healthyReason;

@@ -12,7 +12,7 @@ import java.util.function.LongUnaryOperator;
 public record MaybeUnknownLong(long value, String unknownReason) {
 
   /** The reason after a timeout. */
-  public static final String NO_ANSWER = "Kafka did not answer in time";
+  public static final String NO_ANSWER = "Kafka did not respond in time";
 
   public static MaybeUnknownLong of(long value) {
     return new MaybeUnknownLong(value, null);

@@ -69,7 +69,7 @@ public record StageWorkerStatus(
         StagePhase.DRAINING,
         "removed from the spec; its workers stop when the "
             + lag
-            + " records that wait for it are processed; to give them up, set the annotation "
+            + " remaining records are processed; to discard them, set the annotation "
             + PipelineAnnotations.DROP_RECORDS
             + " to "
             + stage

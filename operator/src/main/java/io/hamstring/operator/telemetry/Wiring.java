@@ -22,10 +22,10 @@ public record Wiring(Set<String> brokers, String group, Set<String> inputs, Set<
   /** Why a version with this wiring cannot stand in for one with the other; empty if it can. */
   public Optional<String> differenceFrom(Wiring other) {
     if (Collections.disjoint(brokers, other.brokers)) {
-      return Optional.of("it uses other bootstrap servers");
+      return Optional.of("it uses different bootstrap servers");
     }
     return group.equals(other.group) && inputs.equals(other.inputs) && outputs.equals(other.outputs)
         ? Optional.empty()
-        : Optional.of("it has another group, other inputs or other outputs");
+        : Optional.of("it uses a different group, inputs or outputs");
   }
 }

@@ -247,7 +247,7 @@ public final class ConflictDetector {
     if (owners.isEmpty()
         && !doubtful.isEmpty()
         && answer.knownFor().compareTo(MAX_WAIT_FOR_OTHERS) < 0) {
-      throw undecided(pipeline, doubtful, "the other cluster has not answered yet");
+      throw undecided(pipeline, doubtful, "the other cluster has not responded yet");
     }
     return owners;
   }
@@ -256,7 +256,8 @@ public final class ConflictDetector {
       Pipeline pipeline, SortedMap<String, PipelineKey> namesakes, String reason) {
     var name = namesakes.firstKey();
     return new ClaimUndecidedException(
-        "%s has %s at another address, and the operator cannot tell whether that is the same Kafka, because %s"
+        ("%s uses %s at another address, and the operator cannot tell whether that is the same"
+                + " Kafka cluster, because %s")
             .formatted(namesakes.get(name).nameFor(pipeline.namespace()), name, reason));
   }
 
@@ -271,7 +272,8 @@ public final class ConflictDetector {
                         + owned.getValue().nameFor(claimant.namespace()))
             .collect(Collectors.joining("; "))
         + (more > 0 ? "; and " + more + " more" : "")
-        + ", which had it first. This spec is not applied until you delete that pipeline, or "
+        + ", which claimed it first. This spec is not applied until you delete that pipeline,"
+        + " or "
         + ExclusiveResources.remedy(owners.keySet());
   }
 

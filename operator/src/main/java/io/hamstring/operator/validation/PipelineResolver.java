@@ -50,7 +50,7 @@ public final class PipelineResolver {
         SpecProblem.at(
             "spec",
             "cannot be checked (%s)".formatted(bug.getClass().getSimpleName()),
-            "undo the last edit, and report the operator's log");
+            "revert the last edit, and report the error with the operator's log");
     return SpecResolution.invalid(List.of(problem), List.of());
   }
 

@@ -89,10 +89,10 @@ class AutoscalerTest {
 
   @ParameterizedTest
   @CsvSource({
-    "4,  6, 4, raise autoscaling.maxReplicas to at least 6",
-    "5,  6, 5, raise autoscaling.maxReplicas to at least 6",
-    "1,  6, 1, raise autoscaling.maxReplicas to at least 2",
-    "4, 12, 4, raise autoscaling.maxReplicas to at least 6",
+    "4,  6, 4, increase autoscaling.maxReplicas to at least 6",
+    "5,  6, 5, increase autoscaling.maxReplicas to at least 6",
+    "1,  6, 1, increase autoscaling.maxReplicas to at least 2",
+    "4, 12, 4, increase autoscaling.maxReplicas to at least 6",
     "9,  6, 6, each partition has its own worker",
     "9,  1, 1, each partition has its own worker"
   })
@@ -233,7 +233,7 @@ class AutoscalerTest {
     var first = next(bounds(1, 6), load(6, 0, 0), with(1, 100.0), 0);
 
     assertThat(next(bounds(1, 6), load(6, 0, 0), first, 3600)).isEqualTo(first);
-    assertThat(first.message()).contains("0 records/s arrive", "one worker processes 100/s");
+    assertThat(first.message()).contains("0 records/s are arriving", "one worker processes 100/s");
   }
 
   @Test

@@ -70,7 +70,7 @@ class SleepRuleTest {
 
   @ParameterizedTest
   @CsvSource({
-    " 9, 10, records wait in",
+    " 9, 10, records are waiting in",
     "-1,  0, has no committed offset",
     "11, 10, its offset is beyond the end of"
   })

@@ -46,7 +46,7 @@ class DyingWorkersTest {
         .contains(
             "3 times",
             "2 ran out of memory, 1 crashed",
-            "crashed or got killed; raise template.resources.limits.memory")
+            "crashed or got killed; increase template.resources.limits.memory")
         .doesNotContain("--previous");
     stage.run(720);
     assertThat(stage.condition("Healthy")).startsWith("True");
@@ -240,7 +240,7 @@ class DyingWorkersTest {
     stage.run(5);
     assertThat(stage.condition("InputWithoutOutput"))
         .startsWith("True")
-        .contains("w-0 has died 2 times", "limits.memory");
+        .contains("w-0 has crashed 2 times", "limits.memory");
     assertThat(stage.raised())
         .as("an idle partition does not continue")
         .doesNotContain(SymptomType.PARTITION_STALLED);
@@ -334,7 +334,7 @@ class DyingWorkersTest {
         .contains(
             "3 times",
             "2 ran out of memory in container scorer",
-            "raise processor.container.resources.limits.memory")
+            "increase processor.container.resources.limits.memory")
         .doesNotContain("template.");
     assertThat(stage.condition("ProcessorUnavailable"))
         .contains("container scorer ran out of memory");

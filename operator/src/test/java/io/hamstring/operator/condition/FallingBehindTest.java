@@ -36,13 +36,13 @@ class FallingBehindTest {
     stage.run(60);
     assertThat(condition())
         .startsWith("True TooFewWorkers")
-        .contains("gets 30 records/s and processes 3.0", "maxReplicas to at least 2");
+        .contains("receives 30 records/s and processes 3.0", "maxReplicas to at least 2");
     assertThat(stage.condition("Ready")).startsWith("True");
     assertThat(stage.condition("Healthy")).startsWith("False FallingBehind");
 
     stage.process(22, 11);
     stage.run(140);
-    assertThat(condition()).startsWith("True").contains("the backlog drains");
+    assertThat(condition()).startsWith("True").contains("the backlog is draining");
 
     stage.process(200, 100);
     stage.run(120);
@@ -58,7 +58,7 @@ class FallingBehindTest {
     stage.receive(20, 1);
     stage.process(2, 100);
     stage.run(400);
-    assertThat(condition()).startsWith("True HotPartition").contains("in-0", "alone gets 20");
+    assertThat(condition()).startsWith("True HotPartition").contains("in-0", "alone receives 20");
 
     stage.setPace(new StagePace(Duration.ZERO, 3, false));
     stage.run(5);

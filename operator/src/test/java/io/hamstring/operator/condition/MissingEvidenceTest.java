@@ -145,7 +145,7 @@ class MissingEvidenceTest {
     stage.restartOperator();
     stage.find(poll -> poll.member("other"));
     stage.run(60);
-    assertThat(stage.condition("GhostMember")).startsWith("True").contains("If it has ended");
+    assertThat(stage.condition("GhostMember")).startsWith("True").contains("If it has exited");
 
     stage.find(poll -> poll.transactions(hangingSince(1010)));
     stage.run(600);

@@ -98,7 +98,7 @@ class PipelineConditionsTest {
 
     assertThat(status(conditions, "WorkersNotReady")).isEqualTo(FALSE);
     assertThat(conditions.conditions().get("WorkersNotReady").observed().message())
-        .isEqualTo("the operator waits for the workers of stage a");
+        .isEqualTo("the operator is waiting for the workers of stage a");
   }
 
   @Test
@@ -329,8 +329,8 @@ class PipelineConditionsTest {
     assertThat(WorkersSymptom.of(starting, T0.plusSeconds(179)).status()).isEqualTo(FALSE);
     assertThat(WorkersSymptom.of(starting, T0.plusSeconds(180)).message())
         .isEqualTo(
-            "stage a: 1/2 workers ready; see what its pods wait for with kubectl describe pod"
-                + " (see PodsNotReady in the runbook)");
+            "stage a: 1/2 workers ready; inspect its pods with kubectl describe pod (see"
+                + " PodsNotReady in the runbook)");
     assertThat(WorkersSymptom.of(missing("a", 2, 1), T0).reason()).isEqualTo("PodsNotReady");
     assertThat(WorkersSymptom.of(missing("a", 2, 1), T0).stopsStage()).isFalse();
     assertThat(WorkersSymptom.of(missing("a", 2, 0), T0).stopsStage()).isTrue();
@@ -357,7 +357,7 @@ class PipelineConditionsTest {
 
     problems = List.of(problems.get(0), "spec.stages[0].type: is missing; set it", "c", "d");
     assertThat(List.of(message("Healthy"), message("Stalled")))
-        .containsOnly(problems.get(0) + "; the condition SpecValid lists 3 more");
+        .containsOnly(problems.get(0) + "; the SpecValid condition lists 3 more");
   }
 
   private String message(String type) {
@@ -384,8 +384,8 @@ class PipelineConditionsTest {
     assertThat(ready.reason()).isEqualTo("ApplyFailed");
     assertThat(ready.message())
         .isEqualTo(
-            "Deployment/a: exceeded quota; correct this, and the operator tries again. Until then,"
-                + " workers can still have the former spec (see Stalled in the runbook)");
+            "Deployment/a: exceeded quota; fix the cause, and the operator will retry. Until"
+                + " then, workers may still run the previous spec (see Stalled in the runbook)");
     assertThat(List.of(message("Healthy"), message("Stalled"))).containsOnly(ready.message());
   }
 

@@ -131,7 +131,9 @@ class FencingScenariosTest {
                     .singleElement()
                     .asString()
                     .contains(
-                        "pod fenced-alerter-b", "its container ended", "removed group members: 1"));
+                        "pod fenced-alerter-b",
+                        "its container exited",
+                        "removed group members: 1"));
         assertThat(OperatorHttp.metrics(operator))
             .containsPattern(
                 "hamstring_fencing_seconds_count\\{cause=\"terminated\",.*result=\"removed\".*} 1");

@@ -213,7 +213,7 @@ class HamstringPipelineReconcilerTest {
                 .filteredOn(event -> event.startsWith("ChangeReverted"))
                 .singleElement()
                 .asString()
-                .contains("somebody changed spec.replicas of Deployment/" + child()));
+                .contains("an external edit changed spec.replicas of Deployment/" + child()));
   }
 
   @Test

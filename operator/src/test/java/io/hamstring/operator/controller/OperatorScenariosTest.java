@@ -201,10 +201,10 @@ class OperatorScenariosTest {
                 .isEqualTo("True NothingCommitted"));
 
     assertThat(api.full(name, "InputWithoutOutput").message)
-        .contains("stage alerter", "7 records wait", "7 of them in " + topic() + "-0");
+        .contains("stage alerter", "7 records are waiting", "7 of them in " + topic() + "-0");
     assertThat(api.condition(name, "Ready")).isEqualTo("False InputWithoutOutput");
     assertThat(OperatorHttp.statusPage(operator, name))
-        .contains("\"health\":\"FAILING\"", "\"lag\":7", "stage alerter", "7 records wait");
+        .contains("\"health\":\"FAILING\"", "\"lag\":7", "stage alerter", "7 records are waiting");
     assertThat(api.pipeline(name).getStatus().summary.problems)
         .isEqualTo("alerter: InputWithoutOutput");
     assertThat(OperatorHttp.metrics(operator))
@@ -342,14 +342,13 @@ class OperatorScenariosTest {
     eventually(
         () ->
             assertThat(api.full(name, "Progressing").message)
-                .contains("last", "the 7 records that wait for it"));
+                .contains("last", "the 7 remaining records"));
     operator.close();
     operator = HamstringOperator.start(api.client, MockApiServer.settings());
     commit("last", topic, 4);
     eventually(
         () ->
-            assertThat(api.full(name, "Progressing").message)
-                .contains("the 3 records that wait for it"));
+            assertThat(api.full(name, "Progressing").message).contains("the 3 remaining records"));
     assertThat(api.deployment(name + "-last")).isNotNull();
 
     commit("last", topic, 7);
@@ -363,7 +362,7 @@ class OperatorScenariosTest {
             "spec.stages[0].group",
             "set it to hamstring_security_" + name + "_first",
             "hamstring.io/new-group=hamstring_security_" + name + "_other",
-            "to start where spec.kafka.autoOffsetReset says (earliest)");
+            "to start from spec.kafka.autoOffsetReset (earliest)");
     assertThat(api.deployment(name + "-first")).isNotNull();
   }
 

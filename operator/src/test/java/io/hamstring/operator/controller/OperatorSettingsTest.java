@@ -78,7 +78,7 @@ class OperatorSettingsTest {
         .isFalse();
     assertThatThrownBy(() -> OperatorSettings.of(Map.of("HAMSTRING_WEBHOOK", "maybe")))
         .hasMessageContaining("HAMSTRING_WEBHOOK must be on or off, was 'maybe'")
-        .hasMessageContaining("HAMSTRING_WEBHOOK needs HAMSTRING_POD_NAMESPACE");
+        .hasMessageContaining("HAMSTRING_WEBHOOK requires HAMSTRING_POD_NAMESPACE");
   }
 
   @Test
@@ -90,6 +90,6 @@ class OperatorSettingsTest {
         .hasMessageContaining("HAMSTRING_WORKER_IMAGE is required")
         .hasMessageContaining("HAMSTRING_POLL_INTERVAL: '5' is not a valid duration")
         .hasMessageContaining("from 0 to 65535, was '70000'")
-        .hasMessageContaining("HAMSTRING_LEADER_ELECTION needs");
+        .hasMessageContaining("HAMSTRING_LEADER_ELECTION requires");
   }
 }

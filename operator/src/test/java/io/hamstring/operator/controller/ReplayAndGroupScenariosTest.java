@@ -113,7 +113,7 @@ class ReplayAndGroupScenariosTest {
       apply("", "suspend: true\nreplays: [{stage: first, id: r, action: fromBeginning}]");
 
       eventually(() -> assertThat(replay().phase).isEqualTo("Failed"));
-      assertThat(replay().message).contains(instance, "no worker of this stage");
+      assertThat(replay().message).contains(instance, "is not a worker of this stage");
       assertThat(admin.describeConsumerGroups(List.of(group)).all().get().get(group).members())
           .hasSize(1);
     }

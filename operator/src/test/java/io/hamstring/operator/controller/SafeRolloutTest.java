@@ -187,7 +187,7 @@ class SafeRolloutTest {
       var warnings = outputWarnings();
       assertThat(warnings).hasSize(1);
       assertThat(warnings.get(0).getType()).isEqualTo("Warning");
-      assertThat(warnings.get(0).getMessage()).contains("stage a", template(), "undo the change");
+      assertThat(warnings.get(0).getMessage()).contains("stage a", template(), "revert the change");
 
       // Kubernetes deletes an Event after an hour.
       restartOperator(() -> api.client.resource(warnings.get(0)).delete());
@@ -287,13 +287,13 @@ class SafeRolloutTest {
       eventually(
           () ->
               assertThat(api.full(name, "Stalled").message)
-                  .contains("stage.concurrency", "the last proven version is returning"));
+                  .contains("stage.concurrency", "the last proven version is being restored"));
       api.pod(stage, stage + "-back", 1);
       api.ready(stage + "-back");
       eventually(
           () ->
               assertThat(api.full(name, "Stalled").message)
-                  .contains("has brought the last proven version back"));
+                  .contains("has rolled back to the last proven version"));
       assertThat(api.pipeline(name).getMetadata().getGeneration()).isEqualTo(2);
     }
   }
@@ -328,7 +328,7 @@ class SafeRolloutTest {
       eventually(
           () ->
               assertThat(api.full(name, "Stalled").message)
-                  .contains("the records wait", "cannot return"));
+                  .contains("the records remain unprocessed", "cannot be restored"));
       assertThat(template()).isEqualTo(tried);
     }
   }
@@ -375,7 +375,7 @@ class SafeRolloutTest {
       eventually(
           () ->
               assertThat(api.full(name, "Stalled").message)
-                  .contains("cannot return", "Secrets have changed"));
+                  .contains("cannot be restored", "Secrets have changed"));
       assertThat(template()).isEqualTo(wrong);
 
       setSecret("right");
@@ -561,7 +561,7 @@ class SafeRolloutTest {
                 cluster
                     .full(one.substring(0, 1), "Progressing")
                     .message
-                    .contains("when those of other stages");
+                    .contains("when the rollouts of other stages");
         eventually(() -> assertThat(stages).filteredOn(isQueued).hasSize(2));
         eventually(() -> assertThat(stages).filteredOn(isStarted).hasSize(2));
 

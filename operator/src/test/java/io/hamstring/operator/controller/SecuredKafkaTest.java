@@ -184,7 +184,7 @@ class SecuredKafkaTest {
               assertThat(api.condition(name, "NotAuthorized"))
                   .isEqualTo("True OperatorNotAuthorized"));
       assertThat(api.full(name, "NotAuthorized").message)
-          .contains("Kafka does not authorize the operator", "uthentication failed")
+          .contains("Kafka denied access to the operator", "uthentication failed")
           .doesNotContain("a-guess");
       var generation = api.deployment(name + "-alerter").getMetadata().getGeneration();
 

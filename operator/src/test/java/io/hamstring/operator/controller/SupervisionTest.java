@@ -449,7 +449,7 @@ class SupervisionTest {
     awaitPolls();
     api.restarted("p-a-0", "{\"boot\":1}\n");
     eventually(
-        () -> assertThat(OperatorHttp.statusPage(operator, "p")).contains("its container ended"));
+        () -> assertThat(OperatorHttp.statusPage(operator, "p")).contains("its container exited"));
 
     api.client.resource(api.pipeline("p")).delete();
     api.client.pods().inNamespace(MockApiServer.NAMESPACE).delete();

@@ -199,7 +199,7 @@ class ChangelogProvisionerTest {
     refusals.add(new TopicAuthorizationException("no"));
 
     assertThat(poll(stateful()))
-        .containsExactly("allow the operator Describe, Create and Alter on topic " + CHANGELOG);
+        .containsExactly("grant the operator Describe, Create and Alter on topic " + CHANGELOG);
   }
 
   @Test

@@ -31,9 +31,9 @@ class ClusterCapabilitiesTest {
           19 | ? | 900000 | CLASSIC  | 30  | ''
           14 | ? | 900000 | CLASSIC  | 30  | older than Kafka 3.7
           19 | ? | 900000 | CONSUMER | 30  | set spec.kafka.groupProtocol to classic
-          21 | ? | 900000 | CONSUMER | 30  | groupProtocol consumer needs Kafka 4.0
-          23 | 0 | 900000 | CONSUMER | 30  | groupProtocol consumer needs Kafka 4.0
-          25 | 0 | 900000 | CONSUMER | 30  | feature group.version is off
+          21 | ? | 900000 | CONSUMER | 30  | groupProtocol consumer requires Kafka 4.0
+          23 | 0 | 900000 | CONSUMER | 30  | groupProtocol consumer requires Kafka 4.0
+          25 | 0 | 900000 | CONSUMER | 30  | group.version feature is disabled
           25 | 1 | 60000  | CONSUMER | 61  | spec.timeouts.transaction is 61000ms, above transaction.max.timeout.ms of the brokers (60000)
           """)
   void incompatibleBrokersAreReportedWithTheReason(
@@ -76,7 +76,7 @@ class ClusterCapabilitiesTest {
     capabilities.update(supported, Map.of());
     capabilities.update(Map.of(), Map.of());
     assertThat(capabilities.incompatibilityWith(GroupProtocol.CONSUMER, Duration.ZERO))
-        .contains("feature group.version is off");
+        .contains("group.version feature is disabled");
   }
 
   private static void update(ClusterCapabilities capabilities, String name, String value) {

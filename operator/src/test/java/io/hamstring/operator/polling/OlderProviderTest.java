@@ -54,7 +54,8 @@ class OlderProviderTest {
       finder.poll(refusing(admin, options -> true), Map.of(), Map.of(), later).join();
       assertThat(finder.unavailableFeature())
           .contains(
-              "blocking transactions are not named: the brokers do not support ListTransactions");
+              "blocking transactions cannot be identified: the brokers do not support"
+                  + " ListTransactions");
       finder.poll(withoutFilter, Map.of(), Map.of(), later).join();
       assertThat(finder.unavailableFeature()).isEmpty();
     }

@@ -626,7 +626,7 @@ class TelemetryPollerTest {
     assertThat(warnings)
         .singleElement()
         .asString()
-        .contains("PartitionsNotAdded topic counted", "a stage with state", "growExisting");
+        .contains("PartitionsNotAdded topic counted", "a stateful stage", "growExisting");
 
     watchCounter("counted", Growth.ALLOWED);
     seen("counted", window -> window.latest().partitions().size() == 4);

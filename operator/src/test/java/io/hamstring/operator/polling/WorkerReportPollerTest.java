@@ -147,7 +147,7 @@ class WorkerReportPollerTest {
 
     assertThat(answers.get(well).report().counters().commits()).isEqualTo(42);
     assertThat(answers.get(well).report().latencies().commitP99()).isEqualTo(Duration.ofMillis(12));
-    assertThat(answers.get(failing).noReportReason()).isEqualTo("the worker answered HTTP 503");
+    assertThat(answers.get(failing).noReportReason()).isEqualTo("the worker returned HTTP 503");
   }
 
   @Test
@@ -196,7 +196,7 @@ class WorkerReportPollerTest {
     var endless = pod("w-0", "/streams");
 
     assertThat(scrape(List.of(endless)).get(endless).noReportReason())
-        .isEqualTo("the worker's answer is larger than 1 MiB");
+        .isEqualTo("the worker's response is larger than 1 MiB");
     await().atMost(Duration.ofSeconds(60)).untilTrue(isHungUp);
   }
 

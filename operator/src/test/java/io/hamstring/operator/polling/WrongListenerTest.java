@@ -69,8 +69,8 @@ class WrongListenerTest {
         Map.of(
             watch("tls", TLS_ALERT, Map.of()), "this listener expects TLS",
             watch("sasl-tls", TLS_ALERT, SASL), "this listener expects TLS",
-            watch("http", HTTP_ERROR, Map.of()), "it answers with HTTP",
-            watch("sasl-http", HTTP_ERROR, SASL), "it answers with HTTP",
+            watch("http", HTTP_ERROR, Map.of()), "it responds with HTTP",
+            watch("sasl-http", HTTP_ERROR, SASL), "it responds with HTTP",
             watch("huge", new byte[] {0x7f, 0, 0, 0}, Map.of()), "is not a Kafka listener",
             watch("silent", new byte[0], Map.of()), "UNREACHABLE");
 

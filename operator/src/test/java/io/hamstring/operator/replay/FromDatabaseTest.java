@@ -46,7 +46,7 @@ class FromDatabaseTest extends ReplayScenario {
     databaseIsAt(30L);
     run(REQUEST + ", dryRun: true");
     assertThat(last().message())
-        .isEqualTo("would apply up to 20 records that the database lacks, in 1 partition");
+        .isEqualTo("would apply up to 20 records that the database is missing, in 1 partition");
     assertThat(wasStopped).isFalse();
 
     run(REQUEST);

@@ -95,7 +95,7 @@ class PipelineReplaysTest extends ReplayScenario {
       delimiter = '|',
       textBlock =
           """
-          fromOffsets | 0 | 5   | in-0 has the offsets 10 to 100, but not 5
+          fromOffsets | 0 | 5   | in-0 contains offsets 10 to 100, but not 5
           fromOffsets | 0 | 101 | but not 101
           fromOffsets | 2 | 50  | topic in has no partition 2
           skip        | 0 | 60  | no record at offset 60 blocks in-0, where the stage is at offset 50
@@ -131,7 +131,7 @@ class PipelineReplaysTest extends ReplayScenario {
     step();
     group.failure = ReplayException.temporary("Kafka did not answer");
     run("id: r, action: fromBeginning");
-    assertThat(last().message()).contains("Kafka did not answer", "tries again");
+    assertThat(last().message()).contains("Kafka did not answer", "will retry");
     assertThat(isStopped()).isTrue();
 
     run(null);
@@ -242,7 +242,7 @@ class PipelineReplaysTest extends ReplayScenario {
           type: logserver                           | true  | false | again
           type: custom, processor: {className: a.B} | true  | false | again
           type: custom, processor: {className: a.B} | true  | true  | again; the state of 1 partition is cleared
-          type: custom, processor: {className: a.B} | false | false | again; if the stage has state, that of 1 partition is cleared
+          type: custom, processor: {className: a.B} | false | false | again; if the stage is stateful, the state of 1 partition is cleared
           type: alerter                             | false | false | again; the state of 1 partition is cleared, and filled from earlier records
           """)
   void dryRunSaysWhatHappensToTheState(String type, boolean runs, boolean hasState, String end) {
@@ -262,7 +262,7 @@ class PipelineReplaysTest extends ReplayScenario {
     run("id: r, action: deadLetters");
 
     assertThat(last().message())
-        .contains("the stage has state", "a rewind would clear")
+        .contains("the stage is stateful", "a rewind would clear")
         .endsWith("dead-letters.md#a-stage-with-state");
     assertThat(wasStopped).isFalse();
   }
@@ -274,8 +274,8 @@ class PipelineReplaysTest extends ReplayScenario {
           """
           {stage: b, id: r, action: fromBeginning}                | [0].stage: there is no stage 'b'
           {stage: a, id: r, action: fromTime}                     | [0].time: is missing
-          {stage: a, id: r, action: fromTime, time: 2026-03-01}   | is not a time with its zone
-          {stage: a, id: r, action: fromBeginning, time: now}     | [0].time: does not belong
+          {stage: a, id: r, action: fromTime, time: 2026-03-01}   | is not a timestamp with a time zone
+          {stage: a, id: r, action: fromBeginning, time: now}     | [0].time: does not apply
           {stage: a, id: r, action: skip}                         | [0].offsets: is missing
           {stage: a, id: r, action: skip, offsets: [{topic: out, partition: 0, offset: 0}]} | does not read out; use in
           {stage: a, id: r, action: deadLetters}, {stage: a, id: s, action: deadLetters}    | [1].stage: 'a' has another request

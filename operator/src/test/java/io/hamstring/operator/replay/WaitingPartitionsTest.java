@@ -66,7 +66,7 @@ class WaitingPartitionsTest extends ReplayScenario {
     run("id: r, action: discardState");
 
     assertThat(last().phase()).isEqualTo(Replay.Phase.FAILED);
-    assertThat(last().message()).contains("no partition waits for a decision");
+    assertThat(last().message()).contains("no partition is waiting for a decision");
     assertThat(wasStopped).isFalse();
   }
 

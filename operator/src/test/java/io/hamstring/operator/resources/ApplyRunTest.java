@@ -37,8 +37,10 @@ class ApplyRunTest {
   @CsvSource({
     "400, no, no",
     "404, no, no",
-    "403, 'exceeded quota: team, used: 9', 'exceeded quota: team, used: 9; raise the quota'",
-    "422, field is immutable, 'field is immutable; delete the resource, and the operator creates it again'",
+    "403, 'exceeded quota: team, used: 9', 'exceeded quota: team, used: 9; increase the"
+        + " quota'",
+    "422, field is immutable, 'field is immutable; delete the resource, and the operator will"
+        + " recreate it'",
     "500, failed to create typed patch object, failed to create typed patch object"
   })
   void writeThatCannotSucceedIsRejected(int code, String message, String reported) {

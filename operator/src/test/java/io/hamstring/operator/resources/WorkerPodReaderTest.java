@@ -1,12 +1,12 @@
 package io.hamstring.operator.resources;
 
-import io.hamstring.operator.telemetry.ContainerExit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.hamstring.contract.names.WorkerPodConstants;
 import io.hamstring.operator.telemetry.ContainerEnd;
+import io.hamstring.operator.telemetry.ContainerExit;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,12 +55,12 @@ class WorkerPodReaderTest {
           ready: true, state: {running: {}}, lastState: {terminated: {exitCode: 137, reason: OOMKilled}} | nothing
           ready: false, state: {waiting: {reason: CreateContainerConfigError, message: 'configmap "rules" not found'}} | cannot start: CreateContainerConfigError: configmap "rules" not found; create what is missing, or correct the spec
           ready: false, state: {waiting: {reason: ImagePullBackOff, message: 'Back-off pulling image "w:9"'}} | cannot start: ImagePullBackOff: Back-off pulling image "w:9"; create what is missing, or correct the spec
-          ready: false, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 137, reason: OOMKilled}} | exceeded its memory limit; raise template.resources.limits.memory
-          ready: false, state: {running: {}}, lastState: {terminated: {exitCode: 3, reason: Error}} | ended because its heap was full; raise template.resources.limits.memory
-          ready: false, state: {terminated: {exitCode: 78, message: '{"boot": 3, "problem": "className: there is no class a.B"}'}} | ended with exit code 78: className: there is no class a.B; correct the spec
-          ready: false, state: {terminated: {exitCode: 78, message: '{"boot": 3, "problem": "className: a.B cannot be loaded: java.lang.NoClassDefFoundError: c/D"}'}} | ended with exit code 78: className: a.B cannot be loaded: java.lang.NoClassDefFoundError: c/D; add the stage's libraries to the worker's image
-          ready: false, state: {terminated: {exitCode: 78, message: '{"boot": 3, "problem": "className: a.B is not on the class path"}'}} | ended with exit code 78: className: a.B is not on the class path; correct the name, or add the class to the worker's image
-          ready: false, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 64, reason: Error}} | ended with exit code 64; kubectl logs -n dns p -c worker --previous shows more
+          ready: false, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 137, reason: OOMKilled}} | exceeded its memory limit; increase template.resources.limits.memory
+          ready: false, state: {running: {}}, lastState: {terminated: {exitCode: 3, reason: Error}} | exited because its heap was full; increase template.resources.limits.memory
+          ready: false, state: {terminated: {exitCode: 78, message: '{"boot": 3, "problem": "className: there is no class a.B"}'}} | terminated with exit code 78: className: there is no class a.B; correct the spec
+          ready: false, state: {terminated: {exitCode: 78, message: '{"boot": 3, "problem": "className: a.B cannot be loaded: java.lang.NoClassDefFoundError: c/D"}'}} | terminated with exit code 78: className: a.B cannot be loaded: java.lang.NoClassDefFoundError: c/D; add the stage's libraries to the worker's image
+          ready: false, state: {terminated: {exitCode: 78, message: '{"boot": 3, "problem": "className: a.B is not on the class path"}'}} | terminated with exit code 78: className: a.B is not on the class path; correct the name, or add the class to the worker's image
+          ready: false, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 64, reason: Error}} | terminated with exit code 64; kubectl logs -n dns p -c worker --previous shows more
           """)
   void messageHasTheErrorAndARemedy(String worker, String message) {
     assertThat(reason("[{name: worker, %s}]".formatted(worker)))
@@ -136,8 +136,8 @@ class WorkerPodReaderTest {
                     "Traceback (most recent call last):\\n  File x\\nImportError: no module rules\\n"}}}]
                 """))
         .isEqualTo(
-            "container processor of pod p ended with exit code 1: ImportError: no module rules;"
-                + " kubectl logs -n dns p -c processor --previous shows more");
+            "container processor of pod p terminated with exit code 1: ImportError: no module"
+                + " rules; kubectl logs -n dns p -c processor --previous shows more");
   }
 
   @ParameterizedTest
@@ -159,7 +159,12 @@ class WorkerPodReaderTest {
             .formatted(state, end, Instant.EPOCH);
 
     assertThat(WorkerPodReader.read(Serialization.unmarshal(yaml, Pod.class)).lastEnd())
-        .matches(read -> end.equals("exitCode: " + read.exit().code() + ", reason: " + read.exit().reason())).usingRecursiveComparison().ignoringFields("exit").isEqualTo(new ContainerEnd(count, Instant.EPOCH, isOutOfMemory));
+        .matches(
+            read ->
+                end.equals("exitCode: " + read.exit().code() + ", reason: " + read.exit().reason()))
+        .usingRecursiveComparison()
+        .ignoringFields("exit")
+        .isEqualTo(new ContainerEnd(count, Instant.EPOCH, isOutOfMemory));
   }
 
   @ParameterizedTest
@@ -176,9 +181,11 @@ class WorkerPodReaderTest {
     var pod = Serialization.unmarshal(yaml, Pod.class);
 
     assertThat(WorkerPodReader.read(pod).lastEnd())
-        .isEqualTo(new ContainerEnd(1, Instant.EPOCH, true, "scorer", null, new ContainerExit(137, "OOMKilled")));
+        .isEqualTo(
+            new ContainerEnd(
+                1, Instant.EPOCH, true, "scorer", null, new ContainerExit(137, "OOMKilled")));
     assertThat(WorkerPodReader.failureReasonOf(pod).orElseThrow())
-        .endsWith("raise processor.container.resources.limits.memory");
+        .endsWith("increase processor.container.resources.limits.memory");
   }
 
   @Test
@@ -195,6 +202,11 @@ class WorkerPodReaderTest {
     assertThat(WorkerPodReader.read(Serialization.unmarshal(yaml, Pod.class)).lastEnd())
         .isEqualTo(
             new ContainerEnd(
-                1, Instant.EPOCH, false, null, "Evicted: The node was low on resource: memory.", null));
+                1,
+                Instant.EPOCH,
+                false,
+                null,
+                "Evicted: The node was low on resource: memory.",
+                null));
   }
 }

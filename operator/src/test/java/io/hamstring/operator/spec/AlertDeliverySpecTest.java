@@ -111,8 +111,8 @@ class AlertDeliverySpecTest {
 
     assertThat(resolution.problems())
         .containsExactly(
-            "spec.stages[1].config.webhook.authorization: does not refer to an entry of a Secret;"
-                + " use {name: <Secret>, key: <key in the Secret>}");
+            "spec.stages[1].config.webhook.authorization: does not refer to a Secret key; use"
+                + " {name: <Secret>, key: <key in the Secret>}");
   }
 
   @Test

@@ -79,7 +79,7 @@ class DeprecatedSpecFieldsTest {
         TestSpecs.resolve(TestSpecs.GOOD + "guard: {enabled: true}\nfencing: {enabled: false}");
 
     assertThat(resolution.pipeline().orElseThrow().fencing().enabled()).isFalse();
-    assertThat(resolution.message()).contains("spec.fencing.enabled: wins over the deprecated");
+    assertThat(resolution.message()).contains("spec.fencing.enabled: overrides the deprecated");
   }
 
   @Test

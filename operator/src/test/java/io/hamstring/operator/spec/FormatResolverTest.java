@@ -105,12 +105,12 @@ class FormatResolverTest {
       textBlock =
           """
                                                           | []                  | spec.schemaRegistry: is missing, but stage 'bill'
-          {url: 'http://a:1,b:2'}                         | []                  | spec.schemaRegistry.url: is not one valid address
-          {url: 'http://a:99999'}                         | []                  | spec.schemaRegistry.url: is not one valid address
+          {url: 'http://a:1,b:2'}                         | []                  | spec.schemaRegistry.url: is not a single valid address
+          {url: 'http://a:99999'}                         | []                  | spec.schemaRegistry.url: is not a single valid address
           {url: 'https://a', username: u}                 | []                  | spec.schemaRegistry.passwordSecret: is missing
           {url: 'https://a', passwordSecret: {name: s, key: k}} | []            | spec.schemaRegistry.username: is missing
           {url: 'https://a'} | [{topic: invoice, value: {version: 1}}]          | schemas[0].topic: is 'invoice', which is not an output of this stage; use one of next,
-          {url: 'https://a'} | [{topic: invoices}]                              | schemas[0]: names no schema
+          {url: 'https://a'} | [{topic: invoices}]                              | schemas[0]: does not specify a schema
           {url: 'https://a'} | [{topic: next, key: {version: 1}}, {topic: next}] | schemas[1].topic: is 'next' again
           """)
   void aMistakeIsReportedWithItsField(String registry, String schemas, String problem) {

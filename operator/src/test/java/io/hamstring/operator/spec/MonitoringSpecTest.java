@@ -106,7 +106,7 @@ class MonitoringSpecTest {
         arguments("  - {name: a, type: monitoring}\n", "spec: violates a rule of the CRD"),
         arguments(
             "  - {name: a, type: monitoring}\n  - {name: b, type: monitoring}\n" + server,
-            "spec.stages: has 2 stages of type monitoring; keep one stage and raise its"
+            "spec.stages: has 2 stages of type monitoring; keep one stage and increase its"
                 + " replicas"),
         arguments(
             "  - {name: a, type: monitoring, outputs: {topics: [x]}}\n" + server,

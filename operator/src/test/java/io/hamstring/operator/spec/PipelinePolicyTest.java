@@ -143,7 +143,7 @@ class PipelinePolicyTest {
       textBlock =
           """
           [{"path": "/a"}]                                                     | namespaces
-          [{"path": "/a", "namespaces": ["a"], "bootstrapServers": ["kafka:1"]}] | full host name
+          [{"path": "/a", "namespaces": ["a"], "bootstrapServers": ["kafka:1"]}] | fully qualified host name
           tokens                                                               | 'tokens'
           """)
   void invalidBindingIsRefusedByName(String json, String reason) {

@@ -28,9 +28,9 @@ class ProblemTableTest {
           /stages/4/processor               | {container: {image: a, env: [{name: HAMSTRING_SIDECAR_PORT, value: "1"}]}} | spec.stages[4].processor.container.env: contains 'HAMSTRING_SIDECAR_PORT', which the operator sets; remove it and set config.sidecar.port
           /stages/4/processor               | {container: {image: a, env: [{name: A, value: "1"}, {name: A, value: "2"}]}} | spec.stages[4].processor.container.env: contains 'A' twice; remove one
           /kafka/authentication             | {type: plain}    | spec: violates a rule of the CRD that this operator was released with; apply that CRD, then apply the pipeline again
-          /stages/4/parallelRecords         | 8                | spec.stages[4].parallelRecords: is only for your own processors, because built-in stages need their records in order; remove it, and raise replicas or concurrency
-          /kafka/authentication             | {type: oauthbearer, tokenFile: /a, extensions: {extension_logicalCluster: a}} | spec.kafka.authentication.extensions.extension_logicalCluster: is not a valid name of a SASL extension; use only letters, without the prefix extension_, and not the name auth
-          /stages                           | [{name: a, type: custom, inputs: {topics: [in]}, processor: {container: {image: a}}, config: {sidecar: {state: true}}, parallelRecords: 8}] | spec.stages[0].parallelRecords: is set for a sidecar with state, which needs the records of each partition in order; remove it, and raise replicas or concurrency
+          /stages/4/parallelRecords         | 8                | spec.stages[4].parallelRecords: is only for custom processors, because built-in stages require per-partition ordering; remove it, and increase replicas or concurrency
+          /kafka/authentication             | {type: oauthbearer, tokenFile: /a, extensions: {extension_logicalCluster: a}} | spec.kafka.authentication.extensions.extension_logicalCluster: is not a valid SASL extension name; use only letters, without the prefix extension_, and not the name auth
+          /stages                           | [{name: a, type: custom, inputs: {topics: [in]}, processor: {container: {image: a}}, config: {sidecar: {state: true}}, parallelRecords: 8}] | spec.stages[0].parallelRecords: cannot be used with a stateful sidecar, which requires per-partition ordering; remove it, and increase replicas or concurrency
           /stages                           | [{name: a, type: logserver, inputs: {topics: [in]}, outputs: {topics: [out]}, standby: 1, autoscaling: {minReplicas: 0, maxReplicas: 1}}] | spec.stages[0].autoscaling.minReplicas: is 0, but a stage with standby workers cannot sleep; set it to 1, or remove standby
           # the graph
           /stages/5/inputs/stages           | [detekt]         | spec.stages[5].inputs.stages[0]: is 'detekt', but there is no stage with this name; use one of in, collect, filter, inspect, detect, alert
@@ -41,8 +41,8 @@ class ProblemTableTest {
           /stages/2/inputs/topics           | [pipeline-batch_sender_to_prefilter-filter] | spec.stages[2].inputs.topics[0]: uses topic 'pipeline-batch_sender_to_prefilter-filter', which is read by 'filter' and is the default input topic of 'filter'; remove it: inputs.stages already reads it
           /stages/4/onPoison/deadLetterTopic | hamstring_alerts | spec.stages[5].outputs.topics: uses topic 'hamstring_alerts', which is written by 'alert' and is the dead-letter topic of 'detect'; add the writing stage to the reader's inputs.stages, or write to another topic
           /audit/topic                      | hamstring_alerts | spec.audit.topic: uses topic 'hamstring_alerts', which is the audit topic and is written by 'alert'; add the writing stage to the reader's inputs.stages, or write to another topic
-          /audit/topic                      | hamstring.alerts | spec.audit.topic: leads to the topic name 'hamstring.alerts', which Kafka cannot distinguish from 'hamstring_alerts'; use names that differ in more than '.' and '_'
-          /stages/4/outputs/topics          | [..]             | spec.stages[4].outputs.topics[0]: leads to the topic name '..', which Kafka rejects; use a shorter name with letters, digits, '.', '_' and '-'
+          /audit/topic                      | hamstring.alerts | spec.audit.topic: results in the topic name 'hamstring.alerts', which Kafka cannot distinguish from 'hamstring_alerts'; use names that differ in more than '.' and '_'
+          /stages/4/outputs/topics          | [..]             | spec.stages[4].outputs.topics[0]: results in the topic name '..', which Kafka rejects; use a shorter name with letters, digits, '.', '_' and '-'
           # client settings
           /kafka/consumerConfig             | {group.id: a}    | spec.kafka.consumerConfig["group.id"]: cannot be set here; remove it: use stages[].group
           /kafka/consumerConfig             | {session.timeout.ms: 6000} | spec.kafka.consumerConfig["session.timeout.ms"]: cannot be set here; remove it: with groupProtocol consumer, the brokers control it
@@ -79,7 +79,7 @@ class ProblemTableTest {
           """
           /batch/stages/detektor         | {size: 2}        | spec.batch.stages.detektor: is neither a stage of this pipeline nor a stage type, and has no effect
           /batch/topics/nobody           | {size: 2}        | spec.batch.topics.nobody: is not an input topic of this pipeline, and has no effect
-          /kafka/consumerConfig          | {fetch.max.wait: 100} | spec.kafka.consumerConfig["fetch.max.wait"]: is not a setting of the Kafka client
+          /kafka/consumerConfig          | {fetch.max.wait: 100} | spec.kafka.consumerConfig["fetch.max.wait"]: is not a Kafka client setting
           /stages/5/inputs/stages        | [inspect]        | spec.stages[4]: no stage or topic receives the output of 'detect', so it is discarded
           /kafka/authentication          | {type: plain, username: a, passwordSecret: {name: b, key: c}} | spec.kafka.authentication: sends the password unencrypted, because spec.kafka.tls is missing
           /monitoring                    | {}               | spec.monitoring.clickhouse: is missing, so no monitoring rows are written

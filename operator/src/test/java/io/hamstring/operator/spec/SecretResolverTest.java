@@ -132,7 +132,7 @@ class SecretResolverTest {
       quoteCharacter = '`',
       textBlock =
           """
-          dns | passwort | s3cret  | spec.kafka.authentication.passwordSecret: refers to key 'password', which Secret 'dns' does not have (it has: passwort); add the key or correct the name; the operator notices the change
+          dns | passwort | s3cret  | spec.kafka.authentication.passwordSecret: refers to key 'password', which Secret 'dns' does not have (it has: passwort); add the key or correct the name; the operator detects the change automatically
           dns | password | `  `    | spec.kafka.authentication.passwordSecret: refers to key 'password' of Secret 'dns', which is empty; set the password there
           my-cluster-cluster-ca-cert | ca.crt | hello | spec.kafka.tls.trustedCertificates[0]: refers to key 'ca.crt' of Secret 'my-cluster-cluster-ca-cert', which has no PEM certificate; add the certificate there
           """)
@@ -149,9 +149,9 @@ class SecretResolverTest {
 
     assertThat(check(SCRAM).problems())
         .containsExactly(
-            "spec.kafka.authentication.passwordSecret: refers to Secret 'dns' (key 'password'),"
-                + " which does not exist in namespace 'security'; create it or correct the name;"
-                + " the operator notices the change");
+            "spec.kafka.authentication.passwordSecret: refers to Secret 'dns' (key"
+                + " 'password'), which does not exist in namespace 'security'; create it or correct"
+                + " the name; the operator detects the change automatically");
   }
 
   @Test

@@ -135,7 +135,8 @@ class SpecResolverTest {
 
     var settings = resolution.pipeline().orElseThrow().stages().get(0).settings();
     assertThat(settings.effectiveGroupCommit().limitedInterval()).hasMillis(100);
-    assertThat(resolution.warnings()).anyMatch(warning -> warning.contains("raise maxDelay too"));
+    assertThat(resolution.warnings())
+        .anyMatch(warning -> warning.contains("increase maxDelay too"));
   }
 
   @Test
@@ -250,7 +251,7 @@ class SpecResolverTest {
   void reservedSettingsDependOnTheGroupProtocol() {
     assertThat(classicWith("heartbeat.interval.ms: 500").problems()).isEmpty();
     assertThat(classicWith("group.remote.assignor: uniform").message())
-        .contains("remove it: it needs groupProtocol consumer");
+        .contains("remove it: it requires groupProtocol consumer");
     assertThat(classicWith("session.timeout.ms: 6000").message())
         .contains("use spec.timeouts.session");
     assertThat(

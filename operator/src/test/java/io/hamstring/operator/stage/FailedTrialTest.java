@@ -177,7 +177,7 @@ class FailedTrialTest {
     stage.source = Source.SAME_SPEC;
     stage.edit(Behaviour.WITHOUT_IMAGE);
 
-    assertThat(stage.run(60).plan.message()).isEqualTo("the rollout waits: ErrImagePull");
+    assertThat(stage.run(60).plan.message()).isEqualTo("the rollout is waiting: ErrImagePull");
     assertThat(stage.run(300).plan.message())
         .startsWith("ErrImagePull")
         .contains("helm rollback")

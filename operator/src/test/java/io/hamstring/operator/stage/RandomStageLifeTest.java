@@ -398,7 +398,7 @@ class RandomStageLifeTest {
       var plan = stage.plan;
       var message = plan.message();
       assertThat(plan.isHalted()).as("workers that run a trial are halted").isFalse();
-      if (message.contains("brought the last proven version back")) {
+      if (message.contains("rolled back to the last proven version")) {
         var holder = stage.predecessor == null ? stage.deployment : stage.predecessor;
         assertThat(holder.version()).isEqualTo(plan.memory().proven());
         assertThat(holder.replicas()).isEqualTo(wantedPods(plan));
@@ -479,7 +479,7 @@ class RandomStageLifeTest {
      * impossible, and the status must say so too.
      */
     private boolean waitsWithGoodReason(StagePlan plan) {
-      return !stage.canProvenVersionReturn() && plan.message().contains("cannot return");
+      return !stage.canProvenVersionReturn() && plan.message().contains("cannot be restored");
     }
 
     private void checkCeiling() {

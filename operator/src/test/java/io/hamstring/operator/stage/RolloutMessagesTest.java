@@ -32,10 +32,10 @@ class RolloutMessagesTest {
     assertThat(messageWithRate(100))
         .containsSubsequence(
             "fails at offset 5 of in-0",
-            "the records wait",
-            "failed at 1 of 5 records, and the version before at roughly 1 of 100",
+            "the records remain unprocessed",
+            "failed on 1 of 5 records, and the previous version on roughly 1 of 100",
             "; if the record is bad, run kubectl -n shop annotate --overwrite hpl orders hamstring.io/trust-version=v2 ",
-            "gets no result",
+            "produces no output",
             "do not revert")
         .containsOnlyOnce(";");
   }

@@ -33,7 +33,7 @@ class StagePlannerTest {
 
     assertThat(stage.readyPodsOf(good)).isEqualTo(3);
     assertThat(stage.plan.phase()).isEqualTo(StagePhase.ROLLOUT_FAILED);
-    assertThat(stage.plan.message()).contains("has brought the last proven version back");
+    assertThat(stage.plan.message()).contains("has rolled back to the last proven version");
   }
 
   @ParameterizedTest
@@ -243,7 +243,7 @@ class StagePlannerTest {
     stage.run(200).traffic = Traffic.ALL_PARTITIONS;
 
     assertThat(stage.run(60).plan.version()).isEqualTo(stage.version);
-    assertThat(stage.plan.message()).contains("cannot return", "other bootstrap servers");
+    assertThat(stage.plan.message()).contains("cannot be restored", "different bootstrap servers");
   }
 
   @Test
@@ -309,7 +309,10 @@ class StagePlannerTest {
 
     assertThat(stage.run(60).plan.version()).isEqualTo(stage.version);
     assertThat(stage.plan.message())
-        .contains("the records wait", "other outputs", "trust the version " + stage.version + " ");
+        .contains(
+            "the records remain unprocessed",
+            "a different group, inputs or outputs",
+            "trust the version " + stage.version + " ");
   }
 
   @Test
@@ -319,7 +322,8 @@ class StagePlannerTest {
     stage.traffic = Traffic.ALL_PARTITIONS;
 
     assertThat(stage.run(60).plan.version()).isEqualTo(stage.version);
-    assertThat(stage.plan.message()).contains("the records wait", "has committed state");
+    assertThat(stage.plan.message())
+        .contains("the records remain unprocessed", "has committed state");
   }
 
   @Test
@@ -397,7 +401,7 @@ class StagePlannerTest {
   void podThatCannotStartFailsLateAndStopsNoWorker(Behaviour bad) {
     stage.edit(bad);
     assertThat(stage.run(280).plan.phase()).isEqualTo(StagePhase.ROLLING_OUT);
-    assertThat(stage.plan.message()).startsWith("the rollout waits");
+    assertThat(stage.plan.message()).startsWith("the rollout is waiting");
 
     assertThat(stage.run(40).plan.phase()).isEqualTo(StagePhase.ROLLOUT_FAILED);
     assertThat(stage.plan.strategy()).isEqualTo(Strategy.START_FIRST);
@@ -436,7 +440,7 @@ class StagePlannerTest {
     assertThat(stage.run(330).readyPodsOf(good)).isEqualTo(3);
     assertThat(stage.run(3600).readyPodsOf(good)).isEqualTo(3);
     assertThat(stage.plan.message())
-        .contains("try it again with the annotation hamstring.io/restart=work@");
+        .contains("retry it with the annotation hamstring.io/restart=work@");
   }
 
   @Test

@@ -26,7 +26,8 @@ class WorkerEvidenceTest {
   void rolloutHaltsForAWorkerThatHasNotCommittedItsRecords() {
     assertThat(of(fresh().owning(0).report(), LAG).haltReason())
         .hasValue(
-            "the new worker new has committed no records although records wait in in-0, and kubectl logs -n dns new shows why");
+            "the new worker new has committed no records although records are waiting in"
+                + " in-0, and kubectl logs -n dns new shows why");
   }
 
   @Test

@@ -84,7 +84,7 @@ class EventRecorderTest {
             "PoisonRecords is True: stage a waits",
             "PoisonRecords is True: stage b waits",
             "PoisonRecords is True: stage c waits",
-            "PoisonRecords has ended in stage a, but another stage still has it");
+            "PoisonRecords has cleared in stage a, but still affects another stage");
   }
 
   @Test

@@ -183,7 +183,7 @@ class StatusBuilderTest {
     assertThat(status.stages.get(0).warnings)
         .singleElement()
         .asString()
-        .contains("has the worker " + named, "hamstring-worker:" + BuildInfo.CURRENT.version());
+        .contains("contains worker " + named, "hamstring-worker:" + BuildInfo.CURRENT.version());
     assertThat(status.stages.get(1).warnings).isNull();
     assertThat(condition(status, "Healthy")).startsWith("True");
   }
@@ -246,7 +246,7 @@ class StatusBuilderTest {
 
     assertThat(condition(status, "Ready"))
         .startsWith("False stage ")
-        .contains("returned status 500: boom", "repair the sidecar");
+        .contains("returned status 500: boom", "fix the sidecar");
     assertThat(status.summary.problems)
         .contains("alerter: ProcessorUnavailable, InputWithoutOutput");
     for (var stage : status.stages) {

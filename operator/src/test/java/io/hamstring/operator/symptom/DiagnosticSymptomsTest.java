@@ -100,7 +100,7 @@ class DiagnosticSymptomsTest {
         .returns(ConditionStatus.FALSE, ObservedCondition::status)
         .extracting(ObservedCondition::message)
         .asString()
-        .startsWith("nobody has ever written to in, which stage detector reads");
+        .startsWith("no records have ever been written to in, which stage detector reads");
 
     typo.see(5, StageObservations.at(5).partition(0, 0, 0).partition(1, 1, 1));
     assertThat(typo.verdict(SymptomType.INPUT_WITHOUT_OUTPUT).reason()).isEqualTo("InputCommitted");

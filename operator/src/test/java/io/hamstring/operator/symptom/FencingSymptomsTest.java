@@ -75,7 +75,9 @@ class FencingSymptomsTest {
     var alert = verdict(open, SymptomType.BLOCKED_BY_TRANSACTION, 900);
     assertThat(alert.reason()).isEqualTo("TransactionOpen");
     assertThat(alert.message())
-        .contains("in-0 wait at offset 7 for 15m", "transactional id billing-3 (producer 41)");
+        .contains(
+            "in-0 have been blocked at offset 7 for 15m",
+            "transactional id billing-3 (producer 41)");
   }
 
   @Test
@@ -93,7 +95,7 @@ class FencingSymptomsTest {
     var alert = verdict(hanging, SymptomType.BLOCKED_BY_TRANSACTION, 900);
 
     assertThat(alert.reason()).isEqualTo("TransactionMarkerMissing");
-    assertThat(alert.message()).contains("in-0 wait at offset 7", "(producer 41)");
+    assertThat(alert.message()).contains("in-0 have been blocked at offset 7", "(producer 41)");
   }
 
   /** Kafka does not list transactions that the operator may not describe. */
@@ -105,7 +107,7 @@ class FencingSymptomsTest {
         .containsSubsequence(
             "has Describe on this transactional id",
             "marker is missing",
-            "an abort by hand can lose or repeat records");
+            "a manual abort can lose or repeat records");
   }
 
   @Test
@@ -180,11 +182,11 @@ class FencingSymptomsTest {
     assertThat(alert.reason()).isEqualTo("ForeignMember");
     assertThat(alert.message())
         .contains(
-            "x-1, which is no worker of this stage, for 50s",
+            "x-1, which is not a worker of this stage, for 50s",
             "client console at /10.0.0.8",
             "in-2",
             "unless the stage and HAMSTRING share the group",
-            "If it has ended, wait until its session times out");
+            "If it has exited, wait until its session times out");
     assertThat(alert.stopsStage()).as("the workers process the other partitions").isFalse();
   }
 
@@ -209,7 +211,7 @@ class FencingSymptomsTest {
     }
 
     assertThat(stalled(window, 100).status()).isEqualTo(ConditionStatus.TRUE);
-    assertThat(stalled(window, 100).message()).contains("in-0 for 1m40s", "85 records wait");
+    assertThat(stalled(window, 100).message()).contains("in-0 for 1m40s", "85 records are waiting");
     var moved =
         window.plus(
             THRESHOLDS.longestWindow(),

@@ -155,7 +155,7 @@ class HistorySymptomsTest {
     poll();
     kafka = snapshot.logEnds(0, 1000);
 
-    assertLoss(pollTwice(), "OffsetsWentBack", "can leave out new records", "reset its rows");
+    assertLoss(pollTwice(), "OffsetsWentBack", "can skip new records", "reset its rows");
   }
 
   @Test
@@ -320,8 +320,10 @@ class HistorySymptomsTest {
       value = {
         "the log ends there | New records may have been skipped | fromTime",
         "the log ends there, and new records before this offset may have been skipped | New records may have been skipped | clears its state",
-        "the log was truncated there | results of records that Kafka no longer has | a restore or an unclean leader election",
-        "it belongs to a recreated topic | records of the former topic are lost | who has deleted the topic"
+        "the log was truncated there | produced output for records that Kafka no longer has |"
+            + " a restore or an unclean leader election",
+        "it belongs to a recreated topic | records of the previous topic are lost | who"
+            + " deleted the topic"
       })
   void workerThatMeetsATruncationSaysWhetherItMayHaveSkippedRecords(
       String cause, String effect, String action) {

@@ -28,7 +28,7 @@ class RecordSymptomsTest {
     var verdict = stage.verdict(SymptomType.POISON_RECORDS);
     assertThat(verdict.reason()).isEqualTo("PartitionBlocked");
     assertThat(verdict.message())
-        .contains("in-4", "no response", "the record may be good", "spec.replays")
+        .contains("in-4", "no response", "the record may be valid", "spec.replays")
         .doesNotContain("deadLetterTopic");
   }
 
@@ -39,15 +39,16 @@ class RecordSymptomsTest {
         .contains(
             "stopped in in-4 at the record with offset 5",
             "IllegalArgumentException: bad",
-            "undo it. Otherwise set the stage's onPoison.deadLetterTopic");
+            "revert it. Otherwise set the stage's onPoison.deadLetterTopic");
 
     stage.see(10, caughtUp(10, Report.of("w-0", 1).deadLettered(2)));
     assertThat(stage.verdict(SymptomType.POISON_RECORDS).reason()).isEqualTo("RecordsSkipped");
     assertThat(stage.verdict(SymptomType.POISON_RECORDS).message())
         .isEqualTo(
-            "stage detector could not process 2 records within 10m, such as offset 17 of in-4:"
-                + " IllegalArgumentException: bad. The stage skips such records, so they have no"
-                + " result; correct the stage or the producer (see RecordsSkipped in the runbook)");
+            "stage detector could not process 2 records within 10m, such as offset 17 of"
+                + " in-4: IllegalArgumentException: bad. The stage skips such records, so they"
+                + " produce no output; fix the stage or the producer (see RecordsSkipped in the"
+                + " runbook)");
 
     for (long at = 20; at < 640; at += 10) {
       stage.see(at, caughtUp(at, Report.of("w-0", 1).deadLettered(2)));
@@ -63,8 +64,8 @@ class RecordSymptomsTest {
 
     assertThat(withTopic.verdict(SymptomType.POISON_RECORDS).message())
         .endsWith(
-            "bad. The topic dead has them; see the cause with hamstring dead-letters and then"
-                + " correct the stage or the producer (see RecordsSkipped in the runbook)");
+            "bad. The topic dead contains them; find the cause with hamstring dead-letters"
+                + " and then fix the stage or the producer (see RecordsSkipped in the runbook)");
   }
 
   @ParameterizedTest
@@ -97,7 +98,7 @@ class RecordSymptomsTest {
 
     assertThat(stage.verdict(SymptomType.INPUT_WITHOUT_OUTPUT).message())
         .startsWith("stage detector: w-0 reports: the database is down")
-        .contains("committed nothing for 1m", "the condition ProcessorUnavailable says what to do")
+        .contains("committed nothing for 1m", "see the ProcessorUnavailable condition")
         .doesNotContain("restart");
   }
 
@@ -109,7 +110,7 @@ class RecordSymptomsTest {
 
     stage.see(20, caughtUp(20, Report.of("w-0", 1).recordsIn(2_000).invalid(200)));
     assertThat(stage.verdict(SymptomType.RECORDS_REJECTED).message())
-        .contains("dropped 10 % of its records", "broke the rule 'domain_name: missing'");
+        .contains("dropped 10 % of its records", "violated the rule 'domain_name: missing'");
   }
 
   @Test
@@ -133,7 +134,7 @@ class RecordSymptomsTest {
     "UNREACHABLE,   ClickHouseUnreachable,   spec.monitoring.clickhouse.url",
     "REFUSED,       ClickHouseNotAuthorized, correct the Secret",
     "MISCONFIGURED, ClickHouseMisconfigured, correct spec.monitoring.clickhouse",
-    "OVERLOADED,    ClickHouseOverloaded,    raise batchSize",
+    "OVERLOADED,    ClickHouseOverloaded,    increase batchSize",
   })
   void unavailableSinkIsReportedWithReasonAndRemedy(
       SinkFailure trouble, String reason, String remedy) {
@@ -161,14 +162,14 @@ class RecordSymptomsTest {
       delimiter = '|',
       textBlock =
           """
-          SIDECAR | the sidecar on port 8090 returned status 500: boom    | repair the sidecar, and begin with its log: kubectl logs -n dns w-0 --all-containers
-          ALERTER | the webhook at example.org returned status 503        | repair the webhook
+          SIDECAR | the sidecar on port 8090 returned status 500: boom    | fix the sidecar, starting with its log: kubectl logs -n dns w-0 --all-containers
+          ALERTER | the webhook at example.org returned status 503        | fix the webhook
           SIDECAR | the stage has no state; set config.sidecar.state      | then apply the pipeline again
-          ALERTER | alerts cannot be appended to their file: disk is full | repair what the message names
-          SIDECAR | java.net.UnknownHostException: auth-sidecar           | repair what the message names
-          ALERTER | java.net.UnknownHostException: webhook-gateway        | repair what the message names
-          ALERTER | the webhook at auth-sidecar returned status 503       | repair the webhook
-          ALERTER | the Secret of config.webhook.url has no URL           | repair the webhook
+          ALERTER | alerts cannot be appended to their file: disk is full | fix the reported cause
+          SIDECAR | java.net.UnknownHostException: auth-sidecar           | fix the reported cause
+          ALERTER | java.net.UnknownHostException: webhook-gateway        | fix the reported cause
+          ALERTER | the webhook at auth-sidecar returned status 503       | fix the webhook
+          ALERTER | the Secret of config.webhook.url has no URL           | fix the webhook
           """)
   void unavailableProcessorIsReportedWithItsErrorAndARemedy(
       ProcessorKind kind, String detail, String remedy) {

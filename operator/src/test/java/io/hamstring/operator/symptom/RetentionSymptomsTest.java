@@ -134,7 +134,8 @@ class RetentionSymptomsTest {
 
     inputsFromStages = Set.of("in");
     see(5, 100, jumped(OffsetJump.Kind.DELETED_BEFORE_FIRST_READ, 7, 0));
-    assertThat(stage.verdict(DATA_LOSS).message()).contains("up to 7 records of in-0");
+    assertThat(stage.verdict(DATA_LOSS).message())
+        .contains("up to 7 records were deleted from in-0");
   }
 
   @Test
@@ -150,7 +151,7 @@ class RetentionSymptomsTest {
     logStart = 60;
     see(10, 20);
     assertThat(stage.verdictWithoutWorkers(DATA_LOSS).message())
-        .contains("up to 40 records of in-0");
+        .contains("up to 40 records were deleted from in-0");
   }
 
   @ParameterizedTest

@@ -243,7 +243,8 @@ class SymptomEvaluatorTest {
         .isEqualTo(UNKNOWN);
     var silent = stage.verdict(SymptomType.INPUT_WITHOUT_OUTPUT, 3605 + 300);
     assertThat(silent.status()).isEqualTo(TRUE);
-    assertThat(silent.message()).contains("for 5m while 1005 records wait", "1000 of them in in-0");
+    assertThat(silent.message())
+        .contains("for 5m while 1005 records are waiting", "1000 of them in in-0");
 
     stage.see(3910, StageObservations.at(3910).partition(0, 11, 1010).partition(1, 0, 5));
     assertThat(stage.verdict(SymptomType.INPUT_WITHOUT_OUTPUT).status()).isEqualTo(FALSE);
@@ -302,10 +303,11 @@ class SymptomEvaluatorTest {
     var silent = stage.verdict(SymptomType.INPUT_WITHOUT_OUTPUT);
     assertThat(silent.status()).isEqualTo(TRUE);
     assertThat(silent.message())
-        .contains("for 50s while 1000 records wait", "as the client said")
+        .contains("for 50s while 1000 records are waiting", "as the client said")
         .endsWith(
-            "if this lasts, run kubectl -n dns annotate --overwrite hpl dns hamstring.io/restart=detector@$(date +%s)"
-                + " (see InputWithoutOutput in the runbook)");
+            "if this persists, run kubectl -n dns annotate --overwrite hpl dns"
+                + " hamstring.io/restart=detector@$(date +%s) (see InputWithoutOutput in the"
+                + " runbook)");
     assertThat(silent.stopsStage()).isTrue();
   }
 
@@ -363,7 +365,7 @@ class SymptomEvaluatorTest {
     stage.see(50, waiting(50, Report.of("w-0", 1).waiting(0, null)));
 
     assertThat(stage.verdict(SymptomType.INPUT_WITHOUT_OUTPUT).message())
-        .contains("IllegalArgumentException: bad; the condition PartitionStalled");
+        .contains("IllegalArgumentException: bad; see the PartitionStalled condition");
   }
 
   @Test

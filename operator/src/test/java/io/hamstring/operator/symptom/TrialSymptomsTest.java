@@ -46,7 +46,7 @@ class TrialSymptomsTest {
 
     assertThat(stage.verdict(SymptomType.POISON_RECORDS).message())
         .contains("may misread state", "letter: hamstring replay")
-        .doesNotContain("undo");
+        .doesNotContain("undo", "revert");
   }
 
   private void see(int second) {

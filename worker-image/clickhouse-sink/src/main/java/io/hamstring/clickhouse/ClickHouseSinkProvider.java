@@ -35,7 +35,7 @@ public final class ClickHouseSinkProvider implements BuiltInStageProvider {
     if (!stage.outputs().isEmpty()) {
       problems.add(
           new SettingProblem(
-              "outputs", "a monitoring stage writes to ClickHouse only; leave them out"));
+              "outputs", "a monitoring stage writes to ClickHouse only; remove the outputs"));
     }
     for (var topic : stage.inputs()) {
       if (MonitoringTopics.tableOf(topic).isEmpty()) {

@@ -66,7 +66,7 @@ record SqlStageSettings(
     if (!stage.outputs().isEmpty()) {
       problems.add(
           new SettingProblem(
-              "outputs", "a stage of type sql writes to its database only; leave them out"));
+              "outputs", "a stage of type sql writes to its database only; remove the outputs"));
     }
     var config = ConfigSection.at("config", stage.config(), problems);
     var url = url(config);
@@ -127,7 +127,8 @@ record SqlStageSettings(
   private static String certificateFile(ConfigSection config, String url) {
     var files = config.texts("certificateFiles");
     if (files.size() > 1) {
-      config.problem("trustedCertificates", "must have one entry, which may hold several");
+      config.problem(
+          "trustedCertificates", "must have one entry, which may contain several certificates");
     } else if (!files.isEmpty() && !url.startsWith(POSTGRESQL_URL)) {
       config.problem(
           "trustedCertificates", "is only for PostgreSQL; use the driver's options in url");

@@ -13,7 +13,7 @@ public final class LocalRemedies {
           "add the stage's libraries with --classpath 'DIR/*'",
           "create it or correct the name",
           "add it to the pipeline file, or correct the name",
-          "; the operator notices the change",
+          "; the operator detects the change automatically",
           "",
           "; running workers continue with the last valid spec",
           "");

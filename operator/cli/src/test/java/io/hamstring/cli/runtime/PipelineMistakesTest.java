@@ -61,8 +61,8 @@ class PipelineMistakesTest {
           type: custom   | name: again       | line 9: spec.stages[0].name is also set in line 8
           *topic         | *other            | line 16: found undefined alias other
           *topic         | &self [*self]     | check for a recursive alias
-          example.Check  | example.Check.java  | :13: spec.stages[0].processor.className: is the name of a file; write org.example.Check
-          example.Check  | example.Check.class | is the name of a file; write org.example.Check
+          example.Check  | example.Check.java  | :13: spec.stages[0].processor.className: is a file name; write org.example.Check
+          example.Check  | example.Check.class | is a file name; write org.example.Check
           org.example.Check | src/main/java/org/example/Check.java | write "org.example.Check"
           kafka:9092     | PLAINTEXT://a:1,SSL://b:2 | without a protocol, which is derived from spec.kafka.tls and authentication; write "a:1,b:2"
           kafka:9092     | kafka             | write "kafka:9092"

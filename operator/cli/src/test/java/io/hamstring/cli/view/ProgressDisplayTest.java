@@ -58,7 +58,7 @@ class ProgressDisplayTest {
     progressDisplay.showStart(
         Duration.ZERO,
         "workers 0/1",
-        List.of(condition("Ready", "False", "ended with exit code 78")));
+        List.of(condition("Ready", "False", "terminated with exit code 78")));
 
     assertThat(bytes.toString(StandardCharsets.UTF_8)).contains("exit code 78");
   }

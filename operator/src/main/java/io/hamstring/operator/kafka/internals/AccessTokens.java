@@ -71,7 +71,7 @@ public final class AccessTokens implements JwtRetriever {
     try {
       return TimeLimit.call("access token", TIMEOUT, source::retrieve);
     } catch (TimeoutException late) {
-      throw failure("no answer within " + TIMEOUT.toSeconds() + " seconds");
+      throw failure("no response within " + TIMEOUT.toSeconds() + " seconds");
     } catch (InterruptedException closing) {
       Thread.currentThread().interrupt();
       throw failure("the client is closing");

@@ -63,7 +63,7 @@ public final class KafkaStageGroup implements StageGroup {
     try {
       this.admin = cluster.createPatientClient("hamstring-operator-replay");
     } catch (KafkaException unavailable) {
-      throw ReplayException.temporary("cannot connect to Kafka, and the conditions say why");
+      throw ReplayException.temporary("cannot connect to Kafka (see the conditions for the cause)");
     }
   }
 
@@ -196,7 +196,9 @@ public final class KafkaStageGroup implements StageGroup {
     var foreign = members.stream().filter(member -> !isWorker(member)).findFirst();
     if (foreign.isPresent()) {
       throw ReplayException.permanent(
-          "the client %s at %s is a member of group %s, but no worker of this stage in this Kubernetes cluster, so it must leave the group first (the condition GhostMember says how to remove a dead worker)"
+          ("the client %s at %s is a member of group %s, but is not a worker of this stage in"
+                  + " this Kubernetes cluster, so it must leave the group first (the GhostMember"
+                  + " condition explains how to remove a dead worker)")
               .formatted(foreign.get().clientId(), foreign.get().host(), stage.group()));
     }
     return members;

@@ -225,7 +225,7 @@ class FencingConditionsTest {
               });
 
       assertThat(verdict(group, SymptomType.PARTITION_STALLED).message())
-          .contains(group.input() + "-0", "assigns it to nobody");
+          .contains(group.input() + "-0", "has not assigned it");
       commit(group, 0, 500);
       becomes(ConditionStatus.FALSE, group, SymptomType.PARTITION_STALLED);
     }

@@ -77,7 +77,7 @@ final class ExamplePipelines implements StatusPageServer.Source {
         new Takeover(
             "dga-detector",
             "dga-detector-6b9f-k2x8p",
-            "its container ended",
+            "its container exited",
             died,
             Stream.of(1, 4)
                 .map(

@@ -97,7 +97,7 @@ class DeathAlertsTest {
 
     incident
         .pipeline()
-        .awaitMessage(LOSSES, "3 ran out of memory; raise template.resources.limits.memory", 40);
+        .awaitMessage(LOSSES, "3 ran out of memory; increase template.resources.limits.memory", 40);
     endsWithoutItsLosses(incident);
   }
 
@@ -145,7 +145,8 @@ class DeathAlertsTest {
     incident.alerts().awaitExpected();
     pipeline.awaitMessage(
         LOSSES,
-        "3 ran out of memory in container scorer; raise processor.container.resources.limits.memory",
+        "3 ran out of memory in container scorer; increase"
+            + " processor.container.resources.limits.memory",
         40);
     var small = incident.worker();
     pipeline.replace("stages/0/processor/container/resources/limits/memory", "768Mi");

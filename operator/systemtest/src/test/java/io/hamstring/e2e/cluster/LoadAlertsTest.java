@@ -117,7 +117,7 @@ class LoadAlertsTest {
         40,
         () ->
             assertThat(pipeline.scaling().message)
-                .contains("raise autoscaling.maxReplicas to at least 6"));
+                .contains("increase autoscaling.maxReplicas to at least 6"));
     pipeline.replace("stages/0/autoscaling/maxReplicas", "6");
     within(180, () -> assertThat(pipeline.stage().readyReplicas).isEqualTo(6));
     incident.awaitCaughtUp(240);

@@ -24,7 +24,7 @@ class RemediesTest {
 
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster();
 
-  private static final String HAS_RETURNED = "has brought the last proven version back";
+  private static final String HAS_RETURNED = "has rolled back to the last proven version";
 
   private static Manifest manifest(String name) {
     return Manifest.withLogin(name, 4).withDeadLetters().withStage("replicas: 1");

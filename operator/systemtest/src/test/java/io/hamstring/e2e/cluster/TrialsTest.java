@@ -108,7 +108,7 @@ class TrialsTest {
     pipeline.traffic().resume();
 
     pipeline.awaitFailedRollout();
-    pipeline.awaitMessage("Stalled", "has brought the last proven version back", 30);
+    pipeline.awaitMessage("Stalled", "has rolled back to the last proven version", 30);
     assertRollout(pipeline, "RolledBack|Failed", 4);
     assertKeepsWorking(pipeline);
   }

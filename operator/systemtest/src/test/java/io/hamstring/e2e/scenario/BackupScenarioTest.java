@@ -116,7 +116,7 @@ class BackupScenarioTest {
     bank.send(mirror.kafka(), inPartitions(bank.next(1), 2));
     follow(mirror.sectionOf("### Partitions without a mirrored offset"));
     shell.run(steps.next());
-    awaitProblem("StateDegraded", "StateMismatch", "waits in payments-1, payments-2 for");
+    awaitProblem("StateDegraded", "StateMismatch", "is blocked in payments-1, payments-2 pending");
     shell.run(steps.next());
     assertThat(steps).isExhausted();
     var later = bank.pay(mirror.kafka(), ROUND);

@@ -192,9 +192,9 @@ class ConditionScenariosTest {
         "BatchesPostponed",
         "stage work",
         "the service on port 9000 returned status 500",
-        "repair what the message names");
+        "fix the reported cause");
     unavailable.awaitCondition("Ready", "False", "ProcessorUnavailable", "returned status 500");
-    unavailable.awaitProblemOnStatusPage("ProcessorUnavailable", "repair what the message names");
+    unavailable.awaitProblemOnStatusPage("ProcessorUnavailable", "fix the reported cause");
 
     unavailable.edit("stage: {config: {unavailable: null}}");
 
@@ -269,7 +269,7 @@ class ConditionScenariosTest {
         "PoisonRecords", "True", "PartitionBlocked", "poisoned-in-0", "deadLetterTopic");
     poisoned.awaitProblemOnStatusPage("PoisonRecords", "poisoned-in-0");
     poisoned.awaitCondition(
-        "InputWithoutOutput", "True", "NothingCommitted", "stage work", "records wait");
+        "InputWithoutOutput", "True", "NothingCommitted", "stage work", "records are waiting");
 
     poisoned.edit("stage: {onPoison: {deadLetterTopic: poisoned-dlt}}");
 
@@ -345,7 +345,7 @@ class ConditionScenariosTest {
   @Test
   void operatorPasswordRejected() {
     operatorUnauthorized.awaitCondition(
-        "NotAuthorized", "True", "OperatorNotAuthorized", "does not authorize the operator");
+        "NotAuthorized", "True", "OperatorNotAuthorized", "denied access to the operator");
 
     operatorUnauthorized.setPassword(PASSWORD);
 
@@ -415,7 +415,7 @@ class ConditionScenariosTest {
           .until(
               () -> guest.poll(Duration.ofMillis(100)).isEmpty() && guest.assignment().size() > 0);
       stalled.awaitCondition(
-          "GhostMember", "True", "ForeignMember", "guest", "no worker of this stage");
+          "GhostMember", "True", "ForeignMember", "guest", "not a worker of this stage");
     }
     stalled.awaitConditionFalse("GhostMember");
   }
@@ -434,7 +434,8 @@ class ConditionScenariosTest {
         .all()
         .get();
 
-    losingRecords.awaitCondition("DataLoss", "True", "RecordsDeleted", "40 records of lossy-in-0");
+    losingRecords.awaitCondition(
+        "DataLoss", "True", "RecordsDeleted", "40 records were deleted from lossy-in-0");
 
     losingRecords.edit("suspend: false");
 

@@ -98,7 +98,8 @@ class ScalingScenariosTest {
     awaitAssertion(() -> assertThat(scaling(dryRun).replicas).isEqualTo(2));
 
     assertThat(scaling(dryRun).reason).isIn("LoadIncreased", "MaximumReached", "LoadFits");
-    assertThat(scaling(dryRun).message).contains("records/s arrive", "number of workers is 2");
+    assertThat(scaling(dryRun).message)
+        .contains("records/s are arriving", "number of workers is 2");
     assertThat(replicas(dryRun)).isIn(null, 1);
     assertThat(dryRun.podNames()).hasSize(1);
   }

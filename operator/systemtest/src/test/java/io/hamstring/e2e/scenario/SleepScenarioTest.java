@@ -59,7 +59,8 @@ class SleepScenarioTest {
           "WorkersNotReady",
           "True",
           "PodsNotReady",
-          "has not scaled its Deployment up; correct what the condition Progressing names");
+          "has not scaled its Deployment up; fix the problem reported in the Progressing"
+              + " condition");
       setPaused(false);
       awaitAssertion(() -> assertThat(pipeline.outputs()).containsExactlyInAnyOrder("1", "2"));
       awaitSleep();
@@ -166,9 +167,9 @@ class SleepScenarioTest {
     assertThat(status.conditions)
         .extracting(one -> one.type + "=" + one.status + ": " + one.message)
         .contains(
-            "Ready=True: all stages are ready; these sleep until records arrive: work",
+            "Ready=True: all stages are ready; sleeping until records arrive: work",
             "Healthy=True: no problem is known",
-            "Progressing=False: all workers have the current spec");
+            "Progressing=False: all workers run the current spec");
     assertThat(status.stages.get(0).scaling.reason).isEqualTo("Sleeping");
     assertThat(pipeline.podNames()).isEmpty();
   }

@@ -50,7 +50,7 @@ record TimeSeriesInspector(
     config.choice("mode", List.of("univariate"), mode -> mode, "univariate");
     var models = config.sections("models");
     if (config.has("models") && models.size() != 1) {
-      config.problem("models", "must name one model");
+      config.problem("models", "must specify one model");
     }
     var model = AnomalyScorer.Z_SCORE;
     int window = WINDOW;
