@@ -51,25 +51,26 @@ record AnnotationValidator(PipelineAnnotations annotations, Optional<Pipeline> p
               value -> value.matches("(?i)true|false"),
               "is '%s', not 'true'",
               "use true or false");
+      // Nothing else reports a misspelled stage, and the user would assume that it has restarted.
       case RESTART ->
           check(
               path,
               entries.map(entry -> stageOf(entry).strip()),
               this::isStage,
               "there is no stage '%s'",
-              "use <stage>@<number>");
+              "use <stage>@<number>, or remove the entry if the stage was removed");
       case STOP_FIRST ->
           check(
               path,
               entries,
-              entry -> entry.equals("*") || isStage(entry),
-              "there is no stage '%s'",
+              entry -> entry.equals("*") || isStageName(entry),
+              "'%s' is not a stage name",
               "use stage names, or * for all stages");
       case DROP_RECORDS ->
           check(
               path,
               entries.map(AnnotationValidator::stageOf),
-              name -> isStage(name) || name.matches("[a-z0-9-]+") && !isSwitch(name),
+              this::isStageName,
               "'%s' is not a stage name",
               "use <stage> or <stage>@<number>");
       case NEW_GROUP ->
@@ -121,6 +122,11 @@ record AnnotationValidator(PipelineAnnotations annotations, Optional<Pipeline> p
 
   private static boolean isSwitch(String value) {
     return SWITCH_VALUES.contains(value.toLowerCase(Locale.ROOT));
+  }
+
+  /** Whether the name could belong to a current or removed stage. */
+  private boolean isStageName(String name) {
+    return isStage(name) || name.matches("[a-z0-9-]+") && !isSwitch(name);
   }
 
   private boolean isStage(String name) {

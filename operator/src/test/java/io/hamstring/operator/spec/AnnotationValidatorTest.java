@@ -14,11 +14,12 @@ class AnnotationValidatorTest {
 
   @ParameterizedTest
   @CsvSource({
-    "stop-first, true, there is no stage",
-    "stop-first, 'alerter, %s', there is no stage",
+    "stop-first, true, is not a stage name",
+    "stop-first, 'alerter, %s', is not a stage name",
     "trust-version, *, is not a version",
     "trust-version, alerter, is not a version",
     "restart, @1, there is no stage",
+    "restart, removed-stage@1, remove the entry",
     "drop-records, *, is not a stage name",
     "drop-records, true, is not a stage name",
     "new-group, true, is not a consumer group",
@@ -38,6 +39,7 @@ class AnnotationValidatorTest {
   @CsvSource({
     "hamstring.io/stop-first, '*, alerter,'",
     "hamstring.io/stop-first, ''",
+    "hamstring.io/stop-first, removed-stage",
     "hamstring.io/restart, alerter@1",
     "hamstring.io/trust-version, 0123456789abcdef",
     "hamstring.io/drop-records, removed-stage@2",
@@ -52,7 +54,7 @@ class AnnotationValidatorTest {
   @Test
   void warningsFitInAConditionMessage() {
     var value =
-        IntStream.range(0, 50).mapToObj(i -> i + "x".repeat(4000)).collect(Collectors.joining(","));
+        IntStream.range(0, 50).mapToObj(i -> i + "X".repeat(4000)).collect(Collectors.joining(","));
 
     assertThat(String.join("; ", warnings(PipelineAnnotations.STOP_FIRST, value)))
         .hasSizeBetween(1, 4000);
