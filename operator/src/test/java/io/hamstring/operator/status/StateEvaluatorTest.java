@@ -7,6 +7,7 @@ import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.api.v1alpha1.HamstringPipelineStatus;
 import io.hamstring.api.v1alpha1.PipelineCondition;
 import io.hamstring.api.v1alpha1.StageStatus;
+import io.hamstring.contract.BuildInfo;
 import io.hamstring.operator.autoscaler.ScalingPlan;
 import io.hamstring.operator.condition.PipelineObservation.Activity;
 import io.hamstring.operator.condition.ReconcileBlocker;
@@ -163,6 +164,20 @@ class StateEvaluatorTest {
         .singleElement()
         .matches(condition -> condition.status.equals("Unknown"))
         .matches(condition -> condition.reason.equals("SpecInvalid"));
+  }
+
+  @Test
+  void operatorVersionIsUpdatedImmediatelyEvenIfTheSpecIsInvalid() {
+    var builder = new StatusBuilder(telemetryStore);
+    var stored = builder.build(resolved(resource(5, status(41)), 60), T0);
+    stored.operatorVersion = "0.0.1";
+
+    var fresh = builder.build(resolved(resource(5, stored), 60), T0);
+
+    assertThat(fresh.operatorVersion).isEqualTo(BuildInfo.CURRENT.version());
+    assertThat(StatusUpdater.isDue(stored, fresh, Duration.ZERO, 1)).isTrue();
+    stored.operatorVersion = fresh.operatorVersion;
+    assertThat(StatusUpdater.isDue(stored, fresh, Duration.ZERO, 1)).isFalse();
   }
 
   @Test
