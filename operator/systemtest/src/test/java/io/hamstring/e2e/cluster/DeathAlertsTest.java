@@ -73,9 +73,11 @@ class DeathAlertsTest {
         "max_over_time(hamstring_stage_membership_losses{pipeline='%s'}[10m])"
             .formatted(incident.pipeline().name());
     assertThat(INCIDENTS.prometheus().values(counted)).containsExactly(3.0);
-    assertThat(
-            CLUSTER.kubernetes().kubectl("logs -c worker --previous " + incident.worker().name()))
-        .contains("partitions assigned: [");
+    // The previous log is unavailable when the kubelet leaves the container's lastState empty.
+    within(
+        40,
+        () ->
+            assertThat(incident.worker().log("worker", false)).contains("partitions assigned: ["));
   }
 
   @Test
