@@ -6,10 +6,10 @@ metadata:
   name: "@name@"
 spec:
   kafka:
-    # "hamstring run" starts a broker of its own. On a cluster, write the address of yours.
+    # "hamstring run" starts a local broker. On a cluster, set this to your Kafka address.
     bootstrapServers: kafka-bootstrap:9092
     topics:
-      # Keeps the topics between your stages apart from those of other pipelines. Topics that you name stay as they are.
+      # Separates intermediate topics from those of other pipelines. Explicitly named topics are not prefixed.
       prefix: "@name@."
   stages:
     - name: totals
@@ -22,11 +22,11 @@ spec:
         className: org.example.OrderTotals
       onPoison:
         deadLetterTopic: invalid-orders
-        # After this many dead letters in a row, a partition waits: then the stage is probably wrong, not the records.
+        # Block the partition after this many consecutive dead letters, which usually indicate a bug in the stage.
         maxConsecutive: 100
-        # A parse error, a null pointer or the like makes its record a dead letter at once.
-        # So if your stage calls a service, check its status before you parse its response.
+        # Dead-letter a record immediately on a data error, such as a parse error or NullPointerException.
+        # If the stage calls a service, check the HTTP status before parsing the response.
         rejectDataErrors: true
-      # Only a cluster needs the image; see Dockerfile.
+      # The image is required only on a cluster; see Dockerfile.
       template:
         image: registry.example/team/@name@:1
