@@ -150,8 +150,7 @@ final class ProblemExamples {
   }
 
   private void stateIsDamaged() {
-    var withAction =
-        Set.of(WaitCause.STATE_MISMATCH, WaitCause.STATE_MEMORY, WaitCause.STATE_RESTORE);
+    var withAction = Set.of(WaitCause.STATE_MISMATCH, WaitCause.STATE_RESTORE);
     for (var cause : WaitCause.values()) {
       see(worker().blocked(0, cause, withAction.contains(cause) ? ADVICE : ERROR));
     }
