@@ -35,7 +35,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: kafka
-          image: hamstring-broker:0.4.0
+          image: hamstring-broker:0.5.0
           # The address that the broker gives to its clients, and the folder for its data.
           args: [kafka-bootstrap.$(NAMESPACE).svc:9092, /var/lib/hamstring]
           env:

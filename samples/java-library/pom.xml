@@ -15,7 +15,7 @@
     <dependency>
       <groupId>io.hamstring</groupId>
       <artifactId>hamstring-kafka</artifactId>
-      <version>0.4.0</version>
+      <version>0.5.0</version>
     </dependency>
     <!-- Prints the log, in which recoveries appear. -->
     <dependency>
