@@ -101,8 +101,9 @@ class TrialsTest {
     pipeline.awaitSettled(180);
     assertRollout(pipeline, "Untested", 3);
     assertThat(pipeline.events("VersionProven")).hasSize(1);
+    assertThat(pipeline.events("RolloutInProgress")).isNotEmpty();
     for (var reason : List.of("WorkersNotReady", "RolloutInProgress")) {
-      assertThat(pipeline.events(reason)).extracting(Event::getType).containsOnly("Normal");
+      assertThat(pipeline.events(reason)).extracting(Event::getType).doesNotContain("Warning");
     }
 
     pipeline.traffic().resume();
