@@ -51,6 +51,9 @@ final class ReportValidator {
   }
 
   static void validate(ReportExtensions extensions) throws IOException {
+    if (extensions.failedRecord() != null) {
+      require(extensions.failedRecord().partition(), "failedRecord.partition");
+    }
     if (extensions.stateUsage() != null) {
       for (var store : extensions.stateUsage().stores()) {
         require(store.topic(), "stateUsage.stores.topic");

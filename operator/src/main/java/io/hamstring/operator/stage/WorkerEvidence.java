@@ -106,9 +106,8 @@ record WorkerEvidence(LiveStage live, String version) {
 
   /** The record on which each worker last failed its trial. */
   List<FailedRecord> failedRecords() {
-    return reports()
-        .flatMap(report -> report.diagnostics().problem(WorkerProblem.Kind.TRIAL_FAILED).stream())
-        .flatMap(problem -> FailedRecord.parse(problem.detail()).stream())
+    return live.podsOf(version)
+        .flatMap(pod -> pod.poll().flatMap(StagePod.Poll::failedRecord).stream())
         .toList();
   }
 

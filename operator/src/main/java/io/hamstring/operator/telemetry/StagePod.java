@@ -1,5 +1,6 @@
 package io.hamstring.operator.telemetry;
 
+import io.hamstring.contract.report.FailedRecord;
 import io.hamstring.contract.report.WorkerReport;
 import java.time.Instant;
 import java.util.Optional;
@@ -23,9 +24,20 @@ public record StagePod(
    * @param wasReady whether the pod was ready at that time
    * @param report empty if the worker has not answered lately
    * @param partitionWithLag one of the worker's partitions in which records wait
+   * @param failedRecord the latest record that failed its trial; not reported before 0.5.0
    */
   public record Poll(
-      boolean wasReady, Optional<WorkerReport> report, Optional<String> partitionWithLag) {}
+      boolean wasReady,
+      Optional<WorkerReport> report,
+      Optional<String> partitionWithLag,
+      Optional<FailedRecord> failedRecord) {
+
+    /** A poll without a failed record. */
+    public Poll(
+        boolean wasReady, Optional<WorkerReport> report, Optional<String> partitionWithLag) {
+      this(wasReady, report, partitionWithLag, Optional.empty());
+    }
+  }
 
   public boolean isReady() {
     return readySince.isPresent();

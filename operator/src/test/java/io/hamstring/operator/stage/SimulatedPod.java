@@ -279,7 +279,12 @@ final class SimulatedPod implements DeploymentModel.Pod {
         version,
         Optional.ofNullable(readySince),
         problem(),
-        Optional.of(new StagePod.Poll(isReady(), report, Optional.empty())));
+        Optional.of(
+            new StagePod.Poll(
+                isReady(),
+                report,
+                Optional.empty(),
+                report.filter(any -> hasFailed).map(any -> failedRecord))));
   }
 
   private WorkerReport report(boolean hasState) {

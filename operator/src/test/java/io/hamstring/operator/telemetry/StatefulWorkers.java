@@ -29,6 +29,6 @@ public final class StatefulWorkers {
         null,
         false,
         ContainerEnd.NONE,
-        new ReportExtensions(usage));
+        new ReportExtensions(usage, null));
   }
 }

@@ -122,7 +122,7 @@ public record LiveStageReader(
         window.map(LiveStageReader::kafka));
   }
 
-  private static Optional<StagePod.Poll> poll(
+  static Optional<StagePod.Poll> poll(
       StageObservation seen, String pod, Duration maxAge, Instant now) {
     return seen.workers().stream()
         .filter(worker -> worker.pod().equals(pod))
@@ -139,7 +139,8 @@ public record LiveStageReader(
                       .filter(owned -> seen.lagOf(owned).toOptional().orElse(0) > 0)
                       .map(Partition::toString)
                       .findFirst();
-              return new StagePod.Poll(worker.ready(), report, withLag);
+              var failed = report.map(fresh -> worker.extensions().failedRecord());
+              return new StagePod.Poll(worker.ready(), report, withLag, failed);
             });
   }
 

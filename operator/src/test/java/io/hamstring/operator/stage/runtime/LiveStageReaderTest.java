@@ -2,12 +2,18 @@ package io.hamstring.operator.stage.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.contract.report.FailedRecord;
+import io.hamstring.contract.report.ReportExtensions;
+import io.hamstring.operator.spec.Mappers;
+import io.hamstring.operator.telemetry.ContainerEnd;
 import io.hamstring.operator.telemetry.LiveStage;
 import io.hamstring.operator.telemetry.ObservationWindow;
 import io.hamstring.operator.telemetry.PersistedWindow;
 import io.hamstring.operator.telemetry.StageObservation;
 import io.hamstring.operator.telemetry.StageObservations;
 import io.hamstring.operator.telemetry.StageObservations.Report;
+import io.hamstring.operator.telemetry.WorkerObservation;
+import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -22,6 +28,36 @@ class LiveStageReaderTest {
 
     assertThat(LiveStageReader.kafka(window)).isEqualTo(new LiveStage.Kafka(true, 5000, 5));
     assertThat(window.counters().poisonRecords()).as("alerts count both").isEqualTo(55);
+  }
+
+  @Test
+  void failedRecordComesFromTheExtensionsOfAFreshReport() throws IOException {
+    var failed = new FailedRecord("in-0", 5);
+    var json = Mappers.acrossReleases().build();
+    var sent = json.writeValueAsString(ReportExtensions.NONE.withFailedRecord(failed));
+    var now = StageObservations.T0;
+    var worker =
+        new WorkerObservation(
+            "new",
+            "Running",
+            false,
+            0,
+            0,
+            Report.of("new", 1).onTrial().report(),
+            now,
+            null,
+            false,
+            ContainerEnd.NONE,
+            json.readValue(sent, ReportExtensions.class));
+    var seen = StageObservations.at(0).worker(worker).build();
+
+    assertThat(LiveStageReader.poll(seen, "new", SPAN, now).orElseThrow().failedRecord())
+        .hasValue(failed);
+    assertThat(
+            LiveStageReader.poll(seen, "new", SPAN, now.plusSeconds(601))
+                .orElseThrow()
+                .failedRecord())
+        .isEmpty();
   }
 
   private static StageObservation poll(long second) {

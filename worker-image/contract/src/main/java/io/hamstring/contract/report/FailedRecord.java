@@ -4,33 +4,19 @@ import io.hamstring.contract.DurationFormat;
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
- * The record on which a canary trial failed. It is encoded in the detail of {@link
- * WorkerProblem.Kind#TRIAL_FAILED}. Released workers write the same wording, so it must not change.
+ * The record on which a canary trial failed.
  *
  * @param partition in the form {@code <topic>-<number>}
  */
 public record FailedRecord(String partition, long offset) {
-
-  private static final Pattern DETAIL =
-      Pattern.compile(
-          "(?:fails|has committed no record within \\S+) at offset (\\d{1,18}) of ([\\w.-]+)");
 
   /** The record that blocks the partition, or else its first uncommitted record. */
   public static FailedRecord nextIn(PartitionReport partition) {
     return new FailedRecord(
         nameOf(partition),
         partition.waiting() == null ? partition.committed() : partition.waiting().offset());
-  }
-
-  /** Parses a problem's detail. Returns empty for failures without a record, such as outages. */
-  public static Optional<FailedRecord> parse(String detail) {
-    var matcher = DETAIL.matcher(String.valueOf(detail));
-    return matcher.lookingAt()
-        ? Optional.of(new FailedRecord(matcher.group(2), Long.parseLong(matcher.group(1))))
-        : Optional.empty();
   }
 
   /** The detail for a record that was rejected or caused an error. */

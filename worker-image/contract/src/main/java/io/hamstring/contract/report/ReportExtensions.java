@@ -6,10 +6,15 @@ package io.hamstring.contract.report;
  * older operators ignore them, so every component can be null. Not public API.
  *
  * @param stateUsage null for a stateless stage
+ * @param failedRecord the latest record on which the running canary trial failed
  */
-public record ReportExtensions(StateUsage stateUsage) {
+public record ReportExtensions(StateUsage stateUsage, FailedRecord failedRecord) {
 
   public static final String FIELD = "extensions";
 
-  public static final ReportExtensions NONE = new ReportExtensions(null);
+  public static final ReportExtensions NONE = new ReportExtensions(null, null);
+
+  public ReportExtensions withFailedRecord(FailedRecord record) {
+    return new ReportExtensions(stateUsage, record);
+  }
 }

@@ -101,7 +101,7 @@ final class LatestWorkerReport {
 
   void publish() {
     publishedAt = context.nanos();
-    extensions = new ReportExtensions(stateManager.usage());
+    extensions = new ReportExtensions(stateManager.usage(), null);
     latest = report(true);
     latestIfNotLive = report(false);
   }

@@ -50,6 +50,19 @@ final class VersionProof {
   /** How long the records of a partition have waited for the commit that follows this offset. */
   private record Wait(long committed, Duration time) {}
 
+  /** A failed attempt. The record is empty if the cause is not a record, as in an outage. */
+  record Failure(String detail, Optional<FailedRecord> record) {
+
+    static Failure blockedIn(PartitionReport partition) {
+      var record = FailedRecord.nextIn(partition);
+      return new Failure(record.describeError(partition.waiting().detail()), Optional.of(record));
+    }
+
+    static Failure timeout(Duration limit, Optional<FailedRecord> stuck) {
+      return new Failure(FailedRecord.describeTimeout(limit, stuck), stuck);
+    }
+  }
+
   private final Duration batchTimeout;
   private final Map<Partition, Wait> waits = new HashMap<>();
 
@@ -108,7 +121,7 @@ final class VersionProof {
   }
 
   /** Returns how the version has failed at records, if it has. */
-  Optional<String> update(
+  Optional<Failure> update(
       WorkerReport report, TrialCriteria criteria, KnownBadRecords knownBad, Duration now) {
     var elapsed = now.minus(updatedAt);
     updatedAt = now;
@@ -149,7 +162,7 @@ final class VersionProof {
         Collections.max(List.of(maxWait(report, criteria.baseline()), criteria.minCommitTimeout()));
     return longestWait().compareTo(limit) < 0
         ? Optional.empty()
-        : Optional.of(FailedRecord.describeTimeout(limit, stuckRecord(judged)));
+        : Optional.of(Failure.timeout(limit, stuckRecord(judged)));
   }
 
   private void advancePeriod(Duration duration, boolean hasToleratedFailures, Duration now) {
@@ -261,17 +274,15 @@ final class VersionProof {
     return Collections.max(List.of(MAX_WAIT, slowest.multipliedBy(2))).plus(batchTimeout);
   }
 
-  private Optional<String> troubleIn(WorkerReport report, List<PartitionReport> judged) {
+  private Optional<Failure> troubleIn(WorkerReport report, List<PartitionReport> judged) {
     var blocked =
         judged.stream()
             .filter(partition -> partition.waitsFor(WaitReason.POISON_RECORD))
-            .map(
-                partition ->
-                    FailedRecord.nextIn(partition).describeError(partition.waiting().detail()));
+            .map(Failure::blockedIn);
     var recovering =
         Stream.ofNullable(report.recovery())
             .filter(recovery -> hasHadRecords && OWN_FAILURES.contains(recovery.cause()))
-            .map(VersionProof::describe);
+            .map(recovery -> new Failure(describe(recovery), Optional.empty()));
     return Stream.concat(blocked, recovering).findFirst();
   }
 

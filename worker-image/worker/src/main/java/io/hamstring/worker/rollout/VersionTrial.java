@@ -3,6 +3,7 @@ package io.hamstring.worker.rollout;
 import io.hamstring.contract.DurationFormat;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.FailedRecord;
+import io.hamstring.contract.report.ReportExtensions;
 import io.hamstring.contract.report.RolloutState;
 import io.hamstring.contract.report.TrialReport;
 import io.hamstring.contract.report.WorkerProblem;
@@ -71,13 +72,13 @@ public final class VersionTrial {
   private final KnownBadRecords knownBad;
 
   private int withdrawals;
-  private boolean hasFailedOnRecord;
   private Duration pausedUntil = Duration.ZERO;
   private Duration recoveringSince;
 
   private volatile boolean isPassed;
   private volatile boolean isReadyWithoutProof;
   private volatile WorkerProblem recordFailure;
+  private volatile FailedRecord failedRecord;
   private volatile WorkerProblem joinFailure;
   private volatile List<Instant> handovers = List.of();
 
@@ -121,6 +122,11 @@ public final class VersionTrial {
         report.diagnostics().withTrial(trial, failure.stream().toList()));
   }
 
+  /** Adds the latest record that failed the trial, until the trial passes. */
+  public ReportExtensions addTo(ReportExtensions extensions) {
+    return isPassed ? extensions : extensions.withFailedRecord(failedRecord);
+  }
+
   /** Takes the next step. {@code now} is the monotonic time since the trial began. */
   public void update(WorkerReport report, RolloutState rollout, Duration now) {
     var isAlone = rollout.alone().equals(version);
@@ -141,17 +147,17 @@ public final class VersionTrial {
   }
 
   private void attempt(WorkerReport report, RolloutState rollout, boolean isAlone, Duration now) {
-    var criteria = TrialCriteria.of(version, rollout, hasFailedOnRecord);
+    var criteria = TrialCriteria.of(version, rollout, failedRecord != null);
     knownBad.update(report, rollout.baseline().blocked(), criteria.runsProvenCode());
     var failure = proof.update(report, criteria, knownBad, now);
     checkJoin(report, now);
     if (proof.isProven()) {
       pass();
     } else if (failure.isPresent()) {
-      hasFailedOnRecord |= failure.flatMap(FailedRecord::parse).isPresent();
-      recordFailure = problem(failure.get(), recordFailure, report);
+      failedRecord = failure.get().record().orElse(failedRecord);
+      recordFailure = problem(failure.get().detail(), recordFailure, report);
       if (!isAlone) {
-        withdraw(failure.get(), now);
+        withdraw(failure.get().detail(), now);
       }
     } else {
       var hasFailed = recordFailure != null || rollout.failed().equals(version);

@@ -1,6 +1,7 @@
 package io.hamstring.worker.runtime;
 
 import io.hamstring.contract.records.WorkerVersion;
+import io.hamstring.contract.report.ReportExtensions;
 import io.hamstring.contract.report.RolloutState;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerRole;
@@ -129,6 +130,11 @@ final class TrialRunner implements AutoCloseable {
   WorkerReport report() {
     var report = loop.report();
     return trial == null ? report : trial.addTo(report);
+  }
+
+  ReportExtensions reportExtensions() {
+    var extensions = loop.reportExtensions();
+    return trial == null ? extensions : trial.addTo(extensions);
   }
 
   @Override

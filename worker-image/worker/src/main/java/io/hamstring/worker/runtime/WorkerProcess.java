@@ -113,7 +113,7 @@ public record WorkerProcess(
                 new WorkerHttpServer(
                     address,
                     () -> completed(trial.report(), processor),
-                    processingLoop::reportExtensions,
+                    trial::reportExtensions,
                     processor::unreadyReason,
                     roleRequests(trial),
                     processingLoop::searchReleasedPartitions,
