@@ -40,6 +40,18 @@ class TrialSymptomsTest {
   }
 
   @Test
+  void messageIsReplacedWhenATrialStartsOrEndsAtTheSameRecord() {
+    see(5);
+    var withSkip = stage.verdict(SymptomType.POISON_RECORDS);
+    blocked.onTrial("fails");
+    see(10);
+    var withoutSkip = stage.verdict(SymptomType.POISON_RECORDS);
+
+    assertThat(withSkip.isOutdatedBy(withoutSkip)).isTrue();
+    assertThat(withoutSkip.isOutdatedBy(withSkip)).isTrue();
+  }
+
+  @Test
   void statefulStageIsWarnedAgainstReverting() {
     blocked.state(null, null);
     see(5);
