@@ -129,11 +129,7 @@ final class RecordRules {
     var offersSkip = !evidence.trial().isRunning();
     return evidence.alert(
         ProblemReason.PARTITION_BLOCKED,
-        Objects.hash(
-            blocked.size(),
-            oldest.waiting().offset(),
-            offersSkip,
-            evidence.trial().hasFailedIn(oldest)),
+        Objects.hash(blocked.size(), oldest.waiting().offset()),
         "stage %s stopped in %s at the record with offset %s%s, which it cannot"
             + " process: %s%s%s%s",
         Partition.of(oldest),
