@@ -129,7 +129,7 @@ class DocumentedStagesTest {
         spec:
           kafka: {bootstrapServers: "kafka:9092"}
         """;
-    var stages = page.split("```yaml\n", 2)[1].split("```", 2)[0];
+    var stages = page.split("```yaml\n(?=stages:)", 2)[1].split("```", 2)[0];
 
     var resolved =
         SpecResolver.resolve(
