@@ -76,10 +76,13 @@ class IsolatedLeaderTest {
                     .pollInterval(Duration.ofSeconds(1))
                     .until(
                         () -> new LogEnd(1, 1).equals(verifier.verify(Set.of(INPUT)).get(INPUT)));
+              },
+              () -> {
+                assertThat(cachedEnd(admin)).containsEntry(INPUT, new LogEnd(1, 0));
+                network.reconnect(stale);
               });
         }
 
-        assertThat(cachedEnd(admin)).containsEntry(INPUT, new LogEnd(1, 0));
         healthy.forEach(id -> cluster.node(id).kill());
         assertThat(verifier.verify(Set.of(INPUT))).as("without other brokers").isEmpty();
       }
@@ -87,7 +90,7 @@ class IsolatedLeaderTest {
   }
 
   /** Each worker caches the leaders of all partitions before it joins the group. */
-  private void handOver(TestKafka kafka, Runnable isolate) throws IOException {
+  private void handOver(TestKafka kafka, Runnable isolate, Runnable reconnect) throws IOException {
     var broker = kafka.broker();
     var first = start(broker, "first");
     try {
@@ -98,10 +101,19 @@ class IsolatedLeaderTest {
         process(kafka, "during");
         assertThat(second.report().partitions()).isEmpty();
         first.close();
+        await()
+            .atMost(TIMEOUT)
+            .untilAsserted(
+                () ->
+                    assertThat(second.report().partitions())
+                        .singleElement()
+                        .matches(one -> one.committed() >= 0 && one.waiting() == null));
+        assertThat(second.report().diagnostics().offsetJumps()).isEmpty();
+        // Kafka's consumer may keep requesting its metadata from the isolated broker.
+        reconnect.run();
         process(kafka, "after");
 
         assertThat(kafka.values(OUTPUT)).containsExactly("before", "during", "after");
-        assertThat(second.report().diagnostics().offsetJumps()).isEmpty();
       }
     } finally {
       first.close();
@@ -124,7 +136,13 @@ class IsolatedLeaderTest {
   }
 
   private static Map<String, Object> settingsOf(BrokerProcess broker) {
-    return Map.of("bootstrap.servers", broker.bootstrapServers(), "request.timeout.ms", 10_000);
+    return Map.of(
+        "bootstrap.servers",
+        broker.bootstrapServers(),
+        "request.timeout.ms",
+        10_000,
+        "default.api.timeout.ms",
+        30_000);
   }
 
   private ExactlyOnceProcessor start(BrokerProcess broker, String name) throws IOException {
