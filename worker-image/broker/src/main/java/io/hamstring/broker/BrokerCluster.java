@@ -1,10 +1,10 @@
 package io.hamstring.broker;
 
-import java.util.function.IntFunction;
 import java.util.Base64;
 import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -60,10 +60,7 @@ public final class BrokerCluster implements AutoCloseable {
     this.ports = ports;
     nodes =
         IntStream.rangeClosed(1, ports.size())
-            .mapToObj(
-                id ->
-                    new BrokerProcess(
-                        optionsOfNode.apply(id), this, id))
+            .mapToObj(id -> new BrokerProcess(optionsOfNode.apply(id), this, id))
             .toList();
   }
 

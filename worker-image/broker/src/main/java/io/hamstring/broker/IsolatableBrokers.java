@@ -36,7 +36,9 @@ public final class IsolatableBrokers implements AutoCloseable {
       var relays = new ArrayList<TcpRelay>();
       for (var target : ports) {
         var address = new InetSocketAddress(relayHostOf(node.id()), target.controller());
-        relays.add(new TcpRelay(threads, address).forwardTo(ServerProcess.HOST + ":" + target.controller()));
+        relays.add(
+            new TcpRelay(threads, address)
+                .forwardTo(ServerProcess.HOST + ":" + target.controller()));
       }
       relaysOfNode.put(node.id(), relays);
     }
@@ -75,9 +77,17 @@ public final class IsolatableBrokers implements AutoCloseable {
     }
     var jvmOptions = new ArrayList<>(options.jvmOptions());
     jvmOptions.add("-Djdk.net.hosts.file=" + hosts);
-    var voters = IntStream.rangeClosed(1, NODES).mapToObj(node -> node + "@" + controllerAddressOf(node)).collect(Collectors.joining(","));
-    var listeners = "CLIENTS://%s:%d,CONTROLLER://%s".formatted(ServerProcess.HOST, ports.get(id - 1).clients(), controllerAddressOf(id));
-    return options.withJvmOptions(jvmOptions).with("controller.quorum.voters", voters).with("advertised.listeners", listeners);
+    var voters =
+        IntStream.rangeClosed(1, NODES)
+            .mapToObj(node -> node + "@" + controllerAddressOf(node))
+            .collect(Collectors.joining(","));
+    var listeners =
+        "CLIENTS://%s:%d,CONTROLLER://%s"
+            .formatted(ServerProcess.HOST, ports.get(id - 1).clients(), controllerAddressOf(id));
+    return options
+        .withJvmOptions(jvmOptions)
+        .with("controller.quorum.voters", voters)
+        .with("advertised.listeners", listeners);
   }
 
   private String controllerAddressOf(int id) {

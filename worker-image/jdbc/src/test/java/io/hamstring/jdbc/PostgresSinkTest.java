@@ -261,15 +261,18 @@ class PostgresSinkTest extends SqlStageContract {
 
   @Test
   void aReleasedTruncationStillBlocksRecordsThatReuseOffsets() throws Exception {
-restoreTablesOf("fb91b753");
+    restoreTablesOf("fb91b753");
 
-assertWaits(newSink(), batch(position(3, 3), List.of(Payment.of(3, "103"))), "at offset 3 while its row is at 6");
+    assertWaits(
+        newSink(),
+        batch(position(3, 3), List.of(Payment.of(3, "103"))),
+        "at offset 3 while its row is at 6");
 
-assertThat(booked()).containsExactly(0L, 1L, 2L, 3L, 4L, 5L);
-}
+    assertThat(booked()).containsExactly(0L, 1L, 2L, 3L, 4L, 5L);
+  }
 
-@Test
-void releasedTablesWithARewindAreContinued() throws Exception {
+  @Test
+  void releasedTablesWithARewindAreContinued() throws Exception {
     restoreTablesOf("755dffd0");
     var schema =
         "SELECT * FROM information_schema.columns WHERE table_schema = 'public' ORDER BY 3, 5";

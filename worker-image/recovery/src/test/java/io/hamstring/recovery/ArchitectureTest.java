@@ -1,9 +1,9 @@
 package io.hamstring.recovery;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -89,9 +89,17 @@ class ArchitectureTest {
   /** A decorator would inherit a default method instead of forwarding the call. */
   @ArchTest
   static final ArchRule clientInterfacesHaveNoDefaultMethods =
-      methods().that().areDeclaredInClassesThat().resideInAPackage(RECOVERY + ".client")
-          .and().areDeclaredInClassesThat().areInterfaces().and().areNotStatic()
-          .should().haveModifier(JavaModifier.ABSTRACT);
+      methods()
+          .that()
+          .areDeclaredInClassesThat()
+          .resideInAPackage(RECOVERY + ".client")
+          .and()
+          .areDeclaredInClassesThat()
+          .areInterfaces()
+          .and()
+          .areNotStatic()
+          .should()
+          .haveModifier(JavaModifier.ABSTRACT);
 
   @ArchTest
   static void theRulesFindTheClasses(JavaClasses classes) {

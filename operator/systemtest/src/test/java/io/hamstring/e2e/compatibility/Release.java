@@ -25,7 +25,7 @@ public enum Release {
   SIXTH("e1d08bc8"),
   SEVENTH("72e81e18"),
   EIGHTH("5ad05b9d"),
-NINTH("fb91b753");
+  NINTH("fb91b753");
 
   private final Path folder;
 

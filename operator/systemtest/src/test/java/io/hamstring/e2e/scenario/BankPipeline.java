@@ -1,6 +1,5 @@
 package io.hamstring.e2e.scenario;
 
-import java.util.stream.Stream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -82,7 +82,9 @@ final class BankPipeline {
     this.database = database;
     database.query(DATABASE, "CREATE TABLE bookings (id int CHECK (id > 0))");
     var spec = SPEC.formatted(database.url(DATABASE), PostgresServer.USER);
-resource.setPassword(PASSWORD).create(Stream.concat(Stream.of(spec), Stream.of(edits)).toArray(String[]::new));
+    resource
+        .setPassword(PASSWORD)
+        .create(Stream.concat(Stream.of(spec), Stream.of(edits)).toArray(String[]::new));
   }
 
   /** Sends this many new payments to each partition. */

@@ -32,40 +32,57 @@ record BrokerMaintenance(BrokerCluster brokers, Admin admin) {
   }
 
   /** Moves every partition, including internal ones, and makes its first replica the leader. */
-  void reassign(Function<TopicPartition, List<Integer>> replicas) throws ExecutionException, InterruptedException {
+  void reassign(Function<TopicPartition, List<Integer>> replicas)
+      throws ExecutionException, InterruptedException {
     var plan = new HashMap<TopicPartition, Optional<NewPartitionReassignment>>();
     for (var partition : partitions().keySet()) {
       plan.put(partition, Optional.of(new NewPartitionReassignment(replicas.apply(partition))));
     }
     admin.alterPartitionReassignments(plan).all().get();
-    eventually(() -> {
-      admin.electLeaders(ElectionType.PREFERRED, null).partitions().get();
-      assertThat(partitions()).allSatisfy((partition, info) -> {
-        assertThat(info.replicas()).extracting(Node::id).isEqualTo(replicas.apply(partition));
-        assertThat(info.leader()).isEqualTo(info.replicas().get(0));
-      });
-    });
+    eventually(
+        () -> {
+          admin.electLeaders(ElectionType.PREFERRED, null).partitions().get();
+          assertThat(partitions())
+              .allSatisfy(
+                  (partition, info) -> {
+                    assertThat(info.replicas())
+                        .extracting(Node::id)
+                        .isEqualTo(replicas.apply(partition));
+                    assertThat(info.leader()).isEqualTo(info.replicas().get(0));
+                  });
+        });
     awaitInSync();
   }
 
   void awaitInSync() {
-    eventually(() -> assertThat(partitions().values()).allMatch(info -> info.isr().size() == info.replicas().size()));
+    eventually(
+        () ->
+            assertThat(partitions().values())
+                .allMatch(info -> info.isr().size() == info.replicas().size()));
   }
 
   int activeController() throws ExecutionException, InterruptedException {
     return admin.describeMetadataQuorum().quorumInfo().get().leaderId();
   }
 
-  private Map<TopicPartition, TopicPartitionInfo> partitions() throws ExecutionException, InterruptedException {
+  private Map<TopicPartition, TopicPartitionInfo> partitions()
+      throws ExecutionException, InterruptedException {
     var names = admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get();
     var partitions = new HashMap<TopicPartition, TopicPartitionInfo>();
     for (var topic : admin.describeTopics(names).allTopicNames().get().values()) {
-      topic.partitions().forEach(info -> partitions.put(new TopicPartition(topic.name(), info.partition()), info));
+      topic
+          .partitions()
+          .forEach(
+              info -> partitions.put(new TopicPartition(topic.name(), info.partition()), info));
     }
     return partitions;
   }
 
   private static void eventually(ThrowingRunnable assertion) {
-    await().atMost(Duration.ofMinutes(2)).pollInterval(Duration.ofSeconds(1)).ignoreExceptions().untilAsserted(assertion);
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .pollInterval(Duration.ofSeconds(1))
+        .ignoreExceptions()
+        .untilAsserted(assertion);
   }
 }

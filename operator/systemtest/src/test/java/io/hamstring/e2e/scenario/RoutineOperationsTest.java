@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.hamstring.broker.BrokerCluster;
 import io.hamstring.broker.BrokerOptions;
 import io.hamstring.broker.BrokerProcess;
@@ -12,8 +14,6 @@ import io.hamstring.broker.IsolatableBrokers;
 import io.hamstring.broker.PostgresServer;
 import io.hamstring.e2e.scenario.BankPipeline.Payment;
 import io.hamstring.operator.telemetry.TimeScale;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -22,7 +22,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.apache.kafka.clients.admin.Admin;
@@ -75,22 +74,38 @@ class RoutineOperationsTest {
     assumeTrue(PostgresServer.programs().isPresent(), "run .ci/tools first");
     var database = closedLater(new PostgresServer(BankPipeline.PASSWORD).with("fsync", "off"));
     database.start();
-    network = closedLater(new IsolatableBrokers(BrokerOptions.forTests(folder.resolve("kafka")), threads));
+    network =
+        closedLater(
+            new IsolatableBrokers(BrokerOptions.forTests(folder.resolve("kafka")), threads));
     brokers = network.start();
-    Map<String, Object> client = Map.of("bootstrap.servers", brokers.bootstrapServers(), "request.timeout.ms", 5_000);
+    Map<String, Object> client =
+        Map.of("bootstrap.servers", brokers.bootstrapServers(), "request.timeout.ms", 5_000);
     maintenance = new BrokerMaintenance(brokers, closedLater(Admin.create(client)));
-    maintenance.admin().createTopics(List.of(new NewTopic(INPUT, BankPipeline.PARTITIONS, (short) 3))).all().get();
-    producer = closedLater(new KafkaProducer<>(client, new StringSerializer(), new StringSerializer()));
+    maintenance
+        .admin()
+        .createTopics(List.of(new NewTopic(INPUT, BankPipeline.PARTITIONS, (short) 3)))
+        .all()
+        .get();
+    producer =
+        closedLater(new KafkaProducer<>(client, new StringSerializer(), new StringSerializer()));
 
     var cluster = closedLater(ScenarioCluster.start(folder, new TimeScale(1)));
     cluster.cluster().broker().kill();
     pipeline = cluster.pipeline("bank");
-    bank = new BankPipeline(pipeline, database, "fencing: {enabled: true}",
-        "kafka: {bootstrapServers: '%s', topics: {replicationFactor: 3}}".formatted(brokers.bootstrapServers()));
+    bank =
+        new BankPipeline(
+            pipeline,
+            database,
+            "fencing: {enabled: true}",
+            "kafka: {bootstrapServers: '%s', topics: {replicationFactor: 3}}"
+                .formatted(brokers.bootstrapServers()));
     eventually(() -> assertThat(pipeline.pipeline().getStatus().stages).hasSize(2));
     dataLoss = ReportedProblems.recordDataLoss(pipeline);
     scaleStagesTo(2);
-    eventually(() -> assertThat(pipeline.pipeline().getStatus().stages).allMatch(stage -> stage.readyReplicas == 2));
+    eventually(
+        () ->
+            assertThat(pipeline.pipeline().getStatus().stages)
+                .allMatch(stage -> stage.readyReplicas == 2));
     pay();
     assertExactResults();
   }
@@ -111,12 +126,15 @@ class RoutineOperationsTest {
     int controller = maintenance.activeController();
     int stale = controller % 3 + 1;
     int other = stale % 3 + 1;
-    underTraffic(() -> {
-      maintenance.reassign(partition -> List.of(controller, other));
-      maintenance.reassign(partition ->
-          partition.topic().endsWith(INPUT) && partition.partition() < 2
-              ? List.of(stale, controller, other) : List.of(other, controller, stale));
-    });
+    underTraffic(
+        () -> {
+          maintenance.reassign(partition -> List.of(controller, other));
+          maintenance.reassign(
+              partition ->
+                  partition.topic().endsWith(INPUT) && partition.partition() < 2
+                      ? List.of(stale, controller, other)
+                      : List.of(other, controller, stale));
+        });
     assertExactResults();
 
     underTraffic(() -> handOverDuringIsolation(brokers.node(stale), brokers.node(other)));
@@ -124,13 +142,16 @@ class RoutineOperationsTest {
 
     underTraffic(this::replaceWorkers);
     assertExactResults();
-    eventually(() -> assertThat(ReportedProblems.problemsOf(pipeline.pipeline(), "Healthy")).isNotEmpty());
+    eventually(
+        () -> assertThat(ReportedProblems.problemsOf(pipeline.pipeline(), "Healthy")).isNotEmpty());
     assertThat(dataLoss).isEmpty();
   }
 
-  private void handOverDuringIsolation(BrokerProcess stale, BrokerProcess current) throws Exception {
+  private void handOverDuringIsolation(BrokerProcess stale, BrokerProcess current)
+      throws Exception {
     // The admin client caches the leader, as the clients of the workers and the operator do.
-    var staleView = closedLater(Admin.create(Map.of("bootstrap.servers", stale.bootstrapServers())));
+    var staleView =
+        closedLater(Admin.create(Map.of("bootstrap.servers", stale.bootstrapServers())));
     logEnd(staleView);
     assertNoDataLossFor(Duration.ofSeconds(15));
     network.isolate(stale.id());
@@ -138,7 +159,8 @@ class RoutineOperationsTest {
     scaleStagesTo(1);
     assertNoDataLossFor(HALF_OF_THE_ISOLATION);
 
-    long currentEnd = logEnd(closedLater(Admin.create(Map.of("bootstrap.servers", current.bootstrapServers()))));
+    long currentEnd =
+        logEnd(closedLater(Admin.create(Map.of("bootstrap.servers", current.bootstrapServers()))));
     assertThat(logEnd(staleView)).as("log end at the stale leader").isLessThan(currentEnd);
     network.reconnect(stale.id());
     maintenance.awaitInSync();
@@ -147,30 +169,53 @@ class RoutineOperationsTest {
   /** The new workers must be able to restore the state that was written during the isolation. */
   private void replaceWorkers() {
     var pods = pipeline.podNames();
-    pods.forEach(pod -> pipeline.client().pods().inNamespace(ScenarioPipeline.NAMESPACE).withName(pod).delete());
+    pods.forEach(
+        pod ->
+            pipeline
+                .client()
+                .pods()
+                .inNamespace(ScenarioPipeline.NAMESPACE)
+                .withName(pod)
+                .delete());
     eventually(() -> assertThat(pipeline.podNames()).doesNotContainAnyElementsOf(pods));
   }
 
   private void scaleStagesTo(int replicas) {
-    var deployments = pipeline.client().apps().deployments().inNamespace(ScenarioPipeline.NAMESPACE);
+    var deployments =
+        pipeline.client().apps().deployments().inNamespace(ScenarioPipeline.NAMESPACE);
     for (var stage : STAGES) {
-      deployments.withName("bank-" + stage).patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"replicas\": %d}}".formatted(replicas));
+      deployments
+          .withName("bank-" + stage)
+          .patch(
+              PatchContext.of(PatchType.JSON_MERGE),
+              "{\"spec\": {\"replicas\": %d}}".formatted(replicas));
     }
   }
 
   private static long logEnd(Admin admin) throws Exception {
-    return admin.listOffsets(Map.of(STALE_INPUT, OffsetSpec.latest())).partitionResult(STALE_INPUT).get().offset();
+    return admin
+        .listOffsets(Map.of(STALE_INPUT, OffsetSpec.latest()))
+        .partitionResult(STALE_INPUT)
+        .get()
+        .offset();
   }
 
   private void underTraffic(Operation operation) throws Exception {
-    var running = threads.submit(() -> {
-      operation.run();
-      return null;
-    });
-    await().pollInSameThread().pollInterval(Duration.ofMillis(250)).atMost(Duration.ofMinutes(5)).until(() -> {
-      pay();
-      return running.isDone();
-    });
+    var running =
+        threads.submit(
+            () -> {
+              operation.run();
+              return null;
+            });
+    await()
+        .pollInSameThread()
+        .pollInterval(Duration.ofMillis(250))
+        .atMost(Duration.ofMinutes(5))
+        .until(
+            () -> {
+              pay();
+              return running.isDone();
+            });
     running.get();
   }
 
@@ -182,15 +227,20 @@ class RoutineOperationsTest {
   }
 
   private void assertNoDataLossFor(Duration time) {
-    await().during(time).atMost(time.plusSeconds(10)).failFast(() -> assertThat(dataLoss).isEmpty()).until(dataLoss::isEmpty);
+    await()
+        .during(time)
+        .atMost(time.plusSeconds(10))
+        .failFast(() -> assertThat(dataLoss).isEmpty())
+        .until(dataLoss::isEmpty);
   }
 
   private void assertExactResults() {
     producer.flush();
-    eventually(() -> {
-      bank.assertBooked(payments);
-      bank.assertCounted(brokers.node(1), payments);
-    });
+    eventually(
+        () -> {
+          bank.assertBooked(payments);
+          bank.assertCounted(brokers.node(1), payments);
+        });
     assertThat(dataLoss).isEmpty();
   }
 
@@ -200,6 +250,10 @@ class RoutineOperationsTest {
   }
 
   private static void eventually(ThrowingRunnable assertion) {
-    await().atMost(Duration.ofMinutes(3)).pollInterval(Duration.ofSeconds(1)).ignoreExceptions().untilAsserted(assertion);
+    await()
+        .atMost(Duration.ofMinutes(3))
+        .pollInterval(Duration.ofSeconds(1))
+        .ignoreExceptions()
+        .untilAsserted(assertion);
   }
 }

@@ -1,8 +1,8 @@
 package io.hamstring.bench.support;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hamstring.broker.ChildProcess;
 import io.hamstring.broker.WorkerLauncher;

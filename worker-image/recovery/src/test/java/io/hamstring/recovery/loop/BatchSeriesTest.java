@@ -1,17 +1,11 @@
 package io.hamstring.recovery.loop;
 
-import io.hamstring.recovery.client.KafkaCallException;
-import java.util.stream.LongStream;
-import org.junit.jupiter.params.provider.ValueSource;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
+import io.hamstring.recovery.client.KafkaCallException;
 import io.hamstring.recovery.simulation.RebalanceProtocol;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
-
-import io.hamstring.recovery.partition.CallOutcome;
-import io.hamstring.recovery.partition.JoinedResult;
-import io.hamstring.recovery.partition.TestPartitions;
 import io.hamstring.stage.Result;
 import io.hamstring.stage.StageProcessor;
 import java.time.Duration;
@@ -19,9 +13,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how much a processing thread does in one turn. */
 class BatchSeriesTest {
@@ -78,17 +73,18 @@ class BatchSeriesTest {
   @ValueSource(ints = {10, 1_000})
   void aRebalanceRepeatsNoOccasionalSlowCall(int outputBytes) {
     var slowCalls = new ArrayList<Long>();
-    StageProcessor<Void> stage = (batch, state) -> {
-      var result = new Result.Builder();
-      for (var record : batch.records()) {
-        if (record.offset() % 500 == 499) {
-          slowCalls.add(record.offset());
-          scenario.kafka.advanceTime(Duration.ofMillis(10));
-        }
-        result.output(Scenario.OUT, null, new byte[outputBytes], record);
-      }
-      return result.build();
-    };
+    StageProcessor<Void> stage =
+        (batch, state) -> {
+          var result = new Result.Builder();
+          for (var record : batch.records()) {
+            if (record.offset() % 500 == 499) {
+              slowCalls.add(record.offset());
+              scenario.kafka.advanceTime(Duration.ofMillis(10));
+            }
+            result.output(Scenario.OUT, null, new byte[outputBytes], record);
+          }
+          return result.build();
+        };
     scenario = new Scenario(RebalanceProtocol.COOPERATIVE, stage, OffsetReset.EARLIEST);
     scenario.kafka.create(Scenario.IN, 1, 1_000_000);
     scenario.kafka.maxFetchRecords(RECORDS);
@@ -98,13 +94,14 @@ class BatchSeriesTest {
 
     owner.commitsHang = true;
     owner.batchesHang = true;
-scenario.writeNumbers(0, 1_001);
-scenario.runFor(Duration.ofSeconds(1));
-owner.batchesHang = false;
+    scenario.writeNumbers(0, 1_001);
+    scenario.runFor(Duration.ofSeconds(1));
+    owner.batchesHang = false;
     scenario.runUntil(() -> slowCalls.size() == 3);
-    scenario.kafka.beforeNextCommit(() -> {
-      throw new KafkaCallException(FailureKind.COMMIT_REFUSED, "outdated generation", null);
-    });
+    scenario.kafka.beforeNextCommit(
+        () -> {
+          throw new KafkaCallException(FailureKind.COMMIT_REFUSED, "outdated generation", null);
+        });
     owner.commitsHang = false;
     scenario.runUntil(() -> owner.processingLoop.recoveryState().ongoing().isPresent());
     scenario.start("second");
@@ -113,7 +110,8 @@ owner.batchesHang = false;
 
     assertThat(Scenario.causes(owner)).containsExactly(FailureKind.COMMIT_REFUSED);
     assertThat(slowCalls).containsExactly(499L, 999L, 1_499L);
-    assertThat(scenario.kafka.outputs(Scenario.OUT)).extracting(output -> output.source().offset())
+    assertThat(scenario.kafka.outputs(Scenario.OUT))
+        .extracting(output -> output.source().offset())
         .isEqualTo(LongStream.range(0, 1_500).boxed().toList());
   }
 

@@ -46,7 +46,8 @@ class ReadAheadTest {
     "four batches, 1500, 6000, 100",
     "two mebibytes, 6000, 13000, 100"
   })
-  void largeBatchesAreFilledBeforePollingSlowsDown(String situation, int batchSize, int queued, long millis) {
+  void largeBatchesAreFilledBeforePollingSlowsDown(
+      String situation, int batchSize, int queued, long millis) {
     assertThat(pollInterval(batchSize, queued, 1024, false)).as(situation).hasMillis(millis);
   }
 

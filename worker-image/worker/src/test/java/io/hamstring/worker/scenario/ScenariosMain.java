@@ -133,7 +133,10 @@ public final class ScenariosMain implements Callable<Integer> {
         latest = scenarioEnvironment.runScenario(left.remove());
         System.out.println(latest.row() + " " + latest.took() + " s");
         earlierResults.add(latest);
-      } while (latest.isSuccess() && scenarioEnvironment.isReusable() && !left.isEmpty() && System.nanoTime() < until);
+      } while (latest.isSuccess()
+          && scenarioEnvironment.isReusable()
+          && !left.isEmpty()
+          && System.nanoTime() < until);
       earlierResults.add(scenarioEnvironment.end(latest));
     }
   }

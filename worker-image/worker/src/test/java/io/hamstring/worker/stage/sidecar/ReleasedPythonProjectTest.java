@@ -50,8 +50,8 @@ class ReleasedPythonProjectTest {
     "72e81e18, true",
     "5ad05b9d, false",
     "5ad05b9d, true",
-"fb91b753, false",
-"fb91b753, true"
+    "fb91b753, false",
+    "fb91b753, true"
   })
   void itsStageContinuesWithItsState(String release, boolean isRenewed) throws Exception {
     var released = Path.of("src/test/resources/released", release, "python-project");
