@@ -102,7 +102,7 @@ enum Mutant {
   A_COPY_NEEDS_NO_PROOF(
       StateCopyTest.class,
       "copyThatTheChecksumDoesNotProveIsReplaced",
-      new Edit("state/ChangelogScan", "if (start > 0 &&", "if (start < 0 &&")),
+      new Edit("state/ChangelogScan", "if (start > 0", "if (start < 0")),
   A_REJECTED_SLICE_STOPS_ITS_PARTITION(
       StateCopyTest.class,
       "rejectedSliceDelaysOnlyItsOwnCopy",
