@@ -405,7 +405,7 @@ class KafkaCommandsTest {
     assertThat(deadLetters(login("nobody")).exitedWith(1))
         .contains("authentication to Kafka", "check --command-config");
     assertThat(deadLetters("--command-config absent").exitedWith(1))
-        .contains("absent is not a readable file");
+        .contains("absent is not a readable properties file");
     assertThat(deadLetters("--bootstrap-server 127.0.0.1").exitedWith(1))
         .contains("check --bootstrap-server");
     assertThat(deadLetters("--since yesterday").exitedWith(2)).contains("such as 30m");
