@@ -62,6 +62,11 @@ abstract class CrdContract {
           .create();
     }
     eventually(() -> assertThat(pipelines().list().getItems()).isEmpty());
+    // Untyped requests use discovery, which can list the CRD later than the server serves it.
+    eventually(
+        () ->
+            assertThat(client().getApiResources("hamstring.io/v1alpha1").getResources())
+                .isNotEmpty());
   }
 
   @BeforeEach
