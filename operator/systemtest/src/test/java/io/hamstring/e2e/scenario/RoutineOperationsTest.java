@@ -101,6 +101,8 @@ class RoutineOperationsTest {
                 .formatted(brokers.bootstrapServers()));
     eventually(() -> assertThat(pipeline.pipeline().getStatus().stages).hasSize(2));
     dataLoss = ReportedProblems.recordDataLoss(pipeline);
+    // Omits the invalid first payment, whose dead letter raises PoisonRecords for ten minutes.
+    bank.next(1);
     scaleStagesTo(2);
     eventually(
         () ->
