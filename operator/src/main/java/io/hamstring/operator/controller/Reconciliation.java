@@ -8,7 +8,6 @@ import io.hamstring.operator.resources.ApiErrors;
 import io.hamstring.operator.resources.AppliedSpec;
 import io.hamstring.operator.resources.ApplyResult;
 import io.hamstring.operator.resources.PipelineGoneException;
-import io.hamstring.operator.resources.StageDeployment;
 import io.hamstring.operator.runtime.ErrorBoundary;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineAnnotations;
@@ -173,17 +172,11 @@ record Reconciliation(
     if (target.writes() != Writes.NOTHING) {
       plan.stages().forEach(this::reportMissingOutput);
     }
-    var result =
-        switch (target.writes()) {
-          case ALL_OBJECTS -> applier.apply(resource, plan.desired(), plan.stages());
-          case PLANS_ONLY -> applier.applyPlansOnly(resource, plan.desired(), plan.stages());
-          case NOTHING -> target.result();
-        };
-    var restored = supervisor.parts().planner().onWritten(target.pipeline(), plan.stages());
-    if (target.writes() == Writes.ALL_OBJECTS) {
-      restored.forEach(this::reportRestored);
-    }
-    return result;
+    return switch (target.writes()) {
+      case ALL_OBJECTS -> applier.apply(resource, plan.desired(), plan.stages());
+      case PLANS_ONLY -> applier.applyPlansOnly(resource, plan.desired(), plan.stages());
+      case NOTHING -> target.result();
+    };
   }
 
   /** The Event precedes the memory of it, so a crash between them cannot lose it. */
@@ -192,13 +185,6 @@ record Reconciliation(
         .outputWarning()
         .ifPresent(
             warning -> events.versionWithoutOutput(resource, planned.stage().name(), warning));
-  }
-
-  private void reportRestored(StageDeployment undone) {
-    events.changeReverted(
-        resource,
-        "the pod template of Deployment/%s to the version %s, as kubectl rollout undo does"
-            .formatted(undone.object().getMetadata().getName(), undone.version()));
   }
 
   /** Finds out what runs now. An edit that has changed no Deployment before it failed does not. */

@@ -56,6 +56,7 @@ public final class ResourceApplier {
   private final BooleanSupplier hasCaches;
   private final KubernetesSerialization serialization;
   private final Set<String> createdSecrets = ConcurrentHashMap.newKeySet();
+  private final AppliedVersions appliedVersions = new AppliedVersions();
 
   /**
    * @param hasCaches whether the caches from which the desired resources were planned still work
@@ -293,6 +294,7 @@ public final class ResourceApplier {
             .map(live -> DesiredStateMatcher.differences(content(live), wanted))
             .orElse(List.of());
     if (actual.isPresent() && differences.isEmpty()) {
+      appliedVersions.remember(actual.get());
       return;
     }
     applyRun.requireOwner();
@@ -302,6 +304,10 @@ public final class ResourceApplier {
         client.resource(marked).fieldManager(FIELD_MANAGER).forceConflicts().serverSideApply();
     log(actual.isEmpty() ? "created" : "applied", marked);
     ownedResourceCache.recordWrite(kind, written, seen);
+    actual
+        .flatMap(live -> appliedVersions.revertedChange(live, written))
+        .ifPresent(applyRun.reverted::add);
+    appliedVersions.remember(written);
     var wasApplied = actual.filter(live -> appliedHashOf(live).equals(hash)).isPresent();
     if (wasApplied) {
       // Somebody else has changed these fields. Those that still differ are set by a mutating

@@ -52,9 +52,6 @@ public final class PipelinePlanner {
   private final AtomicReference<Latest> latest =
       new AtomicReference<>(new Latest(Map.of(), Map.of()));
 
-  /** By stage, the version that its Deployment had after the operator's last write. */
-  private final Map<String, String> writtenVersions = new HashMap<>();
-
   /** What a plan needs from a reconciliation. A poll has the rest. */
   private record Inputs(
       Pipeline pipeline,
@@ -170,28 +167,6 @@ public final class PipelinePlanner {
     return latest.get().reconciled().values().stream()
         .flatMap(last -> last.inputs().proven().stream())
         .anyMatch(proven -> proven.fallback().missing().isPresent());
-  }
-
-  /**
-   * Takes note of a finished write, and returns the Deployments in which it has restored a version
-   * that somebody else had replaced.
-   */
-  public List<StageDeployment> onWritten(Pipeline pipeline, List<PlannedStage> stages) {
-    var before = Map.copyOf(writtenVersions);
-    writtenVersions.clear();
-    var restored = new ArrayList<StageDeployment>();
-    for (var planned : stages) {
-      var name = planned.stage().name();
-      reader
-          .deploymentOf(pipeline, name)
-          .ifPresent(now -> writtenVersions.put(name, now.version()));
-      planned
-          .live()
-          .filter(seen -> before.containsKey(name) && !seen.version().equals(before.get(name)))
-          .filter(seen -> before.get(name).equals(writtenVersions.get(name)))
-          .ifPresent(restored::add);
-    }
-    return restored;
   }
 
   private StagePlan plan(Inputs inputs) {

@@ -1,0 +1,131 @@
+package io.hamstring.operator.controller;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.http.BasicBuilder;
+import io.fabric8.kubernetes.client.http.HttpRequest;
+import io.fabric8.kubernetes.client.http.Interceptor;
+import io.fabric8.kubernetes.client.impl.KubernetesClientImpl;
+import io.hamstring.operator.HamstringOperator;
+import io.hamstring.operator.spec.ReservedPodNames;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Runs {@code kubectl rollout undo} between the planning and the writes of a reconciliation. */
+@Tag("slow")
+class RolloutUndoTest {
+
+  private static final String PIPELINE = "orders";
+  private static final String STAGE = "orders-a";
+
+  /** No Kafka client can be created for this protocol, so each poll ends immediately. */
+  private static final String SPEC =
+      """
+      kafka: {bootstrapServers: '127.0.0.1:1', tls: {}, consumerConfig: {ssl.protocol: none}}
+      stages:
+        - {name: a, type: alerter, inputs: {topics: [in]}, replicas: 1, concurrency: %d}
+      """;
+
+  private final MockApiServer api = new MockApiServer();
+  private final AtomicReference<Runnable> beforeAccountWrite = new AtomicReference<>();
+  private final HamstringOperator operator =
+      HamstringOperator.start(interceptingClient(), MockApiServer.settings());
+
+  @AfterEach
+  void stop() {
+    operator.close();
+    api.close();
+  }
+
+  @Test
+  void undoDuringAReconciliationIsRevertedWithAnEvent() {
+    apply(1);
+    var old = api.deployment(STAGE);
+    apply(2);
+    var wanted = version();
+    assertThat(revertedChanges()).isEmpty();
+
+    beforeAccountWrite.set(() -> undoTo(old));
+    api.client.serviceAccounts().inNamespace(MockApiServer.NAMESPACE).delete();
+
+    eventually(
+        () -> assertThat(revertedChanges()).singleElement().asString().contains("rollout undo"));
+    assertThat(version()).isEqualTo(wanted);
+  }
+
+  @Test
+  void revertedSpecEditIsNotAnExternalChange() {
+    apply(1);
+    var first = version();
+    apply(2);
+    apply(1);
+
+    assertThat(version()).isEqualTo(first);
+    assertThat(revertedChanges()).isEmpty();
+  }
+
+  private void undoTo(Deployment old) {
+    api.unlockedDeployment(STAGE)
+        .accept(
+            undone -> {
+              undone.getSpec().setTemplate(old.getSpec().getTemplate());
+              undone.getMetadata().setAnnotations(old.getMetadata().getAnnotations());
+            });
+    // Lets the operator's cache receive the change while the reconciliation is blocked.
+    await().pollDelay(Duration.ofSeconds(1)).until(() -> version().equals(versionOf(old)));
+  }
+
+  private KubernetesClient interceptingClient() {
+    var interceptor =
+        new Interceptor() {
+          @Override
+          public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
+            if (request.method().equals("PATCH")
+                && request.uri().getPath().contains("/serviceaccounts/")) {
+              Optional.ofNullable(beforeAccountWrite.getAndSet(null)).ifPresent(Runnable::run);
+            }
+          }
+        };
+    var http = api.client.getHttpClient().newBuilder().addOrReplaceInterceptor("undo", interceptor);
+    return new KubernetesClientImpl(http.build(), api.client.getConfiguration());
+  }
+
+  private void apply(int concurrency) {
+    api.apply(PIPELINE, SPEC.formatted(concurrency));
+    var generation = api.pipeline(PIPELINE).getMetadata().getGeneration();
+    eventually(
+        () ->
+            assertThat(api.pipeline(PIPELINE).getStatus())
+                .isNotNull()
+                .hasFieldOrPropertyWithValue("observedGeneration", generation));
+  }
+
+  private List<String> revertedChanges() {
+    return api.events(PIPELINE).stream()
+        .filter(event -> event.getReason().equals("ChangeReverted"))
+        .map(Event::getMessage)
+        .toList();
+  }
+
+  private String version() {
+    return versionOf(api.deployment(STAGE));
+  }
+
+  private static String versionOf(Deployment deployment) {
+    return ReservedPodNames.templateOf(deployment.getSpec().getTemplate().getMetadata());
+  }
+
+  private static void eventually(ThrowingRunnable assertion) {
+    await().atMost(Duration.ofSeconds(30)).untilAsserted(assertion);
+  }
+}
