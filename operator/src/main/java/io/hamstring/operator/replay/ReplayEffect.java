@@ -6,13 +6,22 @@ import io.hamstring.operator.spec.ReplayRequest;
 import java.util.Set;
 
 /** Says what the workers do because of a replay, in words that follow "would". */
-final class ReplayEffect {
+public final class ReplayEffect {
+
+  // The CLI reads these phrases in the status of every release, so they must not be reworded.
+  private static final String CLEARED = " is cleared";
+  private static final String REFILLED = ", and filled";
 
   /** These built-in stages fill an empty state from the records before their offset. */
   private static final Set<StageType> WITH_LOOK_BACK =
       Set.of(StageType.DETECTOR, StageType.ALERTER);
 
   private ReplayEffect() {}
+
+  /** Whether the status message of a dry run announces that a rewind can lose state. */
+  public static boolean losesState(String message) {
+    return message.contains(CLEARED) && !message.contains(REFILLED);
+  }
 
   static String of(Replay replay, PipelineStage stage, StageWorkers workers) {
     var partitions = count(replay.moves().size(), "partition");
@@ -62,13 +71,13 @@ final class ReplayEffect {
     }
     var partitions = count(moved, "partition");
     if (WITH_LOOK_BACK.contains(stage.type()) && stage.settings().stage().className() == null) {
-      return "; the state of " + partitions + " is cleared, and filled from earlier records";
+      return "; the state of " + partitions + CLEARED + REFILLED + " from earlier records";
     }
     if (workers.hasState()) {
-      return "; the state of " + partitions + " is cleared";
+      return "; the state of " + partitions + CLEARED;
     }
     return workers.reports().isEmpty() && stage.type() == StageType.CUSTOM
-        ? "; if the stage is stateful, the state of " + partitions + " is cleared"
+        ? "; if the stage is stateful, the state of " + partitions + CLEARED
         : "";
   }
 

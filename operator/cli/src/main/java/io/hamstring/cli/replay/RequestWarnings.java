@@ -1,5 +1,6 @@
 package io.hamstring.cli.replay;
 
+import io.hamstring.operator.replay.ReplayEffect;
 import io.hamstring.operator.spec.ReplayRequest;
 import io.hamstring.operator.stage.VersionState;
 import java.util.List;
@@ -26,12 +27,11 @@ final class RequestWarnings {
         .toList();
   }
 
-  /** Only the operator's message says it. A state that is filled again is not lost. */
   private static Optional<String> lostState(String effect) {
     return Optional.of(
             "the stage permanently loses any state in the affected partitions, such as running"
                 + " totals; the state is rebuilt only from records at or after the new offsets")
-        .filter(warning -> effect.contains(" is cleared") && !effect.contains(", and filled"));
+        .filter(warning -> ReplayEffect.losesState(effect));
   }
 
   private static Optional<String> severalInputs(ReplayRequest request, List<String> inputs) {
