@@ -50,13 +50,16 @@ final class SteppedOperator implements PipelineReplays.Environment, StageGroup {
         SpecResolver.resolveApplied(current).pipeline().orElseThrow(),
         this,
         stage -> Optional.empty());
-    resource.editStatus(
-        stored -> {
-          stored.setStatus(
-              Objects.requireNonNullElseGet(stored.getStatus(), HamstringPipelineStatus::new));
-          stored.getStatus().replays = ReplayStatuses.of(replays.latest());
-          return stored;
-        });
+    // Without a resource version, because a command in another process can edit the spec meanwhile.
+    resource
+        .unlock()
+        .editStatus(
+            stored -> {
+              stored.setStatus(
+                  Objects.requireNonNullElseGet(stored.getStatus(), HamstringPipelineStatus::new));
+              stored.getStatus().replays = ReplayStatuses.of(replays.latest());
+              return stored;
+            });
     replays.onStored(replays.latest());
   }
 
