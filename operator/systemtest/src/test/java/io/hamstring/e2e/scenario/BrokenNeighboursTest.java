@@ -104,6 +104,10 @@ class BrokenNeighboursTest {
     healthy
         .awaitCondition("Ready", "True", "AllStagesReady")
         .awaitCondition("Healthy", "True", "NoSymptoms");
+    // Otherwise the next operator could emit the VersionProven Event.
+    await()
+        .atMost(PATIENCE)
+        .until(() -> "Proven".equals(healthy.pipeline().getStatus().stages.get(0).versionState));
     cluster.stopOperator();
     var readySince = condition("healthy", "Ready").lastTransitionTime;
     var events = eventsOf(healthy);
