@@ -131,9 +131,10 @@ class RoutineOperationsTest {
     underTraffic(
         () -> {
           maintenance.reassign(partition -> List.of(controller, other));
+          // One broker leads all inputs, so any handover involves a stale leader.
           maintenance.reassign(
               partition ->
-                  partition.topic().endsWith(INPUT) && partition.partition() < 2
+                  partition.topic().endsWith(INPUT)
                       ? List.of(stale, controller, other)
                       : List.of(other, controller, stale));
         });
