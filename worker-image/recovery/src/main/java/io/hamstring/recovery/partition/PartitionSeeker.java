@@ -228,7 +228,7 @@ final class PartitionSeeker {
     var verified = response.verifiedEnds().get(state.partition);
     var latest = verified == null ? reported : reported.followedBy(verified);
     var end = suspectEnds.merge(state, latest, LogEnd::followedBy);
-    return verified == null
+    return verified == null && end.offset() < reached
         ? Optional.empty()
         : Optional.of(snapshot.withLogEnd(state.partition, end));
   }

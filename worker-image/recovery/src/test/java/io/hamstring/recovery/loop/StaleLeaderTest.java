@@ -51,6 +51,19 @@ class StaleLeaderTest extends StateScenario {
   }
 
   @Test
+  void responseFromTheCurrentLeaderEndsTheWaitForOtherBrokers() {
+    leaders.isolateInputLeader(FIRST);
+    process("a", "a");
+    leaders.otherBrokersRespond = false;
+    restart();
+    assertThat(awaitWait(0, null)).contains("other brokers");
+
+    leaders.reconnect();
+
+    assertThatNothingIsLostOrRepeated();
+  }
+
+  @Test
   void expiredOffsetIsNotLoweredToTheStaleEnd() {
     leaders.isolateInputLeader(FIRST);
     process("a", "a");
