@@ -1,5 +1,5 @@
 #!/bin/sh
-# Measures three separate runs, in about 55 minutes, and writes their medians and ranges into the performance page.
+# Measures three separate runs, in about an hour, and writes their medians and ranges into the performance page.
 # Their number and length are fixed, and each one counts. The reports are in target/bench-runs. Needs python3.
 # It takes no arguments; for other measurements see run.sh --help.
 set -eu
@@ -13,7 +13,8 @@ reports=target/bench-runs
 rm -rf $reports
 for number in 1 2 3; do
   $run --workloads transform,stateful,orders --rounds 5 --report $reports/peers-$number
-  $run --workloads latency --only default,10ms-default --rounds 3 --seconds 2 --report $reports/latency-$number
+  # At 2,000 records/s, the JIT compiler looks idle long before the latency is stable.
+  $run --workloads latency --only default,10ms-default --warm-up-rounds 16 --rounds 3 --seconds 2 --report $reports/latency-$number
   $run --workloads slow,sidecar --only parallel,python --rounds 4 --seconds 2 --report $reports/calls-$number
 done
 $run pool --page operator/docs/performance.md $reports/*
