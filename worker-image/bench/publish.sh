@@ -13,7 +13,7 @@ reports=target/bench-runs
 rm -rf $reports
 for number in 1 2 3; do
   $run --workloads transform,stateful,orders --rounds 5 --report $reports/peers-$number
-  # At 2,000 records/s, the JIT compiler looks idle long before the latency is stable.
+  # The adaptive warm-up can end after two rounds, while the latency is still falling.
   $run --workloads latency --only default,10ms-default --warm-up-rounds 16 --rounds 3 --seconds 2 --report $reports/latency-$number
   $run --workloads slow,sidecar --only parallel,python --rounds 4 --seconds 2 --report $reports/calls-$number
 done
