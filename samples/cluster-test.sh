@@ -415,6 +415,19 @@ workers_have() {
   [ "$secrets" = "[$1]" ]
 }
 
+# The eight stages roll out two at a time, and one of them has two workers, which makes five rounds. The limit allows 60 s for
+# the operator's restart, and 90 s per round for worker startup and the canary trial.
+replacement_limit=$((60 + 5 * 90))
+
+# check_replacement WHAT SECRET BEGAN: waits until all workers run with that pull secret, and checks the time since BEGAN.
+check_replacement() {
+  if wait_until $replacement_limit workers_have "$2" && is_ready $watched 60 >>"$log" 2>&1; then
+    check_time "$1" $((SECONDS - $3)) $replacement_limit
+  else
+    check "$1" false
+  fi
+}
+
 # Conditions that report a problem.
 problems() {
   kubectl get hamstringpipelines -o 'jsonpath={range .items[*].status.conditions[?(@.status=="True")]}{.type}{"\n"}{end}' |
@@ -439,7 +452,7 @@ fi
 export KUBECONFIG=$work/kubeconfig
 kubectl config set-context --current --namespace="$namespace" >>"$log"
 
-test_began=$SECONDS
+test_began=$SECONDS test_limit=900
 print_row check measured limit ''
 created=true
 for space in "$operator_namespace" "$namespace"; do
@@ -528,6 +541,7 @@ fi
 if [ -n "$previous" ]; then
   upgrade_release "$root/helm/hamstring-operator" "$version" "$operator_namespace" "$patience"
 elif takes_part upgrade; then
+  test_limit=$((420 + 2 * replacement_limit))
   # A pull secret that nobody needs changes the pods of operator and workers, as new images would.
   for space in "$operator_namespace" "$namespace"; do
     kubectl -n "$space" create secret docker-registry cluster-test --docker-server=registry.invalid --docker-username=none \
@@ -536,17 +550,13 @@ elif takes_part upgrade; then
   began=$SECONDS line=$(feed_line)
   check "the release is upgraded" helm upgrade hamstring "$work/helm/hamstring-operator" --namespace "$operator_namespace" \
     --reuse-values --set 'imagePullSecrets[0].name=cluster-test' --wait --timeout $((2 * patience))m
-  wait_until 180 workers_have cluster-test || true
-  is_ready $watched 60 >>"$log" 2>&1 || true
-  check_time "all workers are replaced" $((SECONDS - began)) 240
+  check_replacement "all workers are replaced" cluster-test "$began"
   check_waits "records wait during the upgrade" "$line" 30
 
   began=$SECONDS line=$(feed_line)
   check "the release is rolled back" helm rollback hamstring 1 --namespace "$operator_namespace" \
     --wait --timeout $((2 * patience))m
-  wait_until 180 workers_have '' || true
-  is_ready $watched 60 >>"$log" 2>&1 || true
-  check_time "all workers are replaced again" $((SECONDS - began)) 240
+  check_replacement "all workers are replaced again" '' "$began"
   check_waits "records wait during the rollback" "$line" 30
 fi
 
@@ -574,7 +584,7 @@ for pipeline in $pipelines; do
   kubectl logs "audit-$pipeline" | sed 's/^/    /' || true
 done
 
-check_time "the whole test" $((SECONDS - test_began)) 900
+check_time "the whole test" $((SECONDS - test_began)) $test_limit
 if [ $failures -gt 0 ]; then
   echo "$failures checks failed."
   exit 1
