@@ -374,7 +374,11 @@ records_flow() { awk -v wait="$(longest_wait $(($(feed_line) - 3)))" 'BEGIN { ex
 check_waits() {
   sleep 10
   wait_until 90 records_flow || true
-  check_time "$1" "$(longest_wait "$2")" "$3"
+  if [ "$(feed_line)" -gt "$2" ] && phase_is "feed-$watched" Running; then
+    check_time "$1" "$(longest_wait "$2")" "$3"
+  else
+    check "$1: pod feed-$watched stopped reporting" false
+  fi
 }
 
 # --- The cluster ---------------------------------------------------------------------------------------------------------
@@ -421,10 +425,12 @@ replacement_limit=$((60 + 5 * 90))
 
 # check_replacement WHAT SECRET BEGAN: waits until all workers run with that pull secret, and checks the time since BEGAN.
 check_replacement() {
-  if wait_until $replacement_limit workers_have "$2" && is_ready $watched 60 >>"$log" 2>&1; then
-    check_time "$1" $((SECONDS - $3)) $replacement_limit
+  if ! wait_until $replacement_limit workers_have "$2"; then
+    check "$1: old workers remain after $((replacement_limit * patience)) s" false
+  elif ! is_ready $watched 60 >>"$log" 2>&1; then
+    check "$1: the pipeline is not Ready" false
   else
-    check "$1" false
+    check_time "$1" $((SECONDS - $3)) $replacement_limit
   fi
 }
 
@@ -532,15 +538,18 @@ check "the operator was ready all the time and never restarted" test "$(operator
 if takes_part restart-operator; then
   began=$SECONDS line=$(feed_line)
   operator_rollout restart
-  operator_rollout status --timeout=$((120 * patience))s || true
-  is_ready $watched 120 >>"$log" 2>&1 || true
-  check_time "the operator restarts, and the pipeline is Ready" $((SECONDS - began)) 60
+  if operator_rollout status --timeout=$((120 * patience))s && is_ready $watched 120 >>"$log" 2>&1; then
+    check_time "the operator restarts, and the pipeline is Ready" $((SECONDS - began)) 60
+  else
+    check "the operator restarts, and the pipeline is Ready" false
+  fi
   check_waits "records wait while the operator restarts" "$line" 10
 fi
 
 if [ -n "$previous" ]; then
-  upgrade_release "$root/helm/hamstring-operator" "$version" "$operator_namespace" "$patience"
+  upgrade_release "$root/helm/hamstring-operator" "$version" "$operator_namespace" "$patience" $replacement_limit
 elif takes_part upgrade; then
+  # All other steps share 420 s, plus any time that the two replacements do not use.
   test_limit=$((420 + 2 * replacement_limit))
   # A pull secret that nobody needs changes the pods of operator and workers, as new images would.
   for space in "$operator_namespace" "$namespace"; do
