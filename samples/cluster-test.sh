@@ -9,7 +9,7 @@ Usage: samples/cluster-test.sh [OPTION]...
 Tests the whole product on the cluster of the current KUBECONFIG. It installs the operator with the commands of the quick start,
 runs two pipelines and the commands of operator/docs/operations.md, kills a worker, deletes a pod, restarts the operator,
 upgrades the release, rolls it back and removes it. Records arrive all the time. At the end, the test checks that no record is
-missing or duplicated. This takes about 20 minutes on two cores.
+missing or duplicated. This takes about 20 minutes on two cores, where it requires --patience 2.
 
 The test needs the permissions of a cluster administrator, 6 GiB of memory, and a cluster that has no HamstringPipelines. It
 creates two namespaces, and removes everything that it created, even if it fails or is interrupted.
@@ -419,18 +419,15 @@ workers_have() {
   [ "$secrets" = "[$1]" ]
 }
 
-# The eight stages roll out two at a time, and one of them has two workers, which makes five rounds. The limit allows 60 s for
-# the operator's restart, and 90 s per round for worker startup and the canary trial.
-replacement_limit=$((60 + 5 * 90))
-
 # check_replacement WHAT SECRET BEGAN: waits until all workers run with that pull secret, and checks the time since BEGAN.
 check_replacement() {
-  if ! wait_until $replacement_limit workers_have "$2"; then
-    check "$1: old workers remain after $((replacement_limit * patience)) s" false
+  local limit=240
+  if ! wait_until $limit workers_have "$2"; then
+    check "$1: old workers remain after $((limit * patience)) s" false
   elif ! is_ready $watched 60 >>"$log" 2>&1; then
     check "$1: the pipeline is not Ready" false
   else
-    check_time "$1" $((SECONDS - $3)) $replacement_limit
+    check_time "$1" $((SECONDS - $3)) $limit
   fi
 }
 
@@ -458,7 +455,7 @@ fi
 export KUBECONFIG=$work/kubeconfig
 kubectl config set-context --current --namespace="$namespace" >>"$log"
 
-test_began=$SECONDS test_limit=900
+test_began=$SECONDS
 print_row check measured limit ''
 created=true
 for space in "$operator_namespace" "$namespace"; do
@@ -547,10 +544,8 @@ if takes_part restart-operator; then
 fi
 
 if [ -n "$previous" ]; then
-  upgrade_release "$root/helm/hamstring-operator" "$version" "$operator_namespace" "$patience" $replacement_limit
+  upgrade_release "$root/helm/hamstring-operator" "$version" "$operator_namespace" "$patience"
 elif takes_part upgrade; then
-  # All other steps share 420 s, plus any time that the two replacements do not use.
-  test_limit=$((420 + 2 * replacement_limit))
   # A pull secret that nobody needs changes the pods of operator and workers, as new images would.
   for space in "$operator_namespace" "$namespace"; do
     kubectl -n "$space" create secret docker-registry cluster-test --docker-server=registry.invalid --docker-username=none \
@@ -593,7 +588,7 @@ for pipeline in $pipelines; do
   kubectl logs "audit-$pipeline" | sed 's/^/    /' || true
 done
 
-check_time "the whole test" $((SECONDS - test_began)) $test_limit
+check_time "the whole test" $((SECONDS - test_began)) 900
 if [ $failures -gt 0 ]; then
   echo "$failures checks failed."
   exit 1

@@ -22,7 +22,7 @@ starting_stages() {
 # upgrade_ends VERSION FILE: like workers_run, and adds the number of stages that roll out to the file.
 upgrade_ends() { starting_stages "$1" >>"$2" && workers_run "$1"; }
 
-# upgrade_release CHART VERSION NAMESPACE PATIENCE SECONDS
+# upgrade_release CHART VERSION NAMESPACE PATIENCE
 upgrade_release() {
   local line generations counts most
   counts=$(mktemp)
@@ -30,7 +30,7 @@ upgrade_release() {
   generations=$(pipeline_generations)
   check "the earlier release is upgraded" helm upgrade hamstring "$1" --namespace "$3" --reset-then-reuse-values \
     --wait --timeout "$((2 * $4))m"
-  check "all workers run version $2" wait_until "$5" upgrade_ends "$2" "$counts"
+  check "all workers run version $2" wait_until 240 upgrade_ends "$2" "$counts"
   most=$(sort -n "$counts" | tail -n 1)
   rm "$counts"
   check "at most 2 stages roll out at once (seen: $most)" test "$most" -le 2
