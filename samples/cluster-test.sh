@@ -431,12 +431,13 @@ check_replacement() {
   fi
 }
 
-# Conditions that report a problem.
-problems() {
-  kubectl get hamstringpipelines -o 'jsonpath={range .items[*].status.conditions[?(@.status=="True")]}{.type}{"\n"}{end}' |
-    grep -vxE 'Ready|Healthy|SpecValid|Progressing'
+# Fails if a condition reports a problem, or if the conditions cannot be read.
+no_problems() {
+  local conditions
+  conditions=$(kubectl get hamstringpipelines \
+    -o 'jsonpath={range .items[*].status.conditions[?(@.status=="True")]}{.type}{"\n"}{end}') &&
+    ! grep -vxE 'Ready|Healthy|SpecValid|Progressing' <<<"$conditions"
 }
-no_problems() { ! problems; }
 
 has_events() { [ -n "$(kubectl get events --field-selector involvedObject.kind=HamstringPipeline -o name)" ]; }
 
