@@ -37,7 +37,7 @@ record ReplayStep(
   private static final String HAS_STATE =
       "the stage is stateful, so it cannot reprocess dead letters, and a rewind would clear"
           + " its state; to send the records to their input partitions again, see"
-          + " operator/docs/dead-letters.md#a-stage-with-state";
+          + " operator/docs/dead-letters.md#republish-dead-letters-for-a-stateful-stage";
 
   /**
    * The replay after its next step.

@@ -263,7 +263,7 @@ class PipelineReplaysTest extends ReplayScenario {
 
     assertThat(last().message())
         .contains("the stage is stateful", "a rewind would clear")
-        .endsWith("dead-letters.md#a-stage-with-state");
+        .endsWith("dead-letters.md#republish-dead-letters-for-a-stateful-stage");
     assertThat(wasStopped).isFalse();
   }
 

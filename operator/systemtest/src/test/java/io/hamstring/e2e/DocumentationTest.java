@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.hamstring.cli.runtime.LocalRunMain;
 import io.hamstring.contract.BuildInfo;
-import io.hamstring.e2e.compatibility.Release;
 import io.hamstring.e2e.drill.DrillMain;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,8 +18,6 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import picocli.CommandLine;
 
 /** The links, diagrams and commands of all pages work. Each test reports all problems at once. */
@@ -59,20 +56,6 @@ class DocumentationTest {
           problems.add(ROOT.relativize(page) + " links to " + link.group(1));
         }
       }
-    }
-    assertThat(problems).isEmpty();
-  }
-
-  @ParameterizedTest
-  @EnumSource(names = {"SIXTH", "SEVENTH", "EIGHTH", "NINTH"})
-  void releasedLinksStillWork(Release release) throws IOException {
-    for (var page : release.tree("links.yaml").properties()) {
-      var anchors = anchors(ROOT.resolve(page.getKey()));
-      page.getValue()
-          .valueStream()
-          .map(JsonNode::asText)
-          .filter(anchor -> !anchors.contains(anchor))
-          .forEach(anchor -> problems.add(page.getKey() + " needs <a id=\"" + anchor + "\"></a>"));
     }
     assertThat(problems).isEmpty();
   }

@@ -25,7 +25,7 @@ record Truncation(InputPosition position, long logEnd, long nextOffset) {
             .collect(Collectors.joining(", "));
     int more = truncations.size() - MAX_LISTED;
     return ("The database is ahead of Kafka: %s%s. New records that reuse such offsets wait. Reset the rows of"
-            + " the group %s as the manual describes in sql.md#after-a-restore-of-kafka")
+            + " the group %s as the manual describes in sql.md#recovering-from-a-kafka-restore")
         .formatted(
             listed,
             more > 0 ? ", and so on in " + more + " more partitions" : "",

@@ -91,7 +91,7 @@ abstract class TruncatedLogContract extends JdbcSinkContract {
     assertThat(delivered(partial.result())).containsExactly(1L, 2L);
     assertThat(partial.failure())
         .isInstanceOf(ProcessorUnavailableException.class)
-        .hasMessageContainingAll(AHEAD, "group balances", "sql.md#after-a-restore-of-kafka");
+        .hasMessageContainingAll(AHEAD, "group balances", "sql.md#recovering-from-a-kafka-restore");
     assertThat(compare(next, position(3, 3), 8).orElseThrow()).contains(AHEAD);
 
     resetToStoredEnds();

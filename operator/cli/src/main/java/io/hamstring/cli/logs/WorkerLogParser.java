@@ -26,7 +26,7 @@ record WorkerLogParser(StageConsole console, Path log) implements Consumer<Strin
       "Possible library version conflict. If the worker includes the library, the worker's"
           + " version takes precedence. Update the dependency that calls the library, or relocate"
           + " the library with maven-shade-plugin; see"
-          + " operator/docs/deploy-stage.md#a-clash-of-libraries";
+          + " operator/docs/deploy-stage.md#dependency-conflicts";
   private static final int MAX_FRAMES = 10;
   private static final int MAX_CAUSES = 5;
 
