@@ -76,7 +76,7 @@ final class ClusterPoll {
   private final Scope scope;
   private final BlockingTransactionFinder transactions;
   private final RetentionPoller retentions;
-  private final LogEndVerifier logEndVerifier;
+  private final StaleLogEndFilter staleLogEndFilter;
   private final ClusterCapabilities capabilities;
   private final ChangelogProvisioner changelogs;
   private final ChangelogSettingsCheck changelogSettings;
@@ -106,7 +106,7 @@ final class ClusterPoll {
       Scope scope,
       BlockingTransactionFinder transactions,
       RetentionPoller retentions,
-      LogEndVerifier logEndVerifier,
+      StaleLogEndFilter staleLogEndFilter,
       ClusterCapabilities capabilities,
       ChangelogProvisioner changelogs,
       ChangelogSettingsCheck changelogSettings) {
@@ -114,7 +114,7 @@ final class ClusterPoll {
     this.scope = scope;
     this.transactions = transactions;
     this.retentions = retentions;
-    this.logEndVerifier = logEndVerifier;
+    this.staleLogEndFilter = staleLogEndFilter;
     this.capabilities = capabilities;
     this.changelogs = changelogs;
     this.changelogSettings = changelogSettings;
@@ -242,9 +242,9 @@ final class ClusterPoll {
     }
     if (scope == Scope.ALL
         && topics.failed().values().stream().noneMatch(AdminErrorClassifier::isTimeout)) {
-      logEndVerifier.retain(highest.keySet());
+      staleLogEndFilter.retain(highest.keySet());
     }
-    return logEndVerifier
+    return staleLogEndFilter
         .verify(reported, highest, brokers)
         .thenAccept(
             suspects ->

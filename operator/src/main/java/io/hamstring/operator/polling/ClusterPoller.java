@@ -68,7 +68,7 @@ final class ClusterPoller {
   private final ClusterCapabilities capabilities = new ClusterCapabilities();
   private final RetentionPoller retentions = new RetentionPoller();
   private final ChangelogSettingsCheck changelogSettings = new ChangelogSettingsCheck();
-  private final LogEndVerifier logEndVerifier;
+  private final StaleLogEndFilter staleLogEndFilter;
   private final WorkerReportPoller reportPoller;
   private final TopicChangeNotifier topicChanges;
 
@@ -88,7 +88,7 @@ final class ClusterPoller {
     this.queue = queue;
     this.onClusterId = onClusterId;
     client = new PollClient(cluster, context.threads());
-    logEndVerifier = new LogEndVerifier(new CurrentLeaderLookup(cluster, context.threads()));
+    staleLogEndFilter = new StaleLogEndFilter(new CurrentLeaderLookup(cluster, context.threads()));
     reportPoller = new WorkerReportPoller(context.workers());
     topicChanges = new TopicChangeNotifier(context.listener(), context.store());
     // A random delay distributes the polls of different clients.
@@ -239,7 +239,7 @@ final class ClusterPoller {
             scope,
             transactions,
             retentions,
-            logEndVerifier,
+            staleLogEndFilter,
             capabilities,
             changelogs,
             changelogSettings);

@@ -29,7 +29,7 @@ import org.apache.kafka.common.TopicPartition;
  * @param threads for creating and closing clients, which can block
  */
 record CurrentLeaderLookup(KafkaCluster cluster, Executor threads)
-    implements LogEndVerifier.Lookup {
+    implements StaleLogEndFilter.Lookup {
 
   /** Of two brokers, at least one is not the suspect. */
   private static final int MIN_BROKERS = 2;

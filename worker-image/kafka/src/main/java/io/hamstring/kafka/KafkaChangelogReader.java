@@ -33,7 +33,7 @@ final class KafkaChangelogReader implements ChangelogReader {
 
   private final Supplier<ChangelogAdmin> newAdmin;
   private final Supplier<Map<String, Object>> consumerProperties;
-  private final LogEndVerifier verifier;
+  private final CurrentLogEndReader currentLogEnds;
   private final boolean createsTopics;
 
   /** Null while they are in use, so that {@link #close} never closes them under a call. */
@@ -57,9 +57,9 @@ final class KafkaChangelogReader implements ChangelogReader {
   KafkaChangelogReader(
       Supplier<ChangelogAdmin> newAdmin,
       Supplier<Map<String, Object>> consumerProperties,
-      LogEndVerifier verifier,
+      CurrentLogEndReader currentLogEnds,
       boolean createsTopics) {
-    this.verifier = verifier;
+    this.currentLogEnds = currentLogEnds;
     this.newAdmin = newAdmin;
     this.consumerProperties = consumerProperties;
     this.createsTopics = createsTopics;
@@ -120,7 +120,7 @@ final class KafkaChangelogReader implements ChangelogReader {
   public Map<Partition, LogEnd> verifiedLogEnds(Set<Partition> changelogs) {
     // The clients may have cached a stale leader.
     closeIdleClients();
-    return verifier.verify(changelogs);
+    return currentLogEnds.verify(changelogs);
   }
 
   @Override

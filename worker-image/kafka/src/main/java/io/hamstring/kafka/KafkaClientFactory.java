@@ -58,7 +58,8 @@ public class KafkaClientFactory implements ClientFactory {
   private volatile ClientProperties clientProperties;
   private final ListenerCheck listenerCheck = new ListenerCheck();
   private final WriteProblems writeProblems;
-  private final LogEndVerifier logEndVerifier = new LogEndVerifier(() -> clientProperties.admin());
+  private final CurrentLogEndReader currentLogEnds =
+      new CurrentLogEndReader(() -> clientProperties.admin());
 
   /** Those of the latest consumer, or null. */
   private volatile InputTopicIds inputTopicIds;
@@ -249,7 +250,7 @@ public class KafkaClientFactory implements ClientFactory {
                 settings.kafka().producerConfig(),
                 authorizationHints().user()),
         () -> clientProperties.changelogConsumer(),
-        logEndVerifier,
+        currentLogEnds,
         createsChangelogs);
   }
 
@@ -334,7 +335,7 @@ public class KafkaClientFactory implements ClientFactory {
       return new KafkaGroupConsumer(
           consumer,
           offsetReader,
-          logEndVerifier,
+          currentLogEnds,
           inputTopicIds,
           pollSizeLimit,
           intValue(properties, ConsumerConfig.MAX_POLL_RECORDS_CONFIG),

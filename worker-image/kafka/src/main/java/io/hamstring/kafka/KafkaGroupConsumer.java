@@ -54,7 +54,7 @@ final class KafkaGroupConsumer implements ConsumerClient {
 
   private final Consumer<byte[], byte[]> consumer;
   private final KafkaOffsetReader offsetReader;
-  private final LogEndVerifier logEndVerifier;
+  private final CurrentLogEndReader currentLogEnds;
   private final AuthorizationHints authorizationHints;
   private final Runnable closeMetrics;
   private final CorruptBatches corruptBatches;
@@ -90,7 +90,7 @@ final class KafkaGroupConsumer implements ConsumerClient {
   KafkaGroupConsumer(
       Consumer<byte[], byte[]> consumer,
       KafkaOffsetReader offsetReader,
-      LogEndVerifier logEndVerifier,
+      CurrentLogEndReader currentLogEnds,
       InputTopicIds topicIds,
       PollSizeLimit pollSizeLimit,
       int maxPollRecords,
@@ -102,7 +102,7 @@ final class KafkaGroupConsumer implements ConsumerClient {
     this.unstableOffsets = unstableOffsets;
     this.consumer = consumer;
     this.offsetReader = offsetReader;
-    this.logEndVerifier = logEndVerifier;
+    this.currentLogEnds = currentLogEnds;
     this.authorizationHints = authorizationHints;
     this.closeMetrics = closeMetrics;
     this.corruptBatches = new CorruptBatches(consumer);
@@ -341,7 +341,7 @@ final class KafkaGroupConsumer implements ConsumerClient {
 
   @Override
   public Map<Partition, LogEnd> verifiedLogEnds(Set<Partition> requested) {
-    return logEndVerifier.verify(requested);
+    return currentLogEnds.verify(requested);
   }
 
   /**

@@ -50,7 +50,7 @@ class ArchitectureTest {
                       BrokerReleases.class,
                       BrokerConnection.class,
                       LoginSpeed.class,
-                      LogEndVerifier.class,
+                      CurrentLogEndReader.class,
                       DepartedInstances.class,
                       InSyncReplicas.class,
                       ReleasedPartitions.class,

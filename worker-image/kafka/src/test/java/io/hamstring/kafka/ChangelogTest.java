@@ -296,7 +296,7 @@ class ChangelogTest {
         new KafkaChangelogReader(
             () -> new ChangelogAdmin(Admin.create(servers), null, Map.of(), "test"),
             () -> servers,
-            new LogEndVerifier(() -> servers),
+            new CurrentLogEndReader(() -> servers),
             false);
     try {
       var partition = new Partition(changelog(), 0);

@@ -64,7 +64,7 @@ class IsolatedLeaderTest {
             new NewTopic(INPUT.topic(), Map.of(0, List.of(stale, controller, healthy.get(1)))));
         admin.createTopics(topics).all().get();
         await().atMost(TIMEOUT).until(() -> !cachedEnd(admin).isEmpty());
-        var verifier = new LogEndVerifier(() -> settingsOf(cluster.node(stale)));
+        var currentLogEnds = new CurrentLogEndReader(() -> settingsOf(cluster.node(stale)));
 
         try (var kafka = TestKafka.connect(cluster.node(controller))) {
           handOver(
@@ -75,7 +75,9 @@ class IsolatedLeaderTest {
                     .atMost(TIMEOUT)
                     .pollInterval(Duration.ofSeconds(1))
                     .until(
-                        () -> new LogEnd(1, 1).equals(verifier.verify(Set.of(INPUT)).get(INPUT)));
+                        () ->
+                            new LogEnd(1, 1)
+                                .equals(currentLogEnds.verify(Set.of(INPUT)).get(INPUT)));
               },
               () -> {
                 assertThat(cachedEnd(admin)).containsEntry(INPUT, new LogEnd(1, 0));
@@ -84,7 +86,7 @@ class IsolatedLeaderTest {
         }
 
         healthy.forEach(id -> cluster.node(id).kill());
-        assertThat(verifier.verify(Set.of(INPUT))).as("without other brokers").isEmpty();
+        assertThat(currentLogEnds.verify(Set.of(INPUT))).as("without other brokers").isEmpty();
       }
     }
   }

@@ -114,7 +114,7 @@ class PausedPartitionsTest {
                 new ByteArrayDeserializer(),
                 pollSizeLimit),
             reader,
-            new LogEndVerifier(Map::of),
+            new CurrentLogEndReader(Map::of),
             new InputTopicIds(reader),
             pollSizeLimit,
             8,

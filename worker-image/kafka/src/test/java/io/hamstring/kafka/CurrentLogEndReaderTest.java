@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.KafkaException;
 import org.junit.jupiter.api.Test;
 
-class LogEndVerifierTest {
+class CurrentLogEndReaderTest {
 
   /** Uses a separate class loader, because a linkage failure is permanent. */
   @Test
@@ -39,7 +39,7 @@ class LogEndVerifierTest {
     @Override
     public Map<Partition, Integer> get() {
       Linkage.failed(new KafkaException("cannot create a Selector"));
-      return new LogEndVerifier(Map::of).highestEpochs(Set.of(new Partition("in", 0)));
+      return new CurrentLogEndReader(Map::of).highestEpochs(Set.of(new Partition("in", 0)));
     }
   }
 }

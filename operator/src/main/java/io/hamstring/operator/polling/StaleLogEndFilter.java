@@ -14,7 +14,7 @@ import org.apache.kafka.common.TopicPartition;
  * keeps responding as the leader, so a log end below a committed offset or an earlier log end is
  * verified with other brokers. Used by one poll at a time.
  */
-final class LogEndVerifier {
+final class StaleLogEndFilter {
 
   /** {@code KafkaHistory} reports a truncation that this many consecutive polls show. */
   private static final int POLLS_TO_REPORT = 2;
@@ -63,7 +63,7 @@ final class LogEndVerifier {
   private final Lookup lookup;
   private final Map<TopicPartition, History> histories = new HashMap<>();
 
-  LogEndVerifier(Lookup lookup) {
+  StaleLogEndFilter(Lookup lookup) {
     this.lookup = lookup;
   }
 

@@ -31,9 +31,9 @@ import org.slf4j.LoggerFactory;
  *
  * @param settings those of an admin client
  */
-record LogEndVerifier(Supplier<Map<String, Object>> settings) {
+record CurrentLogEndReader(Supplier<Map<String, Object>> settings) {
 
-  private static final Logger LOG = LoggerFactory.getLogger(LogEndVerifier.class);
+  private static final Logger LOG = LoggerFactory.getLogger(CurrentLogEndReader.class);
 
   /** Each new client may pick the stale broker again. */
   private static final int MAX_CLIENTS = 6;

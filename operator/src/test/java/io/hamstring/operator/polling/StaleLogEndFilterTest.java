@@ -12,15 +12,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The log has reached offset 100 in leader epoch 2. */
-class LogEndVerifierTest {
+class StaleLogEndFilterTest {
 
   private static final TopicPartition INPUT = new TopicPartition("in", 0);
   private static final long UNKNOWN = -1;
 
   private LeaderOffsets current;
   private int lookups;
-  private final LogEndVerifier verifier =
-      new LogEndVerifier(
+  private final StaleLogEndFilter filter =
+      new StaleLogEndFilter(
           (partitions, brokers) -> {
             lookups++;
             return CompletableFuture.completedFuture(
@@ -63,7 +63,7 @@ class LogEndVerifierTest {
 
   private long poll(long end, int epoch, long committed) {
     var reported = new LeaderOffsets(end, end, epoch);
-    return verifier
+    return filter
         .verify(Map.of(INPUT, reported), Map.of(INPUT, committed), List.of())
         .join()
         .getOrDefault(INPUT, Optional.of(reported))
