@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.zaxxer.hikari.util.DriverDataSource;
 import io.hamstring.broker.PostgresServer;
 import io.hamstring.contract.StageType;
-import io.hamstring.contract.settings.WorkerSettings.OnPoison;
 import io.hamstring.contract.settings.WorkerSettings.Stage;
+import io.hamstring.contract.settings.WorkerSettingsBuilder;
 import io.hamstring.stage.StageProcessor;
 import io.hamstring.support.StageEnvironment;
 import java.io.IOException;
@@ -60,18 +60,14 @@ record TestDatabase(String url, String user, DataSource dataSource) {
   }
 
   static Stage stage(String className, Map<String, Object> config) {
-    return new Stage(
-        "balances",
-        StageType.SQL,
-        "balances",
-        "balances",
-        List.of("payments"),
-        List.of(),
-        className,
-        1,
-        OnPoison.DEFAULT,
-        config,
-        false);
+    return new WorkerSettingsBuilder()
+        .name("balances")
+        .type(StageType.SQL)
+        .group("balances")
+        .inputs(List.of("payments"))
+        .className(className)
+        .config(config)
+        .buildStage();
   }
 
   /** The built-in stage for this database. Its password is in the file {@code password}. */

@@ -3,8 +3,7 @@ package io.hamstring.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.hamstring.contract.StageType;
-import io.hamstring.contract.settings.WorkerSettings;
+import io.hamstring.contract.settings.WorkerSettingsBuilder;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -72,19 +71,7 @@ class ChangelogAdminTest {
                       ? create(wanted, policy.apply(wanted.configs()))
                       : describe((String) topic);
                 });
-    var stage =
-        new WorkerSettings.Stage(
-            "g",
-            StageType.CUSTOM,
-            "g",
-            "g",
-            List.of("in"),
-            List.of(),
-            null,
-            1,
-            WorkerSettings.OnPoison.DEFAULT,
-            Map.of(),
-            false);
+    var stage = new WorkerSettingsBuilder().name("g").group("g").buildStage();
     new ChangelogAdmin(admin, stage, Map.of(), "user").provide(CHANGELOG);
   }
 

@@ -15,9 +15,7 @@ import io.hamstring.contract.settings.KafkaSecurity.ClientCredentials;
 import io.hamstring.contract.settings.KafkaSecurity.Mechanism;
 import io.hamstring.contract.settings.KafkaSecurity.TokenSource;
 import io.hamstring.contract.settings.KafkaSecurity.Transport;
-import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
-import io.hamstring.contract.settings.WorkerSettings.Kafka;
 import io.hamstring.recovery.client.KafkaCallException;
 import io.hamstring.recovery.client.RebalanceListener;
 import io.hamstring.recovery.client.TransactionAdmin;
@@ -75,27 +73,11 @@ class SecuredKafkaTest {
 
   private KafkaClientFactory cluster(BrokerProcess broker, KafkaSecurity security)
       throws Exception {
-    var defaults =
-        TestWorkerSettings.readingFrom(broker.bootstrapServers(), GroupProtocol.CONSUMER, TOPIC)
-            .settings();
-    var kafka = defaults.kafka();
     var settings =
-        new WorkerSettings(
-            defaults.namespace(),
-            defaults.pipeline(),
-            defaults.stage(),
-            new Kafka(
-                kafka.bootstrapServers(),
-                kafka.groupProtocol(),
-                kafka.offsetReset(),
-                security,
-                Map.of(),
-                Map.of()),
-            defaults.timeouts(),
-            defaults.batch(),
-            defaults.environmentBatchLimits(),
-            defaults.audit(),
-            null);
+        TestWorkerSettings.readingFrom(broker.bootstrapServers(), GroupProtocol.CONSUMER, TOPIC)
+            .builder()
+            .security(security)
+            .build();
     var restartCounter = RestartCounter.openAndIncrement(folder.resolve("state"), Instant.EPOCH);
     return new KafkaClientFactory(
         settings,

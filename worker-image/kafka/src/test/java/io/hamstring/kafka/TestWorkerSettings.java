@@ -2,18 +2,13 @@ package io.hamstring.kafka;
 
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.names.Incarnation;
-import io.hamstring.contract.settings.BatchSettings;
-import io.hamstring.contract.settings.BatchSettings.BatchLimits;
-import io.hamstring.contract.settings.KafkaSecurity;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.contract.settings.WorkerSettings.Audit;
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
-import io.hamstring.contract.settings.WorkerSettings.Kafka;
-import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
 import io.hamstring.contract.settings.WorkerSettings.OnPoison;
 import io.hamstring.contract.settings.WorkerSettings.Output;
-import io.hamstring.contract.settings.WorkerSettings.Stage;
 import io.hamstring.contract.settings.WorkerSettings.Timeouts;
+import io.hamstring.contract.settings.WorkerSettingsBuilder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -150,33 +145,26 @@ public record TestWorkerSettings(
   }
 
   public WorkerSettings settings() {
-    return new WorkerSettings(
-        "ns",
-        "dns",
-        new Stage(
-            "copy",
-            StageType.CUSTOM,
-            "copy",
-            group,
-            inputs,
-            outputs.stream().map(topic -> new Output(topic, StageType.CUSTOM)).toList(),
-            className,
-            1,
-            onPoison,
-            config,
-            false),
-        new Kafka(
-            bootstrapServers,
-            protocol,
-            OffsetReset.EARLIEST,
-            KafkaSecurity.NONE,
-            consumerConfig,
-            producerConfig),
-        timeouts,
-        BatchSettings.defaults(),
-        BatchLimits.NONE,
-        new Audit(true, null),
-        null);
+    return builder().build();
+  }
+
+  /** Returns a builder with these settings, for changes that this record does not offer. */
+  public WorkerSettingsBuilder builder() {
+    return new WorkerSettingsBuilder()
+        .pipeline("dns")
+        .name("copy")
+        .group(group)
+        .inputs(inputs)
+        .outputs(outputs.stream().map(topic -> new Output(topic, StageType.CUSTOM)).toList())
+        .className(className)
+        .onPoison(onPoison)
+        .config(config)
+        .bootstrapServers(bootstrapServers)
+        .groupProtocol(protocol)
+        .consumerConfig(consumerConfig)
+        .producerConfig(producerConfig)
+        .timeouts(timeouts)
+        .audit(new Audit(true, null));
   }
 
   /** The first incarnation of a pod. */

@@ -1,18 +1,9 @@
 package io.hamstring.support;
 
 import io.hamstring.contract.StageType;
-import io.hamstring.contract.settings.BatchSettings;
-import io.hamstring.contract.settings.BatchSettings.BatchLimits;
-import io.hamstring.contract.settings.KafkaSecurity;
 import io.hamstring.contract.settings.WorkerSettings;
-import io.hamstring.contract.settings.WorkerSettings.Audit;
-import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
-import io.hamstring.contract.settings.WorkerSettings.Kafka;
-import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
-import io.hamstring.contract.settings.WorkerSettings.OnPoison;
 import io.hamstring.contract.settings.WorkerSettings.Output;
-import io.hamstring.contract.settings.WorkerSettings.Stage;
-import io.hamstring.contract.settings.WorkerSettings.Timeouts;
+import io.hamstring.contract.settings.WorkerSettingsBuilder;
 import io.hamstring.stage.StageProcessor;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -44,32 +35,16 @@ public final class TestStageSettings {
 
   public static WorkerSettings of(
       StageType type, String className, Map<String, Object> config, Output... outputs) {
-    return new WorkerSettings(
-        "security",
-        "dns",
-        new Stage(
-            "x",
-            type,
-            "X-name",
-            "hamstring_security_dns_x",
-            List.of("in"),
-            List.of(outputs),
-            className,
-            1,
-            OnPoison.DEFAULT,
-            config,
-            false),
-        new Kafka(
-            "localhost:9092",
-            GroupProtocol.CONSUMER,
-            OffsetReset.EARLIEST,
-            KafkaSecurity.NONE,
-            Map.of(),
-            Map.of()),
-        Timeouts.DEFAULT,
-        BatchSettings.defaults(),
-        BatchLimits.NONE,
-        Audit.OFF,
-        null);
+    return new WorkerSettingsBuilder()
+        .namespace("security")
+        .pipeline("dns")
+        .name("x")
+        .type(type)
+        .topicName("X-name")
+        .group("hamstring_security_dns_x")
+        .outputs(List.of(outputs))
+        .className(className)
+        .config(config)
+        .build();
   }
 }

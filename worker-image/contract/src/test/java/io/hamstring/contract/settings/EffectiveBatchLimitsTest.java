@@ -6,11 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.settings.BatchSettings.BatchLimits;
 import io.hamstring.contract.settings.BatchSettings.GroupCommit;
-import io.hamstring.contract.settings.WorkerSettings.Audit;
 import io.hamstring.contract.settings.WorkerSettings.EffectiveBatchLimits;
-import io.hamstring.contract.settings.WorkerSettings.OnPoison;
-import io.hamstring.contract.settings.WorkerSettings.Stage;
-import io.hamstring.contract.settings.WorkerSettings.Timeouts;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -232,27 +228,14 @@ class EffectiveBatchLimitsTest {
       List<String> topics,
       BatchLimits environment,
       BatchLimits own) {
-    return new WorkerSettings(
-            "default",
-            "pipeline",
-            new Stage(
-                stage,
-                type,
-                stage,
-                "group",
-                topics,
-                List.of(),
-                null,
-                1,
-                OnPoison.DEFAULT,
-                Map.of(),
-                false),
-            null,
-            Timeouts.DEFAULT,
-            settings,
-            environment,
-            Audit.OFF,
-            null)
+    return new WorkerSettingsBuilder()
+        .namespace("default")
+        .name(stage)
+        .type(type)
+        .inputs(topics)
+        .batch(settings)
+        .environmentBatchLimits(environment)
+        .build()
         .effectiveBatchLimits(own);
   }
 

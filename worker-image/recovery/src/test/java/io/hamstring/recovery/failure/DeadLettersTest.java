@@ -3,15 +3,13 @@ package io.hamstring.recovery.failure;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hamstring.contract.StageType;
 import io.hamstring.contract.records.DeadLetterHeaders;
-import io.hamstring.contract.settings.KafkaSecurity;
 import io.hamstring.contract.settings.WorkerSettings;
+import io.hamstring.contract.settings.WorkerSettingsBuilder;
 import io.hamstring.recovery.partition.RecordFailure;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.StageTestDriver;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class DeadLettersTest {
@@ -38,18 +36,14 @@ class DeadLettersTest {
 
   private static WorkerSettings settings() {
     var onPoison = new WorkerSettings.OnPoison(1, "dead", WorkerSettings.OnPoison.Then.STOP);
-    var inputs = List.of("payments", "refunds");
-    var stage =
-        new WorkerSettings.Stage(
-            "a", StageType.CUSTOM, "a", "g", inputs, List.of(), "C", 1, onPoison, Map.of(), false);
-    var kafka =
-        new WorkerSettings.Kafka(
-            "unused",
-            WorkerSettings.GroupProtocol.CONSUMER,
-            WorkerSettings.OffsetReset.EARLIEST,
-            KafkaSecurity.NONE,
-            Map.of(),
-            Map.of());
-    return new WorkerSettings("n", "p", stage, kafka, null, null, null, null, null);
+    return new WorkerSettingsBuilder()
+        .namespace("n")
+        .pipeline("p")
+        .name("a")
+        .group("g")
+        .inputs(List.of("payments", "refunds"))
+        .className("C")
+        .onPoison(onPoison)
+        .build();
   }
 }

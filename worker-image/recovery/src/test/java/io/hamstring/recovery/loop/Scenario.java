@@ -1,25 +1,18 @@
 package io.hamstring.recovery.loop;
 
 import io.hamstring.contract.FailureKind;
-import io.hamstring.contract.StageType;
 import io.hamstring.contract.names.Incarnation;
 import io.hamstring.contract.records.StateDecision;
 import io.hamstring.contract.report.WorkerReport.RecoveryReport;
 import io.hamstring.contract.settings.BatchSettings;
 import io.hamstring.contract.settings.BatchSettings.BatchLimits;
 import io.hamstring.contract.settings.BatchSettings.GroupCommit;
-import io.hamstring.contract.settings.FormatSettings;
-import io.hamstring.contract.settings.KafkaSecurity;
-import io.hamstring.contract.settings.StateMemory;
 import io.hamstring.contract.settings.WorkerSettings;
-import io.hamstring.contract.settings.WorkerSettings.Audit;
-import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
-import io.hamstring.contract.settings.WorkerSettings.Kafka;
 import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
 import io.hamstring.contract.settings.WorkerSettings.OnPoison;
 import io.hamstring.contract.settings.WorkerSettings.RecordLimits;
-import io.hamstring.contract.settings.WorkerSettings.Stage;
 import io.hamstring.contract.settings.WorkerSettings.Timeouts;
+import io.hamstring.contract.settings.WorkerSettingsBuilder;
 import io.hamstring.recovery.client.MemoryBudget;
 import io.hamstring.recovery.simulation.RebalanceProtocol;
 import io.hamstring.recovery.simulation.SimulatedKafka;
@@ -198,39 +191,26 @@ final class Scenario {
   }
 
   private WorkerSettings settings() {
-    return new WorkerSettings(
-        "ns",
-        "pipe",
-        new Stage(
-            "stage",
-            StageType.CUSTOM,
-            "stage",
-            "group",
-            List.of(IN),
-            List.of(),
-            null,
-            2,
-            onPoison,
-            Map.of(),
-            startsAsStandby,
-            recordLimits,
-            false,
-            onStateMismatch,
-            StateMemory.DEFAULT,
-            FormatSettings.NONE),
-        new Kafka(
-            "simulated", GroupProtocol.CONSUMER, reset, KafkaSecurity.NONE, Map.of(), Map.of()),
-        new Timeouts(
-            POLL_INTERVAL,
-            Duration.ofSeconds(45),
-            Duration.ofSeconds(30),
-            Duration.ofSeconds(15),
-            Duration.ofSeconds(20),
-            Duration.ofSeconds(30),
-            SHUTDOWN),
-        batch,
-        BatchLimits.NONE,
-        Audit.OFF,
-        null);
+    return new WorkerSettingsBuilder()
+        .pipeline("pipe")
+        .inputs(List.of(IN))
+        .concurrency(2)
+        .onPoison(onPoison)
+        .startsAsStandby(startsAsStandby)
+        .recordLimits(recordLimits)
+        .onStateMismatch(onStateMismatch)
+        .bootstrapServers("simulated")
+        .offsetReset(reset)
+        .timeouts(
+            new Timeouts(
+                POLL_INTERVAL,
+                Duration.ofSeconds(45),
+                Duration.ofSeconds(30),
+                Duration.ofSeconds(15),
+                Duration.ofSeconds(20),
+                Duration.ofSeconds(30),
+                SHUTDOWN))
+        .batch(batch)
+        .build();
   }
 }

@@ -1,6 +1,5 @@
 package io.hamstring.recovery.loop;
 
-import io.hamstring.contract.StageType;
 import io.hamstring.contract.names.Incarnation;
 import io.hamstring.contract.offsets.OffsetMetadata;
 import io.hamstring.contract.records.StateDecision;
@@ -8,18 +7,11 @@ import io.hamstring.contract.report.WorkerRole;
 import io.hamstring.contract.settings.BatchSettings;
 import io.hamstring.contract.settings.BatchSettings.BatchLimits;
 import io.hamstring.contract.settings.BatchSettings.GroupCommit;
-import io.hamstring.contract.settings.FormatSettings;
-import io.hamstring.contract.settings.KafkaSecurity;
-import io.hamstring.contract.settings.StateMemory;
 import io.hamstring.contract.settings.WorkerSettings;
-import io.hamstring.contract.settings.WorkerSettings.Audit;
-import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
-import io.hamstring.contract.settings.WorkerSettings.Kafka;
-import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
 import io.hamstring.contract.settings.WorkerSettings.OnPoison;
 import io.hamstring.contract.settings.WorkerSettings.RecordLimits;
-import io.hamstring.contract.settings.WorkerSettings.Stage;
 import io.hamstring.contract.settings.WorkerSettings.Timeouts;
+import io.hamstring.contract.settings.WorkerSettingsBuilder;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.MemoryBudget;
 import io.hamstring.recovery.commit.ProcessedBatch;
@@ -155,18 +147,11 @@ final class SimulatedStage {
   }
 
   private WorkerSettings settings() {
-    return new WorkerSettings(
-        "ns",
-        "pipe",
-        new Stage(
-            "stage",
-            StageType.CUSTOM,
-            "stage",
-            "group",
-            List.of(SimulatedKafka.TOPIC),
-            List.of(),
-            null,
-            2,
+    return new WorkerSettingsBuilder()
+        .pipeline("pipe")
+        .inputs(List.of(SimulatedKafka.TOPIC))
+        .concurrency(2)
+        .onPoison(
             new OnPoison(
                 MAX_ATTEMPTS,
                 SimulatedKafka.DEAD_LETTERS,
@@ -178,30 +163,19 @@ final class SimulatedStage {
                         ? OnPoison.Retry.DEFAULT.outageTolerance()
                         : TOLERANCE),
                 programs.rejectsDataErrors(),
-                programs.maxConsecutive()),
-            Map.of(),
-            setup.startsAsStandby(),
-            setup.recordLimits(),
-            false,
-            programs.onStateMismatch(),
-            StateMemory.DEFAULT,
-            FormatSettings.NONE),
-        new Kafka(
-            "simulated",
-            GroupProtocol.CONSUMER,
-            OffsetReset.EARLIEST,
-            KafkaSecurity.NONE,
-            Map.of(),
-            Map.of()),
-        LONG_TIMEOUTS,
-        new BatchSettings(
-            new BatchLimits(setup.batchSize(), Duration.ofMillis(50)),
-            Map.of(),
-            Map.of(),
-            GroupCommit.DEFAULT),
-        BatchLimits.NONE,
-        Audit.OFF,
-        null);
+                programs.maxConsecutive()))
+        .startsAsStandby(setup.startsAsStandby())
+        .recordLimits(setup.recordLimits())
+        .onStateMismatch(programs.onStateMismatch())
+        .bootstrapServers("simulated")
+        .timeouts(LONG_TIMEOUTS)
+        .batch(
+            new BatchSettings(
+                new BatchLimits(setup.batchSize(), Duration.ofMillis(50)),
+                Map.of(),
+                Map.of(),
+                GroupCommit.DEFAULT))
+        .build();
   }
 
   /** Runs one step of a random worker, and sometimes causes a failure. */

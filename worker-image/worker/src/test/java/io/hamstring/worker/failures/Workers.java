@@ -3,18 +3,12 @@ package io.hamstring.worker.failures;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.settings.BatchSettings;
-import io.hamstring.contract.settings.BatchSettings.BatchLimits;
-import io.hamstring.contract.settings.FormatSettings;
-import io.hamstring.contract.settings.KafkaSecurity;
-import io.hamstring.contract.settings.StateMemory;
 import io.hamstring.contract.settings.WorkerSettings;
-import io.hamstring.contract.settings.WorkerSettings.Audit;
-import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
-import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
 import io.hamstring.contract.settings.WorkerSettings.OnPoison;
 import io.hamstring.contract.settings.WorkerSettings.Output;
 import io.hamstring.contract.settings.WorkerSettings.RecordLimits;
 import io.hamstring.contract.settings.WorkerSettings.Timeouts;
+import io.hamstring.contract.settings.WorkerSettingsBuilder;
 import io.hamstring.kafka.ExactlyOnceProcessor;
 import io.hamstring.kafka.KafkaClientFactory;
 import io.hamstring.kafka.RestartCounter;
@@ -162,44 +156,30 @@ record Workers(
             settings.maxConsecutive());
     var outputs = List.of(new Output(topics.output(), StageType.CUSTOM));
     var times = Timeouts.DEFAULT;
-    return new WorkerSettings(
-        "ns",
-        "failures",
-        new WorkerSettings.Stage(
-            "copy",
-            type,
-            "copy",
-            topics.input(),
-            List.of(topics.input()),
-            type == StageType.SQL ? List.of() : outputs,
-            className,
-            1,
-            onPoison,
-            config,
-            false,
-            new RecordLimits(settings.parallelRecords(), 0),
-            false,
-            null,
-            StateMemory.DEFAULT,
-            FormatSettings.NONE),
-        new WorkerSettings.Kafka(
-            bootstrapServers,
-            GroupProtocol.CONSUMER,
-            OffsetReset.EARLIEST,
-            KafkaSecurity.NONE,
-            Map.of(),
-            Map.of()),
-        new Timeouts(
-            settings.maxPollInterval(),
-            times.session(),
-            times.transaction(),
-            times.transactionApi(),
-            times.message(),
-            times.commitRetry(),
-            times.shutdown()),
-        new BatchSettings(BatchSettings.DEFAULT_LIMITS, Map.of(), Map.of(), settings.groupCommit()),
-        BatchLimits.NONE,
-        Audit.OFF,
-        null);
+    return new WorkerSettingsBuilder()
+        .pipeline("failures")
+        .name("copy")
+        .type(type)
+        .group(topics.input())
+        .inputs(List.of(topics.input()))
+        .outputs(type == StageType.SQL ? List.of() : outputs)
+        .className(className)
+        .onPoison(onPoison)
+        .config(config)
+        .recordLimits(new RecordLimits(settings.parallelRecords(), 0))
+        .bootstrapServers(bootstrapServers)
+        .timeouts(
+            new Timeouts(
+                settings.maxPollInterval(),
+                times.session(),
+                times.transaction(),
+                times.transactionApi(),
+                times.message(),
+                times.commitRetry(),
+                times.shutdown()))
+        .batch(
+            new BatchSettings(
+                BatchSettings.DEFAULT_LIMITS, Map.of(), Map.of(), settings.groupCommit()))
+        .build();
   }
 }

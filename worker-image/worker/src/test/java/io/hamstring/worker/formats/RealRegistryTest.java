@@ -14,13 +14,12 @@ import io.hamstring.contract.settings.FormatSettings;
 import io.hamstring.contract.settings.FormatSettings.OutputSchemas;
 import io.hamstring.contract.settings.FormatSettings.Registry;
 import io.hamstring.contract.settings.FormatSettings.SchemaVersion;
-import io.hamstring.contract.settings.StateMemory;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
 import io.hamstring.contract.settings.WorkerSettings.OnPoison;
 import io.hamstring.contract.settings.WorkerSettings.Output;
 import io.hamstring.contract.settings.WorkerSettings.RecordLimits;
-import io.hamstring.contract.settings.WorkerSettings.Stage;
+import io.hamstring.contract.settings.WorkerSettingsBuilder;
 import io.hamstring.formats.RecordedRegistry.Example;
 import io.hamstring.kafka.TestKafka;
 import io.hamstring.kafka.TestWorkerSettings;
@@ -212,23 +211,20 @@ class RealRegistryTest {
   private WorkerSettings settings(
       StageType type, String input, List<OutputSchemas> outputs, Map<String, Object> config) {
     var stage =
-        new Stage(
-            type.id(),
-            type,
-            type.id(),
-            type.id(),
-            List.of(input),
-            outputs.stream().map(output -> new Output(output.topic(), StageType.CUSTOM)).toList(),
-            type == StageType.CUSTOM ? CountingCopy.class.getName() : null,
-            1,
-            new OnPoison(3, DEAD_LETTERS, OnPoison.Then.STOP),
-            config,
-            false,
-            new RecordLimits(0, 500),
-            false,
-            null,
-            StateMemory.DEFAULT,
-            FormatSettings.NONE);
+        new WorkerSettingsBuilder()
+            .name(type.id())
+            .type(type)
+            .group(type.id())
+            .inputs(List.of(input))
+            .outputs(
+                outputs.stream()
+                    .map(output -> new Output(output.topic(), StageType.CUSTOM))
+                    .toList())
+            .className(type == StageType.CUSTOM ? CountingCopy.class.getName() : null)
+            .onPoison(new OnPoison(3, DEAD_LETTERS, OnPoison.Then.STOP))
+            .config(config)
+            .recordLimits(new RecordLimits(0, 500))
+            .buildStage();
     return TestWorkerSettings.readingFrom(
             kafka.broker().bootstrapServers(), GroupProtocol.CLASSIC, input)
         .settings()

@@ -4,11 +4,8 @@ import io.hamstring.broker.PostgresServer;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.names.WorkerPodConstants;
 import io.hamstring.contract.settings.FormatSettings;
-import io.hamstring.contract.settings.StateMemory;
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
-import io.hamstring.contract.settings.WorkerSettings.OnPoison;
-import io.hamstring.contract.settings.WorkerSettings.RecordLimits;
-import io.hamstring.contract.settings.WorkerSettings.Stage;
+import io.hamstring.contract.settings.WorkerSettingsBuilder;
 import io.hamstring.kafka.TestKafka;
 import io.hamstring.kafka.TestWorkerSettings;
 import io.hamstring.worker.process.TestWorkerProcess;
@@ -39,23 +36,14 @@ record SqlWorkers(Path folder, TestKafka kafka, PostgresServer server) {
             "statement",
             statement);
     var stage =
-        new Stage(
-            database,
-            StageType.SQL,
-            database,
-            database,
-            List.of(topic),
-            List.of(),
-            null,
-            CONCURRENCY,
-            OnPoison.DEFAULT,
-            config,
-            false,
-            new RecordLimits(0, 0),
-            false,
-            null,
-            StateMemory.DEFAULT,
-            FormatSettings.NONE);
+        new WorkerSettingsBuilder()
+            .name(database)
+            .type(StageType.SQL)
+            .group(database)
+            .inputs(List.of(topic))
+            .concurrency(CONCURRENCY)
+            .config(config)
+            .buildStage();
     var settings =
         TestWorkerSettings.readingFrom(
                 kafka.broker().bootstrapServers(), GroupProtocol.CLASSIC, topic)

@@ -10,7 +10,6 @@ import io.hamstring.contract.settings.KafkaSecurity.Mechanism;
 import io.hamstring.contract.settings.KafkaSecurity.Transport;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
-import io.hamstring.contract.settings.WorkerSettings.Kafka;
 import io.hamstring.kafka.KafkaClientFactory;
 import io.hamstring.kafka.RestartCounter;
 import io.hamstring.kafka.SecretFiles;
@@ -30,7 +29,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -108,30 +106,15 @@ final class AclTestWorker implements AutoCloseable {
   }
 
   private WorkerSettings settings(GroupProtocol protocol) {
-    var defaults =
-        TestWorkerSettings.readingFrom(kafka.broker().bootstrapServers(), protocol, in)
-            .writingTo(out)
-            .settings();
-    var its = defaults.kafka();
-    return new WorkerSettings(
-        defaults.namespace(),
-        defaults.pipeline(),
-        defaults.stage(),
-        new Kafka(
-            its.bootstrapServers(),
-            its.groupProtocol(),
-            its.offsetReset(),
+    return TestWorkerSettings.readingFrom(kafka.broker().bootstrapServers(), protocol, in)
+        .writingTo(out)
+        .builder()
+        .security(
             new KafkaSecurity(
                 Transport.PLAINTEXT,
                 List.of(),
-                ClientCredentials.password(Mechanism.SCRAM_SHA_512, pod, "password")),
-            Map.of(),
-            Map.of()),
-        defaults.timeouts(),
-        defaults.batch(),
-        defaults.environmentBatchLimits(),
-        defaults.audit(),
-        null);
+                ClientCredentials.password(Mechanism.SCRAM_SHA_512, pod, "password")))
+        .build();
   }
 
   void start() {

@@ -4,12 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.hamstring.contract.StageType;
-import io.hamstring.contract.settings.BatchSettings;
-import io.hamstring.contract.settings.BatchSettings.BatchLimits;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
 import io.hamstring.contract.settings.WorkerSettings.Output;
-import io.hamstring.contract.settings.WorkerSettings.Stage;
 import io.hamstring.kafka.SharedKafkaExtension;
 import io.hamstring.kafka.TestKafka;
 import io.hamstring.kafka.TestWorkerSettings;
@@ -78,31 +75,11 @@ class BacklogOrderTest {
   }
 
   private static WorkerSettings settings(TestKafka kafka, String in, String out) {
-    var defaults =
-        TestWorkerSettings.readingFrom(
-                kafka.broker().bootstrapServers(), GroupProtocol.CONSUMER, in)
-            .settings();
-    var stage = defaults.stage();
-    return new WorkerSettings(
-        defaults.namespace(),
-        defaults.pipeline(),
-        new Stage(
-            stage.name(),
-            StageType.LOGSERVER,
-            stage.topicName(),
-            stage.group(),
-            stage.inputs(),
-            List.of(new Output(out, StageType.COLLECTOR)),
-            null,
-            1,
-            stage.onPoison(),
-            Map.of(),
-            false),
-        defaults.kafka(),
-        defaults.timeouts(),
-        BatchSettings.defaults(),
-        BatchLimits.NONE,
-        defaults.audit(),
-        null);
+    return TestWorkerSettings.readingFrom(
+            kafka.broker().bootstrapServers(), GroupProtocol.CONSUMER, in)
+        .builder()
+        .type(StageType.LOGSERVER)
+        .outputs(List.of(new Output(out, StageType.COLLECTOR)))
+        .build();
   }
 }

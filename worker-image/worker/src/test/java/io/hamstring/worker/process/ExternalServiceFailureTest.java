@@ -9,17 +9,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.hamstring.contract.StageType;
-import io.hamstring.contract.settings.BatchSettings;
-import io.hamstring.contract.settings.BatchSettings.BatchLimits;
-import io.hamstring.contract.settings.KafkaSecurity;
-import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.contract.settings.WorkerSettings.Audit;
-import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
-import io.hamstring.contract.settings.WorkerSettings.Kafka;
-import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
-import io.hamstring.contract.settings.WorkerSettings.OnPoison;
 import io.hamstring.contract.settings.WorkerSettings.Output;
-import io.hamstring.contract.settings.WorkerSettings.Stage;
+import io.hamstring.contract.settings.WorkerSettingsBuilder;
 import io.hamstring.kafka.SharedKafkaExtension;
 import io.hamstring.kafka.TestKafka;
 import io.hamstring.kafka.TestWorkerSettings;
@@ -204,33 +196,19 @@ class ExternalServiceFailureTest {
 
   private TestWorkerProcess worker(StageType type, Map<String, Object> config) throws IOException {
     var settings =
-        new WorkerSettings(
-            "ns",
-            "dns",
-            new Stage(
-                "copy",
-                type,
-                "copy",
-                "group-of-" + in,
-                List.of(in),
-                type == StageType.ALERTER ? List.of() : List.of(new Output(out, StageType.CUSTOM)),
-                null,
-                1,
-                OnPoison.DEFAULT,
-                config,
-                false),
-            new Kafka(
-                kafka.broker().bootstrapServers(),
-                GroupProtocol.CONSUMER,
-                OffsetReset.EARLIEST,
-                KafkaSecurity.NONE,
-                Map.of(),
-                Map.of()),
-            TestWorkerSettings.LONG_TIMEOUTS,
-            BatchSettings.defaults(),
-            BatchLimits.NONE,
-            new Audit(true, null),
-            null);
+        new WorkerSettingsBuilder()
+            .pipeline("dns")
+            .name("copy")
+            .type(type)
+            .group("group-of-" + in)
+            .inputs(List.of(in))
+            .outputs(
+                type == StageType.ALERTER ? List.of() : List.of(new Output(out, StageType.CUSTOM)))
+            .config(config)
+            .bootstrapServers(kafka.broker().bootstrapServers())
+            .timeouts(TestWorkerSettings.LONG_TIMEOUTS)
+            .audit(new Audit(true, null))
+            .build();
     return TestWorkerProcess.of("w-0", folder, settings);
   }
 

@@ -109,22 +109,17 @@ class PartitionFairnessTest {
   }
 
   private WorkerSettings settings(String in, String out) {
-    var defaults =
-        TestWorkerSettings.readingFrom(
-                kafka.broker().bootstrapServers(), GroupProtocol.CONSUMER, in)
-            .writingTo(out)
-            .settings();
-    return new WorkerSettings(
-        defaults.namespace(),
-        defaults.pipeline(),
-        defaults.stage(),
-        defaults.kafka(),
-        defaults.timeouts(),
-        new BatchSettings(
-            new BatchLimits(BATCH, Duration.ofMillis(50)), Map.of(), Map.of(), GroupCommit.DEFAULT),
-        BatchLimits.NONE,
-        defaults.audit(),
-        null);
+    return TestWorkerSettings.readingFrom(
+            kafka.broker().bootstrapServers(), GroupProtocol.CONSUMER, in)
+        .writingTo(out)
+        .builder()
+        .batch(
+            new BatchSettings(
+                new BatchLimits(BATCH, Duration.ofMillis(50)),
+                Map.of(),
+                Map.of(),
+                GroupCommit.DEFAULT))
+        .build();
   }
 
   /** Takes 5 ms per record and measures how long new records waited. */

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.hamstring.broker.ChildProcess;
-import io.hamstring.contract.StageType;
 import io.hamstring.contract.names.ChangelogSettings;
 import io.hamstring.contract.names.ChangelogTopics;
 import io.hamstring.contract.names.WorkerPodConstants;
@@ -157,26 +156,15 @@ class PythonLedgerTest {
   }
 
   private WorkerSettings settings(int port) {
-    var settings =
-        TestWorkerSettings.readingFrom(
-                kafka.broker().bootstrapServers(), GroupProtocol.CONSUMER, in)
-            .writingTo(out)
-            .withDeadLetterTopic(deadLetters)
-            .settings();
-    var stage = settings.stage();
-    return settings.with(
-        new WorkerSettings.Stage(
-            "ledger",
-            StageType.CUSTOM,
-            "ledger",
-            stage.group(),
-            stage.inputs(),
-            stage.outputs(),
-            null,
-            PARTITIONS,
-            stage.onPoison(),
-            Map.of("sidecar", Map.of("port", port, "state", true)),
-            false));
+    return TestWorkerSettings.readingFrom(
+            kafka.broker().bootstrapServers(), GroupProtocol.CONSUMER, in)
+        .writingTo(out)
+        .withDeadLetterTopic(deadLetters)
+        .builder()
+        .name("ledger")
+        .concurrency(PARTITIONS)
+        .config(Map.of("sidecar", Map.of("port", port, "state", true)))
+        .build();
   }
 
   private static ChildProcess python(int port) {

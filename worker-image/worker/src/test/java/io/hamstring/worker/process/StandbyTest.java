@@ -176,29 +176,7 @@ class StandbyTest {
   }
 
   private WorkerSettings standbySettings() {
-    var defaults = settings().settings();
-    var stage = defaults.stage();
-    return new WorkerSettings(
-        defaults.namespace(),
-        defaults.pipeline(),
-        new WorkerSettings.Stage(
-            stage.name(),
-            stage.type(),
-            stage.topicName(),
-            stage.group(),
-            stage.inputs(),
-            stage.outputs(),
-            stage.className(),
-            stage.concurrency(),
-            stage.onPoison(),
-            stage.config(),
-            true),
-        defaults.kafka(),
-        defaults.timeouts(),
-        defaults.batch(),
-        defaults.environmentBatchLimits(),
-        defaults.audit(),
-        null);
+    return settings().builder().startsAsStandby(true).build();
   }
 
   private TestWorkerSettings settings() {

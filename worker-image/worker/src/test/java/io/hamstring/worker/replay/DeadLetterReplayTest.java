@@ -3,11 +3,11 @@ package io.hamstring.worker.replay;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hamstring.contract.StageType;
 import io.hamstring.contract.records.DeadLetterHeaders;
 import io.hamstring.contract.records.DeadLetterRange;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.settings.WorkerSettings;
+import io.hamstring.contract.settings.WorkerSettingsBuilder;
 import io.hamstring.recovery.client.PollResult;
 import io.hamstring.recovery.client.Position;
 import io.hamstring.stage.InputRecord;
@@ -174,19 +174,13 @@ class DeadLetterReplayTest {
 
   private static WorkerSettings settings() {
     var onPoison = new WorkerSettings.OnPoison(1, "dead", WorkerSettings.OnPoison.Then.STOP);
-    var stage =
-        new WorkerSettings.Stage(
-            "a",
-            StageType.CUSTOM,
-            "a",
-            "g",
-            List.of("in"),
-            List.of(),
-            "C",
-            1,
-            onPoison,
-            Map.of(),
-            false);
-    return new WorkerSettings("n", "p", stage, null, null, null, null, null, null);
+    return new WorkerSettingsBuilder()
+        .namespace("n")
+        .pipeline("p")
+        .name("a")
+        .group("g")
+        .className("C")
+        .onPoison(onPoison)
+        .build();
   }
 }

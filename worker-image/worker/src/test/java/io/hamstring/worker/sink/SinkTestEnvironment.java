@@ -5,18 +5,12 @@ import io.hamstring.clickhouse.TestMonitoringRows;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.names.MonitoringTopics;
 import io.hamstring.contract.names.WorkerPodConstants;
-import io.hamstring.contract.settings.BatchSettings;
-import io.hamstring.contract.settings.BatchSettings.BatchLimits;
-import io.hamstring.contract.settings.KafkaSecurity;
 import io.hamstring.contract.settings.WorkerSettings;
-import io.hamstring.contract.settings.WorkerSettings.Audit;
-import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
-import io.hamstring.contract.settings.WorkerSettings.Kafka;
-import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
 import io.hamstring.contract.settings.WorkerSettings.OnPoison;
 import io.hamstring.contract.settings.WorkerSettings.Output;
 import io.hamstring.contract.settings.WorkerSettings.Stage;
 import io.hamstring.contract.settings.WorkerSettings.Timeouts;
+import io.hamstring.contract.settings.WorkerSettingsBuilder;
 import io.hamstring.kafka.TestKafka;
 import io.hamstring.worker.process.TestWorkerProcess;
 import java.io.IOException;
@@ -78,18 +72,15 @@ record SinkTestEnvironment(TestKafka kafka, Path folder, String url, String data
     config.put("batchTimeout", "200ms");
     config.putAll(more);
     var stage =
-        new Stage(
-            "monitoring",
-            StageType.MONITORING,
-            "monitoring",
-            group(),
-            List.of(LEVELS, LOGS),
-            List.of(),
-            null,
-            2,
-            new OnPoison(attempts, DEAD_LETTERS, OnPoison.Then.STOP),
-            config,
-            false);
+        new WorkerSettingsBuilder()
+            .name("monitoring")
+            .type(StageType.MONITORING)
+            .group(group())
+            .inputs(List.of(LEVELS, LOGS))
+            .concurrency(2)
+            .onPoison(new OnPoison(attempts, DEAD_LETTERS, OnPoison.Then.STOP))
+            .config(config)
+            .buildStage();
     return TestWorkerProcess.of(pod, folder, settings(stage, null))
         .withVariable(WorkerPodConstants.SECRETS_DIR, secrets.toAbsolutePath().toString());
   }
@@ -97,38 +88,25 @@ record SinkTestEnvironment(TestKafka kafka, Path folder, String url, String data
   /** Creates a logserver that writes monitoring rows; it is not started. */
   TestWorkerProcess logserver(String pod, String in, String out) throws IOException {
     var stage =
-        new Stage(
-            "logserver",
-            StageType.LOGSERVER,
-            "logserver",
-            "group-of-" + in,
-            List.of(in),
-            List.of(new Output(out, StageType.COLLECTOR)),
-            null,
-            1,
-            new OnPoison(3, DEAD_LETTERS, OnPoison.Then.STOP),
-            Map.of(),
-            false);
+        new WorkerSettingsBuilder()
+            .name("logserver")
+            .type(StageType.LOGSERVER)
+            .group("group-of-" + in)
+            .inputs(List.of(in))
+            .outputs(List.of(new Output(out, StageType.COLLECTOR)))
+            .onPoison(new OnPoison(3, DEAD_LETTERS, OnPoison.Then.STOP))
+            .buildStage();
     return TestWorkerProcess.of(pod, folder, settings(stage, ""));
   }
 
   private WorkerSettings settings(Stage stage, String monitoringTopicPrefix) {
-    return new WorkerSettings(
-        "ns",
-        "dns",
-        stage,
-        new Kafka(
-            kafka.broker().bootstrapServers(),
-            GroupProtocol.CONSUMER,
-            OffsetReset.EARLIEST,
-            KafkaSecurity.NONE,
-            Map.of(),
-            Map.of()),
-        TIMEOUTS,
-        BatchSettings.defaults(),
-        BatchLimits.NONE,
-        Audit.OFF,
-        monitoringTopicPrefix);
+    return new WorkerSettingsBuilder()
+        .pipeline("dns")
+        .bootstrapServers(kafka.broker().bootstrapServers())
+        .timeouts(TIMEOUTS)
+        .monitoringTopicPrefix(monitoringTopicPrefix)
+        .build()
+        .with(stage);
   }
 
   /** Writes {@code count} rows to each partition, with ids starting at {@code from}. */

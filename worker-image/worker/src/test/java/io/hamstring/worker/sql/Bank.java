@@ -10,17 +10,9 @@ import io.hamstring.broker.DatabaseServer;
 import io.hamstring.broker.PostgresServer;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.names.WorkerPodConstants;
-import io.hamstring.contract.settings.BatchSettings;
-import io.hamstring.contract.settings.BatchSettings.BatchLimits;
-import io.hamstring.contract.settings.KafkaSecurity;
-import io.hamstring.contract.settings.WorkerSettings;
-import io.hamstring.contract.settings.WorkerSettings.Audit;
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
-import io.hamstring.contract.settings.WorkerSettings.Kafka;
-import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
 import io.hamstring.contract.settings.WorkerSettings.OnPoison;
-import io.hamstring.contract.settings.WorkerSettings.Stage;
-import io.hamstring.contract.settings.WorkerSettings.Timeouts;
+import io.hamstring.contract.settings.WorkerSettingsBuilder;
 import io.hamstring.jdbc.JdbcSink;
 import io.hamstring.kafka.ExactlyOnceProcessor;
 import io.hamstring.kafka.TestKafka;
@@ -124,33 +116,18 @@ record Bank(
     }
     config.put("passwordFile", "password");
     var settings =
-        new WorkerSettings(
-            "ns",
-            "bank",
-            new Stage(
-                "balances",
-                StageType.SQL,
-                "balances",
-                name,
-                List.of(payments),
-                List.of(),
-                className,
-                1,
-                new OnPoison(ATTEMPTS, deadLetters, OnPoison.Then.STOP),
-                config,
-                false),
-            new Kafka(
-                kafka.broker().bootstrapServers(),
-                GroupProtocol.CLASSIC,
-                OffsetReset.EARLIEST,
-                KafkaSecurity.NONE,
-                Map.of(),
-                Map.of()),
-            Timeouts.DEFAULT,
-            BatchSettings.defaults(),
-            BatchLimits.NONE,
-            Audit.OFF,
-            null);
+        new WorkerSettingsBuilder()
+            .pipeline("bank")
+            .name("balances")
+            .type(StageType.SQL)
+            .group(name)
+            .inputs(List.of(payments))
+            .className(className)
+            .onPoison(new OnPoison(ATTEMPTS, deadLetters, OnPoison.Then.STOP))
+            .config(config)
+            .bootstrapServers(kafka.broker().bootstrapServers())
+            .groupProtocol(GroupProtocol.CLASSIC)
+            .build();
     return TestWorkerProcess.of(pod, folder, settings)
         .withVariable(WorkerPodConstants.SECRETS_DIR, secrets.toAbsolutePath().toString());
   }
