@@ -1,5 +1,14 @@
 package io.hamstring.e2e;
 
+import static io.hamstring.e2e.Pages.MANUAL;
+import static io.hamstring.e2e.Pages.ROOT;
+import static io.hamstring.e2e.Pages.anchors;
+import static io.hamstring.e2e.Pages.blocks;
+import static io.hamstring.e2e.Pages.commands;
+import static io.hamstring.e2e.Pages.files;
+import static io.hamstring.e2e.Pages.findAll;
+import static io.hamstring.e2e.Pages.pages;
+import static io.hamstring.e2e.Pages.withoutBlocks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -12,7 +21,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
@@ -23,20 +31,14 @@ import picocli.CommandLine;
 /** The links, diagrams and commands of all pages work. Each test reports all problems at once. */
 class DocumentationTest {
 
-  private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
-  private static final Path MANUAL = ROOT.resolve("operator/docs");
   private static final Pattern PICTURE = Pattern.compile(" src(?:set)?=\"([^\"]+)\"");
   private static final Pattern SET_OPTION = Pattern.compile("--set(?:-string)? (\\S+)");
   private static final Pattern ASSIGNED_KEY = Pattern.compile("([\\w.-]+)=");
   private static final Pattern TYPE_NAME = Pattern.compile("\\b[A-Z][a-z]\\w+");
-  private static final Pattern BLOCK = Pattern.compile("(?ms)^( *)```(\\w*)\\R(.*?)^\\1```$");
   private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)");
   private static final Pattern INDEX_ENTRY = Pattern.compile("(?m)^- \\[.+?" + LINK);
-  private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
   private static final Pattern PROJECT_FILE =
       Pattern.compile("(?<![\\w./-])(?:samples|helm|operator|worker-image|crds)/[\\w./-]+");
-  private static final Pattern CLUSTER_COMMAND =
-      Pattern.compile("\\b(kubectl|helm)(?: (?:-n|--namespace) \\S+)* ([a-z]+)");
   private static final Map<String, CommandLine> PROGRAMS =
       Map.of(
           "run-local.sh", LocalRunMain.commandLine(System.out),
@@ -91,24 +93,6 @@ class DocumentationTest {
         if (program != null) {
           var arguments = List.of(words).subList(1, words.length).toArray(String[]::new);
           program.parseArgs(arguments);
-        }
-      }
-    }
-    assertThat(problems).isEmpty();
-  }
-
-  /** {@code cluster-test.sh} runs the commands of two pages. The other pages use the same ones. */
-  @Test
-  void clusterCommandsAreTestedInACluster() throws IOException {
-    var tested =
-        new TreeSet<>(clusterCommands(Files.readString(ROOT.resolve("samples/cluster-test.sh"))));
-    for (var page : List.of("operator/docs/quick-start.md", "operator/docs/operations.md")) {
-      commands(ROOT.resolve(page)).forEach(command -> tested.addAll(clusterCommands(command)));
-    }
-    for (var page : pages()) {
-      for (var command : commands(page)) {
-        if (!tested.containsAll(clusterCommands(command))) {
-          problems.add(ROOT.relativize(page) + " uses an untested command: " + command);
         }
       }
     }
@@ -197,64 +181,8 @@ class DocumentationTest {
     return !node.isMissingNode();
   }
 
-  private static List<Path> pages() throws IOException {
-    return files(".md");
-  }
-
-  private static List<Path> files(String suffix) throws IOException {
-    try (var files = Files.walk(ROOT)) {
-      return files
-          .filter(file -> file.toString().endsWith(suffix))
-          .filter(file -> !ROOT.relativize(file).toString().matches("(.*/)?(target|\\..*)/.*"))
-          .toList();
-    }
-  }
-
-  private static List<String> clusterCommands(String text) {
-    return findAll(CLUSTER_COMMAND, text).stream()
-        .map(command -> command.group(1) + " " + command.group(2))
-        .toList();
-  }
-
-  /** The commands in the shell blocks of a page, each in one line and without comments. */
-  private static List<String> commands(Path page) throws IOException {
-    return blocks(page, "sh").stream()
-        .flatMap(block -> block.replaceAll("\\\\\\R *", "").lines())
-        .map(line -> line.replaceAll("(^| )#.*", "").strip())
-        .filter(line -> !line.isEmpty())
-        .toList();
-  }
-
-  private static List<String> blocks(Path page, String language) throws IOException {
-    return findAll(BLOCK, Files.readString(page)).stream()
-        .filter(block -> language.equals(block.group(2)))
-        .map(block -> block.group(3).stripIndent())
-        .toList();
-  }
-
-  private static String withoutBlocks(Path page) throws IOException {
-    return BLOCK.matcher(Files.readString(page)).replaceAll("");
-  }
-
-  /** The anchors that GitHub creates for the headings of a page, and those that it sets. */
-  private static List<String> anchors(Path page) throws IOException {
-    var anchors = new ArrayList<String>();
-    for (var heading : findAll(HEADING, withoutBlocks(page))) {
-      var text = heading.group(1).toLowerCase(Locale.ROOT);
-      var anchor = text.replaceAll("[^\\p{L}\\p{N} _-]", "").replace(' ', '-');
-      var repeated = anchors.stream().filter(anchor::equals).count();
-      anchors.add(repeated == 0 ? anchor : anchor + "-" + repeated);
-    }
-    findAll(Pattern.compile("<a id=\"([^\"]+)\">"), withoutBlocks(page))
-        .forEach(explicit -> anchors.add(explicit.group(1)));
-    return anchors;
-  }
-
   private static long count(String text, char sign) {
     return text.chars().filter(next -> next == sign).count();
   }
 
-  private static List<MatchResult> findAll(Pattern pattern, String text) {
-    return pattern.matcher(text).results().toList();
-  }
 }
