@@ -123,12 +123,7 @@ kafka:
   # [{namespaces: [security], bootstrapServers: ["boot-abc.c1.kafka-serverless.eu-west-1.amazonaws.com:9098"]}]
   awsMskIam: []
 
-# The default limit is sufficient for 500 six-stage pipelines, each with its own Kafka user. The operator uses about 600Mi
-# for the first 100 pipelines, 150Mi per additional 100, and 300m of CPU per 100. Increase the requests as you add pipelines,
-# and keep the limit above the request. With TLS, 500 pipelines require a limit of 2Gi. Memory usage also grows with the
-# number of brokers. With several watchNamespaces, double the memory. Sharing one kafka.admin.authentication across all
-# pipelines eliminates most threads and halves CPU usage. Allow more than 20 open files per pipeline.
-# See "Operator sizing" in operator/docs/performance.md.
+# Increase the requests and the limit as you add pipelines. See "Operator sizing" in operator/docs/performance.md.
 resources:
   requests: {cpu: 100m, memory: 384Mi}
   limits: {memory: 1536Mi}

@@ -18,7 +18,6 @@ import io.hamstring.contract.BuildInfo;
 import io.hamstring.e2e.drill.DrillMain;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -184,5 +183,4 @@ class DocumentationTest {
   private static long count(String text, char sign) {
     return text.chars().filter(next -> next == sign).count();
   }
-
 }

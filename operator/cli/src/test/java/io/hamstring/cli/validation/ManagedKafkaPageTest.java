@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** The specs of the page "Managed Kafka" pass {@code hamstring validate --strict}. */
+/** The specs in {@code managed-kafka.md} pass {@code hamstring validate --strict}. */
 class ManagedKafkaPageTest {
 
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();

@@ -133,7 +133,7 @@ class DocumentedAclsTest {
 
   private static List<AclBinding> documentedAcls() throws IOException {
     var acls = new ArrayList<AclBinding>();
-    for (var line : Files.readAllLines(Path.of("../../operator/docs/strimzi.md"))) {
+    for (var line : Files.readAllLines(Path.of("../../operator/docs/managed-kafka.md"))) {
       if (line.strip().startsWith("- {resource:")) {
         var rule = new YAMLMapper().readTree(line.strip()).get(0);
         for (var name : rule.get("operations")) {
