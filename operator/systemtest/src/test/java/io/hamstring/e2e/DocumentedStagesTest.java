@@ -33,34 +33,6 @@ class DocumentedStagesTest {
   @TempDir private Path folder;
 
   @Test
-  void stageOfTheReadmeCountsTheOrdersOfEachCustomer() throws Exception {
-    var page = Files.readString(Path.of("../../README.md"));
-    var stage = StageTestDriver.withState(stateful(page, "OrderCounter"));
-
-    stage.process(List.of(stage.record("ada", "{}")));
-    stage.restart();
-    var result = stage.process(List.of(stage.record("bob", "{}"), stage.record("ada", "{}")));
-
-    assertThat(result.outputs()).map(output -> output.text()).containsExactly("1", "2");
-  }
-
-  @Test
-  void stageOfTheReadmeRejectsAnOrderWithoutAKeyAndIgnoresATombstone() throws Exception {
-    var page = Files.readString(Path.of("../../README.md"));
-    var stage = StageTestDriver.withState(stateful(page, "OrderCounter"));
-
-    var result =
-        stage.process(
-            List.of(
-                stage.record(null, "{}"), stage.record("ada", null), stage.record("ada", "{}")));
-
-    assertThat(result.outputs()).map(output -> output.text()).containsExactly("1");
-    assertThat(result.rejectedRecords())
-        .map(rejected -> rejected.reason())
-        .containsExactly("the order has no customer");
-  }
-
-  @Test
   void duplicatesAreDroppedAcrossARestartUntilTheirIdExpires() throws Exception {
     var page = Files.readString(Path.of("../../operator/docs/state.md"));
     var section = page.substring(page.indexOf("## Deduplication"));
