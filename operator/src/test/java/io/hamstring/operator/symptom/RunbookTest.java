@@ -35,17 +35,18 @@ class RunbookTest {
   }
 
   @Test
-  void everyMessagePointsToAHeadingOrAnEntryOfItsCondition() throws IOException {
+  void everyReasonIsNamedInTheEntryOfItsCondition() throws IOException {
     var runbook = Files.readString(RUNBOOK);
 
     assertThat(ProblemReason.values())
-        .allSatisfy(
+        .filteredOn(
             reason -> {
-              var section = runbook.split("\n### " + reason.type().id() + "\n")[1].split("\n#")[0];
-              if (!reason.runbookSection().equals(reason.type().id())) {
-                assertThat(section).contains("`" + reason.runbookSection() + "`");
-              }
-            });
+              var entry = runbook.split("\n### " + reason.type().id() + "\n")[1].split("\n#")[0];
+              return !entry.contains("`" + reason.id() + "`");
+            })
+        .extracting(ProblemReason::id)
+        .as("reasons that a search in docs/runbook.md does not find")
+        .isEmpty();
   }
 
   @Test
